@@ -71,7 +71,7 @@ WRONG = "THEOREM Wrong == Inv /\\ Next => x' > x\n  BY Doubled DEF Inv, Next\n"
 
 
 def all_proved(project: Path) -> None:
-    """Leave only what is proved or omitted: a module with an open step is read in each run."""
+    """Leave only what is proved or omitted: a module with a refuted step is read in each run."""
     assert WRONG in MAIN
     (project / "Main.tla").write_text(MAIN.replace(WRONG, ""), encoding="utf-8")
 
@@ -138,6 +138,17 @@ def test_a_counterexample_is_found_again(project: Path) -> None:
     assert "makes the goal false" in cold.stdout or "does not follow" in cold.stdout
     assert "refuted  THEOREM Wrong" in cold.stdout
     assert timeless(warm.stdout) == timeless(cold.stdout)
+
+
+def test_advice_for_an_unknown_step_is_kept_until_something_changes(project: Path) -> None:
+    text = MAIN.replace(WRONG, "").replace("BY DEF Half", "OBVIOUS")
+    (project / "Main.tla").write_text(text, encoding="utf-8")
+    cold, warm = verify(project, "all"), verify(project, "all", python=("-X", "importtime"))
+    assert "DEF Half" in cold.stdout and "tree_sitter" not in warm.stderr
+    assert (warm.returncode, timeless(warm.stdout)) == (10, timeless(cold.stdout))
+    (project / "Base.tla").write_text(BASE.replace("div 2", "div 4"), encoding="utf-8")
+    changed, fresh = verify(project, "all"), verify(project, "all", "--no-cache")
+    assert timeless(changed.stdout) == timeless(fresh.stdout) != timeless(cold.stdout)
 
 
 def test_a_part_of_what_is_known(project: Path) -> None:

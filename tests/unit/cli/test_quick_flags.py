@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
+import subprocess
+import sys
+from pathlib import Path
 from typing import Any
 
+import pytest
 import typer
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -48,10 +52,17 @@ def by_typer(words: list[str]) -> tuple[tuple[str, ...], RunFlags] | None:
 @given(WORDS)
 @settings(max_examples=300, deadline=None)
 def test_what_is_read_quickly_is_what_typer_reads(words: list[str]) -> None:
-    quick = read_flags(words)
+    quick = read_flags(words, RunFlags)
     assert quick is None or meaning(quick) == meaning(by_typer(words))
 
 
 def test_what_is_typed_every_day_is_read_quickly() -> None:
     for words in ([], ["specs"], ["-q", "M!T"], ["A.tla", "--jobs", "2", "--no-cache", "--report", "x.html"]):
-        assert read_flags(words) is not None
+        assert read_flags(words, RunFlags) is not None
+
+
+@pytest.mark.parametrize("command", ["all", "check", "infer", "prove", "ledger check"])
+def test_everyday_commands_do_not_import_typer(command: str, tmp_path: Path) -> None:
+    words = [*command.split(), "Missing.tla", "--jobs", "1"]
+    code = f"import sys; from tlaverify.cli.start import run; run({words}); sys.exit('typer' in sys.modules)"
+    subprocess.run([sys.executable, "-c", code], cwd=tmp_path, capture_output=True, check=True)

@@ -8,13 +8,13 @@ from functools import partial
 from itertools import takewhile
 from typing import TYPE_CHECKING, Annotated, Final
 
-import typer
-
 from tlaverify.cli.exits import exit_for
-from tlaverify.cli.flags import ProofFlags, with_flags
+from tlaverify.cli.flags import ProofFlags
 from tlaverify.kernel.diagnostic import error_at
 
 if TYPE_CHECKING:
+    import typer
+
     from tlaverify.cli.console import Console
     from tlaverify.kernel.diagnostic import Diagnostic
     from tlaverify.kernel.sequent import Place
@@ -122,11 +122,6 @@ def verify_find(selectors: Sequence[str], flags: FindFlags) -> int:
         incomplete=found < len(sought),
         nothing=not sought,
     )
-
-
-command = with_flags(
-    FindFlags, verify_find, "THEOREM", "MODULE!THEOREM, FILE:LINE, a module for all its theorems ..."
-)
 
 
 def _theorems(module: SelectedModule) -> Iterator[tuple[ProofContext, str]]:

@@ -12,14 +12,14 @@ from pathlib import Path
 from types import FrameType
 from typing import TYPE_CHECKING, Annotated, Any, Final
 
-import typer
-
 from tlaverify.cli.exits import Exit
-from tlaverify.cli.flags import ProofFlags, with_flags
+from tlaverify.cli.flags import ProofFlags
 from tlaverify.cli.traces import check_module_file, write_trace
 from tlaverify.session.module_files import write_own
 
 if TYPE_CHECKING:
+    import typer
+
     from tlaverify.cli.config import Settings
     from tlaverify.cli.console import Console
     from tlaverify.infer.ask import Answer
@@ -295,6 +295,3 @@ def _document(
 
     told = [diagnostic_object(d) for d in diagnostics]
     console.document(to_json({"format": FORMAT, "exit": int(code), "diagnostics": told, **outcome}))
-
-
-command = with_flags(InferFlags, verify_infer, "MODULE.tla", "The module with the specification.")

@@ -5,6 +5,8 @@ from __future__ import annotations
 import typer
 
 from tlaverify.cli import ledger_check, ledger_diff, ledger_update
+from tlaverify.cli.flags import with_flags
+from tlaverify.cli.ledger_flags import PATHS, CheckFlags
 
 app = typer.Typer(
     help="The committed record of what is proved: update it, see what changed, check against it in CI.",
@@ -12,6 +14,6 @@ app = typer.Typer(
     rich_markup_mode=None,
     add_completion=False,
 )
-app.command("check")(ledger_check.command)
+app.command("check")(with_flags(CheckFlags, ledger_check.ledger_check, *PATHS))
 app.command("diff")(ledger_diff.command)
 app.command("update")(ledger_update.command)

@@ -7,8 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Final
 
-from tlaverify.cli.flags import with_flags
-from tlaverify.cli.ledger_flags import PATHS, CheckFlags, LedgerFlags, refuse_keywords
+from tlaverify.cli.ledger_flags import CheckFlags, LedgerFlags, refuse_keywords
 
 if TYPE_CHECKING:
     from tlaverify.ledger.compare import Change
@@ -99,6 +98,3 @@ def _verdict_lines(found: Sequence[Change], unproved: Sequence[str], ledgers: in
 
 
 _MOST_NAMED: Final = 5
-
-
-command = with_flags(CheckFlags, ledger_check, *PATHS)

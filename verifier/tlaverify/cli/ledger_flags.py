@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Annotated, Any, Final
-
-import typer
+from typing import TYPE_CHECKING, Annotated, Any, Final
 
 from tlaverify.cli.flags import ConfirmFlags
+
+if TYPE_CHECKING:
+    import typer
 
 PATHS: Final = (
     "PATH", "Modules and folders; without any, the configured paths and all that the ledgers list."

@@ -57,8 +57,13 @@ app.command("check")(with_flags(
 app.command("list")(list.command)
 app.command("show")(show.command)
 app.command("explain")(explain.command)
-app.command("prove")(find_proof.command)
-app.command("infer")(infer.command)
+app.command("prove")(with_flags(
+    find_proof.FindFlags, find_proof.verify_find, "THEOREM",
+    "MODULE!THEOREM, FILE:LINE, a module for all its theorems ...",
+))  # fmt: skip
+app.command("infer")(with_flags(
+    infer.InferFlags, infer.verify_infer, "MODULE.tla", "The module with the specification."
+))  # fmt: skip
 app.command("minimise")(minimise.command)
 app.command("audit")(audit.command)
 app.command("stability")(stability.command)

@@ -10,13 +10,14 @@ from pathlib import Path
 from typing import Any
 
 from tlaverify.audit.dependencies import DependencyGraph
+from tlaverify.cli.advice import Advice
 from tlaverify.cli.config import Settings
 from tlaverify.cli.console import Console, make_console
 from tlaverify.cli.exits import Exit, exit_for
 from tlaverify.cli.flags import Flags
 from tlaverify.cli.last_run import goals, keep_record, transcript_of
 from tlaverify.cli.reports import formats_of, sequents_of, write_report
-from tlaverify.cli.suggest_infer import infer_hints, not_inductive, without_theorems
+from tlaverify.cli.suggest_infer import without_theorems
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.report.confirmed import confirmation_lines
 from tlaverify.report.diagnostics import Lines, source_lines
@@ -36,7 +37,6 @@ from tlaverify.session import run as session
 from tlaverify.session.caching import Caches, open_caches
 from tlaverify.session.cited import Verdicts, add_cited
 from tlaverify.session.confirm import confirmed_run, disagreeing
-from tlaverify.session.hints import hint_lines, trace_hints
 from tlaverify.session.project import Find, Project, SelectedModule, open_project
 from tlaverify.session.results import ModuleRun, Run, TheoremRun
 
@@ -58,23 +58,25 @@ def prove(
     options = options_of(settings, parts=True)
     caches = caches_of(settings, options, console)
     with WorkerPool(options, None if caches is None else caches.outcomes) as pool:
-        find = _finding(None if settings.confirm else caches, pool)
         known = None if with_cited and flags.keywords is None else _verdicts(caches)
-        project = add_cited(open_project(texts, settings.folders, flags.keywords, find=find), find, known)
+
+        def opened(find: Find) -> Project:
+            return add_cited(open_project(texts, settings.folders, flags.keywords, find=find), find, known)
+
+        advice = Advice(caches, (str(Path.cwd()), str(with_cited), flags.keywords or "", *texts))
+        readers = settings.output_format == "text"
+        plain = readers and known is None and not (settings.confirm or settings.fail_fast)
+        unchanged = advice.unchanged(opened) if plain else None
+        project = unchanged or opened(_finding(None if settings.confirm else caches, pool))
         project = replace(project, diagnostics=(*project.diagnostics, *_nothing(project, flags.keywords)))
         console.diagnostics(project.diagnostics)
         run = run_project(project, settings, console, started, caches, pool)
         project = replace(project, diagnostics=run.diagnostics)
         code = exit_code(run, project, settings.strict)
         transcript = transcript_of(run, project, settings, code)
-        readers = settings.output_format == "text"
-        hints = hint_lines(run, project, options, pool, caches) if readers else []
-        if readers and not run.interrupted:
-            hints += trace_hints(run, project.modules) or infer_hints(
-                project.modules, not_inductive(run.results)
-            )
-            if not project.unreadable and not project.unmatched:
-                hints += [f"hint: {command}" for command in without_theorems(project.modules)]
+        hints = advice.lines(run, project, options, pool) if readers else []
+        if readers and not (run.interrupted or project.unreadable or project.unmatched):
+            hints += [f"hint: {command}" for command in without_theorems(project.modules)]
     if caches is not None:
         caches.outcomes.settle()
     _conclude(run, transcript, settings, console, hints)

@@ -1,6 +1,6 @@
-"""Parse the command lines of ``verify all`` and ``verify check`` without typer.
+"""Parse the command lines of the everyday commands without typer.
 
-If little has changed since the last run, these commands take less time than typer needs to parse their flags.
+On a small module, these commands take less time than typer needs to parse their flags.
 Typer still handles everything else: other commands, help, errors and completion.
 """
 
@@ -9,10 +9,11 @@ from __future__ import annotations
 import typing
 from collections.abc import Callable, Sequence
 from dataclasses import MISSING, fields
+from importlib import import_module
 from types import NoneType, SimpleNamespace
-from typing import Any, Final
+from typing import Any, Final, TypeVar
 
-from tlaverify.cli.flags import RunFlags
+from tlaverify.cli.flags import Flags
 
 
 class _Declared:
@@ -23,24 +24,32 @@ class _Declared:
 
 
 _TYPER: Final = SimpleNamespace(Option=_Declared)
+_COMMANDS: Final = {
+    ("all",): ("verify", "verify_all"),
+    ("check",): ("verify", "verify_check"),
+    ("infer",): ("infer", "verify_infer"),
+    ("prove",): ("find_proof", "verify_find"),
+    ("ledger", "check"): ("ledger_check", "ledger_check"),
+}
+"""The module and the function of each command.  These modules must not import typer."""
+
+F = TypeVar("F", bound=Flags)
 
 
 def run_quickly(arguments: Sequence[str]) -> int | None:
     """Run the command and return its exit code; None if typer must parse the arguments."""
-    if not arguments or arguments[0] not in ("all", "check"):
-        return None
-    told = read_flags(arguments[1:])
-    if told is None:
-        return None
-    from tlaverify.cli.verify import verify_all, verify_check
-
-    return (verify_all if arguments[0] == "all" else verify_check)(*told)
+    for words, (module, name) in _COMMANDS.items():
+        if tuple(arguments[: len(words)]) == words:
+            command: Callable[..., int] = getattr(import_module(f"tlaverify.cli.{module}"), name)
+            told = read_flags(arguments[len(words) :], typing.get_type_hints(command)["flags"])
+            return None if told is None else command(*told)
+    return None
 
 
-def read_flags(words: Sequence[str]) -> tuple[tuple[str, ...], RunFlags] | None:
+def read_flags(words: Sequence[str], kind: type[F]) -> tuple[tuple[str, ...], F] | None:
     """The selectors and flags in ``words``; None if typer must parse them."""
-    hints = typing.get_type_hints(RunFlags, localns={"typer": _TYPER}, include_extras=True)
-    names = {name: f for f in fields(RunFlags) for name in _names(f.name, hints[f.name])}
+    hints = typing.get_type_hints(kind, localns={"typer": _TYPER}, include_extras=True)
+    names = {name: f for f in fields(kind) for name in _names(f.name, hints[f.name])}
     selectors: list[str] = []
     given: dict[str, Any] = {}
     todo = list(words)[::-1]
@@ -68,8 +77,8 @@ def read_flags(words: Sequence[str]) -> tuple[tuple[str, ...], RunFlags] | None:
         except ValueError:
             return None
         given[field.name] = [*given.get(field.name, ()), found] if several else found
-    rest = {f.name: f.default for f in fields(RunFlags) if f.default is not MISSING}
-    return tuple(selectors), RunFlags(**rest | given)
+    rest = {f.name: f.default for f in fields(kind) if f.default is not MISSING}
+    return tuple(selectors), kind(**rest | given)
 
 
 def _names(field: str, hint: Any) -> Sequence[str]:

@@ -10,13 +10,15 @@ from itertools import pairwise
 from tlaverify.cli.guard import guarded
 from tlaverify.cli.quick import run_quickly
 from tlaverify.kernel.deep import more_recursion
+from tlaverify.kernel.garbage import rarely_collected
 
 
 def main() -> None:
     """Run the command line, and end the process with the exit code."""
     more_recursion()
     _open_streams()
-    sys.exit(run(sys.argv[1:]))
+    with rarely_collected():
+        sys.exit(run(sys.argv[1:]))
 
 
 def attended() -> None:

@@ -38,3 +38,17 @@ def settled() -> Iterator[None]:
         yield
     finally:
         gc.unfreeze()
+
+
+@contextmanager
+def rarely_collected() -> Iterator[None]:
+    """Collect cycles rarely, and not at all when the process ends afterwards; for a whole command.
+
+    Python looks for cycles after 700 new objects.  Imports alone create a hundred times as many, and
+    they all stay alive.
+    """
+    gc.set_threshold(100_000)
+    try:
+        yield
+    finally:
+        gc.freeze()

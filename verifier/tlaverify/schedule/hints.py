@@ -75,7 +75,7 @@ class Hints:
 
     def whole(self, obligation: Obligation) -> bool:
         """Whether the cache has the answers to the whole queries, so that no hint is needed."""
-        return self._kept(form_digest(obligation)) == _WHOLE
+        return self.cache is not None and self._kept(form_digest(obligation)) == _WHOLE
 
     def worth_learning(self, obligation: Obligation) -> bool:
         """Whether the obligation was proved by whole queries before, under two other definitions."""

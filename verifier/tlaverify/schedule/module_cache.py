@@ -58,6 +58,7 @@ class ModuleCache:
         self._options: Final = options
         self._states: dict[Path, str] = {}
         self._identity: str | None = None
+        self._keys: dict[Path, str] = {}
         self._read: dict[str, dict[str, object]] = {}
 
     def find(self, path: Path, roots: Sequence[Path]) -> ModuleRecord | None:
@@ -73,6 +74,8 @@ class ModuleCache:
             states = {Path(text): self._state(Path(text)) for text in json.loads(listed)}
             key = _key(identity, path, roots, states)
             text = self._cache.get_document(f"module {key}")
+            if text is not None:
+                self._keys[path] = key
             return None if text is None else unpack(text, key)
         except (ValueError, TypeError):
             return None
@@ -93,10 +96,28 @@ class ModuleCache:
             text = pack(record, key)
         except (ValueError, TypeError):
             return
+        self._keys[path] = key
         self._cache.put_document(f"module {key}", text)
         self._cache.put_document(
             _list_key(identity, path, roots, state), json.dumps([str(p) for p in states])
         )
+
+    def advice(self, question: Sequence[str]) -> tuple[str, list[str]] | None:
+        """The ``state`` and the lines that ``keep_advice`` stored last for this question."""
+        try:
+            state, lines = json.loads(self._cache.get_document(f"advice {_hash([*question])}") or "")
+            return str(state), [str(line) for line in lines]
+        except (ValueError, TypeError):
+            return None
+
+    def keep_advice(self, question: Sequence[str], state: str, lines: Sequence[str]) -> None:
+        """Store what a run suggested for its unknown steps.  ``question`` identifies what it selected."""
+        self._cache.put_document(f"advice {_hash([*question])}", json.dumps([state, [*lines]]))
+
+    def state(self, paths: Iterable[Path]) -> str:
+        """A digest of the records that were found or stored for these modules; empty if one has none."""
+        keys = [self._keys.get(path, "") for path in paths]
+        return _hash([*keys]) if all(keys) else ""
 
     def seconds(self, path: Path) -> dict[str, float]:
         """The time that each obligation of the module took in its last run, by id.  For scheduling only."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
@@ -17,6 +17,7 @@ from tlaverify.session.grounds import (
     contradictory_core,
     find_grounds,
     nothing_satisfies,
+    search_depth,
 )
 
 if TYPE_CHECKING:
@@ -52,16 +53,18 @@ def with_grounds(
         if not contexts:
             out.append(module)
             continue
-        grounds = _remembered(module, [*contexts.values()], memory)
         hardest = {
             contexts[t.outline.id].id: max((work.get(name, 0.0) for name in t.ids), default=0.0)
             for t in module.known if t.outline.id in contexts
         }
+        depths = {name: search_depth(most, options) for name, most in hardest.items()}
+        grounds = _remembered(module, [*contexts.values()], memory, depths)
         asked = [c for c in contexts.values() if c.id not in grounds]
         computed = find_grounds(asked, options, pool, hardest)
         if memory is not None and asked:
-            lasting = [(c, _plain(c, computed[c.id])) for c in asked if not computed[c.id].cut_short]
-            memory.remember(_MEMORY, module.path, lasting)
+            lasting = [c for c in asked if not computed[c.id].cut_short]
+            stored = [(c, [*_plain(c, computed[c.id]), depths[c.id]]) for c in lasting]
+            memory.remember(_MEMORY, module.path, stored)
         grounds |= computed
         problems = (_diagnostic(c, grounds[c.id]) for c in contexts.values())
         diagnostics = dict.fromkeys(d for d in problems if d is not None)
@@ -75,7 +78,7 @@ def with_grounds(
 def known_contradictions(module: SelectedModule, memory: ModuleCache) -> dict[str, tuple[Cited, ...]]:
     """The stored results of ``with_grounds``, as in the module's ``contradictions``.  No solver is called."""
     contexts = dict(_contexts(module))
-    grounds = _remembered(module, [*contexts.values()], memory)
+    grounds = _remembered(module, [*contexts.values()], memory, {})
     return {
         name: _cited(c, grounds[c.id]) for name, c in contexts.items()
         if c.id in grounds and grounds[c.id].contradictory
@@ -101,15 +104,19 @@ def grounds_of_proof(
 
 
 def _remembered(
-    module: SelectedModule, contexts: Sequence[Obligation], memory: ModuleCache | None
+    module: SelectedModule, contexts: Sequence[Obligation], memory: ModuleCache | None,
+    depths: Mapping[str, float],
 ) -> dict[str, Grounds]:
-    """The stored results of an earlier run for these contexts, by id."""
+    """The stored results of an earlier run for these contexts, by id.
+
+    depths  the ``search_depth`` that each context needs.  An undecided result of a shorter search is ignored.
+    """
     if memory is None or not contexts:
         return {}
     out = {}
     for context, stored in zip(contexts, memory.recall(_MEMORY, module.path, contexts), strict=True):
         match stored:
-            case [[*core], [*unmet]]:
+            case [[*core], [*unmet], float(depth)] if not unmet or depth >= depths.get(context.id, 0.0):
                 facts = tuple(enumerate(context.hypotheses))
                 absurd, open_ = (tuple(h for n, h in facts if n in chosen) for chosen in (core, unmet))
                 out[context.id] = Grounds(absurd, open_)

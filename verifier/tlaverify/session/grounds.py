@@ -70,7 +70,7 @@ def find_grounds(
         own = (alone or assumptions_of)(context)
         if own is not None:
             assumed[context.id] = own
-            share[own.id] = max(share.get(own.id, _LEAST), _share(work.get(context.id, 0.0), options))
+            share[own.id] = max(share.get(own.id, _LEAST), search_depth(work.get(context.id, 0.0), options))
     own_results = _thorough({o.id: o for o in assumed.values()}, share, options, pool)
     cores = {name: contradictory_core(o, options, pool, share[name]) for name, o in {
         o.id: o for o in assumed.values() if own_results[o.id].proved
@@ -152,8 +152,11 @@ def _thorough(
     return out
 
 
-def _share(work: float, options: Options) -> float:
-    """Convert work to a share of the whole budget, rounded up so that queries can be grouped."""
+def search_depth(work: float, options: Options) -> float:
+    """The share of the budget for the search for a contradiction, after a proof of ``work`` nominal seconds.
+
+    It is rounded up so that queries can be grouped.
+    """
     from tlaverify.schedule.portfolio import load_portfolio
 
     whole = load_portfolio(options.portfolio).total * options.budget
@@ -197,6 +200,7 @@ def _cut_short(result: Result) -> str:
     outcomes = [a.outcome for a in result.attempts if a.outcome is not None]
     if any(o.answer is Answer.SAT for o in outcomes):  # the context has a model
         return ""
-    ended = any(o.cause is Cause.INCOMPLETE for o in outcomes)
-    reasons = dict.fromkeys(o.reason for o in outcomes if o.cause is not Cause.INCOMPLETE)
+    # an open tableau is the end of the temporal decision procedure
+    ended = [o for o in outcomes if o.cause is (Cause.NONE if o.solver == "ptl" else Cause.INCOMPLETE)]
+    reasons = dict.fromkeys(o.reason for o in outcomes if o not in ended)
     return "; ".join(reasons) or ("" if ended else "no encoding applies")

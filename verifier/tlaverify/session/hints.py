@@ -32,7 +32,7 @@ def hint_lines(
     """For each unknown step, the citation that makes it provable.
 
     If there are many, only steps that do not cite their own assumptions are tried.
-    Results of earlier tries are taken from ``caches``.
+    Results of earlier tries are taken from ``caches``.  Raises KeyboardInterrupt.
     """
     unknown = {r.id for r in run.results if isinstance(r.verdict, Unknown)}
     asked = [o for o in project.obligations if o.id in unknown]
@@ -63,11 +63,8 @@ def hint_lines(
         rest = iter(answers)
         return [next(rest) if before is None else bool(before) for before in known]
 
-    try:
-        judge = Standing(project, options, pool)
-        found = first_hints(asked, proved, judge) if few else first_hints(asked, proved, judge, _TRIES_OF_OWN)
-    except KeyboardInterrupt:  # the run's results are shown without hints
-        return []
+    judge = Standing(project, options, pool)
+    found = first_hints(asked, proved, judge) if few else first_hints(asked, proved, judge, _TRIES_OF_OWN)
     left = [o for o in asked if o.id not in found] if few else []
     steps = [(o, left_out_stuttering(o, proved)) for o in left]
     unused = unused_equations([o for o, stuttering in steps if stuttering is None], proved)
@@ -95,8 +92,6 @@ def trace_hints(run: Run, modules: Sequence[SelectedModule]) -> list[str]:
     for theorem, info in list(found.items())[:_MOST]:
         try:
             claimed = search_claim(info, theorem, None, _STATES, (2,))
-        except KeyboardInterrupt:  # the run's results are shown without hints
-            break
         except Exception:  # a defect here must not hide the run's results
             continue
         if claimed is not None and claimed.search.trace is not None:
