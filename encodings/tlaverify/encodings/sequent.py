@@ -16,6 +16,7 @@ from tlaverify.encodings.choices import choice_facts
 from tlaverify.encodings.discharge import UpToNames, discharge, unknown_conjuncts
 from tlaverify.encodings.equations import rewritten
 from tlaverify.encodings.extrema import extremum_facts
+from tlaverify.encodings.frame import is_preserved, without_preserved
 from tlaverify.encodings.instances import instances
 from tlaverify.encodings.matching import lemma_instances
 from tlaverify.encodings.named import equate_values
@@ -58,6 +59,9 @@ class Goal:
     hypotheses: tuple[Term, ...]
     goal: Term
     constants: tuple[Symbol, ...] = ()
+
+
+_VALID = Goal((_ANYTHING,), _ANYTHING)
 
 
 @dataclass(slots=True)
@@ -114,16 +118,24 @@ def split(
     if how.by_case:
         states = [c for s in states for c in _split_cases(s, final)]
     for s in states:
-        for s2, g in _goals(s, final, how.by_conjunct):
+        left = without_preserved(final, s.known)
+        if is_preserved(_conclusion(goal), s.known) or (left is not final and is_builtin(left, "TRUE")):
+            continue
+        for s2, g in _goals(s, left, how.by_conjunct):
             for h in unfolded(recursive, tuple(s2.hypotheses), g):
                 _add(s2, h)
             last = _elaborate(s2, g, how) if how.instances else g
             if how.instances and (last in s2.hypotheses or is_builtin(last, "TRUE")):  # proved already
-                out.append(Goal((_ANYTHING,), _ANYTHING))
+                out.append(_VALID)
             else:
                 known = map(equate_values, s2.hypotheses) if how.instances else s2.hypotheses
                 out.append(Goal(tuple(known), last, tuple(s2.constants)))
-    return out
+    return out or [_VALID]
+
+
+def _conclusion(goal: Term) -> Term:
+    """C for the goal ``A => (B => C)``."""
+    return _conclusion(goal.args[1]) if is_builtin(goal, "=>") else goal
 
 
 @lru_cache(4096)
