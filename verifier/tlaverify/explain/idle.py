@@ -7,6 +7,7 @@ because an action may need a larger instance.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import islice
 from random import Random
 from typing import Final
 
@@ -97,7 +98,7 @@ def _walk(instance: Instance, idle: dict[int, bool]) -> None:
     each run."""
     chance = Random(0)
     count, length = _WALKS
-    first = [*dict.fromkeys(instance.initial())]
+    first = [*dict.fromkeys(islice(instance.initial(), _FEW))]
     for _ in range(count):
         state = chance.choice(first)
         for _ in range(length):

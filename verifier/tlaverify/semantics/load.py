@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import field
 from importlib import resources
@@ -172,6 +173,8 @@ class _Loader:
                 if self._is_file(candidate):
                     self._stay_inside(candidate, folder, span, scope)
                     return self._file(candidate, name)
+            if name not in self._library and (appended := self._appended(name, scope.source)) is not None:
+                return appended
         # A library module can use library modules only, because its theorems are about those.
         if name in self._library:
             if (name, True) in stack:
@@ -187,6 +190,20 @@ class _Loader:
             hints=did_you_mean(name, {*known, *self._library})
             or ("its folder can be named with -I, or as a root in the configuration",),
         )
+
+    def _appended(self, name: str, source: Source) -> ModuleInfo | None:
+        """The module of this name that follows the first one in the same file, where TLC finds it, too."""
+        header = re.search(rf"^====.*?^(-{{4,}} *MODULE +{re.escape(name)}\b)", source.text, re.M | re.S)
+        if header is None:
+            return None
+        self._mixed = True  # the cache has one module for each file
+        known = next((m for m in self._loaded.values() if m.name == name), None)
+        if known is None:
+            start = header.start(1)
+            text = "\n" * source.text.count("\n", 0, start) + source.text[start:]
+            known, _ = self._elaborate(parse_module(Source(source.path, text)), source, name, False)
+            self._loaded[_real(source.path) / name] = known
+        return known
 
     def _stay_inside(self, candidate: Path, folder: Path, span: ast.Span, scope: Scope) -> None:
         real = candidate.resolve()

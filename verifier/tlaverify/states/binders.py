@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.evaluate.lazy import INT, NAT
+from tlaverify.evaluate.values import LazySet
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, fresh, is_builtin, ref
 from tlaverify.states.facts import recursive_function
@@ -21,6 +23,8 @@ _FEW: Final = 16
 """For larger sets, the iterations are counted (``computed.steps``)."""
 
 
+_LISTED_ONCE: Final = 512
+"""Constant sets of up to this size, such as the quorums, are not computed again for each loop."""
 _CARDINALITY: Final = ("FiniteSets", "Cardinality")
 
 
@@ -104,6 +108,9 @@ def items(w: Expressions, domain: Term, here: Here, ordered: bool) -> tuple[str,
         found = w.constant(domain)
         if type(found) is frozenset:
             return w.keep(w.names["each"](found)), element_of(found)
+        if isinstance(found, LazySet) and 0 < (found.size() or 0) <= _LISTED_ONCE:
+            with suppress(Exception):  # the failure is reported where the elements are needed
+                return w.keep(tuple(w.names["each"](found))), element_of(found)
         if found in (INT, NAT):
             return f"{'reached' if ordered else 'items'}({w.keep(found)})", element_of(found)
     elif is_builtin(domain, "..") and w.facts.definition(domain) is None:

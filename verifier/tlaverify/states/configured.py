@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from pathlib import Path
+from typing import Final
 
 from tlaverify.evaluate.reach import Reach
 from tlaverify.evaluate.values import Model, Value
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.operators import OPERATORS
-from tlaverify.kernel.rewrite import expand_call, map_children
+from tlaverify.kernel.rewrite import expand_call, map_children, replace_terms
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, ref
 from tlaverify.semantics.files import DISK, Files
@@ -22,6 +23,8 @@ from tlaverify.states.instance import Instance
 from tlaverify.states.modelled import Modelled, operator_by_cases, with_examples
 from tlaverify.systems.read import read_system, system_of
 from tlaverify.systems.system import TransitionSystem
+
+_SETS: Final = ("Nat", "Int", "STRING")
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,6 +80,12 @@ def instance_of(
     for name, other in configuration.replaced.items():
         for symbol in reader.symbols(name):
             replaced[symbol] = reader.same(symbol, other)
+        inside, _, own = name.rpartition("!")
+        if inside and own in _SETS:  # Nat <- [Module]SmallNat
+            new: dict[Term, Term] = {builtin(own): reader.definition(other).body}
+            for symbol, old in {**module.definitions, **replaced}.items():
+                if symbol.scope == inside and (body := replace_terms(old.body, new)) != old.body:
+                    replaced[symbol] = replace(old, body=body)
     atoms: dict[Value, Symbol] = {
         v: s for s, v in constants.items() if isinstance(v, Model) and s.kind is Kind.CONSTANT
     }

@@ -9,8 +9,9 @@ values.
 from __future__ import annotations
 
 import itertools
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Hashable, Iterator, Mapping, Sequence
 from typing import Final
+from weakref import WeakKeyDictionary
 
 from tlaverify.evaluate.reach import Reach
 from tlaverify.evaluate.values import ORDER, Value
@@ -30,6 +31,8 @@ because the evaluator may have used all its steps for it."""
 _TRIED: Final = 20
 _FIRST: Final = 200
 """Of the first ``_TRIED`` choices, take the first one for which ``_FIRST`` states can be listed."""
+_CHOSEN: Final[WeakKeyDictionary[TransitionSystem, dict[Hashable, list[Constants]]]] = WeakKeyDictionary()
+"""The constants that were chosen for each system, by the other arguments of ``small_instances``."""
 
 
 def small_instances(
@@ -48,7 +51,21 @@ def small_instances(
     States have ``size`` values from Nat and Int, and sequences of at most this length.  Raises NotListed if
     no values satisfy the ASSUMEs, or if the states cannot be listed for any of them.
     """
-    chooser = _Chooser(with_operators(system), size, given or {}, sizes or {})
+    known = _CHOSEN.setdefault(system, {})
+    key = size, tuple((given or {}).items()), tuple((sizes or {}).items())
+    if key in known:
+        return tuple(_with(with_operators(system), constants, size) for constants in known[key])
+    found = _instances(_Chooser(with_operators(system), size, given or {}, sizes or {}))
+    known[key] = [instance.constants for instance in found]
+    return found
+
+
+def _with(system: TransitionSystem, constants: Constants, size: int) -> Instance:
+    names = system.names if isinstance(system, Modelled) else ()
+    return Instance(system, constants, reach=Reach(range(size) or None, size), names=names, in_order=True)
+
+
+def _instances(chooser: _Chooser) -> tuple[Instance, ...]:
     first = _instance(chooser, ())
     if not chooser.families:
         return (first,)
@@ -72,11 +89,8 @@ def _instance(chooser: _Chooser, centred: Sequence[Symbol]) -> Instance:
     """
     refused: NotListed | None = None
     still: Instance | None = None
-    system = chooser.system
-    names = system.names if isinstance(system, Modelled) else ()
     for constants in itertools.islice(chooser.choose(centred), _TRIED):
-        reach = Reach(range(chooser.size) or None, chooser.size)
-        instance = Instance(system, constants, reach=reach, names=names, in_order=True)
+        instance = _with(chooser.system, constants, chooser.size)
         try:
             if len(instance.explore(_FIRST).states) > 1:
                 return instance
@@ -101,7 +115,10 @@ class _Chooser:
         self._assumed = Assumed(system)
         self._candidates = Candidates(system, self._assumed, size, sizes)
         self._atoms = system.atoms if isinstance(system, Modelled) else {}
-        self._left = _CHECKS
+        examples = system.examples if isinstance(system, Modelled) and not given else {}
+        whole = examples and all(c in examples for c in self._open())
+        self._model = {**examples, **self._atoms} if whole else None  # if no smaller constants are found
+        self._left = _CHECKS // 10 if whole else _CHECKS
         self._centred: Sequence[Symbol] = ()
         self.families = tuple(c for c in self._open() if self._candidates.base(c) is not None)
 
@@ -113,6 +130,8 @@ class _Chooser:
             self._candidates.zero = zero
             for found in self._search(order, {**self._atoms, **self._given}):
                 yield {c: found[c] for c in (*self.system.constants, *self._atoms) if c in found}
+        if self._model is not None and all(self._holds(c, self._model) for c in order):
+            yield self._model
 
     def _open(self) -> list[Symbol]:
         return [c for c in self.system.constants if c not in self._given and not c.arity]

@@ -220,6 +220,8 @@ class Expressions:
 
     def is_infinite(self, term: Term, here: Here) -> bool:
         """Whether the term's value can be an infinite set."""
+        if is_builtin(term, "..") and self.facts.definition(term) is None:
+            return False
         return self.facts.infinite(term) or any(here.bound[s].raw for s in term.free if s in here.bound)
 
     def kind(self, term: Term, here: Here) -> str:

@@ -69,6 +69,7 @@ class Instance:
             system.variables, definitions, values, known, self._source, self._meaning, in_order
         )
         self._questions: dict[Callable[..., Any], Callable[..., Any]] = {}
+        self._functions: dict[tuple[Term, tuple[Symbol, ...], str], Any] = {}
         self._initial: Callable[[None], Iterator[State]] | None = None
         self._actions: list[Callable[[State], Iterator[State]]] = []
 
@@ -190,7 +191,10 @@ class Instance:
             self._questions[found] = w.define(f"{name}q", f"def {name}q({head}):\n return {question}\n")
             return found
 
-        return self._compiling(text)
+        key = term, tuple(params), write.__name__
+        if key not in self._functions:
+            self._functions[key] = self._compiling(text)
+        return self._functions[key]
 
     def value(self, term: Term) -> Value:
         """The value of a term that reads no variables."""

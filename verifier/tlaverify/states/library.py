@@ -79,6 +79,7 @@ AS_IN_TLC: Final[dict[tuple[str, str], tuple[Rule, str]]] = {
     ("BagsExt", "FoldBag"): (
         _calls("fold_bag"), "FoldBag calls its operator as TLC does, not as it is defined"
     ),
+    ("TLC", "RandomElement"): (_calls("some_element"), "RandomElement gives the elements that were tried"),
 }
 """Operators for which TLC computes another value than their definition, and that as a condition in words.
 
@@ -149,6 +150,7 @@ def library(order: Order) -> dict[str, Any]:
         "sort_seq": _sort_seq, "select_seq": _select_seq, "largest": _extreme(max), "least": _extreme(min),
         "set_to_seq": lambda s: tuple(order.sorted(_set(s))),
         "set_to_seqs": lambda s: frozenset(itertools.permutations(_set(s))), "sub_bag": _sub_bag,
+        "some_element": lambda s: order.sorted(_set(s))[len(s) // 2],
         "fold_bag": lambda op, base, bag: functools.reduce(op, _copies(bag, order), base),
     }
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from functools import cached_property
 
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Bind, Binder, Bound, Symbol, Term, builtin, ref
@@ -82,7 +83,7 @@ class TransitionSystem:
     def definitions(self) -> Mapping[Symbol, Definition]:
         return self.module.definitions
 
-    @property
+    @cached_property
     def own(self) -> Mapping[Symbol, Definition]:
         """The definitions of the specification's own modules, without the package library."""
         library = library_modules()
