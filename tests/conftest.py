@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import os
 import shutil
 import signal
@@ -24,6 +25,7 @@ GOLDEN = Path(__file__).parent / "golden"
 # without it half of a start is spent on compiling the same files again.
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 sys.dont_write_bytecode = False
+gc.set_threshold(100_000)  # as in the installed command
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

@@ -17,8 +17,9 @@ import pytest
 from tlaverify.cli.start import run
 from tlaverify.infer.additions import open_module
 from tlaverify.infer.check import Desk
-from tlaverify.infer.outcome import Found, Outcome, Stuck, infer
+from tlaverify.infer.outcome import Found, Outcome, Stuck
 from tlaverify.infer.question import read_problem
+from tlaverify.infer.stages import infer
 from tlaverify.infer.text import outcome_lines
 from tlaverify.schedule.options import Options
 from tlaverify.session.prove import Prover

@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from tlaverify.cli.config import Settings
     from tlaverify.cli.console import Console
     from tlaverify.infer.ask import Answer
+    from tlaverify.infer.check import Checked
     from tlaverify.infer.outcome import Outcome
     from tlaverify.kernel.diagnostic import Diagnostic
 
@@ -177,9 +178,15 @@ def _answers(
     target = flags.write or file.with_name(f"{file.stem}Inductive.tla")
     with Prover(options_of(settings)) as prover:
         numbers = count(1)
+
+        def complete(checked: Checked) -> str | None:
+            from tlaverify.search.complete import completed
+
+            return completed(checked, prover)
+
         desk = Desk(
             target, (file.parent, *settings.folders.roots), Workspace(), prover,
-            lambda _: console.status(f"obligations checked: {next(numbers)}"),
+            lambda _: console.status(f"obligations checked: {next(numbers)}"), complete,
         )
         asker = Asker(question, desk, console.progress, console.status, settings.budget)
         several = len(asker.properties)
@@ -201,7 +208,6 @@ def _tell(
 ) -> tuple[Exit, str | None]:
     """Print the answer and write the requested files; returns the exit code and the path of the written
     module."""
-    from tlaverify.cli.infer_report import write_behaviour_reports, write_infer_reports
     from tlaverify.cli.reports import ENDINGS, PICTURE, formats_of
     from tlaverify.infer.answer_text import answer_lines
     from tlaverify.infer.outcome import False_, Found
@@ -214,14 +220,18 @@ def _tell(
     code = _exit(answer.outcome)
     written = _write(flags, answer, console)
     every = formats_of(flags.reports or (), ENDINGS | PICTURE)
+    if not every:
+        return code, written
+    from tlaverify.cli.infer_report import write_behaviour_reports, write_infer_reports
+
     wanted = [(name, report) for name, report in every if name not in PICTURE.values()]
-    if every and isinstance(answer.outcome, False_):
+    if isinstance(answer.outcome, False_):
         write_behaviour_reports(every, answer.outcome.trace, answer.seconds, settings, code, console, command)
     elif wanted and answer.problem is not None and isinstance(answer.outcome, Found):
         write_infer_reports(
             wanted, answer.problem, answer.outcome, answer.seconds, settings, code, console, _odd(answer)
         )
-    elif every:
+    else:
         console.text("there is no proof to report" if wanted else "there is no behaviour to draw")
     return code, written
 

@@ -14,19 +14,14 @@ class Solver:
 
     budget  Z3's resource units for each query.  They are deterministic, unlike time.
     where   opens the context of Z3; ``WorkerPool.open_context`` opens one that may crash.
-    cores   whether ``core`` will be asked.
     """
 
     def __init__(
-        self, circuit: Circuit, asserted: Sequence[Lit], budget: int, where: Open = LocalContext,
-        cores: bool = False,
+        self, circuit: Circuit, asserted: Sequence[Lit], budget: int, where: Open = LocalContext
     ) -> None:
-        options = {"produce-unsat-assumptions": True} if cores else None
-        self._dialogue = Dialogue(budget, "QF_FD", options, where)
+        self._dialogue = Dialogue(budget, "QF_FD", where=where)
         self._circuit = circuit
         self._written: set[int] = set()
-        self._assumed: dict[str, Lit] = {}
-        self._answer = Answer.UNKNOWN
         self._bounds: dict[tuple[int, ...], str] = {}
         self.require(asserted)
 
@@ -36,9 +31,7 @@ class Solver:
 
     def satisfiable(self, assumed: Iterable[Lit], also: Iterable[str] = ()) -> bool:
         """Whether a model is found within the budget in which the literals hold."""
-        self._assumed = {name_of(x): x for x in assumed}
-        self._answer = self._dialogue.ask([*self._assumed, *also])
-        return self._answer is Answer.SAT
+        return self._dialogue.ask([*dict.fromkeys(map(name_of, assumed)), *also]) is Answer.SAT
 
     def model(self, assumed: Iterable[Lit], also: Iterable[str] = ()) -> frozenset[Lit] | None:
         """The true inputs of a model in which the literals hold; None if none is found within the budget."""
@@ -49,15 +42,6 @@ class Solver:
         inputs = self._circuit.inputs
         true = self._dialogue.true_among(list(map(name_of, inputs)))
         return frozenset(i for i in inputs if name_of(i) in true)
-
-    def core(self) -> frozenset[Lit] | None:
-        """After a query without a model: some of its literals that cannot be true together.
-
-        None if the budget was used up.
-        """
-        if self._answer is not Answer.UNSAT:
-            return None
-        return frozenset(self._assumed[n] for n in self._dialogue.core())
 
     def at_most(self, number: int, counted: Sequence[Lit]) -> str:
         """A literal for the assumption that at most ``number`` of the inputs are true."""

@@ -87,6 +87,8 @@ class Vocabulary:
 
     def join(self, sample: Sample, trials: Sequence[State]) -> None:
         """Add a sample, and evaluate all atoms in it."""
+        if sample in self._samples:
+            return
         sample.extend([a for a in self.atoms if not sample.knows(a)])
         self._samples.append(sample)
         self._ground.append(len(sample.ground))

@@ -5,23 +5,25 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
 
 from tlaverify.infer.additions import Additions, open_module
 from tlaverify.infer.check import Desk
-from tlaverify.infer.listed import Listed, list_model, list_small
+from tlaverify.infer.listed import Listed, list_small
 from tlaverify.infer.model_assumptions import choices, holds_in_model, model_assumptions
-from tlaverify.infer.outcome import False_, Found, Outcome, Stuck, infer, is_open
+from tlaverify.infer.model_states import FalseInModel, ModelStates
+from tlaverify.infer.outcome import False_, Found, Outcome, Stuck, is_open
 from tlaverify.infer.problem import Problem
 from tlaverify.infer.question import Goal, problem_of, read_goal, typed
 from tlaverify.infer.refusal import TOO_LARGE, NotSearched
+from tlaverify.infer.stages import infer
 from tlaverify.infer.tlc_model import TlcModel, find_model
 from tlaverify.infer.types import Typing
 from tlaverify.infer.unsaid import unsaid
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.kernel.term import Term, builtin
+from tlaverify.kernel.term import Term
 from tlaverify.semantics.printing import show
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.states.modelled import Modelled
@@ -30,6 +32,7 @@ from tlaverify.systems.read import read_system
 from tlaverify.systems.system import TransitionSystem
 
 _ONE_LINE: Final = 1_000_000
+_OTHER_CHOICES: Final = "false for other choices than those of the model: looking for a proof for these"
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,7 +88,7 @@ class Asker:
     status: Callable[[str], None]
     budget: float
     _typing: Typing | None = None
-    _listed: dict[Term, Listed] = field(default_factory=dict)
+    _states: ModelStates | None = None
 
     def __post_init__(self) -> None:
         question, workspace, roots = self.question, self.desk.workspace, self.desk.roots
@@ -112,44 +115,53 @@ class Asker:
         module, additions = self._opened(())
         goal = read_goal(module, name)
         system = self._system(module, goal)
+        if self._states is None:
+            goals = [read_goal(module, other).term for other in self.properties]
+            self._states = ModelStates(self.model, goals, self.budget, self.status)
+        states, answer = self._states, Answer(goal, None, Stuck((), None, interrupted=True))
         try:
-            self.status(f"{goal.name or 'the property'}: listing the states of the model")
-            listed = self._list(goal.term)
-        except KeyboardInterrupt:
-            return Answer(goal, None, Stuck((), None, interrupted=True))
-        if listed is not None and listed.interrupted:
-            return Answer(goal, None, Stuck((), None, interrupted=True), listed)
-        if listed is not None and listed.trace is not None and not listed.trace.given:
-            return Answer(goal, None, False_(listed.trace), listed)
-        problem = None
-        try:  # Ctrl-C may end the search from here on; the listed states are still reported
+            listed = states.check(goal.term, briefly=True)
             if listed is not None and listed.states:
                 self.told(f"{goal.name or 'the property'} is {listed.seen}; looking for a proof")
+            answer = self._searched(goal, system, additions, lambda: states.check(goal.term))
+            if answer.outcome is None or is_open(answer.outcome):
+                states.check(goal.term)
+        except FalseInModel as false:
+            return Answer(goal, None, False_(false.trace), states.known(goal.term))
+        except KeyboardInterrupt:
+            pass  # the listed states are still reported
+        outcome, listed = answer.outcome, states.known(goal.term)
+        if outcome is None:
+            listed = _with_small(listed, lambda: list_small(system, goal.term, self.budget))
+        elif isinstance(outcome, Stuck) and (outcome.interrupted or listed is not None):
+            listed = _with_small(listed, lambda: list_small(system, goal.term, briefly=True))
+        if listed is not None and listed.trace is not None and (outcome is None or is_open(outcome)):
+            return Answer(goal, None, False_(listed.trace), listed, answer.refused)
+        return replace(answer, listed=listed)
+
+    def _searched(
+        self, goal: Goal, system: TransitionSystem, additions: Additions, check: Callable[[], Listed | None]
+    ) -> Answer:
+        """The answer of the search; ``check`` lists the states of the TLC model."""
+        try:
             if isinstance(system, Modelled):
                 module, additions = self._opened(model_assumptions(system, goal.term))
                 system = self._system(module, goal)
             problem = problem_of(system, goal, self._typed(system, additions), additions)
             problem = self._with_unsaid(problem, goal)
             small = self._assuming(problem, goal, choices(system))
-            outcome = infer(problem, self.desk, self.told, self.status, self.budget, small)
+            outcome = infer(problem, self.desk, self.told, self.status, self.budget, small, check)
             if small is not None and isinstance(outcome, Found) and outcome.states:
                 problem = small
-            chosen = choices(system, outcome.trace) if isinstance(outcome, False_) else []
-            if chosen and listed is not None and listed.states and listed.trace is None:
-                self.told("false for other choices than those of the model: looking for a proof for these")
-                problem = self._assuming(problem, goal, chosen) or problem
-                outcome = infer(problem, self.desk, self.told, self.status, self.budget)
+            if isinstance(outcome, False_):
+                listed, chosen = check(), choices(system, outcome.trace)
+                if chosen and listed is not None and listed.states and listed.trace is None:
+                    self.told(_OTHER_CHOICES)
+                    problem = self._assuming(problem, goal, chosen) or problem
+                    outcome = infer(problem, self.desk, self.told, self.status, self.budget)
         except (NotListed, NotSearched, *TOO_LARGE) as error:
-            listed = _with_small(listed, lambda: list_small(system, goal.term, self.budget))
-            found = None if listed.trace is None else False_(listed.trace)
-            return Answer(goal, None, found, listed, _told(error))
-        except KeyboardInterrupt:
-            outcome = Stuck((), None, interrupted=True)
-        if isinstance(outcome, Stuck) and (outcome.interrupted or listed is not None):
-            listed = _with_small(listed, lambda: list_small(system, goal.term, briefly=True))
-        if listed is not None and listed.trace is not None and is_open(outcome):
-            return Answer(goal, None, False_(listed.trace), listed)
-        return Answer(goal, problem, outcome, listed)
+            return Answer(goal, None, None, refused=_told(error))
+        return Answer(goal, problem, outcome)
 
     def _opened(self, told: list[Term] | tuple[Term, ...]) -> tuple[ModuleInfo, Additions]:
         """The module with the additions of the command line and the TLC model."""
@@ -204,25 +216,6 @@ class Asker:
             return None
         module, additions = self._opened([*problem.from_model, *more])
         return problem_of(self._system(module, goal), goal, problem.typing, additions)
-
-    def _list(self, goal: Term) -> Listed | None:
-        """List the states of the TLC model.
-
-        A single search checks all properties.  If one of them is violated, each property is checked by
-        itself.
-        """
-        if self.model is None:
-            return None
-        self.status(f"listing the states of {self.model.name}")
-        if not self._listed and len(self.properties) > 1:
-            module, _ = self._opened(())
-            goals = [read_goal(module, name).term for name in self.properties]
-            found = list_model(self.model, builtin("/\\", *goals), self.budget)
-            if found.trace is None:
-                self._listed = dict.fromkeys(goals, found)
-        if goal not in self._listed:
-            self._listed[goal] = list_model(self.model, goal, self.budget)
-        return self._listed[goal]
 
 
 def _with_small(listed: Listed | None, small: Callable[[], Listed]) -> Listed:

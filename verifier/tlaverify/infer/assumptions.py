@@ -12,7 +12,7 @@ from tlaverify.evaluate.reach import Reach
 from tlaverify.evaluate.values import ORDER, Value
 from tlaverify.explain.trace import Trace, search_instance
 from tlaverify.infer.bounds import Bounds
-from tlaverify.infer.model_assumptions import any_two_meet
+from tlaverify.infer.model_assumptions import any_two_meet, instantiated
 from tlaverify.infer.problem import Problem
 from tlaverify.infer.unsaid import unsaid
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
@@ -21,8 +21,6 @@ from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.obligations.context import Fact
 from tlaverify.semantics.printing import show
-from tlaverify.semantics.program import ModuleInfo
-from tlaverify.semantics.scope import FactEntry
 from tlaverify.states.constants import are_satisfiable, small_instances
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotListed
@@ -106,13 +104,6 @@ def lacking(problem: Problem, trace: Trace) -> Iterator[Term]:
         assumed = Fact(Hypothesis(formula, necessitable=True, under=Level.CONSTANT), True)
         if _holds(problem.goal, replace(system, assumptions=(*system.assumptions, assumed))):
             yield formula
-
-
-def instantiated(module: ModuleInfo) -> dict[Term, FactEntry]:
-    """The named ASSUMEs of instantiated modules, in the words of the module that instantiates them."""
-    facts = (e for e in module.scope.names.values() if isinstance(e, FactEntry))
-    others = (e for e in facts if not (e.assumed or e.theorem or e.params))
-    return {e.statement: e for e in others if isinstance(e.statement, Term)}
 
 
 def _instantiated(system: TransitionSystem, constants: Mapping[Symbol, Value]) -> Iterator[Term]:

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final
 
-from tlaverify.infer.counting import counts_state
+from tlaverify.infer.counting import counted_sets, counts_state
 from tlaverify.infer.proof import THEOREMS, Claim, proof_module
 from tlaverify.infer.refusal import NotSearched
 from tlaverify.kernel.diagnostic import Diagnostic
@@ -27,6 +27,7 @@ from tlaverify.session.workspace import Workspace
 
 _FACTS: Final = (
     ("FS_EmptySet", "FS_Interval", "PartIsFinite", "OneElementMore"),
+    (),
     ("FS_EmptySet", "FS_Singleton", "FS_CardinalityType"),
     ("FS_AddElement", "FS_RemoveElement", "FS_Subset", "FS_CardinalityType"),
 )
@@ -34,10 +35,15 @@ _FACTS: Final = (
 the others."""
 _LONG: Final = 0.5
 """The effort for long queries."""
-_AT_ONCE: Final = 8
+_FOR_FAMILIES: Final = 0.2
+"""The effort with which each step looks for the facts about families that it needs."""
+_OF_TYPED: Final = 0.2
+"""The part of the ordinary budget that the typed encoding has in the portfolio "first"."""
+_AT_ONCE: Final = 2
 """So many steps are tried before a proof that may be given up is given up because one of them failed."""
 _NOT_TRIED: Final = Unknown("an earlier step is not proved")
 _HAS_TYPES: Final = re.compile(rf"!({THEOREMS[1]}|{THEOREMS[2]})\d*!<1>1(!<2>\d+)?\Z")
+_OF_PART: Final = re.compile(rf"!(?:{THEOREMS[1]}|{THEOREMS[2]})\d*!<1>(\d+)")
 _KEPT: Final = re.compile(rf"!{THEOREMS[2]}\d*!<1>\d+(!<2>\d+)?\Z")
 QUICK: Final = 0.05
 """The effort for a proof that is likely to fail."""
@@ -48,12 +54,14 @@ class Checked:
     """The text of the module with the proof, and the results of its obligations.
 
     module       the parsed module; the results are in the order of its theorems' obligations.
+    claim        what the text was made from.
     interrupted  whether Ctrl-C ended the run; obligations without a result are then unknown.
     """
 
     text: str
     results: tuple[Result, ...]
     module: Snapshot
+    claim: Claim
     interrupted: bool = False
 
     @property
@@ -68,9 +76,11 @@ class Desk:
     path   the path of the module with the proof; the file is not written.
     roots  the folders in which to find the modules that it extends.
     told   called with each result.
+    complete  searches proofs of the open steps; returns the text with them, or None.
     effort  the part of the prover's budget to use; below 1 if the proof is likely to fail.
     brief   whether to give up as soon as a step fails that is not about types; the others are then unknown.
-    known   earlier results by the obligation's digest and the effort, which is 0 for proved ones.  Most
+    first_pass  whether to run only the portfolio's first passes.  They prove most steps, and fail quickly.
+    known   earlier results by the obligation's digest; unproved ones also by effort and passes.  Most
             proofs that are tried one after the other differ in a few steps only.
     """
 
@@ -79,9 +89,11 @@ class Desk:
     workspace: Workspace
     prover: Prover
     told: Callable[[Result], None] = lambda _: None
+    complete: Callable[[Checked], str | None] = lambda _: None
     effort: float = 1.0
     brief: bool = False
-    known: dict[tuple[str, float], Result] = field(default_factory=dict)
+    first_pass: bool = False
+    known: dict[str | tuple[str, float, bool], Result] = field(default_factory=dict)
 
 
 def check_proof(claim: Claim, desk: Desk) -> Checked:
@@ -91,12 +103,13 @@ def check_proof(claim: Claim, desk: Desk) -> Checked:
     premise, then with other facts about finite sets.
     """
     if claim.families:
-        return _check_families(claim, desk)
+        quick = _check_families(claim, replace(desk, effort=min(desk.effort, _FOR_FAMILIES)))
+        return quick if quick.interrupted else _check_families(quick.claim, desk)
     claim = replace(claim, facts=_first_facts(claim))
-    counts = _counts(claim, [claim.system.next, *(p.formula for p in claim.parts), *_assumed(claim)])
+    counts = _is_about_sizes(claim)
     if counts and desk.effort == 1 and not claim.states:
         claim = _with_quick_facts(claim, replace(desk, effort=QUICK))
-    checked = _checked(claim, desk)
+    checked = check_once(claim, desk)
     if claim.states:
         return checked
     claim, checked = _by_action(claim, checked, desk)
@@ -109,14 +122,14 @@ def check_proof(claim: Claim, desk: Desk) -> Checked:
         again = replace(claim, parts=tuple(parts))
         again = replace(again, facts={**_first_facts(again), **claim.facts})
         if again != claim:
-            claim, checked = again, _checked(again, desk)
+            claim, checked = again, check_once(again, desk)
     if not counts:
         return checked
     for facts in _FACTS[1:]:
         if not checked.unproved or checked.interrupted:
             break
         claim = replace(claim, facts={**claim.facts, **{_step(r): facts for r in checked.unproved}})
-        checked = _checked(claim, desk)
+        checked = check_once(claim, desk)
     return checked
 
 
@@ -125,22 +138,31 @@ def _with_quick_facts(claim: Claim, desk: Desk) -> Claim:
 
     With facts that do not help, the solvers would use up their whole budget.
     """
-    open_ = {_step(r) for r in _checked(claim, desk).unproved}
+    open_ = {_step(r) for r in check_once(claim, desk).unproved}
     for facts in _FACTS[1:]:
         if open_:
             trial = replace(claim, facts={**claim.facts, **dict.fromkeys(open_, facts)})
-            left = {_step(r) for r in _checked(trial, desk).unproved}
+            left = {_step(r) for r in check_once(trial, desk).unproved}
             claim = replace(claim, facts={**claim.facts, **dict.fromkeys(open_ - left, facts)})
             open_ &= left
     return claim
 
 
-def is_proved_at_once(claim: Claim, desk: Desk) -> bool:
-    """Whether the proof needs no second try.  Raises KeyboardInterrupt after Ctrl-C."""
-    checked = _checked(replace(claim, facts=_first_facts(claim)), desk)
-    if checked.interrupted:
-        raise KeyboardInterrupt
-    return not checked.unproved
+def check_at_once(claim: Claim, desk: Desk) -> Checked:
+    """Check the proof with the first pass of the portfolio, and give up early.  Raises KeyboardInterrupt.
+
+    Only the steps that fail without them cite the ``optional`` assumptions.
+    """
+    claim, first = replace(claim, facts=_first_facts(claim)), replace(desk, brief=True, first_pass=True)
+    may_help = [a for a in claim.optional if not _counts(claim, [a]) or _is_about_sizes(claim)]
+    while True:
+        checked = check_once(claim, first)
+        if checked.interrupted:
+            raise KeyboardInterrupt
+        failed = {_step(r) for r in checked.unproved if r.verdict != _NOT_TRIED}
+        if not failed or not may_help or not failed.isdisjoint(claim.assuming):
+            return checked
+        claim = replace(claim, assuming=claim.assuming | failed)
 
 
 def _check_families(claim: Claim, desk: Desk) -> Checked:
@@ -148,17 +170,19 @@ def _check_families(claim: Claim, desk: Desk) -> Checked:
 
     Facts that a step does not need may mislead the solvers.  So unproved steps try each fact alone, and none.
     """
-    checked = _checked(claim, desk)
+    checked = check_once(claim, desk)
     for choice in range(max(map(len, claim.families.values())) + 1):
-        if not checked.unproved or checked.interrupted or desk.effort < 1:
+        if not checked.unproved or checked.interrupted:
             break
         open_ = {_full_step(r) for r in checked.unproved}
         trial = replace(claim, only={**claim.only, **dict.fromkeys(open_, choice)})
-        again = _checked(trial, desk)
+        again = check_once(trial, desk)
         left = {_full_step(r) for r in again.unproved}
         if left < open_:
             claim = replace(claim, only={**claim.only, **dict.fromkeys(open_ - left, choice)})
-            checked = again
+            checked = check_once(claim, desk)
+        if again.interrupted:
+            return replace(checked, interrupted=True)
     return checked
 
 
@@ -170,7 +194,7 @@ def _by_action(claim: Claim, checked: Checked, desk: Desk) -> tuple[Claim, Check
         return claim, checked
     names = (p.name for step, p in zip(kept, claim.parts, strict=True) if step in long)
     split = replace(claim, by_action=frozenset(names))
-    again = _checked(split, desk)
+    again = check_once(split, desk)
     if desk.effort < _LONG and not again.interrupted:
         again = _check_again(again, replace(desk, effort=_LONG))
     if again.interrupted:
@@ -190,7 +214,13 @@ def _is_cut_short(result: Result) -> bool:
 
 
 def _in_turn(places: list[int]) -> list[list[int]]:
-    return [places[i : i + _AT_ONCE] for i in range(0, len(places), _AT_ONCE)]
+    """Groups that get larger, because a proof that fails mostly does so early."""
+    groups, start = [], 0
+    while start < len(places):
+        end = start + max(_AT_ONCE, start // 2)
+        groups.append(places[start:end])
+        start = end
+    return groups
 
 
 def is_hopeless(results: Iterable[Result]) -> bool:
@@ -198,10 +228,18 @@ def is_hopeless(results: Iterable[Result]) -> bool:
     return not all(r.proved or is_about_types(r) for r in results)
 
 
-def _ends(claim: Claim, results: Iterable[Result]) -> bool:
+def _ends(claim: Claim, results: Iterable[Result], desk: Desk) -> bool:
     """Whether a brief check ends with these results.  Long queries about single actions are tried again with
     more effort."""
+    if desk.first_pass:
+        return not all(r.proved for r in results)
     return is_hopeless(r for r in results if not (claim.by_action and _is_cut_short(r)))
+
+
+def failed_parts(checked: Checked) -> set[int]:
+    """The positions, from 0, of the invariant's parts with a step that was tried in vain."""
+    found = (_OF_PART.search(r.step) for r in checked.unproved if r.verdict != _NOT_TRIED)
+    return {int(match[1]) - 1 for match in found if match}
 
 
 def is_about_types(result: Result) -> bool:
@@ -216,7 +254,8 @@ def _check_again(checked: Checked, desk: Desk) -> Checked:
     results = list(checked.results)
     try:
         for group in _in_turn(places) if desk.brief else [places]:
-            for number, result in desk.prover.results([Goal(obligations[i]) for i in group], _options(desk)):
+            goals = [Goal(obligations[i]) for i in group]
+            for number, result in desk.prover.results(goals, options_of(desk)):
                 results[group[number]] = result
             if desk.brief and is_hopeless(results[i] for i in group):
                 break
@@ -225,11 +264,18 @@ def _check_again(checked: Checked, desk: Desk) -> Checked:
     return replace(checked, results=tuple(results))
 
 
-def _options(desk: Desk) -> Options:
+def options_of(desk: Desk, sizes: bool = True) -> Options:
+    """The prover's options for the desk's effort; ``sizes`` says whether cardinalities may matter."""
     options = desk.prover.options
     if desk.effort == 1:
         return options
-    return replace(options, budget=desk.effort * options.budget, refuter="")
+    options = replace(options, refuter="")
+    if not desk.first_pass or "z3" not in options.solvers or options.encodings is not None:
+        return replace(options, budget=desk.effort * options.budget)
+    first = replace(options, portfolio="first")
+    if sizes:  # the pass for cardinalities needs its whole budget, which is small
+        return first
+    return replace(first, budget=desk.effort * options.budget / _OF_TYPED, encodings=("typed-def",))
 
 
 def _first_facts(claim: Claim) -> dict[str, tuple[str, ...]]:
@@ -258,6 +304,13 @@ def _assumed(claim: Claim) -> list[Term]:
     return [s for s in found if isinstance(s, Term)]
 
 
+def _is_about_sizes(claim: Claim) -> bool:
+    """Whether the proof may need facts about finite sets.  An assumption that a set is finite needs none."""
+    system = claim.system
+    sizes = (a for a in _assumed(claim) if any(counted_sets(a, system.definitions)))
+    return _counts(claim, [system.init, system.next, *(p.formula for p in claim.parts), *sizes])
+
+
 def _counts(claim: Claim, terms: Iterable[Term]) -> bool:
     """Whether the terms mention cardinalities or finiteness."""
     names = {s.name for s in symbols_in(builtin("/\\", *terms), claim.system.definitions)}
@@ -276,14 +329,19 @@ def _full_step(result: Result) -> str:
 
 def _known(obligation: Obligation, digest: str, desk: Desk) -> Result | None:
     """The earlier result for the same statement; None if there is none, or only one with another effort."""
-    found = desk.known.get((digest, 0.0)) or desk.known.get((digest, desk.effort))
+    found = desk.known.get(digest) or desk.known.get((digest, desk.effort, desk.first_pass))
     if found is None:
         return None
     return result_for(obligation, found.verdict, found.attempts, work=found.work)
 
 
-def _checked(claim: Claim, desk: Desk) -> Checked:
-    text = proof_module(claim, desk.path.stem)
+def check_once(claim: Claim, desk: Desk) -> Checked:
+    """Write the proof and check it as it is.  Raises NotSearched if its text cannot be read."""
+    return check_text(proof_module(claim, desk.path.stem), claim, desk)
+
+
+def check_text(text: str, claim: Claim, desk: Desk) -> Checked:
+    """Like ``check_once``, for the text of a proof of the claim."""
     snapshot = desk.workspace.change(desk.path, text, desk.roots)
     obligations = [o for t in snapshot.theorems.values() for o in t.obligations]
     wrong = [*snapshot.diagnostics, *(d for t in snapshot.theorems.values() for d in t.diagnostics)]
@@ -297,29 +355,32 @@ def _checked(claim: Claim, desk: Desk) -> Checked:
     results = {i: r for i, o in enumerate(obligations) if (r := _known(o, digests[i], desk)) is not None}
     todo = [i for i, _ in enumerate(obligations) if i not in results]
     groups, left = [todo], _NOT_TRIED
+    options = options_of(desk, bool(claim.counted or claim.facts) or _is_about_sizes(claim))
     if claim.states:
         groups = _in_turn(todo)
     elif desk.brief:  # that each action preserves the property is what fails most often
         first = [i for i in todo if _KEPT.search(obligations[i].step)]
         groups = [*_in_turn(first), [i for i in todo if i not in first]]
-        groups = [] if _ends(claim, results.values()) else groups
+        groups = [] if _ends(claim, results.values(), desk) else groups
     try:
         for number in list(results):
             known = results.pop(number)  # after Ctrl-C, it counts as not checked
             told(known)
             results[number] = known
         for group in groups:
-            for number, result in desk.prover.results([Goal(obligations[i]) for i in group], _options(desk)):
+            goals = [Goal(obligations[i]) for i in group]
+            for number, result in desk.prover.results(goals, options):
                 results[group[number]] = result
                 if result.verdict != Unknown("interrupted"):
-                    desk.known[digests[group[number]], 0.0 if result.proved else desk.effort] = result
+                    digest = digests[group[number]]
+                    desk.known[digest if result.proved else (digest, desk.effort, desk.first_pass)] = result
                 told(result)
             if claim.states and not all(results[i].proved for i in group):
                 break
-            if desk.brief and _ends(claim, (results[i] for i in group)):
+            if desk.brief and _ends(claim, (results[i] for i in group), desk):
                 break
     except KeyboardInterrupt:
         left = Unknown("interrupted")
     found = tuple(results.get(i) or result_for(o, left) for i, o in enumerate(obligations))
     interrupted = any(r.verdict == Unknown("interrupted") for r in found)
-    return Checked(text, found, snapshot, interrupted)
+    return Checked(text, found, snapshot, claim, interrupted)

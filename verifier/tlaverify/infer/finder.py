@@ -9,6 +9,7 @@ from typing import Final
 
 from tlaverify.explain.counterexample import Counterexample
 from tlaverify.infer.admit import Vocabulary
+from tlaverify.infer.conjuncts import formulas_of_conjuncts
 from tlaverify.infer.elements import formulas_of_elements, has_sets_of_functions
 from tlaverify.infer.equations import formulas_of_equations
 from tlaverify.infer.families import families_in, formulas_of_families
@@ -25,19 +26,28 @@ from tlaverify.infer.sequences import formulas_of_common_elements, formulas_of_s
 from tlaverify.infer.support import Argument, argue
 from tlaverify.infer.tiers import Tier, tiers
 from tlaverify.infer.types import INDICES
+from tlaverify.infer.units import Units
 from tlaverify.infer.variants import numerals_in, with_numerals
-from tlaverify.infer.vocabulary import constant_relations, formulas_of_text, formulas_of_types
+from tlaverify.infer.vocabulary import (
+    constant_relations,
+    formulas_of_text,
+    formulas_of_types,
+    relations_of_subsets,
+)
 from tlaverify.infer.written import inductive_together, written_lemmas
 from tlaverify.kernel.term import Term, is_builtin_of, ref
 from tlaverify.states.explore import State
 from tlaverify.states.instance import Instance
+from tlaverify.states.problems import NotListed
 from tlaverify.systems.opened import opened
 
 _TRIALS: Final = 200
 _LESS: Final = 1200
 """The number of states that are listed of instances that only test the result."""
 _MOST_INSTANCES: Final = 700
-_STEPS: Final = 60_000
+_STEPS: Final = 40_000
+_OTHERS: Final = 5
+"""The first instances may take so many times ``_STEPS`` if there is one to search already."""
 _FOR_LOGS: Final = 1_000
 """The largest number of ground instances of an atom in a system with replicated logs: for each server, index
 and term."""
@@ -48,31 +58,53 @@ _GROUNDED: Final = 20_000_000
 only test the result."""
 
 
+def needs_lemmas(instances: Instances) -> bool:
+    """Whether the goal has a counterexample to induction in the smallest instance.  Raises Violated."""
+    problem = instances.problem
+    try:
+        sample = instances.smallest() if len(problem.typing.types) == len(problem.system.variables) else None
+        return sample is not None and not _induction(problem, sample, _STEPS).preserves((), None)
+    except (NotListed, *TOO_LARGE):
+        return False
+
+
+def _induction(problem: Problem, sample: Sample, steps: int) -> Induction:
+    return Induction(sample, problem.typing.types, problem.searched, steps, problem.typing.frozen)
+
+
 class Finder:
-    """Searches one problem; ``budget`` multiplies the limits of the search."""
+    """Searches one problem; ``budget`` multiplies the limits of the search.
+
+    written_in  instances in which only the module's own predicates are tried; None for the whole search.
+    """
 
     def __init__(
-        self, problem: Problem, told: Callable[[str], None] = lambda _: None, budget: float = 1.0
+        self, problem: Problem, told: Callable[[str], None] = lambda _: None, budget: float = 1.0,
+        written_in: Instances | None = None,
     ) -> None:
         self.problem: Final = problem
-        self.instances: Final = Instances(problem)
+        self.instances: Final = written_in or Instances(problem)
+        self._steps: Final = _STEPS if written_in else _GROUNDED
         self.told: Final = told
         self.inductions: Final = self._first_inductions()
         self._passed: Final[list[Sample]] = []
         samples = [i.sample for i in self.inductions]
-        trials = [self._trials(i) for i in self.inductions]
+        trials = [[] if written_in else self._trials(i) for i in self.inductions]
         self._tiers: list[Tier] = []
         self._tier = 0
-        held = self.instances.larger() if self.instances.logs else []
-        if held:
-            self.vocabulary = Vocabulary([*samples, *held], [*trials, *([] for _ in held)], _FOR_LOGS)
+        logs = self.instances.logs
+        held = self.instances.larger() if logs else self.instances.smaller()
+        trials += [[] for _ in held]
+        if logs:
+            self.vocabulary = Vocabulary([*samples, *held], trials, _FOR_LOGS)
             self._add_for_logs(samples[0].instance)
         else:
-            self.vocabulary = Vocabulary(samples, trials)
-            self._add(samples)
+            self.vocabulary = Vocabulary([*samples, *held], trials)
+            if not written_in:
+                self._add(samples)
         written = written_lemmas(problem, self.vocabulary, [*samples, *held])
         self.search: Final = Search(
-            self.inductions, self._wider, written=written, budget=budget, held=held, causes=bool(held)
+            self.inductions, self._wider, written=written, budget=budget, held=held, causes=logs
         )
         self.search.restart(inductive_together(self.inductions, written))
 
@@ -81,11 +113,14 @@ class Finder:
         problem, system = self.problem, self.problem.system
         texts = (system.next, problem.searched, *problem.additions.hints)
         types = problem.typing.types
-        self.vocabulary.add(formulas_of_types(system, types, ()), 0)
-        self.vocabulary.add(formulas_of_sequences(system, types), 0)
+        of_types = [*formulas_of_types(system, types, ()), *formulas_of_sequences(system, types)]
+        self.vocabulary.add(filter(Units(problem).agree, of_types), 0)
         self.vocabulary.add(formulas_of_text(system, texts, types), 0)
         self.vocabulary.relate(constant_relations(system, texts, types))
+        self.vocabulary.relate(relations_of_subsets(of_types))
+        self.vocabulary.add(of_types, 1)
         self.vocabulary.add(formulas_of_text(system, texts, types, variants=True), 1)
+        self.vocabulary.add(formulas_of_conjuncts(system, types), 1)
         self.vocabulary.add(formulas_of_numbers(system, texts, types), 1)
         shapes, numerals = Shapes(system.definitions), numerals_in(system, (system.init, *texts))
         for formula in list(formulas_of_types(system, types, ())):
@@ -107,6 +142,8 @@ class Finder:
             *formulas_of_sequences(system, types, INDICES),
             *formulas_of_common_elements(system, types, INDICES),
         ]
+        units = Units(self.problem)
+        formulas = list(units.with_indices(filter(units.agree, formulas)))
         self.vocabulary.add(formulas, 0)
         self.vocabulary.add(formulas_of_families(formulas, families_in(instance), instance), 0)
 
@@ -199,14 +236,14 @@ class Finder:
     def _first_inductions(self) -> list[Induction]:
         """The instances whose steps can be searched.  Raises DiagnosticError if there is none."""
         samples = self.instances.first()
-        out = []
+        out: list[Induction] = []
         for sample in samples:
             try:
-                out.append(self._induction(sample))
+                out.append(self._induction(sample, _STEPS * _OTHERS if out else self._steps))
             except TOO_LARGE:
                 continue
         if not out:
-            raise refusal(self.problem, samples[-1], _GROUNDED)
+            raise refusal(self.problem, samples[-1], self._steps)
         return out
 
     def _others(self) -> Iterator[Sample]:
@@ -222,8 +259,7 @@ class Finder:
         return (s for size in sizes if (s := aside.sample(size, _LESS)) is not None)
 
     def _induction(self, sample: Sample, steps: int = _GROUNDED) -> Induction:
-        typing = self.problem.typing
-        return Induction(sample, typing.types, self.problem.searched, steps, typing.frozen)
+        return _induction(self.problem, sample, steps)
 
     def _trials(self, induction: Induction) -> list[State]:
         """States to compare formulas in: reachable ones, and random ones that are probably unreachable."""

@@ -43,10 +43,14 @@ class Generaliser:
         ``<<a, b>> \\in Link``, state all relations between the elements.  Then the lemma is weakened while it
         stays true in all samples: relations are dropped, and new variables replace single occurrences.
         """
-        first = _opened(sample, row, cover)
-        if first.key not in self._known:
-            self._known[first.key] = self._general(first) if self.holds(first) else None
-        return self._known[first.key]
+        cover = tuple(cover)
+        ground = sample, cover, row & sum(1 << bit for bit in cover)
+        if ground not in self._known:
+            first = _opened(sample, row, cover)
+            if first.key not in self._known:
+                self._known[first.key] = self._general(first) if self.holds(first) else None
+            self._known[ground] = self._known[first.key]
+        return self._known[ground]
 
     def refutation(
         self, sample: Sample, row: int, chosen: Sequence[int], others: Iterable[int]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import random
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from itertools import chain
 from typing import Final
@@ -12,18 +12,15 @@ from tlaverify.encodings.finite.circuit import Lit
 from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.step import Step
 from tlaverify.evaluate.show import explicit
-from tlaverify.explain.solve import Solver
 from tlaverify.infer.lemma import Lemma
 from tlaverify.infer.sample import Sample, ones
-from tlaverify.infer.steps import Unclear, parts_of_step
-from tlaverify.kernel.mentions import mentions_next
+from tlaverify.infer.sat import SatSolver
+from tlaverify.infer.steps import Unclear, Values, changes_only_others, parts_of_step
+from tlaverify.infer.symmetry import representatives, symmetric_values
+from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.states.explore import State
 from tlaverify.states.problems import NotListed
-
-_BUDGET: Final = 200_000_000
-"""The resource limit of each query, in Z3's units."""
-
 
 _SHARES: Final = (0.1, 0.3, 0.5, 0.7, 0.9)
 """The shares of the circuit's inputs that are true in random states."""
@@ -46,6 +43,7 @@ class Induction:
     ) -> None:
         system = sample.instance.system
         self.sample: Final = sample
+        self._stated: Final = goal
         self._step: Final = Step(
             sample.instance.constants,
             types,
@@ -55,18 +53,24 @@ class Induction:
             steps,
             sample.longest,
         )
-        step = self._step.formula(system.next)
+        circuit, classes = self._step.circuit, symmetric_values(sample.instance, goal)
+        cases = {a.closed: representatives(sample.instance, a, classes) for a in system.actions}
+        actions: dict[Term | None, Lit] = {
+            action: circuit.or_([self._step.formula(*case).holds for case in own])
+            for action, own in cases.items()
+        }
+        actions[None] = circuit.or_(actions.values())
         before, after = self._step.formula(goal), self._step.formula(goal, after=True)
         true = [-self._step.formula(fact).fails for fact in known]
-        asserted = [step.holds, *([] if sample.longest else [before.holds]), *true]
-        self._solver: Final = Solver(self._step.circuit, asserted, _BUDGET, cores=True)
+        asserted = [*([] if sample.longest else [before.holds]), *true]
+        self._solver: Final = SatSolver(circuit, asserted)
         self._literals: Final[dict[tuple[int, bool], Lit]] = {}
         self._assume: Final[dict[Lemma, Lit]] = {}
         self._goal: Final = [self._switch(before.holds)] if sample.longest else []
         self._fails: Final[dict[Lemma | None, Lit]] = {None: after.fails}
         self._deny: Final[dict[Lemma | None, Lit]] = {None: self._switch(after.fails)}
         self._true: Final[dict[Lit, Lit]] = {}
-        self._actions: Final[dict[Term, Lit]] = {}
+        self._actions: Final = {action: self._switch(holds) for action, holds in actions.items()}
         self._cores: Final[dict[tuple[Lemma | None, Term | None], list[frozenset[Lemma]]]] = {}
         self._model: frozenset[Lit] = frozenset()
         self._typed: Sample | None = None
@@ -90,7 +94,7 @@ class Induction:
         """Whether no step from a state in which the lemmas hold makes ``target`` false; None stands for the
         goal.
 
-        action  a formula that the step must satisfy; None if it can be any step.
+        action  an action of the system, with its parameters bound; None if it can be any step.
         goal    whether the goal holds before the step, too.  It always does if the sample has no ``longest``.
         """
         lemmas = list(lemmas)
@@ -101,7 +105,8 @@ class Induction:
                 self._install(lemma)
         self.work += self.size
         switches = {self._assume[x]: x for x in lemmas}
-        if self._solver.satisfiable([*switches, self._deny[target], *self._is(action), *self._goal * goal]):
+        assumed = [self._deny[target], *switches, self._actions[action], *self._goal * goal]
+        if self._solver.satisfiable(assumed, sparse=True):
             return False
         core = self._solver.core()
         if core is not None and goal:
@@ -114,13 +119,11 @@ class Induction:
 
         None if it is unclear which part of the next-state relation that step is.
         """
-        read = self._step.read(self._model)
         instance = self.sample.instance
-        after = tuple(explicit(read.next_state[v]) for v in instance.system.variables)
         guards: list[Lit] = []
         changes: list[Lit] = []
         try:
-            for term, values in parts_of_step(instance, state, after, instance.system.next):
+            for term, values in self._parts(state):
                 given = {s: v for s, v in values.items() if s in term.free}
                 later = mentions_next(term, instance.system.definitions)
                 (changes if later else guards).append(self._step.formula(term, given).holds)
@@ -129,6 +132,26 @@ class Induction:
         circuit = self._step.circuit
         right = circuit.and_([*changes, -self._fails[target]])
         return self._switch(circuit.or_([*(-g for g in guards), right]))
+
+    def slice(self, state: State, target: Lemma | None) -> frozenset[Symbol]:
+        """The variables that decide whether the step from the last state found breaks ``target``.
+
+        Source: W. Schultz et al., "Scalable, interpretable distributed protocol verification by inductive
+        proof slicing", 2024.
+        """
+        system = self.sample.instance.system
+        stated = [self._stated] if target is None else [x.atom.term for x in target.literals]
+        own = {v for term in stated for v in variables_in(term, system.definitions)}
+        try:
+            parts = [term for term, _ in self._parts(state) if not changes_only_others(term, own)]
+        except (Unclear, NotListed):
+            return frozenset(system.variables)
+        return frozenset(own.union(*(variables_in(term, system.definitions) for term in parts)))
+
+    def _parts(self, state: State) -> list[tuple[Term, Values]]:
+        instance, read = self.sample.instance, self._step.read(self._model)
+        after = tuple(explicit(read.next_state[v]) for v in instance.system.variables)
+        return parts_of_step(instance, state, after, instance.system.next)
 
     def causes(self, fault: Lit, row: int, usable: int, tries: int) -> list[int]:
         """Small sets of atoms whose values in a state make its step break a lemma.
@@ -179,13 +202,6 @@ class Induction:
             else:
                 left = [x for x in left if x in found]
         return sure
-
-    def _is(self, action: Term | None) -> Iterator[Lit]:
-        """The inputs that make the step one of this action."""
-        if action is not None:
-            if action not in self._actions:
-                self._actions[action] = self._switch(self._step.formula(action).holds)
-            yield self._actions[action]
 
     def needed(
         self, lemmas: Sequence[Lemma], target: Lemma | None, action: Term | None = None
@@ -298,7 +314,7 @@ class Induction:
     def _switch(self, literal: Lit) -> Lit:
         """A new input that implies the literal."""
         switch = self._step.circuit.new_input()
-        self._solver.require([self._step.circuit.or_((-switch, literal))])
+        self._solver.require(-switch, literal)
         return switch
 
 

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
+from functools import cached_property
 from typing import Final
 
 from tlaverify.evaluate.reach import Reach
 from tlaverify.evaluate.values import Boolean, Value
 from tlaverify.explain.counterexample import Counterexample
-from tlaverify.explain.trace import Trace, search_instance
+from tlaverify.explain.trace import Search, Trace, search_instance
 from tlaverify.infer.bounds import Bounds, numbers_in
 from tlaverify.infer.families import has_replicated_logs
 from tlaverify.infer.problem import Problem
@@ -22,6 +23,7 @@ from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Kind, Num, Symbol, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.states.constants import small_instances
 from tlaverify.states.instance import Instance
+from tlaverify.states.modelled import Modelled
 from tlaverify.states.problems import NotListed
 from tlaverify.systems.opened import opened
 
@@ -31,6 +33,7 @@ _MOST_WRITTEN: Final = 1_000
 """The largest number that is taken from a counterexample."""
 _SOME: Final = 2500
 """The number of states that are listed of an instance that only tests whether lemmas are true."""
+_FEW: Final = 300
 _ANY_LENGTH: Final = 1_000_000
 _FOR_LOGS: Final = 3
 """How many times as many states are listed of systems that replicate sequences, because short sequences show
@@ -91,6 +94,7 @@ class Instances:
         self._lowest: Final = self._least()
         self._made: Final[dict[Size, Sample | None]] = {}
         self._seen: Final[set[tuple[object, ...]]] = set()
+        self._partial: Final[dict[tuple[object, ...], Search]] = {}
         self._used: frozenset[Symbol] = frozenset(problem.system.constants)
         self.largest = Size((), 2)
         self.refused: NotListed | None = None
@@ -104,8 +108,7 @@ class Instances:
 
         Raises Violated if the goal is false in one of them, and NotListed if no instance has states.
         """
-        small = self._smallest()
-        best = self._grown(small)
+        best = self._grown(self._small)
         if self.logs:
             self.largest = best
             found = self.sample(best)
@@ -131,10 +134,23 @@ class Instances:
             raise self.refused or NotListed("no small instance has a state", self.problem.system.place)
         return samples
 
+    def smallest(self) -> Sample | None:
+        """The states of the smallest instance that ``first`` looks at.  Raises as ``first`` does."""
+        return self.sample(self._small)
+
+    @cached_property
+    def _small(self) -> Size:
+        return self._smallest()
+
     @property
     def extent(self) -> tuple[tuple[Symbol, int], ...]:
         """The sizes of the sets, and the numbers, in the largest instance."""
         return tuple((s, n) for s, n in self.largest.sets if s not in self._either)
+    def smaller(self) -> list[Sample]:
+        """The states of instances with a single element in one set: "not for all" is often false there."""
+        sizes = (self._small.with_set(s, 1) for s, _ in self._small.sets if s in self._sets)
+        return [s for size in sizes if size not in self._made and (s := self.sample(size, _FEW)) is not None]
+
     def larger(self) -> list[Sample]:
         """Some states of larger instances: lemmas that are true in small ones by chance are false there."""
         size = self.largest
@@ -168,7 +184,9 @@ class Instances:
         read = symbols_in(self.problem.system.next, self.problem.system.definitions)
         numbers = {s: v for s, v in constants.items() if isinstance(v, int)}
         # a number that only the initial states have is the least one, which leaves room for others
-        self._first = {s for s in numbers if self._longest and s not in read and s not in ends}
+        examples = self.problem.system.examples if isinstance(self.problem.system, Modelled) else {}
+        initial = (s for s in numbers if s not in read and s not in ends)
+        self._first = {s for s in initial if self._longest or examples.get(s) == 0}
         sizes |= {s: n if s in ends else int(s not in self._first) for s, n in numbers.items()}
         self._open = {s for s in sizes if s in self._sets or s in ends}
         self._either = [s for s, v in constants.items() if isinstance(v, Boolean | str)]
@@ -233,6 +251,8 @@ class Instances:
             open_.append(None)
         if self._longest:
             open_.append("longest")
+        if (start := self.sample(size)) is not None and not start.complete:
+            return size
         while open_:
             for symbol in list(open_):
                 wider = self._raised(size, symbol)
@@ -244,8 +264,8 @@ class Instances:
         return size
 
     def _tried(self, size: Size) -> Sample | None:
-        """The sample of this size; None if a system that replicates sequences has too many states."""
-        if not size.longest or size in self._made:
+        """The sample of this size; None if it has too many states."""
+        if size in self._made:
             return self.sample(size)
         found = self._sampled(size, self.limit, partly=False)
         if found is not None:
@@ -325,8 +345,12 @@ class Instances:
         if key in self._seen:
             return None
         self._seen.add(key)
-        instance = Instance(system, constants, reach=Reach(bounds.wider or None, reach), in_order=True)
-        search = search_instance(self.problem.goal, instance, limit, bounds)
+        search = self._partial.pop(key, None)
+        if search is None:
+            made = Instance(system, constants, reach=Reach(bounds.wider or None, reach), in_order=True)
+            search = search_instance(self.problem.goal, made, limit, bounds)
+        instance = search.instance
+        assert instance is not None
         if search.trace is not None:
             raise Violated(search.trace)
         if search.doubtful is not None:  # another instance may violate the goal without doubt
@@ -339,6 +363,7 @@ class Instances:
         states = reached.states
         if not reached.complete and not partly:
             self._seen.discard(key)
+            self._partial[key] = search
             return None
         if longest and not reached.complete:
             states = spread(instance, limit, bounds)

@@ -17,11 +17,10 @@ from tlaverify.infer.problem import Problem
 from tlaverify.infer.types import Typing
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.schedule.portfolio import probing
 from tlaverify.session.prove import Prover
 from tlaverify.systems.opened import opened
 from tlaverify.systems.questions import induction
-
-__all__ = ["kept_types"]
 
 _BUDGET: Final = 0.3
 """The part of the prover's budget for each query."""
@@ -41,6 +40,23 @@ def kept_types(problem: Problem, prover: Prover) -> Typing:
     open_ = {o.id.rpartition("/")[2] for o in _unproved(single, prover)}
     kept = [fact for i, fact in enumerate(facts) if str(i) not in open_]
     return replace(typing, formula=builtin("/\\", typing.formula, *kept)) if kept else typing
+
+
+def with_inductive(problem: Problem, facts: Sequence[Term], prover: Prover) -> Typing | None:
+    """The type invariant with the inductive ones among the facts; None if it is still not inductive."""
+    typing = problem.typing
+    while facts:
+        stronger = typing.with_frozen(tuple(facts))
+        steps = _unproved(induction(problem.system, stronger.formula), prover)
+        if not steps:
+            return stronger
+        if _unproved([_about(step, typing.formula, "types") for step in steps], prover):
+            break
+        kept = [f for f in facts if not _unproved([_about(step, f, "fact") for step in steps], prover)]
+        if kept == facts:
+            break
+        facts = kept
+    return None
 
 
 def _domains(problem: Problem, types: Mapping[Symbol, Term]) -> Iterator[Term]:
@@ -72,4 +88,5 @@ def _about(step: Obligation, formula: Term, name: str) -> Obligation:
 
 def _unproved(obligations: Sequence[Obligation], prover: Prover) -> list[Obligation]:
     options = replace(prover.options, budget=_BUDGET * prover.options.budget, refuter="", parts=False)
+    options = probing(options)
     return [o for o, holds in zip(obligations, prover.proved(obligations, options), strict=True) if not holds]

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from itertools import permutations, product
 from typing import Any, Final
 
 from tlaverify.infer.atoms import Atom
 from tlaverify.infer.sample import Sample, ones
+from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.term import Term
 
 _OPEN: Final = object()
@@ -65,16 +65,19 @@ class Lemma:
             Literal(x.atom, tuple(place[v] for v in x.variables), x.positive) for x in literals
         )
         self.key: Final = self._key()
+        self._hash: Final = hash(self.key)
         self._instances: Final[dict[Sample, list[tuple[int, int]]]] = {}
 
     def __hash__(self) -> int:
-        return hash(self.key)
+        return self._hash
 
     def __eq__(self, other: object) -> bool:
         return isinstance(other, Lemma) and self.key == other.key
 
     def _key(self) -> tuple[Any, ...]:
-        names = [repr(s) for s in self.sorts]
+        uses = [(v, (x.atom.index, i, x.positive)) for x in self.literals for i, v in enumerate(x.variables)]
+        # only variables that stand in the same places can be exchanged
+        names = [f"{s!r} {sorted(p for v, p in uses if v == n)}" for n, s in enumerate(self.sorts)]
         order = sorted(range(len(names)), key=lambda i: names[i])
         blocks: dict[str, list[int]] = {}
         for i in order:
@@ -104,7 +107,7 @@ class Lemma:
             )
             if best is None or key < best:
                 best = key
-        return (tuple(names[i] for i in order), *(best or ()))
+        return (tuple(repr(self.sorts[i]) for i in order), *(best or ()))
 
     @property
     def weight(self) -> tuple[float, int, str]:
@@ -174,6 +177,9 @@ class Lemma:
 
     def holds_in(self, sample: Sample) -> bool:
         """Whether the lemma is true in all states of the sample."""
+        used = {v for x in self.literals for v in x.variables}
+        if len(used) == len(self.sorts) and sample not in self._instances:
+            return self.violation(sample) is None  # most candidates are false, and never need all instances
         for true, false in self.instances(sample):
             states = sample.all
             for bit in ones(true):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.explain.trace import Trace, find_trace, search_instance
@@ -18,7 +18,7 @@ from tlaverify.systems.system import TransitionSystem
 
 _STATES: Final = 10_000
 _FEW: Final = 500
-"""The number of states that are listed first, so that there is an answer if the rest takes too long."""
+"""The number of states that are listed first.  A quick proof makes the others unnecessary."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,10 +65,10 @@ class Listed:
         return f"the model in {self.model}" + (f", where {' and '.join(but)}" if but else "")
 
 
-def list_model(model: TlcModel, goal: Term, budget: float = 1.0) -> Listed:
+def list_model(model: TlcModel, goal: Term, budget: float = 1.0, briefly: bool = False) -> Listed:
     """List the states of the TLC model as TLC does, with its constraints and replaced definitions.
 
-    Raises KeyboardInterrupt if Ctrl-C ends it before there are any.
+    briefly  whether to list only a few states.  After Ctrl-C, the result has those seen so far.
     """
     configuration = model.configuration
     limited = (*configuration.named("constraints"), *configuration.named("action_constraints"))
@@ -79,29 +79,27 @@ def list_model(model: TlcModel, goal: Term, budget: float = 1.0) -> Listed:
     except DiagnosticError as error:
         return Listed(model.name, refused=error.diagnostics[0].message)
 
+    seen = 0
+
     def keep(state: State) -> bool:
-        return all(found.instance.call(k, state) for k in kept)
+        nonlocal seen
+        within = all(found.instance.call(k, state) for k in kept)
+        seen += within
+        return within
 
     def allow(state: State, after: State) -> bool:
         return all(
             found.instance.call(a, *((state, after) if _is_action(a) else (state,))) for a in allowed
         )
 
-    def listed(limit: int) -> Listed:
-        search = search_instance(
-            goal, found.instance, limit, keep if kept else None, allow if allowed else None
-        )
-        count = len(search.reached.states) if search.reached else 0
-        trace = search.trace or search.doubtful
-        return Listed(model.name, count, search.complete, trace, model.replaced, limited, search.refused)
-
-    first = listed(_FEW)
-    if first.complete or first.trace is not None or first.refused:
-        return first
+    limit = _FEW if briefly else max(_FEW, int(_STATES * budget))
     try:
-        return listed(int(_STATES * budget))
-    except KeyboardInterrupt:
-        return replace(first, interrupted=True)
+        search = search_instance(goal, found.instance, limit, keep, allow if allowed else None)
+    except KeyboardInterrupt:  # the goal may not have been evaluated in the last state
+        return Listed(model.name, max(0, seen - 1), False, None, model.replaced, limited, interrupted=True)
+    count = len(search.reached.states) if search.reached else 0
+    trace = search.trace or search.doubtful
+    return Listed(model.name, count, search.complete, trace, model.replaced, limited, search.refused)
 
 
 def _is_action(predicate: Callable[..., bool]) -> bool:

@@ -17,6 +17,8 @@ from tlaverify.infer.unsaid import IS_FINITE
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Str, Symbol, Term, builtin, ref
+from tlaverify.semantics.program import ModuleInfo
+from tlaverify.semantics.scope import FactEntry
 from tlaverify.states.modelled import Modelled
 from tlaverify.states.sorts import Sort, sorts_of
 from tlaverify.systems.system import TransitionSystem
@@ -33,11 +35,19 @@ def model_assumptions(system: Modelled, goal: Term) -> list[Term]:
     statements = [f.hypothesis.statement for f in system.assumptions]
     said = {part for s in statements if isinstance(s, Term) for part in subterms(s)}
     found = [*_types(system, examples), *_operators(system, goal), *_relations(system, examples)]
+    found += [f for f in instantiated(system.module) if holds_in_model(system, f)]
     predicates = (ref(s) for s in system.own if not s.arity)  # they may become lemmas
     if any(s.name == "Cardinality" for p in predicates for s in symbols_in(p, system.definitions)):
         sets = (c for c, v in examples.items() if isinstance(v, frozenset))
         found += [Apply(IS_FINITE, (ref(c),)) for c in sets]
     return [f for f in dict.fromkeys(found) if f not in said]
+
+
+def instantiated(module: ModuleInfo) -> dict[Term, FactEntry]:
+    """The named ASSUMEs of instantiated modules, in the words of the module that instantiates them."""
+    facts = (e for e in module.scope.names.values() if isinstance(e, FactEntry))
+    others = (e for e in facts if not (e.assumed or e.theorem or e.params))
+    return {e.statement: e for e in others if isinstance(e.statement, Term)}
 
 
 def choices(system: TransitionSystem, trace: Trace | None = None) -> list[Term]:
@@ -79,8 +89,25 @@ def _types(system: Modelled, examples: dict[Symbol, Value]) -> Iterator[Term]:
                 yield builtin("\\subseteq", term, builtin("Nat"))
             elif all(isinstance(e, frozenset) for e in value):
                 yield from _family(system, constant, value, examples)
+            elif all(isinstance(e, tuple) and len(e) == 2 for e in value):
+                yield from _graph(system, constant, examples)
         elif isinstance(value, FiniteFunction):
             yield from _function(constant, value, examples)
+
+
+def _graph(system: Modelled, edges: Symbol, examples: dict[Symbol, Value]) -> Iterator[Term]:
+    r"""That the edges connect the nodes of a constant set, go both ways, and are no loops, if it is so."""
+    names = [Symbol(free_name(n, system.module.scope.names), Kind.BOUND) for n in "ab"]
+    a, b = map(ref, names)
+    ab, ba = (builtin("\\in", builtin("<<>>", *pair), ref(edges)) for pair in ((a, b), (b, a)))
+    for nodes in (ref(c) for c, v in examples.items() if isinstance(v, frozenset)):
+        within = builtin("\\subseteq", ref(edges), builtin("\\X", nodes, nodes))
+        if holds_in_model(system, within):
+            bounds = tuple(Bound(name, nodes) for name in names)
+            results = (ba, builtin("~", builtin("=", a, b)))
+            facts = (Bind(Binder.FORALL, bounds, builtin("=>", ab, result)) for result in results)
+            yield from (within, *(f for f in facts if holds_in_model(system, f)))
+            return
 
 
 def _function(constant: Symbol, value: FiniteFunction, examples: dict[Symbol, Value]) -> Iterator[Term]:
@@ -90,6 +117,8 @@ def _function(constant: Symbol, value: FiniteFunction, examples: dict[Symbol, Va
     if arguments is None:
         return
     values = frozenset(pairs(value).values())
+    if all(isinstance(v, int) and v >= 0 for v in values):
+        yield builtin("\\in", ref(constant), builtin("[->]", ref(arguments), builtin("Nat")))
     members = [v for v in values if isinstance(v, frozenset)]
     for other, elements in sets:
         if values <= elements:

@@ -54,7 +54,7 @@ class _Reader:
     """Finds integer terms in formulas, and the constants that are compared with integers."""
 
     def __init__(self, system: TransitionSystem) -> None:
-        self._definitions = system.definitions
+        self._definitions = system.own
         self._seen: set[Term] = set()
 
     def read_all(self, texts: Sequence[Term]) -> Iterator[Formula]:

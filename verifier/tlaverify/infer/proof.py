@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
@@ -11,8 +11,20 @@ from tlaverify.infer.additions import Additions
 from tlaverify.infer.counting import HELPERS
 from tlaverify.infer.names import free_name
 from tlaverify.kernel.mentions import reached, symbols_in
-from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term
+from tlaverify.kernel.rewrite import substitute, subterms
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    negation,
+    ref,
+)
 from tlaverify.semantics.naming import NamesAt
 from tlaverify.semantics.printing import called, show
 from tlaverify.systems.system import TransitionSystem
@@ -51,7 +63,9 @@ class Claim:
     """What to prove: ``parts[0]`` is the type invariant, ``parts[1]`` the property.
 
     counted   the original property, if ``parts[1]`` restates it without cardinalities.
+    implied   whether the other parts imply the property, so that it needs no induction of its own.
     left_out  assumptions that the proof must not use.
+    optional  assumptions that only the steps in ``assuming`` cite, such as ``Inductive!<1>3``.
     by_action  the names of parts whose induction step is proved for each action by itself.
     families  facts about constant families of sets, with their preferred names: that any two quorums meet.
               The steps of single actions cite the facts about the families that they mention.
@@ -66,7 +80,10 @@ class Claim:
     """Additional facts for steps, by theorem and step: ``Inductive!<1>3``."""
     additions: Additions = field(default_factory=Additions)
     counted: Named | None = None
+    implied: bool = False
     left_out: frozenset[Term] = frozenset()
+    optional: frozenset[Term] = frozenset()
+    assuming: frozenset[str] = frozenset()
     by_action: frozenset[str] = frozenset()
     families: Mapping[Term, Mapping[str, Term]] = field(default_factory=dict)
     states: Mapping[Term, Term] = field(default_factory=dict)
@@ -95,6 +112,7 @@ class _Writer:
         }
         self._helpers = {n: free_name(n, taken) for n in HELPERS if n in self._cited()}
         self._names = NamesAt(self._system.module.scope)
+        self._outside = dict(self._outsiders())
         self._init = self._definitions([self._system.init])
         self._next = self._definitions([self._system.next])
         assumptions = [
@@ -107,7 +125,25 @@ class _Writer:
         }
         names = [h.name for h in assumptions]
         named = [n for n in names if not self._is_repeated(n)]
-        self._assumed = [*named, *self._repeated]
+        self._assumed = [*named, *self._repeated, *(name for name, _ in self._outside.values())]
+
+    def _outsiders(self) -> Iterator[tuple[Symbol, tuple[str, Term]]]:
+        r"""Each ``None == CHOOSE v : v \notin S``, with a name for the fact ``None \notin S``, and the fact.
+
+        Steps cite the fact instead of the definition.
+        """
+        system = self._system
+        whole = builtin("/\\", system.init, system.next, *(p.formula for p in self._claim.parts))
+        for symbol in symbols_in(whole, system.definitions):
+            known = system.definitions.get(symbol)
+            body = None if known is None or symbol.arity or symbol.level is not Level.CONSTANT else known.body
+            if isinstance(body, Bind) and body.binder is Binder.CHOOSE and body.bounds[0].domain is None:
+                inside, value = negation(body.body), body.bounds[0].symbol
+                if not is_builtin(inside, "\\in") or inside.args[0] != ref(value):
+                    continue
+                if not inside.args[1].free and (name := called(symbol, self._names)):
+                    theorem = free_name(f"{name.replace('!', '')}IsOutside", self._taken)
+                    yield symbol, (theorem, substitute(body.body, {value: ref(symbol)}))
 
     def _is_repeated(self, name: str) -> bool:
         """Whether the assumption must be repeated under a new name, because a proof cannot cite it in the
@@ -135,6 +171,9 @@ class _Writer:
         for helper, own in self._helpers.items():
             text = HELPERS[helper].replace(helper, own)
             lines += [re.sub(r"\b[STxy]\b", lambda m: free_name(m[0], self._taken), text)]
+        for symbol, (name, fact) in self._outside.items():
+            why = f"  BY NoSetContainsEverything DEF {called(symbol, self._names)}"
+            lines += [f"THEOREM {name} ==", self._shown(fact), why, ""]
         lines += self._about_families()
         lines += [*self._initially(), "", *self._inductive(), "", *self._safe(), "=" * _WIDTH]
         return "\n".join(lines) + "\n"
@@ -152,6 +191,11 @@ class _Writer:
         sub, whole = show(self._system.subscript, names=self._names), self._invariant
         out = [f"THEOREM {self._kept} == {whole} /\\ [{next_}]_{sub} => {whole}'"]
         for i, part in enumerate(self._claim.parts, 1):
+            if i == 2 and self._claim.implied:
+                others = " /\\ ".join(f"{name}'" for name in self._parts if name != part.name)
+                why = self._by([], self._opened(self._claim.parts), f"{self._kept}!<1>{i}")
+                out += [f"<1>{i}. {others} => {part.name}'", *why]
+                continue
             needs = self._needed(part, part.needs)
             given = " /\\ ".join(p.name for p in needs)
             out += [f"<1>{i}. {given} /\\ {next_} => {part.name}'"]
@@ -268,7 +312,9 @@ class _Writer:
 
     def _by(self, steps: list[str], definitions: Iterable[str], key: str, assumed: bool = True) -> list[str]:
         own = (self._helpers.get(f, f) for f in self._claim.facts.get(key, ()))
-        facts = [*steps, *(self._assumed if assumed else ()), *own]
+        optional = frozenset() if key in self._claim.assuming else self._claim.optional
+        cited = (name for name in self._assumed if assumed and self._repeated.get(name) not in optional)
+        facts = [*steps, *cited, *own]
         head = "  BY " + ", ".join(facts) + (" " if facts else "")
         return [head + "DEF " + ", ".join(dict.fromkeys(definitions))]
 
@@ -283,7 +329,7 @@ class _Writer:
         for term in terms:
             found.update(symbols_in(term, self._system.definitions))
         own = (s for s in found if s.kind is Kind.DEFINED and (s.scope, s.name) not in _KNOWN)
-        return [name for s in own if (name := called(s, self._names))]
+        return [name for s in own if s not in self._outside and (name := called(s, self._names))]
 
     def _shown(self, formula: Term) -> str:
         """The formula, indented as the body of a definition."""

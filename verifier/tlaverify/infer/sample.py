@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from itertools import product
+from itertools import islice, product
 from operator import itemgetter
 from typing import Any, Final
 
@@ -11,12 +11,14 @@ from tlaverify.infer.atoms import Atom
 from tlaverify.infer.bounds import Bounds
 from tlaverify.infer.columns import UNDEFINED, Columns, with_columns
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.term import Symbol, Term
 from tlaverify.states.explore import State
 from tlaverify.states.instance import Instance
+from tlaverify.states.problems import NotListed
 
 Ground = tuple[Atom, tuple[Any, ...]]
 """An atom with elements as arguments."""
+_MOST_SUCCESSORS: Final = 300
 _SOME: Final = 50
 """The number of states in which a predicate is tried first."""
 
@@ -102,12 +104,38 @@ class Sample:
         self.index: Final[dict[tuple[int, tuple[Any, ...]], int]] = {}
         self.rows: list[int] = [0] * len(states)
         self.columns: Final[list[int]] = []
-        self.all: Final = (1 << len(states)) - 1
+        self.all = (1 << len(states)) - 1
         self.relations: Final[list[Atom]] = []
-        self._atoms: Final[set[int]] = set()
+        self._atoms: Final[dict[int, frozenset[Symbol]]] = {}
         self._elements: Final[dict[Term, tuple[Any, ...]]] = {}
-        self._found: Final = Columns(instance, self.states, self.elements)
+        self._found = Columns(instance, self.states, self.elements)
         self._groups: Final[dict[tuple[int, ...], _Group]] = {}
+        self._successors: Final[dict[State, list[State]]] = {}
+
+    def add(self, state: State) -> None:
+        """Add a reachable state."""
+        row, bit = self.row(state), 1 << len(self.states)
+        self.states.append(state)
+        self.rows.append(row)
+        self.all |= bit
+        for atom in ones(row):
+            self.columns[atom] |= bit
+        self._found = Columns(self.instance, self.states, self.elements)
+
+    def successors(self, state: State) -> list[State]:
+        """The first successors of a state that are within the bounds; none if they cannot be listed."""
+        if state not in self._successors:
+            try:
+                found = dict.fromkeys(islice(self.instance.successors(state), _MOST_SUCCESSORS))
+            except NotListed:
+                found = {}
+            self._successors[state] = list(filter(self.bounds, found))
+        return self._successors[state]
+
+    def holds(self, bit: int, state: State) -> bool:
+        """Whether one ground atom holds in a state."""
+        atom, elements = self.ground[bit]
+        return _holds(self.instance.predicate(atom.term, atom.parameters), state, elements)
 
     def elements(self, sort: Term) -> tuple[Any, ...]:
         """The elements of a constant set; for Nat and Int, the numbers in ``bounds.wider``."""
@@ -134,9 +162,9 @@ class Sample:
         first = len(self.ground)
         places = {v: i for i, v in enumerate(self.instance.system.variables)}
         for atom in atoms:
-            self._atoms.add(atom.index)
+            self._atoms[atom.index] = frozenset(variables_in(atom.term, self.instance.system.definitions))
             self.columns.extend(self._where(atom))
-            used = sorted(places[v] for v in variables_in(atom.term, self.instance.system.definitions))
+            used = sorted(places[v] for v in self._atoms[atom.index])
             if not used:
                 self.relations.append(atom)
             group = self._groups.setdefault(tuple(used), _Group(self.instance, used))
@@ -160,6 +188,10 @@ class Sample:
     def knows(self, atom: Atom) -> bool:
         """Whether the atom has been evaluated."""
         return atom.index in self._atoms
+
+    def variables(self, atom: Atom) -> frozenset[Symbol]:
+        """The variables that a known atom mentions."""
+        return self._atoms[atom.index]
 
     def always(self, predicate: Term) -> bool:
         """Whether a state predicate is true in all states.  It counts as false in a state in which it has

@@ -11,6 +11,8 @@ from tlaverify.states.instance import Instance
 
 _LONGEST: Final = 60
 _SHORT: Final = 12
+_WASTED: Final = 12
+"""Of so many successors that a walk computes, one is kept even if the walk does not go there."""
 
 
 def walks(instance: Instance, reached: Reached, limit: int, keep: Callable[[State], bool]) -> list[State]:
@@ -27,8 +29,9 @@ def walks(instance: Instance, reached: Reached, limit: int, keep: Callable[[Stat
             seen[state] = None
             after = known.get(state)
             if after is None:
-                found = dict.fromkeys(instance.successors(state))
-                after = known[state] = [s for s in found if s != state and keep(s)]
+                every = list(instance.successors(state))
+                after = known[state] = [s for s in dict.fromkeys(every) if s != state and keep(s)]
+                seen.update(dict.fromkeys(choose.sample(after, min(len(after), len(every) // _WASTED))))
             if not after:
                 break
             state = choose.choice(after)

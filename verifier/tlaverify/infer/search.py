@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
 from tlaverify.infer.cover import covers
+from tlaverify.infer.directed import violating_state
 from tlaverify.infer.from_causes import lemmas_from_causes
 from tlaverify.infer.generalise import Generaliser
 from tlaverify.infer.induction import Induction
 from tlaverify.infer.lemma import Lemma
 from tlaverify.infer.sample import Sample
 from tlaverify.infer.support import needed_so_far
+from tlaverify.kernel.term import Symbol, is_builtin
 from tlaverify.states.explore import State
 
 _MOST_ATOMS: Final = (4, 5)
@@ -109,7 +111,7 @@ class Search:
             candidates = self._candidates(where, state, target)
             if candidates:
                 best = self._choice(candidates)
-                if best is not None:
+                if best is not None and not self._is_refuted(best):
                     self.lemmas.append(best)
                     self.found_for[best] = target
                     self.told(best, len(candidates))
@@ -124,6 +126,16 @@ class Search:
                 self.banned.add(target)
             if len(self.lemmas) > most and not self._turn_to_causes():
                 return Gap(where, state)
+
+    def _is_refuted(self, lemma: Lemma) -> bool:
+        """Whether a directed search reaches a state in which the lemma is false.  The sample then gets it."""
+        for sample in dict.fromkeys((*(i.sample for i in self.instances), *self.held)):
+            if not sample.complete and (state := violating_state(lemma, sample)) is not None:
+                sample.add(state)
+                self.banned.add(lemma)
+                self.restart([x for x in self.lemmas if x.holds_in(sample)])
+                return True
+        return False
 
     def _turn_to_causes(self) -> bool:
         """Start again with lemmas from causes; False if that was tried."""
@@ -185,35 +197,50 @@ class Search:
             causes = lemmas_from_causes(where, state, target, self.generaliser, self.misread)
             if found := [x for x in causes if x not in self.banned]:
                 return found
-        return known or self._any(where, state, here)
+        relevant = where.slice(state, target)
+        near = [x for x in known if where.sample.variables(x.literals[0].atom) & relevant]
+        return near or self._any(where, state, relevant) or known
 
-    def _any(self, where: Induction, state: State, here: int) -> list[Lemma]:
-        """The lemmas of lowest cost that exclude the state.  Each atom costs 1; atoms of higher tiers cost
-        more."""
+    def _any(self, where: Induction, state: State, relevant: frozenset[Symbol]) -> list[Lemma]:
+        """The lemmas of lowest cost that exclude the state.
+
+        Each atom costs 1.  Atoms of higher tiers cost more, and so do variables that are not ``relevant``.
+        """
+        every, out = frozenset(where.sample.instance.system.variables), dict[Lemma, None]()
+        for cost in range(1, _MOST_COST[self.longer] + 2):
+            enough = bool(out)
+            if cost <= _MOST_COST[self.longer]:
+                out.update(dict.fromkeys(self._of_cost(where, state, relevant, cost)))
+            if not out and relevant != every:
+                out.update(dict.fromkeys(self._of_cost(where, state, every, cost - 1)))
+            # a lemma about all subsets is hard to prove, and mostly has a simpler form of the next cost
+            subsets = any(is_builtin(s, "SUBSET") for x in out if len(x.literals) > cost for s in x.sorts)
+            if enough or (out and not subsets):
+                break
+        return sorted(out, key=lambda x: x.weight)
+
+    def _of_cost(
+        self, where: Induction, state: State, variables: frozenset[Symbol], cost: int
+    ) -> Iterator[Lemma]:
         sample = self._widest(where.sample)
-        most = _MOST_ATOMS[self.longer]
-        for cost in range(1, _MOST_COST[self.longer] + 1):
-            out: dict[Lemma, None] = {}
-            for tier, own in enumerate(_TIER_COSTS):
-                if own >= cost or cost - own > most:
-                    continue
-                while self.tier < tier and self.wider():
-                    self.tier += 1
-                    self.generaliser.forget()
-                if self.tier < tier:
-                    break
-                row = sample.row(state)
-                allowed = sum(
-                    1 << i for i, (atom, _) in enumerate(sample.ground)
-                    if atom.tier <= tier and atom.index not in self.misread
-                )
-                for cover in covers(sample, row, allowed, cost - own, _MOST_ELEMENTS[tier]):
-                    lemma = self.generaliser.lemma(sample, row, cover)
-                    if lemma and lemma not in self.banned and lemma.excludes(where.sample, here):
-                        out[lemma] = None
-            if out:
-                return sorted(out, key=lambda x: x.weight)
-        return []
+        for tier, own in enumerate(_TIER_COSTS):
+            if not 0 < cost - own <= _MOST_ATOMS[self.longer]:
+                continue
+            while self.tier < tier and self.wider():
+                self.tier += 1
+                self.generaliser.forget()
+            if self.tier < tier:
+                break
+            row, here = sample.row(state), where.sample.row(state)
+            allowed = sum(
+                1 << i for i, (atom, _) in enumerate(sample.ground)
+                if atom.tier <= tier and atom.index not in self.misread
+                and sample.variables(atom) <= variables
+            )
+            for cover in covers(sample, row, allowed, cost - own, _MOST_ELEMENTS[tier]):
+                lemma = self.generaliser.lemma(sample, row, cover)
+                if lemma and lemma not in self.banned and lemma.excludes(where.sample, here):
+                    yield lemma
 
     def _widest(self, sample: Sample) -> Sample:
         """The sample with the same constants and the largest range of numbers.

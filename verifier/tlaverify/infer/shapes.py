@@ -143,9 +143,10 @@ class _Sets:
                 values = tuple(i.value(term) for i in instances)
             except NotListed:
                 continue
+            name = (Model, str) if term in [*map(ref, system.constants)] else Model
             if all(isinstance(v, frozenset) for v in values):
                 self.known.append((term, tuple(v for v in values if isinstance(v, frozenset))))
-            elif all(isinstance(v, Model) for v in values):
+            elif all(isinstance(v, name) for v in values):
                 self.single.append((term, values))
 
     def equal(self, seen: Iterable[Seen]) -> Term | None:

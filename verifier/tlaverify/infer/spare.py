@@ -6,46 +6,49 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
-from tlaverify.infer.check import Checked, Desk, check_proof
+from tlaverify.infer.check import (
+    QUICK,
+    Checked,
+    Desk,
+    check_once,
+    options_of,
+)
 from tlaverify.infer.proof import Claim
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Kind, Term, builtin
+from tlaverify.schedule.result import Result
 
-_BUDGET: Final = 0.02
-"""The part of the prover's budget for each query.  An assumption counts as needed if the query exceeds it."""
+_MOST: Final = 0.3
+"""The largest effort for a query.  An assumption counts as needed if the query exceeds it."""
 
 
-def without_spare(
-    claim: Claim, checked: Checked, desk: Desk, formulas: Sequence[Term], bare: Checked | None = None
-) -> tuple[Checked, frozenset[Term]]:
-    """The proof without the assumptions in ``formulas`` that it does not need, and the set of those.
+def without_spare(checked: Checked, desk: Desk, formulas: Sequence[Term]) -> Checked:
+    """The proof without the assumptions in ``formulas`` that it does not need (``Claim.left_out``).
 
-    bare  what came of the same steps without any of ``formulas``, if that was tried and some are open.
 
     The quick queries only select the assumptions.  The shorter proof is used only if all its obligations are
     proved.
     """
     if not formulas or checked.unproved:
-        return checked, frozenset()
+        return checked
     all_ = [o for t in checked.module.theorems.values() for o in t.obligations]
-    using = [o for o in all_ if any(h.statement in formulas for h in o.hypotheses)]
+    using = [
+        (o, r) for o, r in zip(all_, checked.results, strict=True)
+        if any(h.statement in formulas for h in o.hypotheses)
+    ]
     try:
-        if bare is None:
-            needing = [o for o, holds in _proved(using, formulas, desk) if not holds]
-        else:
-            open_ = {r.id for r in bare.unproved}
-            needing = [o for o in using if o.id in open_]
-        out = list(_of_nothing_else(claim, formulas)) if needing else list(formulas)
+        out = list(_of_nothing_else(checked.claim, formulas))
+        needing = [pair for pair in using if checked.claim.optional or not _is_proved(*pair, formulas, desk)]
         for formula in (f for f in formulas if f not in out):
-            if all(holds for _, holds in _proved(needing, (*out, formula), desk)):
+            if all(_is_proved(*pair, (*out, formula), desk) for pair in needing):
                 out.append(formula)
         if not out:
-            return checked, frozenset()
-        shorter = check_proof(replace(claim, left_out=frozenset(out)), desk)
+            return checked
+        shorter = check_once(replace(checked.claim, left_out=frozenset(out)), desk)
     except KeyboardInterrupt:
-        return checked, frozenset()
-    return (checked, frozenset()) if shorter.unproved else (shorter, frozenset(out))
+        return checked
+    return checked if shorter.unproved else shorter
 
 
 def _of_nothing_else(claim: Claim, formulas: Sequence[Term]) -> Iterator[Term]:
@@ -58,13 +61,10 @@ def _of_nothing_else(claim: Claim, formulas: Sequence[Term]) -> Iterator[Term]:
             yield formula
 
 
-def _proved(
-    obligations: Sequence[Obligation], without: Sequence[Term], desk: Desk
-) -> list[tuple[Obligation, bool]]:
-    """Whether each obligation is proved quickly without these hypotheses."""
-    variants = [
-        replace(o, hypotheses=tuple(h for h in o.hypotheses if h.statement not in without))
-        for o in obligations
-    ]
-    options = replace(desk.prover.options, budget=_BUDGET * desk.prover.options.budget, refuter="")
-    return list(zip(obligations, desk.prover.proved(variants, options), strict=True))
+def _is_proved(obligation: Obligation, before: Result, without: Sequence[Term], desk: Desk) -> bool:
+    """Whether the obligation, whose result is ``before``, is proved quickly without these hypotheses."""
+    fewer = tuple(h for h in obligation.hypotheses if h.statement not in without)
+    easy = len({a.name for a in before.attempts}) <= 1
+    effort = max(QUICK, min(_MOST, 2 * before.work))
+    options = options_of(replace(desk, effort=effort, first_pass=easy), sizes=False)
+    return desk.prover.proved([replace(obligation, hypotheses=fewer)], options)[0]

@@ -49,7 +49,7 @@ def statement(lemma: Lemma, taken: Iterable[str] = ()) -> Term:
     for literal in lemma.literals:
         formula = literal.atom.at(ref(symbols[v]) for v in literal.variables)
         (given if literal.positive else shown).append(formula)
-    body = _renamed(_implication(given, shown), used)
+    body = with_plain_names(_implication(given, shown), used)
     if not symbols:
         return body
     return Bind(Binder.FORALL, tuple(Bound(s, d) for s, d in zip(symbols, lemma.sorts, strict=True)), body)
@@ -75,7 +75,7 @@ def _variables(lemma: Lemma, taken: set[str]) -> tuple[Symbol, ...]:
     return tuple(out)
 
 
-def _renamed(term: Term, taken: set[str]) -> Term:
+def with_plain_names(term: Term, taken: set[str]) -> Term:
     r"""Rename the variables of generated quantifiers after their domains: ``\E q \in Quorum`` instead of
     ``\E a0``."""
     if isinstance(term, Bind):
@@ -89,8 +89,9 @@ def _renamed(term: Term, taken: set[str]) -> Term:
                 symbol = Symbol(name, Kind.BOUND)
                 body = substitute(body, {bound.symbol: ref(symbol)})
             bounds.append(Bound(symbol, bound.domain))
-        return Bind(term.binder, tuple(bounds), _renamed(body, taken | {b.symbol.name for b in bounds}))
-    return map_children(term, lambda t: _renamed(t, taken))
+            taken = taken | {symbol.name}
+        return Bind(term.binder, tuple(bounds), with_plain_names(body, taken))
+    return map_children(term, lambda t: with_plain_names(t, taken))
 
 
 def _letter(sort: Term) -> str:

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping
 from typing import Any, Final
 
 from tlaverify.infer.columns import UNDEFINED
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.term import Bind, Binder, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.states.explore import State
 from tlaverify.states.instance import Instance
 from tlaverify.systems.opened import opened
@@ -55,6 +55,13 @@ def parts_of_step(
     first x for which it holds.  Raises Unclear.
     """
     return list(_parts(_Reader(instance, before, after), action, {}))
+
+
+def changes_only_others(conjunct: Term, variables: Container[Symbol]) -> bool:
+    """Whether the conjunct is ``UNCHANGED e``, or ``x' = e`` for another variable than these."""
+    if is_builtin(conjunct, "=") and is_builtin(left := conjunct.args[0], "'"):
+        return isinstance(x := left.args[0], Apply) and x.op.kind is Kind.VARIABLE and x.op not in variables
+    return is_builtin(conjunct, "UNCHANGED")
 
 
 def _parts(reader: _Reader, formula: Term, values: Values) -> Iterator[tuple[Term, Values]]:

@@ -9,9 +9,9 @@ from typing import Final
 
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.trace_text import way_lines
-from tlaverify.infer.assumptions import instantiated
 from tlaverify.infer.lemma import Lemma
 from tlaverify.infer.missing import missing_assumptions
+from tlaverify.infer.model_assumptions import instantiated
 from tlaverify.infer.outcome import False_, Found, Outcome, Stuck
 from tlaverify.infer.problem import Problem
 from tlaverify.infer.proof import Named

@@ -38,7 +38,7 @@ class Typing:
     types    a constant set for each typed variable.
     formula  the conjunction of ``v \in S`` for these variables, and of the facts about frozen variables.
     name     the name of its definition in the module; empty if there is none.
-    frozen   formulas about frozen variables, which always hold.
+    frozen   formulas about frozen variables, and conditional types, which always hold.
     missing  the error to raise if a search is needed, because some variables have no type; else None.
     """
 
@@ -52,7 +52,8 @@ class Typing:
         """The type invariant together with facts about frozen variables; this formula has no name."""
         if not facts:
             return self
-        return replace(self, formula=builtin("/\\", self.formula, *facts), name="", frozen=facts)
+        known = (*self.frozen, *facts)
+        return replace(self, formula=builtin("/\\", self.formula, *facts), name="", frozen=known)
 
     def only(self, variables: Container[Symbol]) -> Typing:
         """The type invariant for these variables only, without facts about frozen variables."""

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 
 from tlaverify.infer.atoms import Formula, read_off
 from tlaverify.infer.members import Members
@@ -10,11 +11,12 @@ from tlaverify.infer.parts import Shapes
 from tlaverify.infer.variants import with_parameters, with_parts
 from tlaverify.kernel.mentions import mentions_next, reached, symbols_in, variables_in
 from tlaverify.kernel.operators import RELATIONS
-from tlaverify.kernel.rewrite import map_children, subterms
+from tlaverify.kernel.rewrite import expand_call, map_children, subterms
 from tlaverify.kernel.term import (
     Apply,
     Bind,
     Binder,
+    Bound,
     Kind,
     Let,
     Symbol,
@@ -24,7 +26,7 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
-from tlaverify.semantics.unfold import without_let
+from tlaverify.semantics.unfold import CannotUnfold, without_let
 from tlaverify.systems.opened import opened
 from tlaverify.systems.system import TransitionSystem
 
@@ -117,11 +119,13 @@ def constant_relations(
 
 
 def _without_names(term: Term, system: TransitionSystem) -> Term:
-    """Expand all definitions that mention variables."""
-    if isinstance(term, Apply) and term.op.kind is Kind.DEFINED and variables_in(term, system.definitions):
-        found = opened(term, system.definitions)
-        if found != term:
-            return _without_names(found, system)
+    """Expand the specification's own definitions that mention variables."""
+    known = system.own.get(term.op) if isinstance(term, Apply) else None
+    if isinstance(term, Let):
+        with suppress(CannotUnfold):
+            return _without_names(without_let(term), system)
+    elif isinstance(term, Apply) and known and not known.recursive and variables_in(known.body, system.own):
+        return _without_names(expand_call(known, term.args), system)
     return map_children(term, lambda t: _without_names(t, system))
 
 
@@ -160,3 +164,12 @@ class _Reader:
         yield from read_off(term, sorts, self._definitions)
         if not mentions_next(term, self._definitions):
             yield from self._members.free_of(term, sorts)
+
+
+def relations_of_subsets(formulas: Iterable[Formula]) -> Iterator[Formula]:
+    r"""``A \cap B = {}`` for the subsets that the formulas have as parameters, as in messages."""
+    one, two = (Symbol(name, Kind.BOUND) for name in "AB")
+    for sort in dict.fromkeys(b.domain for f in formulas for b in f.parameters):
+        if is_builtin(sort, "SUBSET"):
+            disjoint = builtin("=", builtin("\\cap", ref(one), ref(two)), builtin("{}"))
+            yield Formula(disjoint, (Bound(one, sort), Bound(two, sort)))

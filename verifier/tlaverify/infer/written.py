@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from typing import Final
 
 from tlaverify.infer.admit import Vocabulary
+from tlaverify.infer.atoms import Atom
 from tlaverify.infer.induction import Induction
+from tlaverify.infer.instances import Instances
 from tlaverify.infer.lemma import Lemma, Literal
 from tlaverify.infer.problem import Problem
 from tlaverify.infer.sample import Sample
@@ -43,6 +46,28 @@ def written_lemmas(problem: Problem, vocabulary: Vocabulary, samples: Sequence[S
         except (NotListed, OutOfSteps, RecursionError):
             continue  # such as ENABLED, or a quantifier over an infinite set
     return out
+
+
+def true_definitions(instances: Instances) -> list[Apply]:
+    """The module's state predicates that hold in the smallest instance, and say more than goal and types.
+
+    Conjunctions of earlier ones are left out.  Raises Violated.
+    """
+    system, new = instances.problem.system, set(_predicates(instances.problem))
+    out = []
+    for term in (ref(s) for s in system.own if not s.arity and s.level is Level.STATE):
+        parts = {term, *all_conjuncts(term, system.definitions)}
+        if term != system.init and term.op.name in system.module.scope.names and not new.isdisjoint(parts):
+            with suppress(NotListed, OutOfSteps, RecursionError):
+                if (sample := instances.smallest()) is not None and _always(sample, term):
+                    out.append(term)
+                    new -= parts
+    return out
+
+
+def lemma_of(predicate: Term, number: int) -> Lemma:
+    """The lemma that states the predicate, outside a search.  Lemmas with the same number are equal."""
+    return Lemma((), (), (Literal(Atom(number, predicate, (), (), 0), (), False),))
 
 
 def _always(sample: Sample, term: Term) -> bool:

@@ -101,14 +101,6 @@ class Dialogue:
             raise KeyboardInterrupt
         return answer
 
-    def core(self) -> frozenset[str]:
-        """The assumptions from which the last answer, ``unsat``, follows.
-
-        The dialogue needs the option ``produce-unsat-assumptions``.
-        """
-        output = read(self._context.say("(get-unsat-assumptions)"))
-        return frozenset(x if isinstance(x, str) else f"({' '.join(map(str, x))})" for x in output[0])
-
     def true_among(self, names: Sequence[str]) -> frozenset[str]:
         """Those of the Boolean constants ``names`` that are true in the last model."""
         output = self._context.say(f"(get-value ({' '.join(names)}))") if names else ""

@@ -3,6 +3,7 @@ name."""
 
 from __future__ import annotations
 
+from collections.abc import Hashable
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -21,11 +22,12 @@ class Frame:
 
 @dataclass(eq=False, slots=True)
 class Thunk:
-    """An unevaluated argument."""
+    """An unevaluated argument.  Arguments with the same ``key`` have the same value (``shared``)."""
 
     term: Term
     env: Env
     memo: dict[Frame, Symbolic | None] = field(default_factory=dict)
+    key: Hashable = None
 
 
 @dataclass(eq=False, slots=True)

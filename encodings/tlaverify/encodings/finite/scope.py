@@ -10,7 +10,7 @@ are named after it.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import Final
+from typing import ClassVar, Final
 
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Circuit, Lit
 from tlaverify.encodings.finite.combine import TooLarge
@@ -106,13 +106,15 @@ class Unknowns:
     work  the limit on conjunctions, as for ``Circuit``.
     """
 
+    _GROUNDER: ClassVar = Grounder
+
     def __init__(
         self, declared: Iterable[Symbol], facts: Iterable[Term], goal: Term,
         definitions: Mapping[Symbol, Definition], scope: Scope, work: int | None = None,
     ) -> None:
         self.circuit: Final = Circuit(work=work)
         self.scope = scope
-        self.grounder: Final = Grounder(self.circuit, definitions, scope.integers(), scope.steps)
+        self.grounder: Final = self._GROUNDER(self.circuit, definitions, scope.integers(), scope.steps)
         self.grounder.descending = scope.descending
         self.next: Final = Frame({}, None)
         self.now: Final = Frame({}, self.next)

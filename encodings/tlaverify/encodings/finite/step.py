@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from tlaverify.encodings.finite.circuit import Lit
 from tlaverify.encodings.finite.scope import Scope, Unknowns
+from tlaverify.encodings.finite.shared import SharingGrounder
 from tlaverify.encodings.finite.symbolic import Formula
 from tlaverify.evaluate.values import Value
 from tlaverify.kernel.sequent import Definition
@@ -24,6 +25,8 @@ class Step(Unknowns):
     longest    the largest length of sequences in the first state.  In the second state they can be longer by
                one element, and its numbers are those of ``searched``.  If it is 0, the states are alike.
     """
+
+    _GROUNDER = SharingGrounder
 
     def __init__(
         self,

@@ -1,0 +1,69 @@
+"""Ask a SAT solver many questions about one growing circuit (ADR 028).
+
+Source: G. Audemard, J.-M. Lagniez and L. Simon, "Improving Glucose for incremental SAT solving with
+assumptions", SAT 2013.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Final
+
+from tlaverify.encodings.finite.circuit import TRUE, Circuit, Lit
+
+_CONFLICTS: Final = 5_000
+"""The number of conflicts in one call of the solver.  Ctrl-C is handled between two calls."""
+_CALLS: Final = 6
+"""The number of calls after which a question stays without an answer."""
+
+
+class SatSolver:
+    """Searches for models of a circuit in which the literals ``asserted`` are true."""
+
+    def __init__(self, circuit: Circuit, asserted: Iterable[Lit]) -> None:
+        from pysat.solvers import Glucose4  # a third of all properties need no search
+
+        self._circuit: Final = circuit
+        self._solver: Final = Glucose4([[TRUE]])
+        self._defined: Final = {TRUE}
+        self._answer: bool | None = None
+        for literal in asserted:
+            self.require(literal)
+
+    def require(self, *clause: Lit) -> None:
+        """Require one of these literals to be true in all further models."""
+        add, todo = self._solver.add_clause, list(map(abs, clause))
+        add(clause)
+        while todo:  # the Tseitin encoding of the gates that are new
+            node = todo.pop()
+            if node not in self._defined and (parts := self._circuit.parts(node)) is not None:
+                self._defined.add(node)
+                add([node, *[-p for p in parts]])
+                for part in parts:
+                    add((-node, part))
+                todo.extend(map(abs, parts))
+
+    def satisfiable(self, assumed: Iterable[Lit], sparse: bool = False) -> bool:
+        """Whether a model is found within the budget in which these inputs are true.
+
+        sparse  prefer models with few true inputs, which are states with small sets and numbers.
+        """
+        assumed = list(assumed)
+        if sparse:
+            self._solver.set_phases([-i for i in self._circuit.inputs])
+        for _ in range(_CALLS):
+            self._solver.conf_budget(_CONFLICTS)
+            # without expect_interrupt, the library replaces Python's handler of SIGINT
+            self._answer = self._solver.solve_limited(assumed, expect_interrupt=True)
+            if self._answer is not None:
+                break
+        return bool(self._answer)
+
+    def last_model(self) -> frozenset[Lit]:
+        """The true inputs of the model that was found last."""
+        model = self._solver.get_model()
+        return frozenset(i for i in self._circuit.inputs if i <= len(model) and model[i - 1] > 0)
+
+    def core(self) -> frozenset[Lit] | None:
+        """After a question without a model, an unsat core of its inputs; None if the budget was used up."""
+        return None if self._answer is None else frozenset(self._solver.get_core() or ())

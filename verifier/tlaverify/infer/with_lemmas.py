@@ -1,0 +1,146 @@
+"""Search for lemmas, and prove the invariant that they make."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from typing import Final
+
+from tlaverify.infer.check import (
+    QUICK,
+    Checked,
+    Desk,
+    check_at_once,
+    check_once,
+    check_proof,
+    is_about_types,
+)
+from tlaverify.infer.claims import claim_of, loses_types, named_parts, with_fewer_types, with_needed_types
+from tlaverify.infer.families import facts_of_families
+from tlaverify.infer.finder import Finder
+from tlaverify.infer.labels import join_labels
+from tlaverify.infer.lemma import Lemma
+from tlaverify.infer.of_elements import of_elements
+from tlaverify.infer.open_step import open_step
+from tlaverify.infer.outcome import Found, Stuck
+from tlaverify.infer.problem import Problem
+from tlaverify.infer.proof import Named
+from tlaverify.infer.reasons import reasons
+from tlaverify.infer.search import Gap
+from tlaverify.infer.spare import without_spare
+from tlaverify.infer.support import Argument, argue_by_action
+from tlaverify.kernel.term import Term
+from tlaverify.kernel.verdict import Refuted
+
+_AT_ONCE: Final = 0.95
+"""The effort for the first pass on a proof whose lemmas are inductive in the first instances."""
+
+
+def search_and_prove(
+    problem: Problem, desk: Desk, finder: Finder, told: Callable[[str], None], slow: Callable[[], object]
+) -> Found | Stuck:
+    """Search for lemmas and prove the invariant; for ``told`` and ``slow`` see ``stages.infer``.
+
+    Raises Violated if the goal is false in a larger instance.
+    """
+    tried: dict[tuple[Lemma, ...], Checked] = {}
+
+    def proved(argument: Argument) -> bool:
+        if finder.instances.logs:
+            return False
+        tried[argument.lemmas] = _at_once(problem, desk, named_parts(problem, argument))
+        return not tried[argument.lemmas].unproved
+
+    try:
+        argument = finder.run(proved)
+    except KeyboardInterrupt:
+        lemmas, last = finder.search.lemmas, finder.search.last
+        left = None if last is None else open_step(last.where, last.state, lemmas, problem.goal)
+        return Stuck(named_parts(problem, Argument(tuple(lemmas), {}))[2:], left, interrupted=True)
+    if isinstance(argument, Gap):
+        lemmas = finder.search.lemmas
+        left = open_step(argument.where, argument.state, lemmas, problem.goal)
+        spent = finder.search.budget if argument.spent else 0.0
+        return Stuck(named_parts(problem, Argument(tuple(lemmas), {}))[2:], left, spent=spent)
+    families: dict[Term, dict[str, Term]] = {}
+    if finder.instances.logs:  # each action alone is hard enough
+        argument = argue_by_action(finder.inductions, argument)
+        families = facts_of_families([i.sample for i in finder.inductions])
+    first = tried.get(argument.lemmas)
+    quick = first.claim if first and not first.unproved else None
+    parts = first.claim.parts if first else named_parts(problem, argument)
+    try:
+        why = tuple(reasons(finder.inductions, argument, problem.goal))
+        if not quick:
+            slow()
+        told("proving it for constants of every size")
+    except KeyboardInterrupt:
+        return Stuck(parts[2:], None, interrupted=True)
+    claim = replace(claim_of(problem, parts), families=families)
+    checked = check_once(quick, desk) if quick else check_proof(claim, desk)
+    for fewer in with_fewer_types(problem, parts, checked, desk):
+        again = check_proof(replace(claim, parts=fewer), desk)
+        if again.interrupted:
+            checked = replace(checked, interrupted=True)
+            break
+        if len(again.unproved) < len(checked.unproved):
+            parts, checked = fewer, again
+        if not checked.unproved:
+            break
+    if _may_be_said_otherwise(checked):
+        others = _of_elements(problem, finder, parts)
+        again = check_proof(replace(claim, parts=others), desk) if others != parts else checked
+        if again.interrupted:
+            checked = replace(checked, interrupted=True)
+        elif len(again.unproved) < len(checked.unproved):
+            parts, checked = others, again
+    checked = without_spare(checked, desk, problem.from_model)
+    named = dict(zip(argument.lemmas, parts[2:], strict=True))
+    found = Found(parts, named, why, checked, largest=finder.instances.extent)
+    if checked.interrupted or checked.unproved:
+        return found
+    return _with_joined_labels(problem, desk, argument, found)
+
+
+def _at_once(problem: Problem, desk: Desk, parts: tuple[Named, ...]) -> Checked:
+    """The first pass on the proof; without the types that are not needed, if only these fail."""
+    claim = replace(claim_of(problem, parts), optional=frozenset(problem.from_model))
+    first = replace(desk, effort=_AT_ONCE)
+    checked = check_at_once(claim, first)
+    if loses_types(checked) and (needed := with_needed_types(problem, parts)) != parts:
+        again = check_at_once(replace(claim, parts=needed), first)
+        return checked if loses_types(again) else again
+    return checked
+
+
+def _with_joined_labels(problem: Problem, desk: Desk, argument: Argument, found: Found) -> Found:
+    """The same proof with one lemma for several labels, if that is a proof, too."""
+    shorter, why = join_labels(argument, found.reasons)
+    if len(shorter.lemmas) == len(argument.lemmas):
+        return found
+    parts = (found.parts[0], *named_parts(problem, shorter)[1:])
+    claim = replace(claim_of(problem, parts), left_out=frozenset(found.spare))
+    checked = check_proof(claim, replace(desk, effort=QUICK))
+    if checked.interrupted or checked.unproved:
+        return found
+    lemmas = dict(zip(shorter.lemmas, parts[2:], strict=True))
+    return replace(found, parts=parts, lemmas=lemmas, reasons=why, checked=checked)
+
+
+def _may_be_said_otherwise(checked: Checked) -> bool:
+    """Whether steps about lemmas are unproved but not refuted, so that other formulations may help."""
+    return not (
+        checked.interrupted or all(map(is_about_types, checked.unproved))
+        or any(isinstance(r.verdict, Refuted) for r in checked.unproved)
+    )
+
+
+def _of_elements(problem: Problem, finder: Finder, parts: tuple[Named, ...]) -> tuple[Named, ...]:
+    """Restate lemmas about records in sets as lemmas about the sets' elements."""
+    samples = [i.sample for i in finder.inductions]
+    taken = problem.system.module.scope.names
+
+    def holds(predicate: Term) -> bool:
+        return all(s.always(predicate) for s in samples)
+
+    return (*parts[:2], *(replace(p, formula=of_elements(p.formula, holds, taken)) for p in parts[2:]))
