@@ -69,7 +69,8 @@ def needs_lemmas(instances: Instances) -> bool:
 
 
 def _induction(problem: Problem, sample: Sample, steps: int) -> Induction:
-    return Induction(sample, problem.typing.types, problem.searched, steps, problem.typing.frozen)
+    typing = problem.typing
+    return Induction(sample, typing.types, problem.searched, steps, typing.frozen, problem.steps)
 
 
 class Finder:
@@ -111,7 +112,7 @@ class Finder:
     def _add(self, samples: Sequence[Sample]) -> None:
         """Add atoms of the types, the specification and the property, and prepare the next tiers."""
         problem, system = self.problem, self.problem.system
-        texts = (system.next, problem.searched, *problem.additions.hints)
+        texts = (system.next, problem.searched, *problem.additions.hints, *problem.steps)
         types = problem.typing.types
         of_types = [*formulas_of_types(system, types, ()), *formulas_of_sequences(system, types)]
         self.vocabulary.add(filter(Units(problem).agree, of_types), 0)

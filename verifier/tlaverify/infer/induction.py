@@ -18,7 +18,7 @@ from tlaverify.infer.sat import SatSolver
 from tlaverify.infer.steps import Unclear, Values, changes_only_others, parts_of_step
 from tlaverify.infer.symmetry import representatives, symmetric_values
 from tlaverify.kernel.mentions import mentions_next, variables_in
-from tlaverify.kernel.term import Symbol, Term
+from tlaverify.kernel.term import Symbol, Term, conjunction
 from tlaverify.states.explore import State
 from tlaverify.states.problems import NotListed
 
@@ -35,15 +35,16 @@ class Induction:
 
     steps  the largest number of ground formulas.  Raises TooLarge if there are more.
     known  formulas that hold in all states.  Those that the circuit cannot express are ignored.
+    required  actions; a step that violates one of them counts as making the goal false.
     """
 
     def __init__(
         self, sample: Sample, types: Mapping[Symbol, Term], goal: Term, steps: int = 20_000_000,
-        known: Iterable[Term] = (),
+        known: Iterable[Term] = (), required: Sequence[Term] = (),
     ) -> None:
         system = sample.instance.system
         self.sample: Final = sample
-        self._stated: Final = goal
+        self._stated: Final = conjunction((goal, *required))
         self._step: Final = Step(
             sample.instance.constants,
             types,
@@ -53,7 +54,7 @@ class Induction:
             steps,
             sample.longest,
         )
-        circuit, classes = self._step.circuit, symmetric_values(sample.instance, goal)
+        circuit, classes = self._step.circuit, symmetric_values(sample.instance, self._stated)
         cases = {a.closed: representatives(sample.instance, a, classes) for a in system.actions}
         actions: dict[Term | None, Lit] = {
             action: circuit.or_([self._step.formula(*case).holds for case in own])
@@ -61,14 +62,15 @@ class Induction:
         }
         actions[None] = circuit.or_(actions.values())
         before, after = self._step.formula(goal), self._step.formula(goal, after=True)
+        fails = circuit.or_([after.fails, *(self._step.formula(action).fails for action in required)])
         true = [-self._step.formula(fact).fails for fact in known]
         asserted = [*([] if sample.longest else [before.holds]), *true]
         self._solver: Final = SatSolver(circuit, asserted)
         self._literals: Final[dict[tuple[int, bool], Lit]] = {}
         self._assume: Final[dict[Lemma, Lit]] = {}
         self._goal: Final = [self._switch(before.holds)] if sample.longest else []
-        self._fails: Final[dict[Lemma | None, Lit]] = {None: after.fails}
-        self._deny: Final[dict[Lemma | None, Lit]] = {None: self._switch(after.fails)}
+        self._fails: Final[dict[Lemma | None, Lit]] = {None: fails}
+        self._deny: Final[dict[Lemma | None, Lit]] = {None: self._switch(fails)}
         self._true: Final[dict[Lit, Lit]] = {}
         self._actions: Final = {action: self._switch(holds) for action, holds in actions.items()}
         self._cores: Final[dict[tuple[Lemma | None, Term | None], list[frozenset[Lemma]]]] = {}

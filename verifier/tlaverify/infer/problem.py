@@ -16,6 +16,7 @@ class Problem:
 
     name    the goal's name in the module; empty if it has none.
     plain   a formula without cardinalities that implies the goal (``counting``); None if there is none.
+    steps   actions that all steps must satisfy, too: ``[High!Next]_v`` for a refinement.
     typing  the type invariant.
     additions  the assumptions and hints that are not in the module's text.
     """
@@ -26,6 +27,7 @@ class Problem:
     typing: Typing
     additions: Additions = field(default_factory=Additions)
     plain: Term | None = None
+    steps: tuple[Term, ...] = ()
 
     @property
     def from_model(self) -> tuple[Term, ...]:

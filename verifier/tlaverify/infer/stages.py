@@ -128,6 +128,7 @@ class _Run:
                 finder = Finder(problem, written_in=few)
                 found = search_and_prove(problem, self.desk, finder, self.told, self.slow)
                 return None if is_open(found) else found
+        self.slow()
         return prove_written(problem, self.desk, predicates)
 
     def with_search(self) -> Outcome:

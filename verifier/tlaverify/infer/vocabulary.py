@@ -156,7 +156,7 @@ class _Reader:
                 yield from self.read(body, sorts)
         elif is_builtin_of(term, RELATIONS):
             yield from self._given(term, sorts)
-        elif is_builtin_of(term, ("/\\", "\\/", "~", "=>", "<=>", "IF")):
+        elif is_builtin_of(term, ("/\\", "\\/", "~", "=>", "<=>", "IF", "[]_")):
             for part in term.args:
                 yield from self.read(part, sorts)
 

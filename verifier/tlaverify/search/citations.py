@@ -57,6 +57,8 @@ class Found:
     definitions: tuple[Symbol, ...]
     pragmas: tuple[str, ...] = ()
     """Backend pragmas that TLAPS needs: ``PTL``, ``ExpandENABLED``."""
+    minimal: bool = False
+    """Whether the proof was tried without each premise."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -14,10 +14,11 @@ _WIDTH: Final = 96
 
 @dataclass(frozen=True, slots=True)
 class By:
-    """``BY facts DEF definitions``; OBVIOUS if both are empty."""
+    """``BY facts DEF definitions``; OBVIOUS if both are empty.  ``minimal``: each citation is needed."""
 
     facts: tuple[str, ...] = ()
     definitions: tuple[str, ...] = ()
+    minimal: bool = field(default=False, compare=False)
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,22 +9,27 @@ from typing import Final
 
 from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Obligation, Place
-from tlaverify.kernel.term import Level
+from tlaverify.kernel.term import Level, builtin
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.search.citations import PRAGMAS, Found, Sufficient, cite
 from tlaverify.search.draft import By, Draft, Open, Step, Steps, leaves, level_below, replaced, steps_at
 from tlaverify.search.facts import Citable, citable_facts
 from tlaverify.search.inferred import Inferred
 from tlaverify.search.minimisation import Minimiser
+from tlaverify.search.premise_selection import worth_expanding
 from tlaverify.search.problem import Problem, Strategy
 from tlaverify.search.prover import LONG, OutOfBudget, Prover
+from tlaverify.search.shapes import is_recursive, terms_assumed
 from tlaverify.search.site import obligations_of_draft
+from tlaverify.search.strategies.abduction import from_failing_case
 from tlaverify.search.strategies.cases import cases, ways
 from tlaverify.search.strategies.constructions import constructions, picks
 from tlaverify.search.strategies.extension import extension, positions
+from tlaverify.search.strategies.fair_simulation import fair_simulation
 from tlaverify.search.strategies.finiteness import finiteness
-from tlaverify.search.strategies.helpful_process import by_helpful_process
+from tlaverify.search.strategies.helpful_process import by_helpful_action, by_helpful_process
 from tlaverify.search.strategies.induction import induction, over_sequences
 from tlaverify.search.strategies.inferred_types import with_types
 from tlaverify.search.strategies.instances import instances
@@ -34,20 +39,22 @@ from tlaverify.search.strategies.lemmas import in_next_state, lemmas
 from tlaverify.search.strategies.liveness import liveness
 from tlaverify.search.strategies.parts import parts
 from tlaverify.search.strategies.ranking_function import by_ranking_function
+from tlaverify.search.strategies.rounds import in_rounds
 from tlaverify.search.strategies.simulation import namesake, simulation, thorough_simulation
 from tlaverify.search.strategies.smallest import smallest
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.printing import called
 
 STRATEGIES: Final[tuple[Strategy, ...]] = (
-    invariance, with_types(liveness), with_types(by_leads_to_chain), with_types(by_ranking_function),
-    with_types(by_helpful_process), cases, namesake, ways,
+    invariance, with_types(by_helpful_action), with_types(liveness), with_types(fair_simulation),
+    with_types(by_leads_to_chain), with_types(by_ranking_function), in_rounds, with_types(by_helpful_process),
+    cases, namesake, ways,
     simulation, in_next_state, instances, thorough_simulation, finiteness, constructions, smallest, lemmas,
-    induction, parts, extension, positions, over_sequences, picks,
+    induction, parts, extension, positions, over_sequences, picks, from_failing_case,
 )
 """The strategies, in the order in which they are tried."""
 
-_GUESSING: Final[tuple[Strategy, ...]] = (induction, over_sequences)
+_GUESSING: Final[tuple[Strategy, ...]] = (induction, over_sequences, from_failing_case)
 _GUESS: Final = 0.3
 """These strategies may make false steps of a true goal, so that each attempt gets this share of the rest."""
 
@@ -109,6 +116,19 @@ def find_proof(
     return Attempt(search.draft)
 
 
+def _before_steps(obligation: Obligation) -> float:
+    """The share of the budget for citations, before strategies are tried."""
+    goal, definitions = obligation.goal, obligation.definitions
+    level = level_of(goal, definitions)
+    if level is Level.CONSTANT:
+        return _BEFORE_STEPS
+    whole = builtin("/\\", goal, *terms_assumed(obligation))
+    used = worth_expanding(s for s in symbols_in(whole, definitions) if s in definitions)
+    recursive = level is not Level.TEMPORAL and any(is_recursive(definitions[s]) for s in used)
+    # if the strategies fail, the theorem itself gets the rest of the budget
+    return _AGAIN if recursive and "<" not in obligation.step.removesuffix("!<1>QED") else 1.0
+
+
 @dataclass(slots=True)
 class _Search:
     """``root`` is the id of the proved theorem or step; ``best`` is the draft with the most proved leaves."""
@@ -130,6 +150,7 @@ class _Search:
         of it.
         """
         todo = [(name, leaf) for name, leaf in leaves(self.draft, self.root) if isinstance(leaf, By)]
+        todo = [(name, leaf) for name, leaf in todo if not leaf.minimal]
         minimiser = Minimiser(self.prover)
         schemas = {f.name for f in self.facts if f.schema}
         for done, (name, leaf) in enumerate(todo):
@@ -172,8 +193,7 @@ class _Search:
 
     def solve(self, obligation: Obligation, level: int) -> bool:
         """Search for a proof of an open leaf and put it into the draft; returns whether it is complete."""
-        constant = level_of(obligation.goal, obligation.definitions) is Level.CONSTANT
-        part = _BEFORE_STEPS if constant and level <= self.depth else 1.0
+        part = _before_steps(obligation) if level <= self.depth else 1.0
         proved = self._cite(obligation, part=part)
         if proved is not None:
             return proved
@@ -269,7 +289,7 @@ class _Search:
             picked = all(s.statement.startswith("PICK") for s in done[since:])  # solvers skolemise, too
             # for a constant formula, the same has just been tried for the goal before SUFFICES
             again = level_of(goal.goal, goal.definitions) is Level.CONSTANT
-            proved = None if picked else self._cite(goal, _AGAIN if again else 1.0)
+            proved = None if picked else self._cite(goal, _AGAIN if again else 1.0, _before_steps(goal))
             if proved is None:
                 return self._reduce(at, goal, level, done)
             return 0 if proved else 1
@@ -277,7 +297,7 @@ class _Search:
         for obligation in inside:
             if obligation not in essential:
                 self._keep()
-                left += not self.solve(obligation, level + 1)
+                left += not self.solve(obligation, level_below(obligation.step))
         return left
 
     def _leave(self, obligation: Obligation, why: str, refuted: Refutation | None = None) -> bool:

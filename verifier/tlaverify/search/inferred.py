@@ -5,9 +5,12 @@ from __future__ import annotations
 from functools import cached_property
 
 from tlaverify.infer.predicates import lemmas_for, types_of
+from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.term import Term
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.semantics.program import TheoremUnit
+from tlaverify.systems.read import read_system
+from tlaverify.systems.system import TransitionSystem
 
 
 class Inferred:
@@ -18,20 +21,29 @@ class Inferred:
 
     def __init__(self, theorem: ProofContext | None = None) -> None:
         self._theorem = theorem
+        self._lemmas: dict[tuple[Term, ...], tuple[Term, ...]] = {}
         self.found: tuple[Term, ...] = ()
-        """The ``lemmas``, if something has asked for them."""
+        """The ``lemmas`` that were asked for last."""
+
+    @cached_property
+    def system(self) -> TransitionSystem | None:
+        """The specification that the theorem assumes, if there is one."""
+        if self._theorem is None or not isinstance(self._theorem.unit, TheoremUnit):
+            return None
+        try:
+            return read_system(self._theorem.module, self._theorem.unit.id)
+        except DiagnosticError:
+            return None
 
     @cached_property
     def types(self) -> tuple[Term, ...]:
         r"""``x \in S`` for each variable; empty if the theorem is about no specification."""
-        if self._theorem is None or not isinstance(self._theorem.unit, TheoremUnit):
-            return ()
-        return types_of(self._theorem.module, self._theorem.unit)
+        return () if self.system is None else types_of(self.system)
 
-    @cached_property
-    def lemmas(self) -> tuple[Term, ...]:
-        """State predicates that make the invariant inductive that the theorem claims."""
-        if self._theorem is None or not isinstance(self._theorem.unit, TheoremUnit) or not self.types:
-            return ()
-        self.found = tuple(lemmas_for(self._theorem.module, self._theorem.unit))
+    def lemmas(self, always: tuple[Term, ...]) -> tuple[Term, ...]:
+        """State predicates that help to prove that these state predicates and actions always hold."""
+        if always not in self._lemmas:
+            found = lemmas_for(self.system, always) if self.system and self.types else ()
+            self._lemmas[always] = tuple(found)
+        self.found = self._lemmas[always]
         return self.found

@@ -51,7 +51,7 @@ class Minimiser:
         if "ExpandENABLED" in enough.pragmas:  # TLAPS expands only the definitions that are cited
             actions = (a for a in enough.selection if isinstance(a, Symbol) and a.level is Level.ACTION)
             kept = list(dict.fromkeys((*kept, *actions)))
-        return enough.found([a for a in enough.selection if a in kept])
+        return replace(enough.found([a for a in enough.selection if a in kept]), minimal=not proved.ended)
 
 
 class _WithinBudget:

@@ -9,7 +9,7 @@ from typing import Final, TypeAlias
 
 from tlaverify.kernel.rewrite import conjuncts, substitute
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
-from tlaverify.kernel.term import Bind, Binder, Bound, Kind, Level, Symbol, Term, free_name, ref
+from tlaverify.kernel.term import Bind, Binder, Bound, Kind, Level, Symbol, Term, free_name, is_builtin, ref
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.search.citations import Found, Sufficient, cite
 from tlaverify.search.draft import By, Draft, Open, Step, Steps
@@ -58,11 +58,12 @@ class Problem:
     ) -> tuple[tuple[Term, ...], By] | None:
         """Which formulas of ``offered`` are needed besides ``given`` to prove ``goal``, and the citations."""
         names = {Hypothesis(t, f"<0>{n}"): t for n, t in enumerate(offered)}
-        found = self.suffices(self._query(given, goal), tuple(names))
+        order = sorted(names, key=lambda h: not is_builtin(h.statement, "'"))  # the first are dropped first
+        found = self.suffices(self._query(given, goal), tuple(order))
         if found is None:
             return None
         cited = replace(found, facts=tuple(f for f in found.facts if f not in names))
-        return tuple(names[f] for f in found.facts if f in names), self.by(cited)
+        return tuple(t for f, t in names.items() if f in found.facts), self.by(cited)
 
     def implied(self, given: Sequence[Term], offered: Sequence[Term], goal: Term) -> Step:
         """The step ``given /\\ more => goal``; ``more`` is the needed part of ``offered``, or all of it."""
@@ -131,7 +132,7 @@ class Problem:
         cited = {names.get(f, f.name): None for f in found.facts}
         defs = tuple(called(d, self.obligation.names) for d in found.definitions)
         facts = sorted(cited, key=lambda name: order.get(name, 0))
-        return By((*facts, *found.pragmas), defs)
+        return By((*facts, *found.pragmas), defs, found.minimal)
 
     def step(
         self, label: object, statement: Term | Sequent, proof: Draft = OPEN, keyword: str = ""

@@ -53,6 +53,10 @@ TYPED: Final = Effort("probe", 1.0, ("typed-def",))
 QUICK: Final = Effort("probe", 0.25)
 WHOLE: Final = Effort("probe", 1.0)
 LONG: Final = Effort("search", 1.0)
+_LONGER: Final = 2.5
+"""The budget of the typed encoding in LONG, as a multiple of that in TYPED."""
+_TEMPORAL: Final = Effort("probe", LEAST, ("uninterpreted",))
+"""For what the temporal decision procedure proves: solvers would not help."""
 
 
 class Prover:
@@ -126,7 +130,10 @@ def _taken(result: Result, effort: Effort) -> Effort | None:
         return None
     last = result.attempts[-1] if result.attempts else None
     if last is None or last.outcome is None or not last.digest:
-        return effort
+        return _TEMPORAL if last is not None and last.encoding == "ptl" else effort
     share = last.outcome.resources / last.budget if last.budget else 1.0
     factor = effort.factor * min(1.0, max(LEAST, _MORE * share))
-    return Effort(effort.portfolio, factor, (last.encoding.partition("/")[0],))
+    encodings = (last.encoding.partition("/")[0],)
+    if effort.portfolio == LONG.portfolio and last.name == "typed":  # the search for models is slow to fail
+        return Effort(TYPED.portfolio, _LONGER * factor, encodings)
+    return Effort(effort.portfolio, factor, encodings)

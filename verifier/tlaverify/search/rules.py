@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Kind, Level, Term
 from tlaverify.obligations.generate import ProofContext, proof_contexts
@@ -35,12 +36,14 @@ def missing_rules(theorem: ProofContext) -> tuple[str, ...]:
     """The modules whose induction rules may help to prove the theorem, but are not in scope there."""
     assert isinstance(theorem.unit, TheoremUnit)
     statement = theorem.unit.statement
-    terms = list(terms_of((statement,)))
+    terms, definitions = list(terms_of((statement,))), theorem.context.definitions
     mentioned = {n for t in terms for n in _operators(t)}
-    if any(level_of(t, theorem.context.definitions) is not Level.CONSTANT for t in terms):
-        if mentioned.isdisjoint(("~>", "<>")):
+    if any(level_of(t, definitions) is not Level.CONSTANT for t in terms):
+        inside = {n for t in reached(terms, definitions) for n in _operators(t)}
+        state = all(level_of(t, definitions) <= Level.STATE for t in terms)
+        if inside.isdisjoint(("Nat",) if state else ("~>", "<>")):
             return ()
-        mentioned = {"Nat"}  # a ranking function takes induction over its values
+        mentioned = {"Nat"}  # for induction over ballots, or over the values of a ranking function
     return tuple(
         module for module, (rule, operators) in _RULES.items()
         if theorem.context.scope.lookup(rule) is None and not mentioned.isdisjoint(operators)

@@ -177,9 +177,10 @@ def assumed_action(obligation: Obligation) -> Apply | None:
 def needs_induction(obligation: Obligation) -> bool:
     """Whether a theorem is about all numbers, sequences or sets, and mentions a recursive definition.
 
-    False for the steps of a proof: those of a proof by induction need no other induction.
+    False for steps that are not of the form ``\\A n \\in Nat : P``: those of an induction need no other.
     """
-    if "<" in obligation.step:
+    goal = obligation.goal
+    if "<" in obligation.step and not (isinstance(goal, Bind) and is_builtin(goal.bounds[0].domain, "Nat")):
         return False
     shown = exposed(obligation.goal, obligation.definitions)
     domains = [b.domain for b in shown.bounds] if isinstance(shown, Bind) else []

@@ -11,11 +11,12 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import Bind, Binder, Level, Term, builtin
+from tlaverify.kernel.term import Bind, Binder, Level, Term, builtin, conjunction, disjunction, is_builtin
 from tlaverify.search.draft import Steps
-from tlaverify.search.problem import Problem, closed
+from tlaverify.search.problem import Problem, closed, numbered
 from tlaverify.search.shapes import implication
-from tlaverify.search.strategies.liveness import fair_parts, leads_to, of_one
+from tlaverify.search.strategies.liveness import fair_parts, fairness, leads_to, of_one
+from tlaverify.search.strategies.strengthen import twice
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.opened import opened
 
@@ -31,6 +32,8 @@ def by_helpful_process(problem: Problem) -> Iterator[Steps]:
         if not isinstance(every, Bind) or every.binder is not Binder.FORALL or every.bounds[0].domain is None:
             continue
         guards = list(_guards(problem, every))
+        if is_builtin(goal.before, "/\\"):  # the helpful step may need more than its guard
+            guards = [*(conjunction((goal.before, guard)) for guard in guards), *guards]
         exist = [Bind(Binder.EXISTS, every.bounds, guard) for guard in guards]
         holds = problem.hold((*given, *goal.known), exist)
         for guard, exists in (pair for *pair, ok in zip(guards, exist, holds, strict=True) if ok):
@@ -43,6 +46,26 @@ def by_helpful_process(problem: Problem) -> Iterator[Steps]:
                 problem.step(3, builtin("=>", each, builtin("=>", exists, later))),
                 replace(problem.implied(given, goal.known, exists), label="4"),
             )
+
+
+def by_helpful_action(problem: Problem) -> Iterator[Steps]:
+    """With several fair actions, of which P enables at least one: each leads to Q when its guards hold."""
+    goal, definitions = leads_to(problem), problem.obligation.definitions
+    if goal is None or len(actions := list(fairness(problem, goal.claim))) < 2:
+        return
+    given, guards = (goal.before, *goal.not_yet), []
+    for fair in actions:
+        subscript, action = fair.formula.args
+        step = (*given, *twice(goal.known), builtin("<<>>_", action, subscript))
+        own = [p for p in conjuncts(opened(action, definitions)) if level_of(p, definitions) is Level.STATE]
+        if {*own} - {*conjuncts(goal.before)} and all(problem.hold(step, [builtin("'", goal.after)], True)):
+            guards.append(conjunction(own))
+    if len(guards) < 2 or any(problem.hold((*given, *goal.known), guards, True)):
+        return  # one action suffices
+    if (some := problem.implied(given, goal.known, disjunction(guards))).is_proved:
+        cases = (builtin("~>", conjunction((goal.before, guard)), goal.after) for guard in guards)
+        steps = (problem.step("", implication(goal.claim.assumed, case)) for case in cases)
+        yield closed(*numbered([some, *steps]))
 
 
 def _guards(problem: Problem, every: Bind) -> Iterator[Term]:

@@ -7,9 +7,11 @@ After:  ``P(n) == A(n) => G(n)``; ``P(0)``; ``P(n) => P(n + 1)``; hence P holds 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from itertools import islice
 from typing import Final
 
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import substitute, subterms
 from tlaverify.kernel.sequent import New, Sequent
 from tlaverify.kernel.term import (
@@ -32,9 +34,11 @@ from tlaverify.search.draft import By, Steps
 from tlaverify.search.problem import Problem, closed
 from tlaverify.search.shapes import Definitions, exposed, implication, is_recursive, terms_assumed
 from tlaverify.semantics.levels import level_of
+from tlaverify.systems.opened import opened
 
+_STRONG: Final = "GeneralNatInduction"
 _RULES: Final = {
-    "Nat": ("NatInduction", "GeneralNatInduction"),
+    "Nat": ("NatInduction", _STRONG),
     "Seq": ("SequencesInductionTail", "SequencesInductionAppend"),
     "SUBSET": ("FS_Induction",),
 }
@@ -68,9 +72,14 @@ def over_sequences(problem: Problem) -> Iterator[Steps]:
 
 def _inductions(problem: Problem, late: bool) -> Iterator[Steps]:
     names = {f.name for f in problem.facts}
-    if level_of(problem.obligation.goal, problem.obligation.definitions) is not Level.CONSTANT:
-        return
     definitions = problem.obligation.definitions
+    level = level_of(problem.obligation.goal, definitions)
+    if level is Level.STATE and not late and _STRONG in names and problem.level == 1:
+        # what holds of a ballot follows from any smaller one, and not only from the last
+        numbers = (c for c in _claims(problem) if is_builtin(c.whole, "Nat") and _looks_back(c, definitions))
+        yield from (_Induction(problem, claim).steps(_STRONG) for claim in islice(numbers, 2))
+    if level is not Level.CONSTANT:
+        return
     every = [(c, _descends(c, definitions)) for c in _claims(problem)]
     every = [(c, descends) for c, descends in every if late is (is_builtin(c.whole, "Seq") and not descends)]
     claims = [c for c, _ in sorted(every, key=lambda pair: not pair[1])]
@@ -84,13 +93,15 @@ def _inductions(problem: Problem, late: bool) -> Iterator[Steps]:
 def _claims(problem: Problem) -> Iterator[_Claim]:
     """The claims that induction could prove: over a variable of the goal, or over an assumed constant."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
-    shown = exposed(goal, definitions)
+    shown, premises = exposed(goal, definitions), list[Term]()
+    if is_builtin(shown, "=>") and level_of(shown.args[0], definitions) is Level.STATE:
+        premises, shown = [shown.args[0]], exposed(shown.args[1], definitions)
     if isinstance(shown, Bind) and shown.binder is Binder.FORALL:
         for bound in shown.bounds:
             rest = tuple(b for b in shown.bounds if b is not bound)
             body = Bind(Binder.FORALL, rest, shown.body) if rest else shown.body
             if bound.domain is not None:
-                yield from _over(bound.symbol, bound.domain, body)
+                yield from _over(bound.symbol, opened(bound.domain, definitions), implication(premises, body))
     given = terms_assumed(problem.obligation)
     if isinstance(goal, Apply) and goal.args and goal.op not in problem.theorem.context.definitions and (
         goal.op.kind is Kind.DEFINED and any(isinstance(t, Apply) and t.op == goal.op for t in problem.known)
@@ -114,11 +125,37 @@ def _claims(problem: Problem) -> Iterator[_Claim]:
         own = {subject.op: ref(variable)}
         holds = replace_symbols(implication(others, goal), own)
         if not finite:
-            yield from _over(variable, fact.args[1], holds)
+            for claim in _over(variable, opened(fact.args[1], definitions), holds):
+                yield from dict.fromkeys((_generalised(claim, problem), claim))
             continue
         if others:  # assumptions about the whole set are mostly useful for its subsets without change
             yield _Claim(variable, replace_symbols(goal, own), builtin("SUBSET", subject))
         yield _Claim(variable, holds, builtin("SUBSET", subject))
+
+
+def _generalised(claim: _Claim, problem: Problem) -> _Claim:
+    r"""The claim for all values of the other constants, if the step needs the hypothesis for other values.
+
+    It does for an argument that recursive calls change: ``\A a \in Nat : Add(n, a) = a + n``.  And a fact
+    about a state at a smaller ballot is mostly needed for another value or process.
+    """
+    definitions, given = problem.obligation.definitions, terms_assumed(problem.obligation)
+    of_state = level_of(claim.holds, definitions) is Level.STATE
+    for fact in reversed(given):
+        own = fact.args[0] if is_builtin(fact, "\\in") else None
+        if not isinstance(own, Apply) or own.op.kind is not Kind.CONSTANT or "!" not in own.op.scope:
+            continue
+        assert isinstance(fact, Apply)
+        value = Symbol(problem.free(own.op.name), Kind.BOUND)
+        body = replace_symbols(claim.holds, {own.op: ref(value)})
+        if value in body.free and (of_state or _descends(_Claim(value, body, claim.whole), definitions)):
+            claim = replace(claim, holds=Bind(Binder.FORALL, (Bound(value, fact.args[1]),), body))
+    return claim
+
+
+def _looks_back(claim: _Claim, definitions: Definitions) -> bool:
+    """Whether the claim may say something of smaller numbers, as "safe at b" does."""
+    return any(s.name in ("..", "<", "<=") for s in symbols_in(claim.holds, definitions))
 
 
 def _descends(claim: _Claim, definitions: Definitions) -> bool:

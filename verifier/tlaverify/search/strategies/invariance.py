@@ -83,7 +83,7 @@ def _additional(
 ) -> Iterator[tuple[float, tuple[Term, ...]]]:
     """Predicates to try besides the module's own, each with the share of the budget for all up to these."""
     yield _STRENGTHENING[0], ()
-    if states and problem.inferred.types:
+    if claim.always and problem.inferred.types:
         yield _STRENGTHENING[1], problem.inferred.types
         loops = tuple(generalised(states, claim.steps, problem.obligation.definitions))
         integers = tuple(
@@ -92,12 +92,13 @@ def _additional(
         )
         for results in (*loops, *((*integers, *r) for r in loops if integers)):
             yield _STRENGTHENING[1], (*problem.inferred.types, *results)
-        if problem.inferred.lemmas:
-            yield _STRENGTHENING[2], (*problem.inferred.types, *problem.inferred.lemmas)
+        if lemmas := problem.inferred.lemmas(claim.always):
+            yield _STRENGTHENING[2], (*problem.inferred.types, *lemmas)
 
 
 def _open(steps: Sequence[Step]) -> int:
-    return sum(s.proof is not None and not s.is_proved for s in steps)
+    """The number of steps for which citations were searched in vain; liveness is left to other strategies."""
+    return sum(s.proof == _TRIED for s in steps)
 
 
 def _inductive(
@@ -151,12 +152,13 @@ def _with_own(
     """
     lemmas = problem.inferred.found  # nothing is searched here
     if lemmas and {*states, *lemmas} <= {*own}:
-        said = {*variables_in(conjunction((*states, *lemmas)), problem.obligation.definitions)}
+        said = {*variables_in(conjunction((*claim.always, *lemmas)), problem.obligation.definitions)}
         types = [p for p in own if p in problem.inferred.types and said & {*variables_in(p, {})}]
         whole = (*types, *states, *lemmas)
-        steps = [*_inductive(problem, claim, known, whole), *_others(problem, claim, (*known, *whole))]
+        steps = [*_inductive(problem, claim, known, whole)]
+        steps += _others(problem, claim, (*known, conjunction(whole)))
         if not _open(steps):
-            return with_name(problem, steps, whole)
+            return with_name(problem, _for_liveness(problem, claim, steps, whole), whole)
     every = (*known, *own)
     steps = list(_others(problem, claim, every))
     wanted: list[Term] = []
@@ -178,6 +180,14 @@ def _with_own(
     return with_name(problem, [*_inductive(problem, claim, known, closed_), *steps], closed_)
 
 
+def _for_liveness(problem: Problem, claim: Claim, steps: list[Step], whole: Sequence[Term]) -> list[Step]:
+    """The steps, with ``Spec => []Inv`` before those about liveness, whose proofs may need it."""
+    later = [s for s in steps if not s.is_proved]
+    always = implication(claim.assumed, builtin("[]", conjunction(whole)))
+    first = [replace(problem.step("", always), formula=always)] if later else []
+    return [*(s for s in steps if s.is_proved), *first, *later]
+
+
 def with_name(problem: Problem, steps: Sequence[Step], predicates: Sequence[Term]) -> list[Step]:
     """The steps with a local definition for the conjunction of the predicates, if it is long.
 
@@ -194,7 +204,7 @@ def with_name(problem: Problem, steps: Sequence[Step], predicates: Sequence[Term
         for n, p in enumerate(predicates)
     )
     own = ref(Symbol(name, Kind.CONSTANT, scope="draft"))
-    names = {whole: own, builtin("'", whole): builtin("'", own)}
+    names = {whole: own, **{builtin(op, whole): builtin(op, own) for op in ("'", "[]")}}
     parts = {part for p in predicates for part in conjuncts(p)}
 
     def renamed(step: Step) -> Step:
@@ -204,7 +214,7 @@ def with_name(problem: Problem, steps: Sequence[Step], predicates: Sequence[Term
         premises: list[Term] = []
         if is_builtin(conclusion, "=>"):
             premises, conclusion = list(conjuncts(conclusion.args[0])), conclusion.args[1]
-        left = [p for p in premises if p not in parts]
+        left = [names.get(p, p) for p in premises if p not in parts]
         used = (own,) if len(left) < len(premises) else ()
         formula = implication((*used, *left), names.get(conclusion, conclusion))
         return replace(step, statement=problem.step("", formula).statement)

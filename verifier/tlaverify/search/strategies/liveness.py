@@ -70,7 +70,7 @@ def liveness(problem: Problem) -> Iterator[Steps]:
     A property of all processes is proved for an arbitrary one.  For ``[](P => []Q)``, prove that every step
     keeps P, and that P implies Q.
     """
-    claim = _claim(problem)
+    claim = liveness_claim(problem)
     if claim is None:
         return
     every = _outside(opened(claim.other[0], problem.obligation.definitions))
@@ -83,7 +83,7 @@ def liveness(problem: Problem) -> Iterator[Steps]:
     stays = _ends(claim.other[0], "[]")
     if goal is None and stays is not None and _are_states(problem, stays):
         before, after = stays
-        known = _known(problem, claim)
+        known = invariants_at(problem, claim)
         steps = [problem.implied((before, *claim.steps), twice(known), builtin("'", before))]
         if before != after:
             steps.append(problem.implied((before,), known, after))
@@ -92,14 +92,15 @@ def liveness(problem: Problem) -> Iterator[Steps]:
 
 def leads_to(problem: Problem) -> LeadsTo | None:
     """The goal as a leads-to between state predicates; None if it neither is one nor follows from one."""
-    claim = _claim(problem)
+    claim = liveness_claim(problem)
     ends = None if claim is None else _ends(claim.other[0], "<>")
     if claim is None or ends is None or not _are_states(problem, ends):
         return None
-    return LeadsTo(claim, _known(problem, claim), *ends)
+    return LeadsTo(claim, invariants_at(problem, claim), *ends)
 
 
-def _claim(problem: Problem) -> Claim | None:
+def liveness_claim(problem: Problem) -> Claim | None:
+    """The goal taken apart, if it is one property of a specification and no invariant."""
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is not Level.TEMPORAL:
         return None
@@ -107,12 +108,16 @@ def _claim(problem: Problem) -> Claim | None:
     return claim if not claim.always and len(claim.other) == 1 and claim.steps else None
 
 
-def _known(problem: Problem, claim: Claim) -> tuple[Term, ...]:
-    """The state predicates that always hold, by theorems or by assumption; else the inferred types."""
+def invariants_at(problem: Problem, claim: Claim) -> tuple[Term, ...]:
+    """The state predicates that always hold, by theorems, steps or assumption; else the inferred types."""
     definitions = problem.obligation.definitions
     boxed = (t.args[0] for t in claim.given if is_builtin(t, "[]"))
     given = (t for t in boxed if level_of(t, definitions) <= Level.STATE)
-    known = (*known_invariants(claim, problem.facts, definitions), *given)
+    steps = (h.statement for h in problem.obligation.hidden if h.name.startswith("<"))
+    claims = (claim_of(s, (), definitions) for s in steps if isinstance(s, Term))
+    earlier = (p for c in claims if {*c.given} <= {*claim.given} for p in c.always)
+    earlier = (p for p in earlier if _are_states(problem, [p]))
+    known = tuple(dict.fromkeys((*known_invariants(claim, problem.facts, definitions), *given, *earlier)))
     return known or problem.inferred.types
 
 

@@ -1,0 +1,46 @@
+"""Proofs that need a lemma which nobody wrote, and their false twins (``tests/data/proofs``)."""
+
+from __future__ import annotations
+
+import re
+import shutil
+from pathlib import Path
+
+import pytest
+from test_strategies import found
+
+from tlaverify.schedule.sqlite_cache import SqliteCache
+
+PROOFS = Path(__file__).parents[2] / "data" / "proofs"
+
+
+@pytest.mark.parametrize(
+    ("module", "name", "words"),
+    [
+        ("Ballots", "Safe", "GeneralNatInduction"),
+        ("Ballots", "Added", r"P(k) == \A a1 \in Nat : Add(k, a1) = a1 + 2 * k"),
+        ("Ballots", "Paid", r"<1>1. \A k \in Nat : 2 * k <= Fee(k)"),
+        ("Rounds", "EachEnds", 'Rank == IF phase = "down" THEN at + N + 1 ELSE N - at'),
+        ("Ring", "Turn", "Rank == IF i < token"),
+        ("Ring", "EachTurn", "WF_token(Pass(p))"),
+        ("Locking", "RefinesFairly", r"Inv /\ [Next]_vars => [O!Next]_inside"),
+    ],
+)
+def test_the_lemma_is_found(module: str, name: str, words: str, answers: SqliteCache) -> None:
+    proof, proved = found(PROOFS / f"{module}.tla", name, answers)
+    assert proved and words in proof, proof
+
+
+@pytest.mark.parametrize(
+    ("module", "name"),
+    [
+        ("Ballots", "Later"), ("Ballots", "Lost"), ("Ballots", "Owed"), ("Rounds", "LazyEnds"),
+        ("Rounds", "ShortEnds"), ("Ring", "Stuck"), ("Locking", "Careless"), ("Locking", "Unfair"),
+    ],
+)
+def test_its_false_twin_stays_open(module: str, name: str, tmp_path: Path, answers: SqliteCache) -> None:
+    """The other theorems are taken out, because a false one would prove anything."""
+    path = shutil.copytree(PROOFS, tmp_path, dirs_exist_ok=True) / f"{module}.tla"
+    path.write_text(re.sub(rf"THEOREM (?!{name} ).*\n", "", path.read_text("utf-8")), "utf-8")
+    proof, proved = found(path, name, answers)
+    assert not proved, proof
