@@ -56,3 +56,8 @@ def test_without_a_guard_there_is_a_trace(
     mutant.write_text(text.replace(guard, weaker))
     assert run(["infer", str(mutant), "--property", goal, "--jobs", "1"]) == 10
     assert f"{goal} is false in a reachable state" in capsys.readouterr().out
+
+
+@pytest.mark.drill
+def test_domains_that_depend_on_the_process() -> None:
+    assert run(["infer", str(module("BakeryDeconstructedAtomic")), "--property", "Mutex", "--jobs", "1"]) == 0

@@ -146,7 +146,7 @@ def test_an_assumption_about_a_number_leads_to_the_proof(
 def test_what_no_solver_understands_is_inductive_in_instances(
     folder: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    assert run(["infer", "Chores.tla", "--property", "NoneLost", "--jobs", "1"]) == 10
+    assert run(["infer", "Chores.tla", "--property", "NoneLost", "--jobs", "1", "--budget", "0.2"]) == 10
     said = " ".join(capsys.readouterr().out.split())
     assert "NoneLost is inductive in all instances that were looked at (up to 3 for Chore)" in said
 

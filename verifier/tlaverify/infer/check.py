@@ -80,7 +80,7 @@ class Desk:
     effort  the part of the prover's budget to use; below 1 if the proof is likely to fail.
     brief   whether to give up as soon as a step fails that is not about types; the others are then unknown.
     first_pass  whether to run only the portfolio's first passes.  They prove most steps, and fail quickly.
-    known   earlier results by the obligation's digest; unproved ones also by effort and passes.  Most
+    known   earlier results by the obligation's digest; unproved ones also by the options.  Most
             proofs that are tried one after the other differ in a few steps only.
     """
 
@@ -93,7 +93,7 @@ class Desk:
     effort: float = 1.0
     brief: bool = False
     first_pass: bool = False
-    known: dict[str | tuple[str, float, bool], Result] = field(default_factory=dict)
+    known: dict[str | tuple[str, Options], Result] = field(default_factory=dict)
 
 
 def check_proof(claim: Claim, desk: Desk) -> Checked:
@@ -107,8 +107,8 @@ def check_proof(claim: Claim, desk: Desk) -> Checked:
         return quick if quick.interrupted else _check_families(quick.claim, desk)
     claim = replace(claim, facts=_first_facts(claim))
     counts = _is_about_sizes(claim)
-    if counts and desk.effort == 1 and not claim.states:
-        claim = _with_quick_facts(claim, replace(desk, effort=QUICK))
+    if counts and not claim.states:
+        claim = _with_quick_facts(claim, replace(desk, effort=QUICK, first_pass=True))
     checked = check_once(claim, desk)
     if claim.states:
         return checked
@@ -123,7 +123,7 @@ def check_proof(claim: Claim, desk: Desk) -> Checked:
         again = replace(again, facts={**_first_facts(again), **claim.facts})
         if again != claim:
             claim, checked = again, check_once(again, desk)
-    if not counts:
+    if not counts or desk.effort < 1:
         return checked
     for facts in _FACTS[1:]:
         if not checked.unproved or checked.interrupted:
@@ -138,14 +138,21 @@ def _with_quick_facts(claim: Claim, desk: Desk) -> Claim:
 
     With facts that do not help, the solvers would use up their whole budget.
     """
-    open_ = {_step(r) for r in check_once(claim, desk).unproved}
-    for facts in _FACTS[1:]:
-        if open_:
-            trial = replace(claim, facts={**claim.facts, **dict.fromkeys(open_, facts)})
-            left = {_step(r) for r in check_once(trial, desk).unproved}
-            claim = replace(claim, facts={**claim.facts, **dict.fromkeys(open_ - left, facts)})
-            open_ &= left
+    tried: set[str] = set()
+    while open_ := _failed(check_once(claim, desk)) - tried:  # a brief check shows few at a time
+        tried |= open_
+        for facts in _FACTS[1:]:
+            if open_:
+                trial = replace(claim, facts={**claim.facts, **dict.fromkeys(open_, facts)})
+                left = {_step(r) for r in check_once(trial, desk).unproved}
+                claim = replace(claim, facts={**claim.facts, **dict.fromkeys(open_ - left, facts)})
+                open_ &= left
     return claim
+
+
+def _failed(checked: Checked) -> set[str]:
+    """The steps that were tried in vain."""
+    return {_step(r) for r in checked.unproved if r.verdict != _NOT_TRIED}
 
 
 def check_at_once(claim: Claim, desk: Desk) -> Checked:
@@ -157,12 +164,15 @@ def check_at_once(claim: Claim, desk: Desk) -> Checked:
     may_help = [a for a in claim.optional if not _counts(claim, [a]) or _is_about_sizes(claim)]
     while True:
         checked = check_once(claim, first)
-        if checked.interrupted:
-            raise KeyboardInterrupt
-        failed = {_step(r) for r in checked.unproved if r.verdict != _NOT_TRIED}
+        failed = _failed(checked)
         if not failed or not may_help or not failed.isdisjoint(claim.assuming):
             return checked
         claim = replace(claim, assuming=claim.assuming | failed)
+
+
+def resumed(checked: Checked) -> Claim:
+    """The claim after ``check_at_once``: its proved steps stay as they are, the others cite everything."""
+    return replace(checked.claim, assuming=checked.claim.assuming.union(map(_step, checked.unproved)))
 
 
 def _check_families(claim: Claim, desk: Desk) -> Checked:
@@ -327,9 +337,9 @@ def _full_step(result: Result) -> str:
     return result.id.split("!", 1)[1].rpartition("/")[0]
 
 
-def _known(obligation: Obligation, digest: str, desk: Desk) -> Result | None:
+def _known(obligation: Obligation, digest: str, desk: Desk, options: Options) -> Result | None:
     """The earlier result for the same statement; None if there is none, or only one with another effort."""
-    found = desk.known.get(digest) or desk.known.get((digest, desk.effort, desk.first_pass))
+    found = desk.known.get(digest) or desk.known.get((digest, options))
     if found is None:
         return None
     return result_for(obligation, found.verdict, found.attempts, work=found.work)
@@ -350,12 +360,12 @@ def check_text(text: str, claim: Claim, desk: Desk) -> Checked:
         raise NotSearched([Diagnostic("not-searched", message)])
     if not obligations:
         raise AssertionError("the proof has no obligations")
+    options = options_of(desk, bool(claim.counted or claim.facts) or _is_about_sizes(claim))
     digests = [obligation_digest(o) for o in obligations]
     told = desk.told if desk.effort == 1 else lambda _: None
-    results = {i: r for i, o in enumerate(obligations) if (r := _known(o, digests[i], desk)) is not None}
+    results = {i: r for i, o in enumerate(obligations) if (r := _known(o, digests[i], desk, options))}
     todo = [i for i, _ in enumerate(obligations) if i not in results]
     groups, left = [todo], _NOT_TRIED
-    options = options_of(desk, bool(claim.counted or claim.facts) or _is_about_sizes(claim))
     if claim.states:
         groups = _in_turn(todo)
     elif desk.brief:  # that each action preserves the property is what fails most often
@@ -373,13 +383,15 @@ def check_text(text: str, claim: Claim, desk: Desk) -> Checked:
                 results[group[number]] = result
                 if result.verdict != Unknown("interrupted"):
                     digest = digests[group[number]]
-                    desk.known[digest if result.proved else (digest, desk.effort, desk.first_pass)] = result
+                    desk.known[digest if result.proved else (digest, options)] = result
                 told(result)
             if claim.states and not all(results[i].proved for i in group):
                 break
             if desk.brief and _ends(claim, (results[i] for i in group), desk):
                 break
     except KeyboardInterrupt:
+        if desk.first_pass:  # it is only a trial, of which nothing is reported
+            raise
         left = Unknown("interrupted")
     found = tuple(results.get(i) or result_for(o, left) for i, o in enumerate(obligations))
     interrupted = any(r.verdict == Unknown("interrupted") for r in found)

@@ -85,6 +85,7 @@ class Finder:
     ) -> None:
         self.problem: Final = problem
         self.instances: Final = written_in or Instances(problem)
+        self.only_written: Final = written_in is not None
         self._steps: Final = _STEPS if written_in else _GROUNDED
         self.told: Final = told
         self.inductions: Final = self._first_inductions()

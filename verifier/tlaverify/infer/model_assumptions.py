@@ -16,7 +16,19 @@ from tlaverify.infer.names import free_name
 from tlaverify.infer.unsaid import IS_FINITE
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Str, Symbol, Term, builtin, ref
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Str,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    ref,
+)
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.semantics.scope import FactEntry
 from tlaverify.states.modelled import Modelled
@@ -68,6 +80,8 @@ def choices(system: TransitionSystem, trace: Trace | None = None) -> list[Term]:
 def holds_in_model(system: Modelled, formula: Term) -> bool:
     """Whether the formula is true for the constants' examples."""
     constants = {**system.examples, **system.atoms}
+    if is_builtin(formula, "\\notin"):
+        formula = builtin("~", builtin("\\in", *formula.args))
     return truth(formula, Interpretation(constants, definitions=system.definitions)) is True
 
 

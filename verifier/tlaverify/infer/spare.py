@@ -39,7 +39,7 @@ def without_spare(checked: Checked, desk: Desk, formulas: Sequence[Term]) -> Che
     ]
     try:
         out = list(_of_nothing_else(checked.claim, formulas))
-        needing = [pair for pair in using if checked.claim.optional or not _is_proved(*pair, formulas, desk)]
+        needing = [pair for pair in using if len(using) == 1 or not _is_proved(*pair, formulas, desk)]
         for formula in (f for f in formulas if f not in out):
             if all(_is_proved(*pair, (*out, formula), desk) for pair in needing):
                 out.append(formula)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Final
 
@@ -94,6 +94,7 @@ class _Run:
     status: Callable[[str], None]
     budget: float
     slow: Callable[[], object]
+    _in_vain: set[str] = field(default_factory=set)
 
     def without_lemmas(self, small: Problem | None) -> Found | None:
         problem = self.problem
@@ -107,9 +108,11 @@ class _Run:
                 break
         if not plain.checked.unproved:
             return plain
+        if loses_types(plain.checked):
+            self.slow()
         if (found := prove_with_fewer_types(problem, self.desk, plain)) is not None:
             return found
-        if loses_types(plain.checked) and problem.typing.missing is None:
+        if (loses_types(plain.checked) or plain.checked.claim.parts[0].needs) and not problem.typing.missing:
             self.problem = replace(problem, typing=_wider_types(problem))
         self.status("looking at each state")
         return prove_for_each_state(small or problem, self.desk)
@@ -127,6 +130,8 @@ class _Run:
             with suppress(NotListed, NotSearched):
                 finder = Finder(problem, written_in=few)
                 found = search_and_prove(problem, self.desk, finder, self.told, self.slow)
+                if isinstance(found, Found) and is_open(found):
+                    found = self._completed(found)
                 return None if is_open(found) else found
         self.slow()
         return prove_written(problem, self.desk, predicates)
@@ -177,6 +182,9 @@ class _Run:
         left = found.checked.unproved
         if len(left) > _MOST_OPEN or not all(isinstance(r.verdict, Unknown) for r in left):
             return found
+        if found.checked.text in self._in_vain:
+            return found
+        self._in_vain.add(found.checked.text)
         self.told("searching for proofs of the open steps")
         if (text := self.desk.complete(found.checked)) is None:
             return found

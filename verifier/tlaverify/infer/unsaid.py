@@ -7,7 +7,7 @@ from typing import Final
 
 from tlaverify.infer.counting import counted_sets
 from tlaverify.infer.problem import Problem
-from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.states.sorts import sorts_of
@@ -28,9 +28,8 @@ def unsaid(problem: Problem, lemmas: Iterable[Term] = ()) -> list[Term]:
     """
     statements = [f.hypothesis.statement for f in problem.system.assumptions]
     said = {part for s in statements if isinstance(s, Term) for part in subterms(s)}
-    found = dict.fromkeys(
-        pair for type_ in problem.typing.types.values() for term in subterms(type_) for pair in _pairs(term)
-    )
+    types = reached(problem.typing.types.values(), problem.system.definitions)  # as PlusCal's ProcSet
+    found = dict.fromkeys(pair for type_ in types for term in subterms(type_) for pair in _pairs(term))
     apart: list[Term] = [
         builtin("\\notin", *pair)
         for pair in found
@@ -90,7 +89,7 @@ def _first_values(problem: Problem) -> Iterator[tuple[Term, Term]]:
 
 def _pairs(term: Term) -> Iterator[tuple[Term, Term]]:
     r"""The elements e and declared sets S of a union ``S \cup {e}``."""
-    if not is_builtin(term, "\\cup"):
+    if not is_builtin(term, "\\cup") or term.free:
         return
     parts = list(_joined(term))
     declared = [p for p in parts if isinstance(p, Apply) and (p.op.kind is Kind.CONSTANT or p in _NUMBERS)]

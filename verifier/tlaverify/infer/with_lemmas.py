@@ -14,6 +14,7 @@ from tlaverify.infer.check import (
     check_once,
     check_proof,
     is_about_types,
+    resumed,
 )
 from tlaverify.infer.claims import claim_of, loses_types, named_parts, with_fewer_types, with_needed_types
 from tlaverify.infer.families import facts_of_families
@@ -57,6 +58,8 @@ def search_and_prove(
         lemmas, last = finder.search.lemmas, finder.search.last
         left = None if last is None else open_step(last.where, last.state, lemmas, problem.goal)
         return Stuck(named_parts(problem, Argument(tuple(lemmas), {}))[2:], left, interrupted=True)
+    if isinstance(argument, Gap) and finder.only_written:
+        return Stuck((), None)
     if isinstance(argument, Gap):
         lemmas = finder.search.lemmas
         left = open_step(argument.where, argument.state, lemmas, problem.goal)
@@ -77,7 +80,7 @@ def search_and_prove(
     except KeyboardInterrupt:
         return Stuck(parts[2:], None, interrupted=True)
     claim = replace(claim_of(problem, parts), families=families)
-    checked = check_once(quick, desk) if quick else check_proof(claim, desk)
+    checked = check_once(quick, desk) if quick else check_proof(resumed(first) if first else claim, desk)
     for fewer in with_fewer_types(problem, parts, checked, desk):
         again = check_proof(replace(claim, parts=fewer), desk)
         if again.interrupted:

@@ -346,7 +346,7 @@ class Expressions:
                     body, here = definition.body, self.whole_step(bound)
                     text = self.truth(body, here) if self.facts.formula(body) else self.raw(body, here)
                     self.define(name, f"def {name}({', '.join([*states, *names])}):\n return {text}\n")
-            except NotListed:  # the next call is refused, too
+            except BaseException:  # the name has no function, so the next call must begin again
                 del self._functions[key]
                 raise
         return name

@@ -1,0 +1,99 @@
+"""The ways to a proof that need no search, or that come after it, each with a false twin."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from tlaverify.cli.start import run
+
+MODELS = Path(__file__).parents[2] / "data" / "models"
+BOSS = r"""---- MODULE Boss ----
+CONSTANT Worker
+VARIABLE pc
+ProcSet == Worker \cup {0}
+Init == pc = [p \in ProcSet |-> CASE p \in Worker -> "work" [] p = 0 -> "watch"]
+Next == \E w \in Worker : pc' = [pc EXCEPT ![w] = "rest"]
+Watches == pc[0] = "watch"
+====
+"""
+FEES = r"""---- MODULE Fees ----
+EXTENDS Integers, NaturalsInduction
+CONSTANT N
+ASSUME N \in Nat
+VARIABLE paid
+Fee[n \in Nat] == IF n = 0 THEN 0 ELSE Fee[n - 1] + 3
+Init == paid = FALSE
+Next == paid' = TRUE
+Enough == paid \in BOOLEAN /\ \A k \in 0..N : Fee[k] >= 2 * k
+====
+"""
+JOINED = r"""---- MODULE Joined ----
+EXTENDS Words, TLC
+VARIABLE word
+Init == word \in {w \in Word : w # <<>>}
+Next == word' = [word EXCEPT ![1] = RandomElement({"a", "b"})]
+Short == DOMAIN word \subseteq {1, 2}
+Few == {0, 1, 2}
+THEOREM Absurd == FALSE BY Unproved
+====
+---- MODULE Words ----
+LOCAL INSTANCE Naturals
+Word == UNION {[1..n -> {"a", "b"}] : n \in Nat}
+THEOREM Unproved == FALSE
+====
+"""
+
+
+@pytest.fixture(autouse=True)
+def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+
+
+def infer(text: str, name: str, *flags: str) -> int:
+    file = Path(f"{text.split()[2]}.tla")
+    file.write_text(text, encoding="utf-8")
+    return run(["infer", str(file), "--property", name, "--jobs", "1", "--write", "Proof.tla", *flags])
+
+
+@pytest.mark.parametrize(
+    ("module", "name", "words", "right", "wrong"),
+    [
+        ("Mailbox", "TypeOK", r'pc[c] = "asked" => box[c] \in [item : Item]', "box[c].item", "box[c]"),
+        ("Peers", "NeverNext", "Behind' => NeverNext'", "@ + 1", "IF @ > 1000 THEN @ - 1 ELSE @ + 1"),
+    ],
+)
+def test_without_a_search(module: str, name: str, words: str, right: str, wrong: str) -> None:
+    text = (MODELS / f"{module}.tla").read_text(encoding="utf-8")
+    assert infer(text, name) == 0
+    assert words in Path("Proof.tla").read_text(encoding="utf-8")
+    assert run(["all", "Proof.tla", "--jobs", "1", "--no-cache"]) == 0
+    assert infer(text.replace(right, wrong), name, "--budget", "0.03") == 10
+
+
+def test_that_processes_differ_is_taken_from_the_model(capsys: pytest.CaptureFixture[str]) -> None:
+    Path("Boss.cfg").write_text("INIT Init NEXT Next CONSTANT Worker = {a, b}", encoding="utf-8")
+    assert infer(BOSS, "Watches") == 0
+    assert r"ASSUME 0 \notin Worker" in capsys.readouterr().out
+    Path("Boss.cfg").write_text("INIT Init NEXT Next CONSTANT Worker = {0, 1}", encoding="utf-8")
+    assert infer(BOSS, "Watches") != 0
+
+
+@pytest.mark.drill
+def test_an_open_step_goes_to_the_search_for_proofs() -> None:
+    assert infer(FEES, "Enough", "--budget", "0.5") == 0
+    assert "NatInduction" in Path("Proof.tla").read_text(encoding="utf-8")
+
+
+def test_an_open_step_cites_no_theorem_of_the_module(capsys: pytest.CaptureFixture[str]) -> None:
+    false = FEES.replace(">= 2 * k", "# 3000\nTHEOREM Lie == Init => Enough")
+    assert infer(false, "Enough", "--budget", "0.2") == 10
+    assert "searching for proofs of the open steps" in capsys.readouterr().err
+
+
+def test_a_file_with_two_modules_is_listed_as_by_tlc(capsys: pytest.CaptureFixture[str]) -> None:
+    Path("Joined.cfg").write_text("INIT Init NEXT Next CONSTANT Nat <- [Words]Few", encoding="utf-8")
+    assert infer(JOINED, "Short", "--budget", "0.05") == 10
+    assert "Short is true in all 6 states" in capsys.readouterr().out
+    assert run(["all", "Joined.tla", "--jobs", "1", "--no-cache"]) == 11  # Unproved has no proof
