@@ -24,35 +24,15 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from generated import module
-from processes import Cost, adopt_orphans, cost_of, peak_of
+from hint_rows import hint_rows
+from processes import adopt_orphans, cost_of, peak_of
+from rows import Build, Row, figures_of
 
 ROOT = Path(__file__).resolve().parent.parent
 README = ROOT / "bench" / "README.md"
 BEGIN, END = "<!-- against.py: begin -->", "<!-- against.py: end -->"
 LEAST = 5
 TWO_PHASE = "specifications/TwoPhase/TwoPhase_proof.tla"
-INVARIANT = (
-    "specs/bakery/BakeryDeconstructed.tla", "PairInv(i, j)\n\nMutex",
-    "PairInv(i, j) /\\ number[i] >= 0\n\nMutex",
-)
-"""A file, and the end of its invariant without and with one more conjunct."""
-
-
-@dataclass(frozen=True)
-class Build:
-    """A revision that can be run."""
-
-    commit: str
-    folder: Path
-
-    @property
-    def python(self) -> str:
-        own = "Scripts/python.exe" if sys.platform == "win32" else "bin/python"
-        return str(self.folder / ".venv" / own)
-
-    def verify(self, *arguments: object) -> list[str]:
-        """The installed command."""
-        return [str(Path(self.python).with_name("verify")), *map(str, arguments)]
 
 
 @dataclass
@@ -68,20 +48,6 @@ class Figures:
         return statistics.median(self.runs[key])
 
 
-@dataclass(frozen=True)
-class Row:
-    """A command that is measured.
-
-    aims  by measure ("CPU s", "wall s", ...) the greatest ratio to the other revision.
-    run   measures it once; the number is different in each round.
-    """
-
-    name: str
-    aims: dict[str, float]
-    run: Callable[[Build, int], dict[str, float]]
-    long: bool = False
-
-
 def main() -> int:
     parser = argparse.ArgumentParser(description=(__doc__ or "").splitlines()[0])
     parser.add_argument("revision", metavar="REV")
@@ -91,18 +57,19 @@ def main() -> int:
     parser.add_argument("--quick", action="store_true", help="leave out the rows that take many minutes")
     parser.add_argument("--only", metavar="WORDS", default="", help="only rows whose name has these words")
     parser.add_argument("--builds", type=Path, default=Path(tempfile.gettempdir()) / "tlaverify-builds")
+    parser.add_argument("--hints", action="store_true", help="the rows about hints instead; only printed")
+    parser.add_argument("--z3", type=Path, metavar="DIR", help="with --hints: has another package z3")
     told = parser.parse_args()
     adopt_orphans()
     before, now = built(told.revision, told.builds), built(state_of_this(), told.builds)
     with tempfile.TemporaryDirectory() as folder:
-        rows = [
-            r for r in all_rows(before, Path(folder), told.examples, told.whole)
-            if told.only in r.name and not (told.quick and r.long)
-        ]
+        given = before, Path(folder), told.examples, told.whole
+        every = hint_rows(*given, told.z3) if told.hints else all_rows(*given)
+        rows = [r for r in every if told.only in r.name and not (told.quick and r.long)]
         figures = measured(rows, before, now, max(LEAST, told.runs))
     table = "\n".join(table_of(rows, *figures))
     print(table)
-    if not told.only:
+    if not (told.only or told.hints):
         write(README, f"{heading(before, now, max(LEAST, told.runs))}\n\n{table}")
     return 0
 
@@ -181,33 +148,11 @@ def all_rows(before: Build, folder: Path, examples: Path | None, whole: bool) ->
         """Once: it hardly differs from run to run."""
         return {} if round_ else {"MB": peak_of(build.verify("all", "--no-cache", specs), folder)}
 
-    gate = gate_of(before, folder / "gate")
-
-    def check(*flags: str) -> Callable[[Build, int], dict[str, float]]:
-        """The gate with the ledgers and hints of this program; only it knows the flags."""
-        return lambda build, _: figures_of(
-            cost_of(build.verify("ledger", "check", *(flags if build is not before else ())), gate)
-        )
-
-    def extended(build: Build, round_: int) -> dict[str, float]:
-        """The gate after one more conjunct in an invariant."""
-        file = gate / INVARIANT[0]
-        text = file.read_text(encoding="utf-8")
-        assert INVARIANT[1] in text
-        file.write_text(text.replace(INVARIANT[1], INVARIANT[2]), encoding="utf-8")
-        try:
-            return check()(build, round_)
-        finally:
-            file.write_text(text, encoding="utf-8")
-
     failing = folder / "Failing.tla"
     failing.write_text(with_failures(), encoding="utf-8")
     small = folder / "Small.tla"
     small.write_text(module(10, "Small"), encoding="utf-8")
     times = {"CPU s": 0.40, "wall s": 0.40}
-    yield Row("`verify ledger check`, with hints", {"CPU s": 0.40}, check(), long=True)
-    yield Row("the same with `--no-hints`", {"CPU s": 1.00}, check("--no-hints"), long=True)
-    yield Row("with hints, after one more conjunct in an invariant", {"CPU s": 0.50}, extended, long=True)
     yield Row("`verify all specs --no-cache`", times, command("all", "--no-cache", specs), long=True)
     yield Row("in it", {"solvers, s": 0.35, "Python, ms an obligation": 0.45}, inside, long=True)
     yield Row("its memory, all processes together", {"MB": 1.0}, memory, long=True)
@@ -225,15 +170,6 @@ def all_rows(before: Build, folder: Path, examples: Path | None, whole: bool) ->
                       command("all", "--no-cache", "-q", examples.resolve() / "specifications"))
 
 
-def gate_of(before: Build, folder: Path) -> Path:
-    """A project with the older build's ``specs``, and the ledgers and hints of this program."""
-    shutil.copytree(before.folder / "specs", folder / "specs")
-    shutil.copytree(ROOT / "obligations" / "ledgers", folder / "obligations" / "ledgers")
-    settings = 'paths = ["specs"]\nledgers = "obligations/ledgers"\n'
-    (folder / "tlaverify.toml").write_text(settings, encoding="utf-8")
-    return folder
-
-
 def with_failures() -> str:
     """A module with a step that is false and one that lacks a fact, among some that are proved."""
     text = module(20, "Failing")
@@ -244,10 +180,6 @@ def with_failures() -> str:
         assert true in text
         text = text.replace(true, other, 1)
     return text
-
-
-def figures_of(cost: Cost) -> dict[str, float]:
-    return {"CPU s": cost.cpu, "wall s": cost.wall}
 
 
 def measured(rows: list[Row], before: Build, now: Build, runs: int) -> tuple[Figures, Figures]:

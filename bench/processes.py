@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-__all__ = ["Cost", "adopt_orphans", "children_cpu", "cost_of", "peak_of"]
+__all__ = ["Cost", "adopt_orphans", "children_cpu", "cost_of", "cpu_so_far", "peak_of"]
 
 _PR_SET_CHILD_SUBREAPER = 36
 _LOOK = 0.02
@@ -60,6 +60,12 @@ def peak_of(command: Sequence[str], folder: Path) -> float:
             time.sleep(_LOOK)
     _wait_for_orphans()
     return most
+
+
+def cpu_so_far(pid: int) -> float:
+    """CPU seconds of a running process and of all below it, those that have ended included (Linux)."""
+    fields = (Path(f"/proc/{one}/stat").read_text().rpartition(")")[2].split() for one in _family(pid))
+    return sum(int(ticks) for own in fields for ticks in own[11:15]) / os.sysconf("SC_CLK_TCK")
 
 
 def _wait_for_orphans() -> None:

@@ -82,7 +82,7 @@ def test_that_processes_differ_is_taken_from_the_model(capsys: pytest.CaptureFix
 
 @pytest.mark.drill
 def test_an_open_step_goes_to_the_search_for_proofs() -> None:
-    assert infer(FEES, "Enough", "--budget", "0.5") == 0
+    assert infer(FEES, "Enough") == 0
     assert "NatInduction" in Path("Proof.tla").read_text(encoding="utf-8")
 
 

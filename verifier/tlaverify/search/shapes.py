@@ -177,10 +177,11 @@ def assumed_action(obligation: Obligation) -> Apply | None:
 def needs_induction(obligation: Obligation) -> bool:
     """Whether a theorem is about all numbers, sequences or sets, and mentions a recursive definition.
 
-    False for steps that are not of the form ``\\A n \\in Nat : P``: those of an induction need no other.
+    False for steps without a quantifier over numbers: those of an induction need no other.
     """
     goal = obligation.goal
-    if "<" in obligation.step and not (isinstance(goal, Bind) and is_builtin(goal.bounds[0].domain, "Nat")):
+    numbers = isinstance(goal, Bind) and is_builtin_of(goal.bounds[0].domain, ("Nat", ".."))
+    if "<" in obligation.step and not numbers:
         return False
     shown = exposed(obligation.goal, obligation.definitions)
     domains = [b.domain for b in shown.bounds] if isinstance(shown, Bind) else []
