@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import field
 from importlib import resources
@@ -19,6 +18,7 @@ from tlaverify.semantics.problems import did_you_mean, refuse
 from tlaverify.semantics.program import InstanceUnit, ModuleInfo, Program
 from tlaverify.semantics.scope import Scope
 from tlaverify.syntax import ast
+from tlaverify.syntax.blank import appended_modules
 from tlaverify.syntax.parse import parse_module
 from tlaverify.syntax.recover import parse_readable
 from tlaverify.syntax.source import Source
@@ -77,6 +77,13 @@ def load_module(
     loader = _Loader(roots, known if known is not None else KnownModules(), files)
     main = loader.main(path_or_name)
     program = Program(loader.by_name(), main, loader.states)
+    if loader.hidden and any(m.theorems for m in program.modules.values() if not (m.library or m is main)):
+        # these theorems are checked when their own module is read, which may then see the other module
+        used, other = loader.hidden[0]
+        raise error_at(
+            "module-name", f"two different modules are called {used.name}: this one, and one in {other}",
+            used.source.place(used.node.span), hints=("rename or remove one of them",),
+        )
     if program.refused and not refused:
         raise DiagnosticError(program.refused)
     return program
@@ -107,6 +114,7 @@ class _Loader:
 
     mixed  a name led to a module that had already been read under another path.  From then on, the result
            depends on the order of reading, so modules are not cached.
+    hidden  modules that were used in place of a different one of the same name, with the file of that one.
     """
 
     def __init__(self, roots: Sequence[Path], known: KnownModules, files: Files) -> None:
@@ -119,6 +127,7 @@ class _Loader:
         self._used: dict[str, None] = {}
         self._stack: list[_Reading] = []
         self._mixed = False
+        self.hidden: list[tuple[ModuleInfo, str]] = []
         self.states: dict[Path, str] = {}
 
     def main(self, path_or_name: str | Path) -> ModuleInfo:
@@ -173,8 +182,8 @@ class _Loader:
                 if self._is_file(candidate):
                     self._stay_inside(candidate, folder, span, scope)
                     return self._file(candidate, name)
-            if name not in self._library and (appended := self._appended(name, scope.source)) is not None:
-                return appended
+                if name not in self._library and (appended := self._appended(name, scope.source)) is not None:
+                    return appended
         # A library module can use library modules only, because its theorems are about those.
         if name in self._library:
             if (name, True) in stack:
@@ -193,17 +202,22 @@ class _Loader:
 
     def _appended(self, name: str, source: Source) -> ModuleInfo | None:
         """The module of this name that follows the first one in the same file, where TLC finds it, too."""
-        header = re.search(rf"^====.*?^(-{{4,}} *MODULE +{re.escape(name)}\b)", source.text, re.M | re.S)
-        if header is None:
+        own = next((text for other, text in appended_modules(source) if other == name), None)
+        if own is None:
             return None
         self._mixed = True  # the cache has one module for each file
+        key = _real(source.path) / name
         known = next((m for m in self._loaded.values() if m.name == name), None)
         if known is None:
-            start = header.start(1)
-            text = "\n" * source.text.count("\n", 0, start) + source.text[start:]
-            known, _ = self._elaborate(parse_module(Source(source.path, text)), source, name, False)
-            self._loaded[_real(source.path) / name] = known
+            known = self._loaded[key] = self._elaborate(parse_module(own), source, name, False)[0]
+        elif key not in self._loaded:
+            self.hidden.append((known, source.path))
         return known
+
+    def _is_copy(self, path: Path, known: ModuleInfo) -> bool:
+        """Whether the file has the text of ``known``, and the modules beside it those that are loaded."""
+        beside = ((path.with_name(f"{m.name}.tla"), m) for m in (known, *self.by_name().values()))
+        return all(self._files.read(file).text == m.source.text for file, m in beside if self._is_file(file))
 
     def _stay_inside(self, candidate: Path, folder: Path, span: ast.Span, scope: Scope) -> None:
         real = candidate.resolve()
@@ -230,6 +244,8 @@ class _Loader:
         known = self._loaded.get(key) or next((m for m in self._loaded.values() if m.name == name), None)
         if known is not None:
             self._mixed = self._mixed or known.path != str(path)
+            if key not in self._loaded and not self._is_copy(path, known):
+                self.hidden.append((known, str(path)))
             return known
         again = self._reuse(path, key)
         if again is not None:

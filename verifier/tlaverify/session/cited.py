@@ -6,6 +6,7 @@ theorems that the selected proofs cite are added to the project, then those that
 
 from __future__ import annotations
 
+import filecmp
 import os
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -13,6 +14,7 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Cited
 from tlaverify.session.folders import Folders
 from tlaverify.session.project import Find, Project, SelectedModule, SelectedTheorem, open_project
@@ -59,10 +61,12 @@ class _Citations:
         """Follow the citations, starting from the selected theorems."""
         todo = [(module, theorem) for module in self._project.modules for theorem in module.theorems]
         seen = {(self._real(m.path), t.outline.id) for m, t in todo}
+        used: dict[tuple[Path, str], SelectedModule] = {}
         while todo:
             module, theorem = todo.pop()
             for cited in _theorems_cited(theorem):
                 key = self._real(cited.place.path), cited.fact
+                used[module.path, key[0]] = module
                 if key in seen:
                     continue
                 seen.add(key)
@@ -76,7 +80,20 @@ class _Citations:
             self._modules[path] = replace(self._modules[path], cited=tuple(theorems.values()))
         modules = tuple(self._modules[self._real(m.path)] for m in self._project.modules)
         others = (m for path, m in self._modules.items() if path not in selected and m.cited)
-        return replace(self._project, modules=modules, cited=(*self._project.cited, *others))
+        clashes = (d for (_, path), user in used.items() for d in self._clashes(user, path))
+        return replace(
+            self._project, modules=modules, cited=(*self._project.cited, *others),
+            diagnostics=(*self._project.diagnostics, *clashes),
+        )
+
+    def _clashes(self, user: SelectedModule, path: str) -> Iterator[Diagnostic]:
+        """An error if the module in ``path``, with its own roots, finds other modules than ``user`` does."""
+        known = {Path(file).name: file for file in user.files}
+        for file in self._modules[path].files if path in self._modules else ():
+            other = known.get(Path(file).name, file)
+            if self._real(other) != self._real(file) and not filecmp.cmp(other, file, shallow=False):
+                message = f"{user.name} uses {other}, but cites a theorem that is checked with {file}"
+                yield Diagnostic("module-name", message, hints=("rename or remove one of them",))
 
     def module(self, path: str, user: SelectedModule) -> SelectedModule | None:
         """The module in a file that ``user`` depends on; None if it cannot be read."""

@@ -13,6 +13,8 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_right
+from collections.abc import Iterator
+from contextlib import suppress
 
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
@@ -146,6 +148,18 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
                 break
     pieces.append(_NOT_NEWLINE.sub(" ", text[at:]))
     return Blanked("".join(pieces), tuple(pragmas), view.starts, tabs)
+
+
+def appended_modules(source: Source) -> Iterator[tuple[str, Source]]:
+    """The modules that follow the first one in a file, by name; the lines before each are empty."""
+    with suppress(DiagnosticError):  # there is no further module
+        text = blank(source, []).text
+        while True:
+            done = text.rstrip().count("\n") + 1
+            source = Source(source.path, "\n" * done + "\n".join(source.text.split("\n")[done:]))
+            text = blank(source).text
+            if name := re.search(r"MODULE\s+(\w+)", text):
+                yield name[1], source
 
 
 def _expand_tabs(text: str) -> tuple[str, dict[int, list[int]]]:

@@ -1,0 +1,46 @@
+"""A theorem that was checked with one module H must not be cited with another one."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from tlaverify.cli.start import run
+
+
+def module(name: str, body: str) -> str:
+    return f"---- MODULE {name} ----\n{body}\n====\n"
+
+
+P = module("P", "EXTENDS H, Q\nTHEOREM T == FALSE BY Two DEF V")
+Q = module("Q", "EXTENDS H\nTHEOREM Two == V = 2 BY DEF V")
+ONE, TWO, VIA = module("H", "V == 1"), module("H", "V == 2"), module("H", "EXTENDS G")
+DEEPER = {"a/H": VIA, "b/H": VIA, "a/G": module("G", "V == 1"), "b/G": module("G", "V == 2")}
+COMMENTED = module("P", "EXTENDS H\nTHEOREM V = 1 BY DEF V") + module("G", f"(*\n{ONE}*)") + TWO
+
+
+@pytest.mark.parametrize(
+    ("files", "code"),
+    [
+        ({"a/P": P, "a/H": ONE, "b/Q": Q, "b/H": TWO}, 4),
+        ({"a/P": P, "b/Q": Q, **DEEPER}, 4),
+        ({"a/P": P + ONE, "b/Q": Q + TWO}, 4),
+        ({"a/P": P, "a/H": ONE, "b/Q": Q + TWO}, 4),
+        ({"a/P": COMMENTED, "b/Other": ""}, 10),
+        ({"a/P": P.replace("FALSE", "V = 2"), "a/H": TWO, "b/Q": Q, "b/H": TWO}, 0),
+    ],
+)
+def test_two_modules_of_one_name(files: dict[str, str], code: int, tmp_path: Path) -> None:
+    for name, text in files.items():
+        (tmp_path / name).parent.mkdir(exist_ok=True)
+        (tmp_path / f"{name}.tla").write_text(text, encoding="utf-8")
+    assert run(["all", str(tmp_path / "a/P.tla"), "-I", str(tmp_path / "b"), "--no-cache", "-j", "1"]) == code
+
+
+def test_two_selected_folders(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    for name, text in {"a/P": P, "a/H": ONE, "b/H": TWO, "b/below/Q": Q}.items():
+        Path(name).parent.mkdir(exist_ok=True)
+        Path(f"{name}.tla").write_text(text, encoding="utf-8")
+    assert run(["all", "a", "b", "-I", "b/below", "--no-cache", "-j", "1"]) == 4
