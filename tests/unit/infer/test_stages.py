@@ -97,3 +97,11 @@ def test_a_file_with_two_modules_is_listed_as_by_tlc(capsys: pytest.CaptureFixtu
     assert infer(JOINED, "Short", "--budget", "0.05") == 10
     assert "Short is true in all 6 states" in capsys.readouterr().out
     assert run(["all", "Joined.tla", "--jobs", "1", "--no-cache"]) == 11  # Unproved has no proof
+
+
+def test_a_violation_under_replaced_definitions_is_told(capsys: pytest.CaptureFixture[str]) -> None:
+    text = "---- MODULE Up ----\nEXTENDS Naturals\nVARIABLE x\nLimit == 3\nBig == 9\nInit == x = 0\n"
+    Path("Up.cfg").write_text("INIT Init NEXT Next CONSTANT Limit <- Big", encoding="utf-8")
+    assert infer(text + "Next == x < Limit /\\ x' = x + 1\nLow == x <= 5\n====\n", "Low") == 0
+    said = capsys.readouterr()
+    assert "but Low is false in a state of the model in Up.cfg" in said.out and "is true in" not in said.err

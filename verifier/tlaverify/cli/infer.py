@@ -217,7 +217,7 @@ def _tell(
     command = shlex.join(["verify", "infer", file, *named, *_repeated(flags)])
     width = min(console.width or _WIDTH, _WIDTH)
     console.lines(answer_lines(answer, command, width, settings.quiet))
-    code = _exit(answer.outcome)
+    code = Exit.INTERRUPTED if answer.interrupted else _exit(answer.outcome)
     written = _write(flags, answer, console)
     every = formats_of(flags.reports or (), ENDINGS | PICTURE)
     if not every:
@@ -270,7 +270,7 @@ def _exit(outcome: Outcome | None) -> Exit:
     if isinstance(outcome, False_) and outcome.trace.given:
         return Exit.INCOMPLETE
     if isinstance(outcome, Found):
-        if outcome.checked.interrupted:
+        if outcome.checked.interrupted or outcome.interrupted:
             return Exit.INTERRUPTED
         return Exit.FAILED if outcome.checked.unproved else Exit.PROVED
     return Exit.INTERRUPTED if isinstance(outcome, Stuck) and outcome.interrupted else Exit.FAILED

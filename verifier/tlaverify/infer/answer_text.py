@@ -15,7 +15,7 @@ def answer_lines(answer: Answer, command: str, width: int, quiet: bool = False) 
     ``outcome_lines``."""
     name, listed = goal_name(answer.goal), answer.listed
     if isinstance(answer.outcome, False_):
-        if answer.problem is not None and listed is not None and listed.states and listed.model:
+        if answer.problem and listed and listed.states and listed.model and not listed.trace:
             yield from textwrap.wrap(f"{name} is {listed.seen}; with other constants it is not:", width)
             yield ""
         yield from false_lines(name, answer.outcome, command, width)
@@ -28,6 +28,8 @@ def answer_lines(answer: Answer, command: str, width: int, quiet: bool = False) 
     elif answer.outcome is not None and answer.problem is not None:
         yield from outcome_lines(answer.problem, answer.outcome, command, width, quiet)
         if isinstance(answer.outcome, Found) and not answer.outcome.checked.unproved:
+            if listed is not None and listed.trace is not None:
+                yield from textwrap.wrap(f"but {name} is {listed.seen}", width)
             return
     if listed is not None and listed.states:
         yield from textwrap.wrap(f"{name} is {listed.seen}", width)

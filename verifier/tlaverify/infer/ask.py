@@ -63,6 +63,7 @@ class Answer:
     listed   the states in which the property was evaluated, if any.
     refused  why the search could not begin.
     seconds  the time spent.
+    interrupted  whether Ctrl-C came while states were listed.
     """
 
     goal: Goal
@@ -71,6 +72,7 @@ class Answer:
     listed: Listed | None = None
     refused: tuple[Diagnostic, ...] = ()
     seconds: float = 0.0
+    interrupted: bool = False
 
 
 @dataclass
@@ -129,7 +131,7 @@ class Asker:
         except FalseInModel as false:
             return Answer(goal, None, False_(false.trace), states.known(goal.term))
         except KeyboardInterrupt:
-            pass  # the listed states are still reported
+            answer = replace(answer, interrupted=True)  # what was found is still reported
         outcome, listed = answer.outcome, states.known(goal.term)
         if outcome is None:
             listed = _with_small(listed, lambda: list_small(system, goal.term, self.budget))

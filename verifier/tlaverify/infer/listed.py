@@ -47,7 +47,9 @@ class Listed:
 
     @property
     def seen(self) -> str:
-        """A phrase that says in how many states the property is true."""
+        """A phrase that says in how many states the property is true, or that it is false."""
+        if self.trace is not None:
+            return f"false in a state of {self.what}"
         count = f"{self.states} state{'s' * (self.states != 1)}"
         return f"true in {'all ' if self.complete else 'the first '}{count} of {self.what}"
 

@@ -29,6 +29,7 @@ class Found:
              contradiction was found.
     largest  the sizes of the constants in the largest instance in which the invariant is inductive.
     states   the number of states if each of them was looked at; else 0.
+    interrupted  whether Ctrl-C came after the proof was checked.
     """
 
     parts: tuple[Named, ...]
@@ -39,6 +40,7 @@ class Found:
     unmet: tuple[Hypothesis, ...] = ()
     largest: tuple[tuple[Symbol, int], ...] = ()
     states: int = 0
+    interrupted: bool = False
 
     @property
     def spare(self) -> frozenset[Term]:
@@ -81,4 +83,4 @@ def is_open(outcome: Outcome) -> bool:
         return False
     if isinstance(outcome, Stuck):
         return not outcome.interrupted
-    return bool(outcome.checked.unproved) and not outcome.checked.interrupted
+    return bool(outcome.checked.unproved) and not (outcome.checked.interrupted or outcome.interrupted)

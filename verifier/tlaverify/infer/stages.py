@@ -157,10 +157,12 @@ class _Run:
             return outcome
         if (refuted := _refuted_steps(outcome)) and isinstance(outcome, Found):
             outcome = replace(outcome, apart=apart_from_reachable(self.problem.system, refuted[0]))
-        with suppress(KeyboardInterrupt):  # the outcome is complete
+        try:
             outcome = self._completed(outcome) if isinstance(outcome, Found) else outcome
             if is_open(outcome):
                 _look_further(self.problem)
+        except KeyboardInterrupt:
+            return replace(outcome, interrupted=True)
         doubtful = finder.instances.doubtful
         return False_(doubtful) if doubtful is not None and is_open(outcome) else outcome
 
@@ -186,10 +188,15 @@ class _Run:
             return found
         self._in_vain.add(found.checked.text)
         self.told("searching for proofs of the open steps")
-        if (text := self.desk.complete(found.checked)) is None:
-            return found
+        try:
+            if (text := self.desk.complete(found.checked)) is None:
+                return found
+        except KeyboardInterrupt:
+            return replace(found, interrupted=True)
         checked = check_text(text, found.checked.claim, self.desk)
-        return found if checked.unproved else replace(found, checked=checked)
+        if checked.unproved:
+            return replace(found, interrupted=checked.interrupted)
+        return replace(found, checked=checked)
 
     def _finder(self) -> Finder:
         """The search for lemmas.  Raises DiagnosticError with the reason if there is no instance."""
