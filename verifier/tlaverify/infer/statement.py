@@ -49,13 +49,14 @@ def statement(lemma: Lemma, taken: Iterable[str] = ()) -> Term:
     for literal in lemma.literals:
         formula = literal.atom.at(ref(symbols[v]) for v in literal.variables)
         (given if literal.positive else shown).append(formula)
-    body = with_plain_names(_implication(given, shown), used)
+    body = with_plain_names(implication(given, shown), used)
     if not symbols:
         return body
     return Bind(Binder.FORALL, tuple(Bound(s, d) for s, d in zip(symbols, lemma.sorts, strict=True)), body)
 
 
-def _implication(given: list[Term], shown: list[Term]) -> Term:
+def implication(given: list[Term], shown: list[Term]) -> Term:
+    """The formula that the premises ``given`` imply one of the formulas ``shown``."""
     if given and shown:
         return builtin("=>", conjunction(given), disjunction(shown))
     return disjunction(shown) if shown else builtin("~", conjunction(given))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 from typing import Final
 
 from tlaverify.infer.check import (
@@ -30,6 +31,7 @@ from tlaverify.infer.reasons import reasons
 from tlaverify.infer.search import Gap
 from tlaverify.infer.spare import without_spare
 from tlaverify.infer.support import Argument, argue_by_action
+from tlaverify.infer.without_numbers import without_numbers
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Refuted
 
@@ -73,6 +75,8 @@ def search_and_prove(
     quick = first.claim if first and not first.unproved else None
     parts = first.claim.parts if first else named_parts(problem, argument)
     try:
+        if finder.instances.logs:
+            parts = _restated(finder, parts, without_numbers)
         why = tuple(reasons(finder.inductions, argument, problem.goal))
         if not quick:
             slow()
@@ -91,7 +95,7 @@ def search_and_prove(
         if not checked.unproved:
             break
     if _may_be_said_otherwise(checked):
-        others = _of_elements(problem, finder, parts)
+        others = _restated(finder, parts, partial(of_elements, taken=problem.system.module.scope.names))
         again = check_proof(replace(claim, parts=others), desk) if others != parts else checked
         if again.interrupted:
             checked = replace(checked, interrupted=True)
@@ -138,12 +142,12 @@ def _may_be_said_otherwise(checked: Checked) -> bool:
     )
 
 
-def _of_elements(problem: Problem, finder: Finder, parts: tuple[Named, ...]) -> tuple[Named, ...]:
-    """Restate lemmas about records in sets as lemmas about the sets' elements."""
-    samples = [i.sample for i in finder.inductions]
-    taken = problem.system.module.scope.names
+def _restated(
+    finder: Finder, parts: tuple[Named, ...], restate: Callable[[Term, Callable[[Term], bool]], Term]
+) -> tuple[Named, ...]:
+    """The parts with other formulas for the lemmas; ``restate`` may ask what holds in all listed states."""
 
     def holds(predicate: Term) -> bool:
-        return all(s.always(predicate) for s in samples)
+        return all(i.sample.always(predicate) for i in finder.inductions)
 
-    return (*parts[:2], *(replace(p, formula=of_elements(p.formula, holds, taken)) for p in parts[2:]))
+    return (*parts[:2], *(replace(p, formula=restate(p.formula, holds)) for p in parts[2:]))
