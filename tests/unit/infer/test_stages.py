@@ -18,6 +18,17 @@ Next == \E w \in Worker : pc' = [pc EXCEPT ![w] = "rest"]
 Watches == pc[0] = "watch"
 ====
 """
+STAIRS = r"""---- MODULE Stairs ----
+EXTENDS Integers, NaturalsInduction
+CONSTANTS N, Lit
+ASSUME N \in Nat /\ Lit \subseteq 0..N
+ASSUME 0 \in Lit /\ \A k \in Lit : k < N => k + 1 \in Lit
+VARIABLE lit
+Init == lit = Lit
+Next == lit' = lit \cup {0}
+AllLit == lit = Lit /\ \A k \in 0..N : k \in Lit
+====
+"""
 FEES = r"""---- MODULE Fees ----
 EXTENDS Integers, NaturalsInduction
 CONSTANT N
@@ -82,7 +93,7 @@ def test_that_processes_differ_is_taken_from_the_model(capsys: pytest.CaptureFix
 
 @pytest.mark.drill
 def test_an_open_step_goes_to_the_search_for_proofs() -> None:
-    assert infer(FEES, "Enough") == 0
+    assert infer(STAIRS, "AllLit", "--budget", "0.4") == 0
     assert "NatInduction" in Path("Proof.tla").read_text(encoding="utf-8")
 
 
