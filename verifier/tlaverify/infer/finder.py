@@ -212,6 +212,7 @@ class Finder:
         self._passed.append(sample)
         self.vocabulary.join(sample, self._trials(induction))
         self.inductions.append(induction)
+        self.search.overfits = len(self._passed) > 1
         self.search.restart([x for x in lemmas if x.holds_in(sample)])
 
     def _fails_in_larger(self, argument: Argument) -> bool:

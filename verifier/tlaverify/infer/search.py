@@ -14,6 +14,7 @@ from tlaverify.infer.induction import Induction
 from tlaverify.infer.lemma import Lemma
 from tlaverify.infer.sample import Sample
 from tlaverify.infer.support import needed_so_far
+from tlaverify.infer.written import inductive_together
 from tlaverify.kernel.term import Symbol, is_builtin
 from tlaverify.states.explore import State
 
@@ -60,6 +61,8 @@ class Search:
     held     samples that only test whether lemmas are true.
     causes   whether lemmas have to exclude what makes a step go wrong (``from_causes``), if they can.
     longer   whether to allow longer clauses; this is so after the first search has failed.
+    overfits whether larger instances have refuted the lemmas repeatedly.  Then lemmas for single sizes may
+             hide an invariant among the others.
     budget   multiplies the limit on the SAT solver's work.
     last     the counterexample to induction that was looked at last.
     """
@@ -75,6 +78,7 @@ class Search:
     causes: bool = False
     tier: int = 0
     longer: bool = False
+    overfits: bool = False
     budget: float = 1.0
     found_for: dict[Lemma, Lemma | None] = field(default_factory=dict)
     last: Gap | None = None
@@ -105,7 +109,7 @@ class Search:
             if self._misread(where, state):
                 continue
             if target is not None and len(self.lemmas) >= self._many:
-                self.lemmas = needed_so_far(self.instances, self.lemmas, self.found_for)
+                self.lemmas = self._needed()
                 self._many = max(_MANY, len(self.lemmas) + _MANY // 2)
                 continue
             candidates = self._candidates(where, state, target)
@@ -126,6 +130,14 @@ class Search:
                 self.banned.add(target)
             if len(self.lemmas) > most and not self._turn_to_causes():
                 return Gap(where, state)
+
+    def _needed(self) -> list[Lemma]:
+        """The largest inductive subset of the lemmas if it is enough (Houdini); else what the goal needs."""
+        if self.overfits:
+            kept = inductive_together(self.instances, self.lemmas)
+            if all(i.preserves(kept, None) for i in self.instances):
+                return list(kept)
+        return needed_so_far(self.instances, self.lemmas, self.found_for)
 
     def _is_refuted(self, lemma: Lemma) -> bool:
         """Whether a directed search reaches a state in which the lemma is false.  The sample then gets it."""
