@@ -204,7 +204,7 @@ def with_name(problem: Problem, steps: Sequence[Step], predicates: Sequence[Term
         for n, p in enumerate(predicates)
     )
     own = ref(Symbol(name, Kind.CONSTANT, scope="draft"))
-    names = {whole: own, **{builtin(op, whole): builtin(op, own) for op in ("'", "[]")}}
+    names: dict[Term, Term] = {whole: own, **{builtin(op, whole): builtin(op, own) for op in ("'", "[]")}}
     parts = {part for p in predicates for part in conjuncts(p)}
 
     def renamed(step: Step) -> Step:
