@@ -6,7 +6,7 @@ the evaluator for the whole set.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from itertools import combinations
 from math import comb
 
@@ -21,18 +21,28 @@ Exact = Callable[[], frozenset[Value]]
 
 
 class Selection(parts.Filter):
-    """{x \\in S : P}."""
+    """{x \\in S : P}.  It keeps its elements once all are listed."""
 
-    __slots__ = ("_exact",)
+    __slots__ = ("_exact", "_listed")
 
     def __init__(self, base: Value, test: Callable[[Value], Truth], exact: Exact | None = None) -> None:
         super().__init__(base, test)
         self._exact = exact
+        self._listed: list[Value] | None = None
 
     def each(self, work: Work) -> Iterable[Value]:
+        if self._listed is not None:
+            return self._listed
         if self._exact is None or size_of(self.base) is not None:
-            return super().each(work)
+            return self._listing(work)
         return work.order.sorted(self._exact())
+
+    def _listing(self, work: Work) -> Iterator[Value]:
+        listed = []
+        for element in super().each(work):
+            listed.append(element)
+            yield element
+        self._listed = listed
 
 
 class SubsetsOfSize(Powerset):

@@ -11,11 +11,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import replace
+from functools import lru_cache
 from typing import Any, Final, TypeAlias
 
 from tlaverify.evaluate.values import Value
 from tlaverify.kernel.operators import NUMBERS
-from tlaverify.kernel.rewrite import expand_call
+from tlaverify.kernel.rewrite import expand_call, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
     Apply,
@@ -48,6 +49,8 @@ _DEEPEST: Final = 30
 """The depth from which a term becomes a function of its own.  Python allows at most 200 nested
 parentheses."""
 
+_REMEMBERED: Final = 1024
+"""The number of values that are kept of an operator such as ``Quorums(S)``."""
 _RELATIONS: Final = frozenset({"=", "\\in", "\\subseteq", "<", "<=", "ENABLED"})
 
 Write: TypeAlias = Callable[[Term, Here], str]
@@ -346,6 +349,8 @@ class Expressions:
                     body, here = definition.body, self.whole_step(bound)
                     text = self.truth(body, here) if self.facts.formula(body) else self.raw(body, here)
                     self.define(name, f"def {name}({', '.join([*states, *names])}):\n return {text}\n")
+                if not states and not any(v.later or v.raw for v in given) and _lists_subsets(body):
+                    self.names[name] = lru_cache(_REMEMBERED)(self.names[name])
             except BaseException:  # the name has no function, so the next call must begin again
                 del self._functions[key]
                 raise
@@ -369,3 +374,9 @@ class Expressions:
         text = self._truth(term, inner) if self.facts.formula(term) else self._raw(term, inner)
         self.define(name, f"def {name}({', '.join(params)}):\n return {text}\n")
         return f"{name}({', '.join([now, after, *(v.text for v in given)])})"
+
+
+def _lists_subsets(term: Term) -> bool:
+    """Whether a variable of the term ranges over all subsets of a set, which is slow to evaluate."""
+    binders_ = (t for t in subterms(term) if isinstance(t, Bind))
+    return any(is_builtin(b.domain, "SUBSET") for t in binders_ for b in t.bounds)
