@@ -36,6 +36,8 @@ _FINITE: Final = Symbol("IsFiniteSet", Kind.DEFINED, 1, scope="FiniteSets")
 _SETS: Final = 8
 """The largest number of sets, those of the goal first; the first ``_COMPARED`` are compared pairwise."""
 _COMPARED: Final = 5
+_WHOLES: Final = 2
+"""The largest number of other sets of which these may be subsets."""
 _CHANGED: Final = 6
 """The largest number of facts about sets that may differ by one element."""
 _EMPTY: Final = builtin("{}")
@@ -75,6 +77,29 @@ def cardinality_facts(hypotheses: Sequence[Term], goal: Term) -> Iterator[Term]:
         if is_builtin(s, "\\cap"):
             yield from (_overlap(s, whole) for whole in compared if _may_be_part(s, whole))
     yield from islice(_changed_filters(measured, statements), _CHANGED)
+    wholes = dict.fromkeys(t for h in hypotheses for t in _supersets(h) if t not in compared)
+    for whole in islice(wholes, _WHOLES):
+        yield from _size_by_form(whole)
+        yield from (_part(s, whole) for s in compared if s in measured)
+
+
+def _supersets(term: Term) -> Iterator[Term]:
+    r"""The sets T in ``x \subseteq T`` and ``SUBSET T`` that look finite, such as ``1 .. N``."""
+    for t in subterms(term):
+        if is_builtin_of(t, ("\\subseteq", "SUBSET")) and not t.free and _is_finite_by_form(t.args[-1]):
+            yield t.args[-1]
+
+
+def _is_finite_by_form(s: Term) -> bool:
+    if is_builtin_of(s, ("\\X", "\\cup")):
+        return all(map(_is_finite_by_form, s.args))
+    return is_builtin_of(s, ("..", "{}"))
+
+
+def _size_by_form(s: Term) -> Iterator[Term]:
+    for part in _parts(s):
+        yield from _size_by_form(part)
+    yield from _size(s)
 
 
 def _combined(term: Term, measured: frozenset[Term]) -> Iterator[Term]:

@@ -28,7 +28,7 @@ from tlaverify.obligations.prepare import MOST_STEPS, Prepared, prepare
 
 __all__ = ["STRATEGIES", "VERSION", "NotApplicable", "encode", "encode_named", "form_digest", "hypotheses_of"]
 
-VERSION: Final = "28"
+VERSION: Final = "29"
 """The version of the encodings. It must change whenever the text of some query may change."""
 
 
@@ -54,6 +54,7 @@ _STRATEGIES: Final[dict[str, _Strategy]] = {
     "typed-split": _Strategy(_DEF, _BY_CONJUNCT),
     "typed-inl-split": _Strategy(_INLINE, _BY_CONJUNCT),
     "untyped": _Strategy(_UNTYPED),
+    "untyped-horizon": _Strategy(_UNTYPED, Splitting(horizon=True)),
     "untyped-split": _Strategy(_UNTYPED, _BY_CONJUNCT),
     "uninterpreted": _Strategy(_UNTYPED, Splitting(instances=True), uninterpreted=True),
     "numeric": _Strategy(_DEF, numeric=True),

@@ -135,6 +135,9 @@ class Knowledge:
             decided = self._bounds.decide(e)
             if decided is not None:
                 return TRUE if decided else FALSE
+        if op == "=":
+            mirrored = smt.mirrored(e)
+            return TRUE if mirrored in self._known else FALSE if mirrored in self._denied else e
         if op == "and":
             return smt.conj([self.settle(a) for a in e.args])
         if op == "or":

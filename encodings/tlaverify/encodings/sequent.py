@@ -17,6 +17,7 @@ from tlaverify.encodings.discharge import UpToNames, discharge, unknown_conjunct
 from tlaverify.encodings.equations import rewritten
 from tlaverify.encodings.extrema import extremum_facts
 from tlaverify.encodings.frame import is_preserved, without_preserved
+from tlaverify.encodings.horizon import within_horizon
 from tlaverify.encodings.instances import instances
 from tlaverify.encodings.matching import lemma_instances
 from tlaverify.encodings.named import equate_values
@@ -84,12 +85,14 @@ class Splitting:
     instances    add instances of lemmas for the sets in the sequent, and of lemmas that conclude the goal;
                  use equations as rewrite rules.
     sizes        with ``instances``: add facts about the cardinalities of finite sets.
+    horizon      instantiate facts with quantifier alternation only for the constants of the sequent.
     """
 
     by_conjunct: bool = False
     by_case: bool = False
     instances: bool = False
     sizes: bool = False
+    horizon: bool = False
 
 
 def split(
@@ -128,8 +131,8 @@ def split(
             if how.instances and (last in s2.hypotheses or is_builtin(last, "TRUE")):  # proved already
                 out.append(_VALID)
             else:
-                known = map(equate_values, s2.hypotheses) if how.instances else s2.hypotheses
-                out.append(Goal(tuple(known), last, tuple(s2.constants)))
+                known = tuple(map(equate_values, s2.hypotheses) if how.instances else s2.hypotheses)
+                out.append(Goal(within_horizon(known) if how.horizon else known, last, tuple(s2.constants)))
     return out or [_VALID]
 
 

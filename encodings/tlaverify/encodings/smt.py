@@ -228,6 +228,11 @@ def eq(a: Expr, b: Expr) -> Expr:
     return Expr("op", "=", (a, b), BOOL)
 
 
+def mirrored(equation: Expr) -> Expr | None:
+    """``b = a`` for ``a = b``; None if that expression was never made, so that nothing is known of it."""
+    return _MADE.get(("op", "=", equation.args[::-1], BOOL, (), ()))
+
+
 def distinct(items: tuple[Expr, ...]) -> Expr:
     return TRUE if len(items) < 2 else Expr("op", "distinct", items, BOOL)
 

@@ -48,4 +48,16 @@ BY SFinite
 \* the facts about sizes do not contradict one another
 THEOREM Crd15 == ASSUME Cardinality(S \cap T) = 1, Cardinality(S \cup T) = 3, Cardinality(S \ T) = 1 PROVE FALSE
 BY SFinite, TFinite
+\* the ends of the interval may be no numbers
+THEOREM Crd16 == ASSUME NEW n, NEW W \in SUBSET (1 .. n) PROVE IsFiniteSet(W)
+OBVIOUS
+\* one factor is infinite
+THEOREM Crd17 == ASSUME NEW n \in Nat, NEW W, W \subseteq (1 .. n) \X Nat PROVE Cardinality(W) \in Nat
+OBVIOUS
+\* another set is the subset of the interval
+THEOREM Crd18 == ASSUME NEW n \in Nat, NEW V \in SUBSET (1 .. n), NEW W, V \subseteq W PROVE IsFiniteSet(W)
+OBVIOUS
+\* the subset may be all of the interval
+THEOREM Crd19 == ASSUME NEW n \in Nat \ {0}, NEW W \in SUBSET (1 .. n) PROVE Cardinality(W) < n
+OBVIOUS
 ====

@@ -26,4 +26,10 @@ THEOREM Crd08 == Cardinality({1, 2, 3}) = 3
 OBVIOUS
 THEOREM Crd09 == ASSUME Cardinality(S) = 1, NEW x \in S, NEW y \in S PROVE x = y
 BY SFinite
+\* a subset of an interval, a product or an enumeration is finite, although no fact says so
+THEOREM Crd10 == ASSUME NEW n \in Nat, NEW W \in SUBSET (1 .. n), Cardinality(W) <= 1, NEW a
+  PROVE Cardinality(W \ {a}) <= 1
+OBVIOUS
+THEOREM Crd11 == ASSUME NEW n \in Nat, NEW W, W \subseteq (1 .. n) \X {"a", "b"} PROVE Cardinality(W) \in Nat
+OBVIOUS
 ====

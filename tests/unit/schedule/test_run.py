@@ -190,6 +190,19 @@ def test_the_same_text_is_not_asked_twice_alike(obligation: Make, options: Setti
     assert [a.name for a in result.attempts if a.outcome is not None] == ["p0", "p3", "p4", "p5"]
 
 
+def test_a_pass_may_wait_for_a_budget_that_is_used_up(
+    obligation: Make, options: Settings, diverges: str
+) -> None:
+    portfolio = (
+        "total = 9.0\n[[pass]]\nname = 'first'\nencoding = 'alpha'\nsolver = 'z3'\nbudget = 0.05\n"
+        "[[pass]]\nname = 'late'\nencoding = 'beta'\nsolver = 'cvc5'\nbudget = 0.05\nafter_budget = true\n"
+    )
+    goals = obligation(diverges, "long"), obligation("only beta: (assert false)", "short")
+    long, short = run(goals, options(portfolio)).results
+    assert [a.name for a in long.attempts if a.outcome is not None] == ["first", "late"]
+    assert not short.proved and all(a.outcome is None for a in short.attempts)
+
+
 def test_a_sat_query_is_not_asked_again_in_another_pass(obligation: Make, options: Settings) -> None:
     (result,) = run([obligation("only alpha: (assert true)")], options()).results
     assert [a.name for a in result.attempts if a.outcome is not None] == ["first"]

@@ -12,6 +12,7 @@ A portfolio is a TOML file:
     options = { "smt.x" = 3 }     # the solver's own, for this pass
     budget = 2.0                  # nominal seconds for each query
     seed = 1                      # added to the run's seed
+    after_budget = true           # only if an earlier query of the obligation has used up its budget
 """
 
 from __future__ import annotations
@@ -28,7 +29,7 @@ from tlaverify.solvers.driver import Driver, OptionValue, load_driver
 
 PassKind = Literal["smt", "ptl", "finite"]
 
-_PASS_KEYS = frozenset({"name", "kind", "encoding", "solver", "options", "budget", "seed"})
+_PASS_KEYS = frozenset({"name", "kind", "encoding", "solver", "options", "budget", "seed", "after_budget"})
 
 
 class PortfolioError(ValueError):
@@ -46,6 +47,7 @@ class Pass:
     options: tuple[tuple[str, OptionValue], ...] = ()
     budget: float = 1.0
     seed: int = 0
+    after_budget: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,6 +110,7 @@ def _build_pass(entry: Mapping[str, Any]) -> Pass:
         options=tuple((str(k), v) for k, v in entry.get("options", {}).items()),
         budget=budget,
         seed=int(entry.get("seed", 0)),
+        after_budget=bool(entry.get("after_budget", False)),
     )
 
 

@@ -194,6 +194,8 @@ class PortfolioRun:
         return Report(verdict, tuple(self.attempts), self.encode_seconds, parts, work, hint)
 
     def _pass(self, step: Pass) -> Verdict | None:
+        if step.after_budget and not any(self.asked.values()):
+            return None
         match step.kind:
             case "ptl":
                 return self._temporal(step)

@@ -1,0 +1,79 @@
+r"""Instantiate facts with quantifier alternation only for the constants of the sequent.
+
+Before: ``\A s \in S : \E n \in S : P(s, n)``, ``a \in S``, ``b \in S``.
+After:  ``\E n \in S : P(a, n)``, ``\E n \in S : P(b, n)``, ``a \in S``, ``b \in S``.
+
+A solver would instantiate the fact for each n that it gives, without an end.  An induction step mostly needs
+it only for the parameters of the action and for the elements at which the invariant fails.  Each instance
+follows from the fact, so a proof from the instances is a proof of the sequent.
+
+Source: Y. Feldman, O. Padon, N. Immerman, M. Sagiv and S. Shoham, "Bounded quantifier instantiation for
+checking inductive invariants", TACAS 2017.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import islice
+from typing import Final
+
+from tlaverify.encodings.separate import separate
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rewrite import substitute
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Term, is_builtin, is_builtin_of
+
+_MOST: Final = 64
+"""The largest number of instances of one fact; one with more stays as it is."""
+
+
+def within_horizon(hypotheses: Sequence[Term]) -> tuple[Term, ...]:
+    """The hypotheses, with instances in the place of the universal ones that claim that something exists."""
+    members: dict[Term, list[Term]] = {}
+    for h in hypotheses:
+        if is_builtin(h, "\\in") and _is_constant(h.args[0]) and _is_sort(h.args[1]):
+            members.setdefault(h.args[1], []).append(h.args[0])
+    out: list[Term] = []
+    for h in hypotheses:
+        for part in separate((h,)) if _claims_existence(h) else (h,):
+            found = list(islice(_instances(part, members), _MOST + 1))
+            out += found if len(found) <= _MOST else [part]
+    return tuple(out)
+
+
+def _is_constant(term: Term) -> bool:
+    return isinstance(term, Apply) and term.op.kind is Kind.CONSTANT and not term.args
+
+
+def _is_sort(domain: Term) -> bool:
+    """Whether the set is like ``Server``.  Facts about subsets or messages serve other terms, too."""
+    return not any(s.kind is Kind.VARIABLE or s.name == "SUBSET" for s in symbols_in(domain))
+
+
+def _instances(fact: Term, members: Mapping[Term, Sequence[Term]]) -> Iterator[Term]:
+    """A variable stays bound if no constant is known to be in its domain."""
+    if not isinstance(fact, Bind) or fact.binder is not Binder.FORALL or not _claims_existence(fact.body):
+        yield fact
+        return
+    bound = next((b for b in fact.bounds if b.domain in members), None)
+    if bound is None or bound.domain is None:
+        yield from (Bind(fact.binder, fact.bounds, inner) for inner in _instances(fact.body, members))
+        return
+    others = tuple(b for b in fact.bounds if b is not bound)
+    rest = Bind(fact.binder, others, fact.body) if others else fact.body
+    for value in members[bound.domain]:
+        yield from _instances(substitute(rest, {bound.symbol: value}), members)
+
+
+def _claims_existence(formula: Term, positive: bool = True) -> bool:
+    """Whether a solver needs a Skolem function to assert the formula, or its negation."""
+    if isinstance(formula, Bind) and formula.binder in (Binder.FORALL, Binder.EXISTS):
+        return (formula.binder is Binder.EXISTS) is positive or _claims_existence(formula.body, positive)
+    if is_builtin(formula, "~"):
+        return _claims_existence(formula.args[0], not positive)
+    if is_builtin(formula, "=>"):
+        premise, conclusion = formula.args
+        return _claims_existence(premise, not positive) or _claims_existence(conclusion, positive)
+    if is_builtin_of(formula, ("/\\", "\\/")):
+        return any(_claims_existence(part, positive) for part in formula.args)
+    differs = is_builtin(formula, "=") and any(is_builtin(side, "{}") for side in formula.args)
+    return not positive and (differs or is_builtin(formula, "\\subseteq"))

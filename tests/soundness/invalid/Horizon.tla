@@ -1,0 +1,26 @@
+---- MODULE Horizon ----
+\* A fact about all elements of a set is instantiated only for constants that are known to be in this set.
+EXTENDS Integers
+
+CONSTANTS S, T, R(_, _)
+VARIABLE v
+\* a is in another set
+THEOREM Hz01 == ASSUME NEW a \in T, \A s \in S : \E n \in S : R(s, n) PROVE \E n \in S : R(a, n) OBVIOUS
+\* a is only possibly in S
+THEOREM Hz02 == ASSUME NEW a, a \in S \/ a \in T, \A s \in S : \E n \in S : R(s, n) PROVE \E n \in S : R(a, n) OBVIOUS
+\* two instances need not have one witness
+THEOREM Hz03 == ASSUME NEW a \in S, NEW b \in S, \A s \in S : \E n \in S : R(s, n)
+  PROVE \E n \in S : R(a, n) /\ R(b, n) OBVIOUS
+\* the other variable of the fact keeps its own set
+THEOREM Hz04 == ASSUME NEW a \in S, \A s \in S, t \in T : \E n \in S : R(s, n) /\ R(t, n)
+  PROVE \E n \in S : R(a, n) OBVIOUS
+THEOREM Hz05 == ASSUME NEW a \in S, \A t \in T : \A s \in S : \E n \in S : R(s, n) PROVE \E n \in S : R(a, n) OBVIOUS
+\* a universal premise is no fact
+THEOREM Hz06 == ASSUME NEW a \in S, (\A s \in S : \E n \in S : R(s, n)) => v = 1, R(a, a) PROVE v = 1 OBVIOUS
+\* nor is the goal
+THEOREM Hz07 == ASSUME NEW a \in S, R(a, a) PROVE v = 1 \/ \A s \in S : \E n \in S : R(s, n) OBVIOUS
+THEOREM Hz08 == ASSUME NEW a \in S, ~(\A s \in S : \E n \in S : R(s, n)) PROVE ~R(a, a) OBVIOUS
+\* the set of the inner variable depends on the outer one
+THEOREM Hz09 == ASSUME NEW a \in S, \A U \in SUBSET S : \A s \in U : \E n \in U : R(s, n), NEW V \in SUBSET S
+  PROVE \E n \in V : R(a, n) OBVIOUS
+====

@@ -1,0 +1,10 @@
+---- MODULE Horizon ----
+\* The true twins of invalid/Horizon: facts whose witnesses would be instantiated without an end.
+EXTENDS Integers
+
+CONSTANTS S, T, R(_, _)
+THEOREM Own == ASSUME NEW a \in S, \A s \in S : \E n \in S : R(s, n) PROVE \E n \in S : R(a, n) OBVIOUS
+THEOREM Both == ASSUME NEW a \in S, NEW b \in T, \A s \in S, t \in T : \E n \in S : R(s, n) /\ R(t, n)
+  PROVE \E n \in S : R(a, n) /\ R(b, n) OBVIOUS
+THEOREM Deeper == ASSUME NEW a \in S, \A s \in S : \E n \in S : R(s, n) PROVE \E m, n \in S : R(a, m) /\ R(m, n) OBVIOUS
+====
