@@ -52,3 +52,9 @@ def test_a_value_beside_a_declared_set(assumed: str, expected: list[str], tmp_pa
     (tmp_path / "M.tla").write_text(MODULE.replace("{more}", assumed), encoding="utf-8")
     problem = read_problem(load_module(tmp_path / "M.tla").main, "Taken")
     assert [show(formula) for formula in unsaid(problem)] == expected
+
+
+def test_nothing_is_assumed_of_a_numeral(tmp_path: Path) -> None:
+    module = TANK.replace("Naturals", "Integers").replace("water \\in Nat", "water \\in Nat \\cup {-1}")
+    (tmp_path / "Tank.tla").write_text(module.replace("{more}", "\nASSUME Start \\in Nat"), encoding="utf-8")
+    assert unsaid(read_problem(load_module(tmp_path / "Tank.tla").main, "TypeOK")) == []

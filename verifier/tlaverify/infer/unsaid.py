@@ -9,7 +9,7 @@ from tlaverify.infer.counting import counted_sets
 from tlaverify.infer.problem import Problem
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import conjuncts, subterms
-from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Apply, Bind, Kind, Num, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.states.sorts import sorts_of
 from tlaverify.systems.opened import opened
 
@@ -95,7 +95,12 @@ def _pairs(term: Term) -> Iterator[tuple[Term, Term]]:
     declared = [p for p in parts if isinstance(p, Apply) and (p.op.kind is Kind.CONSTANT or p in _NUMBERS)]
     for part in parts:
         if is_builtin(part, "{}"):
-            yield from ((element, s) for element in part.args for s in declared)
+            pairs = ((element, s) for element in part.args for s in declared)
+            yield from ((e, s) for e, s in pairs if s not in _NUMBERS or not _is_numeral(e))
+
+
+def _is_numeral(term: Term) -> bool:
+    return isinstance(term, Num) or (is_builtin(term, "-.") and isinstance(term.args[0], Num))
 
 
 def _joined(term: Term) -> Iterator[Term]:
