@@ -220,7 +220,8 @@ def _is_cut_short(result: Result) -> bool:
     verdict = result.verdict
     if not isinstance(verdict, Unknown) or verdict == _NOT_TRIED:
         return False
-    return all(a.cause is not Cause.INCOMPLETE for a in verdict.attempts)
+    outcomes = (a.outcome for a in result.attempts if "uninterpreted" not in a.encoding)  # it always gives up
+    return all(o is None or o.cause is not Cause.INCOMPLETE for o in outcomes)
 
 
 def _in_turn(places: list[int]) -> list[list[int]]:
