@@ -72,3 +72,19 @@ Short == Len(queue) < 3
 
 def _variable(sample: Sample) -> Term:
     return ref(sample.instance.system.variables[0])
+
+
+def test_a_quantifier_may_range_over_a_set_in_the_state(tmp_path: Path) -> None:
+    more = r"""Some == \E m \in votes : \A k \in votes : up[k[1]] \/ k[2] = m[2]
+All == \A m \in votes : \E k \in votes : k # m
+===="""
+    (tmp_path / "M.tla").write_text(MODULE.replace("====", more), encoding="utf-8")
+    problem = read_problem(load_module(tmp_path / "M.tla").main, "Single")
+    sample = Finder(problem).inductions[0].sample
+    columns = Columns(sample.instance, sample.states, sample.elements)
+    for symbol in (s for s in problem.system.own if s.name in ("Some", "All")):
+        formula = problem.system.definitions[symbol].body
+        (column,) = columns.of(Atom(0, formula, (), (), 0))
+        found = [bool(column >> n & 1) for n in range(len(sample.states))]
+        assert found == [bool(sample.instance.predicate(formula, ())(state)) for state in sample.states]
+        assert set(found) == {True, False}

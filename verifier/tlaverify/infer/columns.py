@@ -8,6 +8,7 @@ state, once for all formulas that contain them.  A part need not have a value in
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
 from itertools import product
 from operator import itemgetter
 from typing import Any, Final
@@ -28,6 +29,8 @@ Bits = tuple[int, int]
 Column = Callable[[Elements], Bits]
 """The bit vectors of a formula as a function of the values of its free variables."""
 
+_FEW: Final = 32
+"""The largest number of elements for which a quantifier over a set in the state works on bit vectors."""
 UNDEFINED: Final = (
     TypeError, KeyError, IndexError, NotImplementedError, AttributeError, ValueError, ArithmeticError,
     Unlisted, NotListed,
@@ -72,6 +75,7 @@ class Columns:
         self._places = {v: i for i, v in enumerate(instance.system.variables)}
         self._alike: dict[tuple[int, ...], list[tuple[State, int]]] = {}
         self._known: dict[Term, dict[Elements, Bits]] = {}
+        self._few: dict[tuple[object, ...], dict[Any, int] | None] = {}
         self._members: dict[Apply, dict[Any, int] | None] = {}
 
     def of(self, atom: Atom) -> list[int]:
@@ -106,6 +110,8 @@ class Columns:
             bounded = constant and len(domains) == len(term.bounds)
             if bounded and term.binder in (Binder.FORALL, Binder.EXISTS):
                 return self._quantified(term, domains, slots, depth)
+            if len(domains) == len(term.bounds) == 1 and term.binder in (Binder.FORALL, Binder.EXISTS):
+                return self._over_state(term, domains[0], slots, depth)
         elif isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
             body = opened(term, self._definitions)
             if body != term:
@@ -142,6 +148,39 @@ class Columns:
             return out
 
         return quantified
+
+    def _over_state(self, term: Bind, domain: Term, slots: dict[Symbol, int], depth: int) -> Column:
+        """A quantifier over a set that depends on the state, such as ``Quorums(config[s])``."""
+        body = self._formula(term.body, slots | {term.bounds[0].symbol: depth}, depth + 1)
+        own, asked = [s for s in slots if s in domain.free], self._asked(term, slots)
+        some = term.binder is Binder.EXISTS
+
+        def quantified(row: Elements) -> Bits:
+            elements = self._few_elements(domain, own, tuple(row[slots[s]] for s in own))
+            if elements is None:
+                return asked(row)
+            out = 0, 0
+            for element, inside in elements.items():
+                holds = body((*row, element))
+                out = _or(out, _and((inside, 0), holds if some else _not(holds)))
+            return out if some else _not(out)
+
+        return quantified
+
+    def _few_elements(self, domain: Term, own: Sequence[Symbol], values: Elements) -> dict[Any, int] | None:
+        """For each value, the states in which the set has it; None if there are many, or any is unknown."""
+        key = domain, tuple(own), values
+        if key not in self._few:
+            self._few[key], found = None, dict[Any, int]()
+            with suppress(*UNDEFINED):
+                members = self._instance.members(domain, own)
+                for state, bits in self._differing(domain):
+                    for element in members(state, *values):
+                        found[element] = found.get(element, 0) | bits
+                        if len(found) > _FEW:
+                            return None
+                self._few[key] = found
+        return self._few[key]
 
     def _range(self, domain: Term, slots: dict[Symbol, int]) -> Callable[[Elements], Iterable[Any]]:
         """The elements of a set that is constant, or that depends only on bound variables."""

@@ -6,11 +6,12 @@ The families are those that quantifiers of the specification range over, such as
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import islice
 
 from tlaverify.infer.atoms import Formula
 from tlaverify.infer.nouns import noun
 from tlaverify.infer.sample import Sample
-from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.kernel.mentions import reached, symbols_in, variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.states.constants import small_instances
@@ -19,6 +20,7 @@ from tlaverify.states.problems import NotListed
 from tlaverify.systems.system import TransitionSystem
 
 _MEMBER_SET = Symbol("Q", Kind.BOUND)
+_ANY_SET = Symbol("S", Kind.BOUND)
 
 
 def has_replicated_logs(system: TransitionSystem, types: Mapping[Symbol, Term]) -> bool:
@@ -97,12 +99,8 @@ def facts_of_families(samples: Sequence[Sample]) -> dict[Term, dict[str, Term]]:
     for family, members in families_in(instance).items():
         if isinstance(family, Apply) and family.op.kind is Kind.CONSTANT:
             continue  # the module's assumptions say what is known of it
-        one, two = Bound(_MEMBER_SET, family), Bound(Symbol("R", Kind.BOUND), family)
-        both = builtin("\\cap", ref(one.symbol), ref(two.symbol))
-        name = noun(family) or "Family"
-        facts: dict[str, Term] = {
-            f"{name}Overlap": Bind(Binder.FORALL, (one, two), builtin("~", builtin("=", both, builtin("{}"))))
-        }
+        one, name = Bound(_MEMBER_SET, family), noun(family) or "Family"
+        facts = {f"{name}Overlap": _overlap(family)}
         for whole in sets:
             if _is(instance, whole, members):
                 within = builtin("\\subseteq", ref(one.symbol), whole)
@@ -111,3 +109,46 @@ def facts_of_families(samples: Sequence[Sample]) -> dict[Term, dict[str, Term]]:
                 facts[f"{noun(whole)}In{name}"] = Bind(Binder.FORALL, (member,), largest)
         out[family] = {n: f for n, f in facts.items() if all(s.always(f) for s in samples)}
     return out
+
+
+def facts_of_operators(
+    samples: Sequence[Sample], types: Mapping[Symbol, Term]
+) -> dict[Term, dict[str, Term]]:
+    r"""Like ``facts_of_families``, for operators that make a family of any set in the state.
+
+    >>> # \A S \in SUBSET Server : \A Q, R \in Quorums(S) : Q \cap R # {}
+    >>> # \A S \in SUBSET Server : \A Q \in Quorums(S) : Q \subseteq S
+    """
+    system = samples[0].instance.system
+    sorts = dict.fromkeys(t for type_ in types.values() for t in subterms(type_) if is_builtin(t, "SUBSET"))
+    out: dict[Term, dict[str, Term]] = {}
+    for operator in _operators_on_state(system):
+        family = Apply(operator, (ref(_ANY_SET),))
+        name, one = noun(family) or "Family", Bound(_MEMBER_SET, family)
+        within = Bind(Binder.FORALL, (one,), builtin("\\subseteq", ref(_MEMBER_SET), ref(_ANY_SET)))
+        for sort in islice(sorts, 1):
+            facts = {f"{name}Overlap": _overlap(family), f"{name}Within": within}
+            every: dict[str, Term] = {
+                n: Bind(Binder.FORALL, (Bound(_ANY_SET, sort),), f) for n, f in facts.items()
+            }
+            if all(s.always(f) for f in every.values() for s in samples):
+                out[family] = every
+    return out
+
+
+def _operators_on_state(system: TransitionSystem) -> Iterator[Symbol]:
+    r"""The operators like ``Quorums(S) == {Q \in SUBSET S : ...}`` that steps apply to the state."""
+    terms = (t for whole in reached([system.next], system.definitions) for t in subterms(whole))
+    calls = (t for t in terms if isinstance(t, Apply) and len(t.args) == 1 and t.op in system.definitions)
+    for operator in dict.fromkeys(t.op for t in calls if variables_in(t.args[0], system.definitions)):
+        known = system.definitions[operator]
+        body, subsets = known.body, builtin("SUBSET", ref(known.params[0]))
+        selects = isinstance(body, Bind) and body.binder is Binder.FILTER and body.bounds[0].domain == subsets
+        if selects and not variables_in(body, system.definitions):
+            yield operator
+
+
+def _overlap(family: Term) -> Term:
+    one, two = Bound(_MEMBER_SET, family), Bound(Symbol("R", Kind.BOUND), family)
+    both = builtin("\\cap", ref(one.symbol), ref(two.symbol))
+    return Bind(Binder.FORALL, (one, two), builtin("~", builtin("=", both, builtin("{}"))))

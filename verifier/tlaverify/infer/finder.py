@@ -90,10 +90,14 @@ class Finder:
         self.told: Final = told
         self.inductions: Final = self._first_inductions()
         self._passed: Final[list[Sample]] = []
-        samples = [i.sample for i in self.inductions]
-        trials = [[] if written_in else self._trials(i) for i in self.inductions]
         self._tiers: list[Tier] = []
         self._tier = 0
+        self.search: Final = self._search([i.sample for i in self.inductions], budget)
+        self.search.restart(inductive_together(self.inductions, self.search.written))
+
+    def _search(self, samples: Sequence[Sample], budget: float) -> Search:
+        """Make the vocabulary, and the search that uses it."""
+        trials = [[] if self.only_written else self._trials(i) for i in self.inductions]
         logs = self.instances.logs
         held = self.instances.larger() if logs else self.instances.smaller()
         trials += [[] for _ in held]
@@ -102,13 +106,10 @@ class Finder:
             self._add_for_logs(samples[0].instance)
         else:
             self.vocabulary = Vocabulary([*samples, *held], trials)
-            if not written_in:
+            if not self.only_written:
                 self._add(samples)
-        written = written_lemmas(problem, self.vocabulary, [*samples, *held])
-        self.search: Final = Search(
-            self.inductions, self._wider, written=written, budget=budget, held=held, causes=logs
-        )
-        self.search.restart(inductive_together(self.inductions, written))
+        written = written_lemmas(self.problem, self.vocabulary, [*samples, *held])
+        return Search(self.inductions, self._wider, written=written, budget=budget, held=held, causes=logs)
 
     def _add(self, samples: Sequence[Sample]) -> None:
         """Add atoms of the types, the specification and the property, and prepare the next tiers."""
@@ -238,7 +239,7 @@ class Finder:
 
     def _first_inductions(self) -> list[Induction]:
         """The instances whose steps can be searched.  Raises DiagnosticError if there is none."""
-        samples = self.instances.first()
+        samples = self._first_samples()
         out: list[Induction] = []
         for sample in samples:
             try:
@@ -248,6 +249,9 @@ class Finder:
         if not out:
             raise refusal(self.problem, samples[-1], self._steps)
         return out
+
+    def _first_samples(self) -> list[Sample]:
+        return self.instances.first()
 
     def _others(self) -> Iterator[Sample]:
         """Instances with other values for constants that are numbers, and with fewer elements in sets."""

@@ -36,11 +36,13 @@ class Induction:
     steps  the largest number of ground formulas.  Raises TooLarge if there are more.
     known  formulas that hold in all states.  Those that the circuit cannot express are ignored.
     required  actions; a step that violates one of them counts as making the goal false.
+    wider  whether steps may lead to one more number, and to longer sequences, than the sample allows.  They
+           always may in systems that replicate sequences.
     """
 
     def __init__(
         self, sample: Sample, types: Mapping[Symbol, Term], goal: Term, steps: int = 20_000_000,
-        known: Iterable[Term] = (), required: Sequence[Term] = (),
+        known: Iterable[Term] = (), required: Sequence[Term] = (), wider: bool = False,
     ) -> None:
         system = sample.instance.system
         self.sample: Final = sample
@@ -52,7 +54,7 @@ class Induction:
             sample.bounds.numbers,
             sample.bounds.wider,
             steps,
-            sample.longest,
+            sample.longest or (sample.bounds.longest if wider else 0),
         )
         circuit, classes = self._step.circuit, symmetric_values(sample.instance, self._stated)
         cases = {a.closed: representatives(sample.instance, a, classes) for a in system.actions}
@@ -64,11 +66,10 @@ class Induction:
         before, after = self._step.formula(goal), self._step.formula(goal, after=True)
         fails = circuit.or_([after.fails, *(self._step.formula(action).fails for action in required)])
         true = [-self._step.formula(fact).fails for fact in known]
-        asserted = [*([] if sample.longest else [before.holds]), *true]
-        self._solver: Final = SatSolver(circuit, asserted)
+        self._solver: Final = SatSolver(circuit, true)
         self._literals: Final[dict[tuple[int, bool], Lit]] = {}
         self._assume: Final[dict[Lemma, Lit]] = {}
-        self._goal: Final = [self._switch(before.holds)] if sample.longest else []
+        self._goal: Final = [self._switch(before.holds)]
         self._fails: Final[dict[Lemma | None, Lit]] = {None: fails}
         self._deny: Final[dict[Lemma | None, Lit]] = {None: self._switch(fails)}
         self._true: Final[dict[Lit, Lit]] = {}
@@ -90,6 +91,11 @@ class Induction:
         state = self._step.read(self._model).state
         return tuple(explicit(state[v]) for v in self.sample.instance.system.variables)
 
+    def successor(self) -> State:
+        """The state after the step of the last counterexample."""
+        state = self._step.read(self._model).next_state
+        return tuple(explicit(state[v]) for v in self.sample.instance.system.variables)
+
     def preserves(
         self, lemmas: Iterable[Lemma], target: Lemma | None, action: Term | None = None, goal: bool = True
     ) -> bool:
@@ -97,7 +103,7 @@ class Induction:
         goal.
 
         action  an action of the system, with its parameters bound; None if it can be any step.
-        goal    whether the goal holds before the step, too.  It always does if the sample has no ``longest``.
+        goal    whether the goal holds before the step, too.
         """
         lemmas = list(lemmas)
         if goal and self._known_core(lemmas, target, action) is not None:
@@ -151,9 +157,8 @@ class Induction:
         return frozenset(own.union(*(variables_in(term, system.definitions) for term in parts)))
 
     def _parts(self, state: State) -> list[tuple[Term, Values]]:
-        instance, read = self.sample.instance, self._step.read(self._model)
-        after = tuple(explicit(read.next_state[v]) for v in instance.system.variables)
-        return parts_of_step(instance, state, after, instance.system.next)
+        instance = self.sample.instance
+        return parts_of_step(instance, state, self.successor(), instance.system.next)
 
     def causes(self, fault: Lit, row: int, usable: int, tries: int) -> list[int]:
         """Small sets of atoms whose values in a state make its step break a lemma.

@@ -34,6 +34,9 @@ _MOST_WRITTEN: Final = 1_000
 _SOME: Final = 2500
 """The number of states that are listed of an instance that only tests whether lemmas are true."""
 _FEW: Final = 300
+_DEEP: Final = ((3, 5), (2, 5), (4, 4))
+"""The numbers of elements and of natural numbers in the instances for long behaviours."""
+_WALKED: Final = 1200
 _ANY_LENGTH: Final = 1_000_000
 _FOR_LOGS: Final = 3
 """How many times as many states are listed of systems that replicate sequences, because short sequences show
@@ -82,6 +85,7 @@ class Instances:
         system = problem.system
         parts = [t for type_ in problem.typing.types.values() for t in _opened(type_, system.definitions)]
         self._longest: Final = int(has_replicated_logs(system, problem.typing.types))
+        self._spread = bool(self._longest)
         self._width: Final = max((len(t.args) for t in parts if is_builtin_of(t, ("\\X", "<<>>"))), default=1)
         self.limit: Final = limit * _FOR_LOGS if self._longest else limit
         whole = builtin("/\\", system.init, system.next, *problem.typing.types.values())
@@ -146,6 +150,24 @@ class Instances:
     def extent(self) -> tuple[tuple[Symbol, int], ...]:
         """The sizes of the sets, and the numbers, in the largest instance."""
         return tuple((s, n) for s, n in self.largest.sets if s not in self._either)
+
+    def deep(self) -> list[Sample]:
+        """States on random walks in instances with two to four elements in each set, and with more numbers.
+
+        Raises as ``first`` does.
+        """
+        small, self._spread = self._small, True
+        out = []
+        for elements, numbers in _DEEP:
+            sets = tuple((s, elements if s in self._open else n) for s, n in small.sets)
+            size = replace(small, sets=sets, numbers=numbers if self._counts else small.numbers)
+            if (found := self.sample(size, _WALKED)) is not None:
+                out.append(found)
+                self.largest = size if elements == _MOST_ELEMENTS else self.largest
+        if not out:
+            raise self.refused or NotListed("no small instance has a state", self.problem.system.place)
+        return out
+
     def smaller(self) -> list[Sample]:
         """The states of instances with a single element in one set: "not for all" is often false there."""
         sizes = (self._small.with_set(s, 1) for s, _ in self._small.sets if s in self._sets)
@@ -365,7 +387,7 @@ class Instances:
             self._seen.discard(key)
             self._partial[key] = search
             return None
-        if longest and not reached.complete:
+        if self._spread and not reached.complete:
             states = spread(instance, limit, bounds)
         elif not reached.complete:
             smaller = [s for s in self._made.values() if s and s.instance.constants == instance.constants]

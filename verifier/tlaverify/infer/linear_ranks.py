@@ -11,7 +11,7 @@ from tlaverify.solvers.dialogue import Dialogue
 
 _BUDGET: Final = 1_000_000
 _LARGEST: Final = 12
-"""The largest absolute value of a coefficient."""
+"""The largest absolute value of a factor."""
 _OFFSET: Final = 3
 """A coefficient costs as much as an offset of this size: ``N`` is simpler than ``5``."""
 
@@ -45,7 +45,7 @@ def linear_ranks(
     def rank(point: Point) -> str:
         return _sum(names[point.phase], (*point.numbers, *point.constants))
 
-    facts = [f"(<= (abs {name}) {_LARGEST})" for row in rows for name in row]
+    facts = [f"(<= (abs {name}) {_LARGEST})" for row in rows for name in row[:-1]]
     facts += [f"(< (- 1) {rank(p)} {_sum(most, p.constants)})" for p in points]
     facts += [f"({'<' if fair else '<='} {rank(b)} {rank(a)})" for a, b, fair in dict.fromkeys(steps)]
     costs = (_sum([f"(abs {name})" for name in row], [_OFFSET] * (len(row) - 1)) for row in rows)

@@ -7,16 +7,22 @@ from dataclasses import replace
 from typing import Final
 
 from tlaverify.infer.finder import Finder
-from tlaverify.infer.instances import Violated
+from tlaverify.infer.instances import Instances, Violated
+from tlaverify.infer.lemma import Lemma
+from tlaverify.infer.problem import Problem
 from tlaverify.infer.question import Goal, problem_of, typed
 from tlaverify.infer.statement import statement
 from tlaverify.infer.support import Argument
+from tlaverify.infer.written import true_definitions
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import mentions_next, symbols_in
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import Kind, Term, conjunction
+from tlaverify.kernel.term import Kind, Term, conjunction, ref
+from tlaverify.systems.opened import all_conjuncts
 from tlaverify.systems.system import TransitionSystem
 
+_FEW: Final = 300
+"""The number of states that are listed to test the module's own predicates."""
 _BUDGET: Final = 0.2
 """Share of the work that ``verify infer`` would do."""
 
@@ -34,15 +40,49 @@ def types_of(system: TransitionSystem) -> tuple[Term, ...]:
 def lemmas_for(system: TransitionSystem, always: Sequence[Term]) -> Iterator[Term]:
     """Lemmas with which small instances preserve these state predicates, and only take steps that satisfy
     these actions.  Nothing if the search fails."""
-    mentioned = {s for s in symbols_in(conjunction(always)) if s.kind not in (Kind.BOUND, Kind.BUILTIN)}
-    if mentioned - {*system.constants, *system.variables, *system.definitions}:
-        return  # a proof has declared these
-    actions = [a for a in always if mentions_next(a, system.definitions)]
-    goal = Goal(conjunction([p for p in always if p not in actions]), "")
     try:
-        problem = replace(problem_of(system, goal, typed(system)), steps=tuple(actions))
-        found = Finder(problem, budget=_BUDGET).run()
+        problem = _problem(system, always)
+        found = None if problem is None else Finder(problem, budget=_BUDGET).run()
     except (DiagnosticError, Violated):
         return
     if isinstance(found, Argument):
         yield from (statement(lemma, system.module.scope.names) for lemma in found.lemmas)
+
+
+def definitions_for(system: TransitionSystem, always: Sequence[Term]) -> tuple[Term, ...]:
+    """Like ``lemmas_for``, with predicates that the module defines; the type invariant is the first."""
+    try:
+        if (problem := _problem(system, always)) is None:
+            return ()
+        few = Instances(problem, _FEW)
+        defined, finder = true_definitions(few), Finder(problem, written_in=few)
+        inductive = {_stated(x): x for x in finder.search.lemmas}
+        if not isinstance(found := finder.run(lambda _: True), Argument):
+            return ()
+    except (DiagnosticError, Violated):
+        return ()
+    lost = {_stated(x) for x in finder.search.written} - inductive.keys()
+    parts = {d: {d, *all_conjuncts(d, system.definitions)} for d in defined}
+    every = [d for d in defined if lost.isdisjoint(parts[d])]
+    needed = [d for d in every if not parts[d].isdisjoint(map(_stated, found.lemmas))]
+    typing = problem.typing
+    types = next((ref(s) for s in system.own if s.name == typing.name), typing.formula)
+    for chosen in (needed, every):
+        lemmas = [x for term, x in inductive.items() if any(term in parts[d] for d in chosen)]
+        if all(i.preserves(lemmas, x) for i in finder.inductions for x in (None, *lemmas)):
+            return types, *chosen
+    return ()
+
+
+def _stated(written: Lemma) -> Term:
+    return written.literals[0].atom.term
+
+
+def _problem(system: TransitionSystem, always: Sequence[Term]) -> Problem | None:
+    """None if the formulas mention what a proof has declared.  Raises DiagnosticError."""
+    mentioned = {s for s in symbols_in(conjunction(always)) if s.kind not in (Kind.BOUND, Kind.BUILTIN)}
+    if mentioned - {*system.constants, *system.variables, *system.definitions}:
+        return None
+    actions = [a for a in always if mentions_next(a, system.definitions)]
+    goal = Goal(conjunction([p for p in always if p not in actions]), "")
+    return replace(problem_of(system, goal, typed(system)), steps=tuple(actions))

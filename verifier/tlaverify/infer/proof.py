@@ -183,7 +183,8 @@ class _Writer:
         out = [f"THEOREM {self._first} == {init} => {self._invariant}"]
         for i, part in enumerate(self._claim.parts, 1):
             out.append(f"<1>{i}. {init} => {part.name}")
-            out += self._by([], [*self._init, *self._opened([part])], f"{self._first}!<1>{i}")
+            names = [*self._init, *self._opened([part])]
+            out += self._by(*self._with_families([part.formula], names), f"{self._first}!<1>{i}")
         return [*out, *_qed(len(self._parts), [self._invariant])]
 
     def _inductive(self) -> list[str]:
@@ -236,10 +237,8 @@ class _Writer:
             shown = show(action, _ONE_LINE, names=self._names)
             before = " /\\ ".join(p.name for p in given)
             out += [f"  <2>{i}. {before} /\\ ({shown}) => {part.name}'"]
-            families = self._mentioned_families([action, *(p.formula for p in given)])
-            known = {name for family in families for name in self._definitions([family])}
-            opened_ = [n for n in (*self._definitions([action]), *self._opened(given)) if n not in known]
-            facts = [name for family in families for name in self._facts[family]]
+            names = [*self._definitions([action]), *self._opened(given)]
+            facts, opened_ = self._with_families([action, *(p.formula for p in given)], names)
             if (only := self._claim.only.get(f"{key}!<2>{i}")) is not None:
                 facts = facts[only : only + 1]
             why = self._by(facts, opened_, "") if part.steps else self._by([*steps, *facts], opened_, key)
@@ -248,11 +247,21 @@ class _Writer:
         above = [name for s in self._above_actions() if (name := called(s, self._names))]
         return [*out, "  <2> QED", f"    BY {cases}" + (f" DEF {', '.join(above)}" if above else "")]
 
+    def _with_families(self, terms: Iterable[Term], names: list[str]) -> tuple[list[str], list[str]]:
+        """The facts about the families that the terms mention, and the other definitions among ``names``."""
+        families = self._mentioned_families(terms)
+        known = {name for family in families for name in self._definitions([family])}
+        return [name for f in families for name in self._facts[f]], [n for n in names if n not in known]
+
     def _mentioned_families(self, terms: Iterable[Term]) -> list[Term]:
         """The families of sets with known facts that the terms mention."""
         wholes = reached(list(terms), self._system.definitions)
         mentioned = {t for whole in wholes for t in subterms(whole)}
-        return [family for family in self._claim.families if family in mentioned]
+        operators = {t.op for t in mentioned if isinstance(t, Apply)}
+        return [
+            family for family in self._claim.families
+            if family in mentioned or (family.free and isinstance(family, Apply) and family.op in operators)
+        ]
 
     def _about_families(self) -> list[str]:
         """Theorems about the families of sets."""

@@ -14,6 +14,7 @@ from typing import Any, Final
 
 from tlaverify.evaluate.values import TRUE, Boolean
 from tlaverify.infer.linear_ranks import Point, linear_ranks, linear_term
+from tlaverify.infer.variants import numerals_in
 from tlaverify.kernel.rewrite import replace_terms
 from tlaverify.kernel.term import (
     Kind,
@@ -141,7 +142,8 @@ def _ranking(
             *others, (_, value) = [(p, linear_term(c, [*numbers, *constants])) for p, c in found[0].items()]
             for phase, rank in reversed(others):
                 value = builtin("IF", conjunction([*map(_has_value, split, phase)]), rank, value)
-            pairs = (pair for x in numbers for pair in ((Num(1), x), *((x, c) for c in sizes)))
+            written = [] if sizes else sorted(numerals_in(system, [system.next]), key=lambda n: n.value)[-1:]
+            pairs = (pair for x in numbers for pair in ((Num(1), x), *((x, c) for c in (*sizes, *written))))
             bounds = (builtin("<=", *pair) for pair in pairs)
             true = tuple(b for b in bounds if all(n.value(b) is TRUE for n in nodes))
             return Ranking(value, linear_term(found[1], constants), true)

@@ -82,6 +82,7 @@ class Sample:
     complete  whether these are all reachable states.
     longest   the largest length of sequences; 0 if the system has none.
     ground    the atoms with all possible arguments; the position is the number of the bit.
+    named     for each ground atom, its elements with their sorts.
     rows      for each state, the bits of the atoms that hold in it.
     columns   for each ground atom, the bits of the states in which it holds.
     relations  the atoms about constants and elements only, which are the same in all states.
@@ -101,6 +102,7 @@ class Sample:
         self.states: Final = list(states)
         self.complete: Final = complete
         self.ground: Final[list[Ground]] = []
+        self.named: Final[list[frozenset[object]]] = []
         self.index: Final[dict[tuple[int, tuple[Any, ...]], int]] = {}
         self.rows: list[int] = [0] * len(states)
         self.columns: Final[list[int]] = []
@@ -112,14 +114,14 @@ class Sample:
         self._groups: Final[dict[tuple[int, ...], _Group]] = {}
         self._successors: Final[dict[State, list[State]]] = {}
 
-    def add(self, state: State) -> None:
-        """Add a reachable state."""
-        row, bit = self.row(state), 1 << len(self.states)
-        self.states.append(state)
-        self.rows.append(row)
-        self.all |= bit
-        for atom in ones(row):
-            self.columns[atom] |= bit
+    def add(self, *states: State) -> None:
+        """Add states that all lemmas must admit."""
+        new = Sample(self.instance, states, False, self.bounds, self.longest)
+        new.extend(dict.fromkeys(atom for atom, _ in self.ground))
+        self.columns[:] = (a | b << len(self.states) for a, b in zip(self.columns, new.columns, strict=True))
+        self.states.extend(states)
+        self.rows.extend(new.rows)
+        self.all = (1 << len(self.states)) - 1
         self._found = Columns(self.instance, self.states, self.elements)
 
     def successors(self, state: State) -> list[State]:
@@ -172,6 +174,7 @@ class Sample:
             for elements in product(*(self.elements(s) for s in atom.sorts)):
                 self.index[atom.index, elements] = len(self.ground)
                 self.ground.append((atom, elements))
+                self.named.append(frozenset(zip(atom.sorts, elements, strict=True)))
         self.rows = with_columns(self.rows, self.columns[first:], first)
 
     def _where(self, atom: Atom) -> list[int]:

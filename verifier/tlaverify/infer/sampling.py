@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import random
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Final
 
 from tlaverify.states.explore import Reached, State
@@ -40,13 +40,17 @@ def walks(instance: Instance, reached: Reached, limit: int, keep: Callable[[Stat
     return list(seen)
 
 
-def spread(instance: Instance, limit: int, keep: Callable[[State], bool]) -> list[State]:
+def spread(
+    instance: Instance, limit: int, keep: Callable[[State], bool], start: Sequence[State] = ()
+) -> list[State]:
     """States on short random walks, each from a state of an earlier one.
 
     Each step takes a random action, so that rare actions are not lost among frequent ones.
+
+    start  the states to begin with; by default the initial ones.
     """
     choose = random.Random(1)
-    order = list(dict.fromkeys(instance.initial()))
+    order = list(dict.fromkeys(start or instance.initial()))
     seen = set(order)
     known: dict[State, list[list[State]]] = {}
     for _ in range(limit):

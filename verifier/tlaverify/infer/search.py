@@ -65,6 +65,8 @@ class Search:
              hide an invariant among the others.
     budget   multiplies the limit on the SAT solver's work.
     last     the counterexample to induction that was looked at last.
+    rounds   the number of counterexamples to induction for which a lemma was looked for.
+    pause    the number of rounds after which ``run`` returns; it can be called again with another one.
     """
 
     instances: list[Induction]
@@ -82,6 +84,8 @@ class Search:
     budget: float = 1.0
     found_for: dict[Lemma, Lemma | None] = field(default_factory=dict)
     last: Gap | None = None
+    rounds: int = 0
+    pause: int | None = None
     _many: int = _MANY
 
     def __post_init__(self) -> None:
@@ -102,6 +106,8 @@ class Search:
                 return None
             where, target, state = found
             self.last = Gap(where, state)
+            if self.rounds == self.pause:
+                return Gap(where, state, spent=True)
             if self._spent():
                 if self._turn_to_causes():
                     continue
@@ -112,6 +118,7 @@ class Search:
                 self.lemmas = self._needed()
                 self._many = max(_MANY, len(self.lemmas) + _MANY // 2)
                 continue
+            self.rounds += 1
             candidates = self._candidates(where, state, target)
             if candidates:
                 best = self._choice(candidates)
@@ -119,17 +126,22 @@ class Search:
                     self.lemmas.append(best)
                     self.found_for[best] = target
                     self.told(best, len(candidates))
-            elif target is None:
-                if not self.longer:
-                    self.longer = True  # start again, because the short clauses were unsuitable
-                    self._forget_lemmas()
-                elif not self._turn_to_causes():
-                    return Gap(where, state)
-            else:
-                self.lemmas.remove(target)
-                self.banned.add(target)
+            elif not self._admit(where, state, target):
+                return Gap(where, state)
             if len(self.lemmas) > most and not self._turn_to_causes():
                 return Gap(where, state)
+
+    def _admit(self, where: Induction, state: State, target: Lemma | None) -> bool:
+        """Go on although no clause excludes a counterexample to induction; False if that is impossible."""
+        if target is not None:
+            self.lemmas.remove(target)
+            self.banned.add(target)
+        elif not self.longer:
+            self.longer = True  # start again, because the short clauses were unsuitable
+            self._forget_lemmas()
+        else:
+            return self._turn_to_causes()
+        return True
 
     def _needed(self) -> list[Lemma]:
         """The largest inductive subset of the lemmas if it is enough (Houdini); else what the goal needs."""

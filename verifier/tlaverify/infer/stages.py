@@ -27,6 +27,7 @@ from tlaverify.infer.kept_types import with_inductive
 from tlaverify.infer.outcome import False_, Found, Outcome, Stuck, is_open
 from tlaverify.infer.problem import Problem
 from tlaverify.infer.refusal import NotSearched
+from tlaverify.infer.short_clauses import ShortFinder
 from tlaverify.infer.types import Typing, typing_of
 from tlaverify.infer.with_lemmas import search_and_prove
 from tlaverify.infer.without_search import (
@@ -46,6 +47,8 @@ _SIZES: Final = (2, 3)
 _ROUNDS: Final = 4
 """How often the search continues after a step of the proof was refuted."""
 _STATES: Final = 20_000
+_FIRST_ROUNDS: Final = 40
+"""After so many counterexamples to induction, the search among short clauses has its turn."""
 _MOST_OPEN: Final = 4
 _FEW: Final = 300
 """The number of states that are listed of each instance before the search."""
@@ -142,7 +145,14 @@ class _Run:
         finder = self._finder()
         if missing := list(false_without(self.problem)):
             return False_(missing[0][1], tuple(formula for formula, _ in missing))
+        finder.search.pause = None if finder.instances.logs else _FIRST_ROUNDS
         outcome = search_and_prove(self.problem, self.desk, finder, self.told, self.slow)
+        paused, finder.search.pause = finder.search.rounds == finder.search.pause, None
+        if isinstance(outcome, Stuck) and is_open(outcome):
+            if (found := self._with_short_clauses()) is not None:
+                return found
+            if paused:
+                outcome = search_and_prove(self.problem, self.desk, finder, self.told, self.slow)
         for _ in range(_ROUNDS):
             refuted, typing = _refuted_steps(outcome), self.problem.typing
             wider = typing.wider(self.problem.system.definitions, below=True)
@@ -165,6 +175,19 @@ class _Run:
             return replace(outcome, interrupted=True)
         doubtful = finder.instances.doubtful
         return False_(doubtful) if doubtful is not None and is_open(outcome) else outcome
+
+    def _with_short_clauses(self) -> Found | Stuck | None:
+        """The result of the search among short clauses, if it is a proof or was interrupted."""
+        self.slow()
+        self.told("trying short lemmas only")
+        try:
+            finder = self._watched(ShortFinder(self.problem, self.told, self.budget))
+        except (NotListed, NotSearched):
+            return None
+        found = search_and_prove(self.problem, self.desk, finder, self.told, self.slow)
+        if isinstance(found, Found) and is_open(found):
+            found = self._completed(found)
+        return None if is_open(found) else found
 
     def _conditional_types(self, few: Instances) -> Iterator[Typing]:
         """Type invariants that conditional types make inductive: of all variables, and of the goal's."""
@@ -202,10 +225,13 @@ class _Run:
         """The search for lemmas.  Raises DiagnosticError with the reason if there is no instance."""
         self.status("listing the states of small instances")
         try:
-            finder = Finder(self.problem, self.told, self.budget)
+            return self._watched(Finder(self.problem, self.told, self.budget))
         except NotListed:
             demand_instance(self.problem.system, tuple(self.problem.additions.assumed))
             raise
+
+    def _watched(self, finder: Finder) -> Finder:
+        """The same search, which now reports its progress."""
         search = finder.search
 
         def searched(*_: object) -> None:

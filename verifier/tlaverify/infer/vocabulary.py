@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
+from itertools import combinations_with_replacement
 
 from tlaverify.infer.atoms import Formula, read_off
 from tlaverify.infer.members import Members
@@ -52,6 +53,17 @@ def formulas_of_types(
                 yield Formula(builtin("<=", one.term, other), (*one.parameters, *bounds))
                 if i <= j:
                     yield Formula(builtin("=", one.term, other), (*one.parameters, *bounds))
+
+
+def formulas_of_sets(system: TransitionSystem, types: Mapping[Symbol, Term]) -> Iterator[Formula]:
+    """Equations between parts of the state that are sets of one type: ``config[a] = config[b]``."""
+    shapes = Shapes(system.definitions)
+    parts = [p for v, t in types.items() for p in shapes.parts(ref(v), t)]
+    sets = [(part, own) for part, own in parts if is_builtin(shapes.opened(own), "SUBSET")]
+    for (one, own), (two, other) in combinations_with_replacement(sets, 2):
+        if own == other:
+            term, bounds = shapes.apart(two.term, two.parameters)
+            yield Formula(builtin("=", one.term, term), (*one.parameters, *bounds))
 
 
 def _about(shapes: Shapes, part: Formula, type_: Term) -> Iterator[Formula]:

@@ -18,7 +18,7 @@ from tlaverify.infer.check import (
     resumed,
 )
 from tlaverify.infer.claims import claim_of, loses_types, named_parts, with_fewer_types, with_needed_types
-from tlaverify.infer.families import facts_of_families
+from tlaverify.infer.families import facts_of_families, facts_of_operators
 from tlaverify.infer.finder import Finder
 from tlaverify.infer.labels import join_labels
 from tlaverify.infer.lemma import Lemma
@@ -47,9 +47,12 @@ def search_and_prove(
     Raises Violated if the goal is false in a larger instance.
     """
     tried: dict[tuple[Lemma, ...], Checked] = {}
+    samples = [i.sample for i in finder.inductions]
+    families = facts_of_operators(samples, problem.typing.types)
+    families |= facts_of_families(samples) if finder.instances.logs else {}
 
     def proved(argument: Argument) -> bool:
-        if finder.instances.logs:
+        if finder.instances.logs or families:
             return False
         tried[argument.lemmas] = _at_once(problem, desk, named_parts(problem, argument))
         return not tried[argument.lemmas].unproved
@@ -67,15 +70,13 @@ def search_and_prove(
         left = open_step(argument.where, argument.state, lemmas, problem.goal)
         spent = finder.search.budget if argument.spent else 0.0
         return Stuck(named_parts(problem, Argument(tuple(lemmas), {}))[2:], left, spent=spent)
-    families: dict[Term, dict[str, Term]] = {}
-    if finder.instances.logs:  # each action alone is hard enough
+    if finder.instances.logs or families:  # each action alone is hard enough
         argument = argue_by_action(finder.inductions, argument)
-        families = facts_of_families([i.sample for i in finder.inductions])
     first = tried.get(argument.lemmas)
     quick = first.claim if first and not first.unproved else None
     parts = first.claim.parts if first else named_parts(problem, argument)
     try:
-        if finder.instances.logs:
+        if argument.by_action:
             parts = _restated(finder, parts, without_numbers)
         why = tuple(reasons(finder.inductions, argument, problem.goal))
         if not quick:

@@ -12,6 +12,7 @@ from tlaverify.kernel.rewrite import conjuncts, substitute
 from tlaverify.kernel.term import (
     Bind,
     Binder,
+    Num,
     Symbol,
     Term,
     builtin,
@@ -103,7 +104,8 @@ def _greatest(number: Symbol, given: list[Term], shown: list[Term]) -> _Clause |
 
 
 def _lower_bound(number: Symbol, formula: Term) -> Term | None:
-    """``t`` if the formula is ``t <= number``, and ``t`` does not mention the number."""
-    if is_builtin(formula, "<=") and formula.args[1] == ref(number):
+    """``t`` if the formula is ``t <= number`` or ``t < number + 1``, and ``t`` is without the number."""
+    upper = builtin("+", ref(number), Num(1)) if is_builtin(formula, "<") else ref(number)
+    if is_builtin_of(formula, ("<", "<=")) and formula.args[1] == upper:
         return None if number in formula.args[0].free else formula.args[0]
     return None

@@ -1,0 +1,86 @@
+"""The search among short clauses, and majorities of a set that is part of the state."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from tlaverify.cli.start import run
+from tlaverify.infer import stages
+from tlaverify.infer.question import read_problem
+from tlaverify.infer.short_clauses import ShortFinder
+from tlaverify.infer.support import Argument
+from tlaverify.semantics.load import load_module
+
+PROTOCOLS = Path(__file__).parents[3] / "specs" / "protocols"
+MODULE = r"""---- MODULE Boards ----
+EXTENDS Naturals, FiniteSets
+CONSTANT Person
+ASSUME IsFiniteSet(Person)
+VARIABLES board, vote, chair
+Majorities(S) == {Q \in SUBSET S : 2 * Cardinality(Q) > Cardinality(S)}
+Init == board \in SUBSET Person /\ vote = [p \in Person |-> {}] /\ chair = {}
+Vote(p, q) == vote[p] = {} /\ vote' = [vote EXCEPT ![p] = {q}] /\ UNCHANGED <<board, chair>>
+Elect(q) == /\ \E Q \in Majorities(board) : \A p \in Q : q \in vote[p]
+            /\ chair' = chair \cup {q} /\ UNCHANGED <<board, vote>>
+Renew(B) == chair # {} /\ board' = B /\ chair' = {} /\ UNCHANGED vote
+Next == \/ \E p, q \in Person : Vote(p, q)
+        \/ \E q \in Person : Elect(q)
+        \/ \E B \in SUBSET Person : Renew(B)
+Spec == Init /\ [][Next]_<<board, vote, chair>>
+OneChair == \A p, q \in chair : p = q
+====
+"""
+
+
+def infer(text: str, tmp_path: Path) -> int:
+    (tmp_path / "Boards.tla").write_text(text)
+    proof = str(tmp_path / "Proof.tla")
+    return run(["infer", str(tmp_path / "Boards.tla"), "-p", "OneChair", "--jobs", "1", "--write", proof])
+
+
+def test_majorities_of_any_set_overlap(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setattr(stages, "_FIRST_ROUNDS", 0)  # as if the ordinary search were long
+    assert infer(MODULE, tmp_path) == 0
+    said = capsys.readouterr()
+    assert "trying short lemmas only" in said.err
+    assert "OneChair is proved for constants of every size" in said.out
+    overlap = r"\A S \in SUBSET Person : \A Q, R \in Majorities(S) : Q \cap R # {}"
+    assert overlap in (tmp_path / "Proof.tla").read_text()
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        ("> Cardinality(S)", ">= Cardinality(S)"),
+        ("chair' = {} /\\ UNCHANGED vote", "UNCHANGED <<chair, vote>>"),
+        # true of all instances that are searched
+        ("> Cardinality(S)", "> Cardinality(S) - (IF Cardinality(S) > 7 THEN 1 ELSE 0)"),
+    ],
+)
+def test_false_twins(old: str, new: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(stages, "_FIRST_ROUNDS", 0)
+    assert old in MODULE
+    assert infer(MODULE.replace(old, new), tmp_path) in (10, 11)
+
+
+def test_short_clauses_that_are_inductive_are_found() -> None:
+    finder = ShortFinder(read_problem(load_module(PROTOCOLS / "TicketLock.tla").main, "MutualExclusion"))
+    found = finder.run()
+    assert isinstance(found, Argument)
+    assert all(len(lemma.literals) <= 3 for lemma in found.lemmas)
+    assert all(i.preserves(found.lemmas, x) for i in finder.inductions for x in (None, *found.lemmas))
+
+
+def test_a_state_that_no_short_clause_excludes_counts_as_reachable() -> None:
+    finder = ShortFinder(read_problem(load_module(PROTOCOLS / "RaftElection.tla").main, "ElectionSafety"))
+    sample = finder.inductions[0].sample
+    listed = len(sample.states)
+    finder.run()
+    assert len(sample.states) > listed and finder.search.banned
+    assert not any(lemma.holds_in(sample) for lemma in finder.search.banned)
+    assert all(lemma.holds_in(sample) for lemma in finder.search.lemmas)
+    assert [sample.row(state) for state in sample.states[listed:]] == sample.rows[listed:]
