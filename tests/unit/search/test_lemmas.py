@@ -24,6 +24,10 @@ PROOFS = Path(__file__).parents[2] / "data" / "proofs"
         ("Ring", "Turn", "Rank == IF i < token"),
         ("Ring", "EachTurn", "WF_token(Pass(p))"),
         ("Locking", "RefinesFairly", r"Inv /\ [Next]_vars => [O!Next]_inside"),
+        ("Lamp", "Hot", "BY <1>1, <1>2, Step, PTL"),
+        ("Lamp", "Shines", r"<1>1. heat = 3 => heat \in 3..4"),
+        ("Tally", "Ones", "<1>1. IsFiniteSet(S)"),
+        ("Premise", "IsCheap", r"<1>1. \A n \in Nat : Fee[n] = 2 * n"),
     ],
 )
 def test_the_lemma_is_found(module: str, name: str, words: str, answers: SqliteCache) -> None:
@@ -36,6 +40,7 @@ def test_the_lemma_is_found(module: str, name: str, words: str, answers: SqliteC
     [
         ("Ballots", "Later"), ("Ballots", "Lost"), ("Ballots", "Owed"), ("Rounds", "LazyEnds"),
         ("Rounds", "ShortEnds"), ("Ring", "Stuck"), ("Locking", "Careless"), ("Locking", "Unfair"),
+        ("Lamp", "Cool"), ("Lamp", "Burns"), ("Tally", "Any"), ("Premise", "IsDear"),
     ],
 )
 def test_its_false_twin_stays_open(module: str, name: str, tmp_path: Path, answers: SqliteCache) -> None:

@@ -16,7 +16,8 @@ from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import Hypothesis, Obligation
 from tlaverify.kernel.term import Bind, Binder, Level, Symbol, Term, is_builtin
 from tlaverify.obligations.replace import terms_of
-from tlaverify.search.facts import Citable
+from tlaverify.search.divide import is_divisible
+from tlaverify.search.facts import Citable, relevant, symbols_in
 from tlaverify.search.premise_selection import (
     Selection,
     distinct,
@@ -25,8 +26,9 @@ from tlaverify.search.premise_selection import (
     selections,
     temporal_selections,
     without_any_step,
+    without_other_conjuncts,
 )
-from tlaverify.search.prover import LONG, QUICK, TYPED, WHOLE, Effort, Prover
+from tlaverify.search.prover import BRIEF, LONG, QUICK, TYPED, WHOLE, Effort, Prover
 from tlaverify.search.shapes import needs_induction
 from tlaverify.semantics.levels import level_of
 
@@ -42,6 +44,12 @@ _FOR_ONE_ACTION: Final = 0.08
 _FOR_ANY_ACTION: Final = 0.02
 """Share of the budget for the goal ``[High]_w``: finding the action of High first is cheaper."""
 
+_BRIEFLY: Final = 0.2
+"""Nominal seconds after which a goal that can be divided gets no more queries."""
+_SMALL: Final = 0.2
+"""If its queries took less, a counterexample is searched for, too."""
+_LEMMAS: Final = 6
+"""The number of theorems about steps that such a goal is tried with."""
 _BEFORE_INDUCTION: Final = 0.03
 """Share of the budget for a theorem that most likely needs induction."""
 
@@ -86,18 +94,22 @@ class Sufficient:
 
 def cite(
     obligation: Obligation, facts: Sequence[Citable], prover: Prover, offered: Sequence[Hypothesis] = (),
-    share: float = 1.0, part: float = 1.0,
+    share: float = 1.0, part: float = 1.0, thorough: bool = False,
 ) -> Sufficient | Refutation | None:
     """Search for premises that prove the obligation of an open leaf.
 
     Returns a counterexample if one is found first, and None if neither is found.
 
     facts    the theorems and assumptions that may be cited.
-    offered  additional hypotheses that may be used, besides the earlier steps of the proof.
-    share    the largest share of the budget to spend; below 1, no counterexample is searched for.
-    part     like ``share``, but a counterexample is searched for, and the selections are the same.
+    offered   additional hypotheses that may be used, besides the earlier steps of the proof.
+    share     the largest share of the budget to spend; below 1, no counterexample is searched for.
+    part      like ``share``, but a counterexample is searched for, and the selections are the same.
+    thorough  try all selections, even if the goal can be divided.
     """
     own = (*offered, *helpful_steps(obligation))
+    lean = own if thorough else without_other_conjuncts(obligation, own)
+    if len(lean) < len(own) and (alone := _alone(obligation, facts, lean, prover)) is not None:
+        return alone
     bare = replace(obligation, omitted=False, hidden=(), around=())
     temporal = level_of(obligation.goal, obligation.definitions) is Level.TEMPORAL
     pragmas = ("PTL",) if temporal else ("ExpandENABLED",) if _asks_what_is_enabled(obligation) else ()
@@ -111,6 +123,8 @@ def cite(
         taken = prover.prove(with_additions(bare, selection), effort)
         if taken is not None:
             return Sufficient(bare, selection, taken, pragmas)
+    if not temporal and not thorough and share == 1 and is_divisible(obligation):
+        return _briefly(obligation, facts, own, prover, Sufficient(bare, (), WHOLE, pragmas))
     deserved = min(share, _share_of(obligation, own))
     if any(f.rule for f in facts) and needs_induction(obligation):
         deserved = min(deserved, _BEFORE_INDUCTION)
@@ -135,6 +149,38 @@ def cite(
             if enough is not None:
                 return Sufficient(bare, selection, enough, pragmas)
     return None
+
+
+def _alone(
+    obligation: Obligation, facts: Sequence[Citable], own: Sequence[Hypothesis], prover: Prover
+) -> Sufficient | None:
+    """One query with all definitions and assumptions, and with the steps ``own`` only."""
+    bare = replace(obligation, omitted=False, hidden=(), around=())
+    _, _, every, *_ = selections(obligation, facts, own, [])
+    taken = prover.prove(with_additions(bare, every), BRIEF)
+    return None if taken is None else Sufficient(bare, every, taken)
+
+
+def _briefly(
+    obligation: Obligation, facts: Sequence[Citable], own: Sequence[Hypothesis], prover: Prover,
+    nothing: Sufficient,
+) -> Sufficient | Refutation | None:
+    """Try the likeliest selections for a goal that can be divided; all passes only for small queries."""
+    likely: list[Selection] = []
+    near, whole, every, *_ = selections(obligation, facts, own, likely)
+    about_steps = [f for f in facts if f.level is Level.ACTION and not f.assumed and not f.schema]
+    lemmas = [f.hypothesis for f in relevant(about_steps, symbols_in([obligation.goal]), _LEMMAS)]
+    start = prover.spent
+    tries = [(every, BRIEF), *([((*near, *lemmas), QUICK)] if lemmas else [])]
+    for number, (selection, effort) in enumerate((*tries, *((s, TYPED) for s in likely[:2]), (near, QUICK))):
+        if number >= len(tries) and prover.spent - start > _BRIEFLY:
+            return None
+        if (taken := prover.prove(with_additions(nothing.bare, selection), effort)) is not None:
+            return replace(nothing, selection=selection, effort=taken)
+    if prover.spent - start > _SMALL:
+        return None
+    found = prover.decide([with_additions(nothing.bare, whole)])[0]
+    return replace(nothing, selection=whole, effort=found) if isinstance(found, Effort) else found
 
 
 def _passes(

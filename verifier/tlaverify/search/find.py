@@ -24,6 +24,7 @@ from tlaverify.search.prover import LONG, OutOfBudget, Prover
 from tlaverify.search.shapes import is_recursive, terms_assumed
 from tlaverify.search.site import obligations_of_draft
 from tlaverify.search.strategies.abduction import from_failing_case
+from tlaverify.search.strategies.bridges import bridges
 from tlaverify.search.strategies.cases import cases, ways
 from tlaverify.search.strategies.constructions import constructions, picks
 from tlaverify.search.strategies.extension import extension, positions
@@ -35,20 +36,23 @@ from tlaverify.search.strategies.inferred_types import with_types
 from tlaverify.search.strategies.instances import instances
 from tlaverify.search.strategies.invariance import invariance
 from tlaverify.search.strategies.leads_to_chain import by_leads_to_chain
-from tlaverify.search.strategies.lemmas import in_next_state, lemmas
+from tlaverify.search.strategies.lemmas import by_premises, in_next_state, lemmas
 from tlaverify.search.strategies.liveness import liveness
-from tlaverify.search.strategies.parts import parts
+from tlaverify.search.strategies.parts import conjuncts_of_step, parts
 from tlaverify.search.strategies.ranking_function import by_ranking_function
 from tlaverify.search.strategies.rounds import in_rounds
 from tlaverify.search.strategies.simulation import namesake, simulation, thorough_simulation
 from tlaverify.search.strategies.smallest import smallest
+from tlaverify.search.strategies.step_lemma import by_step_lemma
+from tlaverify.search.unused_steps import without_unused_steps
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.printing import called
 
 STRATEGIES: Final[tuple[Strategy, ...]] = (
-    invariance, with_types(by_helpful_action), with_types(liveness), with_types(fair_simulation),
+    by_step_lemma, invariance, bridges, with_types(by_helpful_action), with_types(liveness),
+    with_types(fair_simulation),
     with_types(by_leads_to_chain), with_types(by_ranking_function), in_rounds, with_types(by_helpful_process),
-    cases, namesake, ways,
+    by_premises, cases, namesake, ways, conjuncts_of_step,
     simulation, in_next_state, instances, thorough_simulation, finiteness, constructions, smallest, lemmas,
     induction, parts, extension, positions, over_sequences, picks, from_failing_case,
 )
@@ -61,6 +65,8 @@ _GUESS: Final = 0.3
 _BEFORE_STEPS: Final = 0.15
 """Share of the budget for citations that prove a constant formula, before it is proved in steps."""
 
+_BEFORE_CASES: Final = 0.2
+"""The same for a state predicate or an action."""
 _AGAIN: Final = 0.03
 """Share of the budget for citations that prove a goal after SUFFICES."""
 
@@ -113,7 +119,7 @@ def find_proof(
         search.minimise()
     except KeyboardInterrupt:
         return Attempt(search.best, interrupted=True)
-    return Attempt(search.draft)
+    return Attempt(without_unused_steps(search.draft, level_below(at)))
 
 
 def _before_steps(obligation: Obligation) -> float:
@@ -124,9 +130,11 @@ def _before_steps(obligation: Obligation) -> float:
         return _BEFORE_STEPS
     whole = builtin("/\\", goal, *terms_assumed(obligation))
     used = worth_expanding(s for s in symbols_in(whole, definitions) if s in definitions)
-    recursive = level is not Level.TEMPORAL and any(is_recursive(definitions[s]) for s in used)
+    if level is Level.TEMPORAL:
+        return 1.0
+    recursive = any(is_recursive(definitions[s]) for s in used)
     # if the strategies fail, the theorem itself gets the rest of the budget
-    return _AGAIN if recursive and "<" not in obligation.step.removesuffix("!<1>QED") else 1.0
+    return _AGAIN if recursive and "<" not in obligation.step.removesuffix("!<1>QED") else _BEFORE_CASES
 
 
 @dataclass(slots=True)
@@ -194,7 +202,7 @@ class _Search:
     def solve(self, obligation: Obligation, level: int) -> bool:
         """Search for a proof of an open leaf and put it into the draft; returns whether it is complete."""
         part = _before_steps(obligation) if level <= self.depth else 1.0
-        proved = self._cite(obligation, part=part)
+        proved = self._cite(obligation, part=part, thorough=level > self.depth)
         if proved is not None:
             return proved
         if level > self.depth:
@@ -203,22 +211,24 @@ class _Search:
             return True
         if part < 1 and obligation.step == self.root:
             before, self.draft = self.draft, Open()
-            if self._cite(obligation):
+            if self._cite(obligation, thorough=True):
                 return True
             self.draft = before
         return self._leave(obligation, "no proof was found")
 
-    def _cite(self, obligation: Obligation, share: float = 1.0, part: float = 1.0) -> bool | None:
+    def _cite(
+        self, obligation: Obligation, share: float = 1.0, part: float = 1.0, thorough: bool = False
+    ) -> bool | None:
         """Whether citations prove an open leaf; None if they do not, but a strategy may still prove it.
 
-        share, part  how much of the budget to spend; see ``cite``.
+        share, part, thorough  how much of the budget to spend; see ``cite``.
         """
         self.watch(obligation.step)
         leaf = dict(leaves(self.draft, self.root))[obligation.step]
         if isinstance(leaf, Open) and leaf.tried:
             return None
         try:
-            found = cite(obligation, self.facts, self.prover, (), share, part)
+            found = cite(obligation, self.facts, self.prover, (), share, part, thorough)
         except OutOfBudget:
             return self._leave(obligation, "the budget was used up")
         if isinstance(found, Refutation):
@@ -239,10 +249,14 @@ class _Search:
         """
         start, best = self.draft, self.draft
         fewest: int | None = None
+        tried: list[Steps] = []
         problem = Problem(self.theorem, obligation, self.facts, self.prover, level, self.inferred)
         for strategy in STRATEGIES:
             try:
                 for steps in strategy(problem):
+                    if steps in tried:
+                        continue
+                    tried.append(steps)
                     self.draft = start
                     with self._part_of_budget(strategy):
                         left = self._try(at, Steps((*before, *steps.steps)), level, len(before))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import cached_property
 
-from tlaverify.infer.predicates import lemmas_for, types_of
+from tlaverify.infer.predicates import definitions_for, lemmas_for, types_of
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.term import Term
 from tlaverify.obligations.generate import ProofContext
@@ -39,6 +39,10 @@ class Inferred:
     def types(self) -> tuple[Term, ...]:
         r"""``x \in S`` for each variable; empty if the theorem is about no specification."""
         return () if self.system is None else types_of(self.system)
+
+    def written(self, always: tuple[Term, ...]) -> tuple[Term, ...]:
+        """The types, and predicates of the module with which these are inductive in small instances."""
+        return definitions_for(self.system, always) if self.system and self.types else ()
 
     def lemmas(self, always: tuple[Term, ...]) -> tuple[Term, ...]:
         """State predicates that help to prove that these state predicates and actions always hold."""

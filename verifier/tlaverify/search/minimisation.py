@@ -7,10 +7,15 @@ from dataclasses import replace
 from typing import Final
 
 from tlaverify.explain.missing import Addition, definitions_around, fewest, with_additions
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, Obligation
-from tlaverify.kernel.term import Level, Symbol
+from tlaverify.kernel.term import Level, Symbol, is_builtin
+from tlaverify.obligations.replace import terms_of
 from tlaverify.search.citations import Found, Sufficient
 from tlaverify.search.prover import LEAST, Effort, OutOfBudget, Prover
+from tlaverify.search.shapes import terms_assumed
+from tlaverify.semantics.levels import level_of
 
 SHARE: Final = 0.05
 """Default share of the budget for minimising the citations of one leaf."""
@@ -37,11 +42,13 @@ class Minimiser:
         less = replace(enough.effort, factor=max(LEAST, _LESS * enough.effort.factor))
         proved = _WithinBudget(self._prover, less, share * self._prover.budget)
         selection = list(enough.selection)
-        sure = [a for a in selection if a not in self.unused]
-        if len(sure) < len(selection) and proved([with_additions(enough.bare, sure)])[0]:
-            selection = sure
-        known = [a for a in selection if a in self.needed]
-        new = [a for a in selection if a not in self.needed]
+        for spare in (_other_actions(enough.bare, selection), self.unused):
+            sure = [a for a in selection if a not in spare]
+            if len(sure) < len(selection) and proved([with_additions(enough.bare, sure)])[0]:
+                selection = sure
+        needed = self.needed | _assumed_actions(enough.bare, selection)
+        known = [a for a in selection if a in needed]
+        new = [a for a in selection if a not in needed]
         kept = [*known, *_minimal(with_additions(enough.bare, known), new, proved)]
         kept = _in_use(enough.bare, kept)
         if not proved.ended:  # a proof step that this leaf needs is of no use to the next one
@@ -52,6 +59,28 @@ class Minimiser:
             actions = (a for a in enough.selection if isinstance(a, Symbol) and a.level is Level.ACTION)
             kept = list(dict.fromkeys((*kept, *actions)))
         return replace(enough.found([a for a in enough.selection if a in kept]), minimal=not proved.ended)
+
+
+def _other_actions(bare: Obligation, selection: Sequence[Addition]) -> set[Addition]:
+    """The actions that neither the goal nor a cited step mentions, if such a step is an action: a CASE."""
+    steps = [a.statement for a in selection if isinstance(a, Hypothesis) and a.name.startswith("<")]
+    cases = [t for t in terms_of(steps) if level_of(t, bare.definitions) is Level.ACTION]
+    own = {s for t in (bare.goal, *cases) for s in symbols_in(t, bare.definitions)}
+    actions = (a for a in selection if cases and isinstance(a, Symbol) and a.level is Level.ACTION)
+    return {a for a in actions if a not in own}
+
+
+def _assumed_actions(bare: Obligation, selection: Sequence[Addition]) -> set[Addition]:
+    """The actions that ``[Next]_vars`` consists of, if it is assumed and no fact says what they do.
+
+    A step of an action that is not expanded may change everything, so none of them is worth a query.
+    """
+    facts = [a.statement for a in selection if isinstance(a, Hypothesis)]
+    if any(level_of(t, bare.definitions) is Level.ACTION for t in terms_of(facts)):
+        return set()
+    premises = conjuncts(bare.goal.args[0]) if is_builtin(bare.goal, "=>") else ()
+    steps = [t.args[0] for t in (*premises, *terms_assumed(bare)) if is_builtin(t, "[]_")]
+    return {s for t in steps for s in symbols_in(t, bare.definitions) if s.level is Level.ACTION}
 
 
 class _WithinBudget:

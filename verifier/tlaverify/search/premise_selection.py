@@ -8,10 +8,22 @@ from functools import cache
 from typing import Final, TypeAlias
 
 from tlaverify.explain.missing import Addition, definitions_around
+from tlaverify.kernel import mentions
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, builtin, is_builtin
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+)
 from tlaverify.obligations.replace import terms_of
 from tlaverify.search.facts import Citable, heads_of, relevant, symbols_in
 from tlaverify.search.shapes import cases_around
@@ -55,6 +67,13 @@ def helpful_steps(obligation: Obligation) -> list[Hypothesis]:
                 and not (_is_another_way(h, obligation) or _is_out_of_reach(h, obligation)))
         )
     ]
+
+
+def without_other_conjuncts(obligation: Obligation, own: Sequence[Hypothesis]) -> list[Hypothesis]:
+    """For a goal about the next state: the steps that are about none, because these are seldom needed."""
+    if obligation.step.endswith("QED") or not is_builtin(obligation.goal, "'"):
+        return list(own)
+    return [h for h in own if not is_builtin(h.statement, "'")]
 
 
 def first_selections(obligation: Obligation, own: Sequence[Hypothesis]) -> Iterator[Selection]:
@@ -122,6 +141,8 @@ def selections(
     """Selections of premises in the order to try them; the best are also put at the front of ``likely``."""
     given = without_any_step(obligation, own)
     statements = [obligation.goal, *(h.statement for h in (*given, *own))]
+    local = symbols_in([obligation.goal]) & obligation.visible  # such as the predicate of an induction
+    statements += [obligation.definitions[d].body for d in local if d in obligation.definitions]
     near, far, _ = definitions_around(replace(obligation, hypotheses=(*own, *given)))
     whole_text = (*near, *far)
     near, every = worth_expanding(near), worth_expanding(whole_text)
@@ -131,6 +152,9 @@ def selections(
     yield (*own, *near)
     yield (*own, *whole_text, *assumed)
     yield (*own, *every, *assumed)
+    in_assumptions = _of_constants(obligation, assumed)
+    if not in_assumptions.keys() <= {*every}:
+        yield (*own, *dict.fromkeys((*every, *in_assumptions)), *assumed)
     chosen_by = {d for d in every if _chooses(obligation.definitions[d].body)}
     plain = [d for d in every if d not in chosen_by]  # lemmas state properties of a CHOOSE: keep it closed
     bodies = [obligation.definitions[d].body for d in every]
@@ -164,6 +188,13 @@ def selections(
         for definition in near[:_FEW]:
             yield (*own, definition)
     yield tuple(own)
+
+
+def _of_constants(obligation: Obligation, assumed: Sequence[Hypothesis]) -> dict[Symbol, None]:
+    """The definitions without parameters that the assumptions use, like ``Node == Client \\cup Server``."""
+    definitions = obligation.definitions
+    used = mentions.symbols_in(conjunction(list(terms_of(h.statement for h in assumed))), definitions)
+    return {d: None for d in used if d in definitions and not d.arity and not _chooses(definitions[d].body)}
 
 
 def without_any_step(obligation: Obligation, own: Sequence[Hypothesis]) -> tuple[Hypothesis, ...]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import count
 from typing import Final, TypeAlias
@@ -16,7 +16,7 @@ from tlaverify.search.draft import By, Draft, Open, Step, Steps
 from tlaverify.search.facts import Citable
 from tlaverify.search.inferred import Inferred
 from tlaverify.search.minimisation import SHARE, Minimiser
-from tlaverify.search.premise_selection import worth_expanding
+from tlaverify.search.premise_selection import helpful_steps, worth_expanding
 from tlaverify.search.prover import Effort, Prover
 from tlaverify.search.shapes import implication
 from tlaverify.semantics.levels import level_of
@@ -80,18 +80,15 @@ class Problem:
         every = (*(h.statement for h in self.obligation.hypotheses), *hidden, *assumed)
         return tuple(p for t in every if isinstance(t, Term) for p in conjuncts(t))
 
-    def follow(self, goals: Sequence[Term]) -> list[bool]:
-        """For each goal, whether a quick query proves it from all that is known at this leaf."""
+    def follow(self, goals: Iterable[Term]) -> Iterator[bool]:
+        """For each goal in turn, whether a quick query proves it from what is known at this leaf."""
         obligation = self.obligation
         known = (*(f.hypothesis for f in self.facts if f.assumed), *obligation.hypotheses)
-        own = tuple(h for h in obligation.hidden if h.name.startswith("<"))
-        return self.prover([
-            replace(
-                obligation, goal=goal, omitted=False, hypotheses=(*own, *known),
-                visible=frozenset(worth_expanding(obligation.definitions)), hidden=(), around=(),
-            )
-            for goal in goals
-        ])
+        query = replace(
+            obligation, omitted=False, hypotheses=(*helpful_steps(obligation), *known),
+            visible=frozenset(worth_expanding(obligation.definitions)), hidden=(), around=(),
+        )
+        return (self.prover([replace(query, goal=goal)])[0] for goal in goals)
 
     def hold(self, given: Sequence[Term], goals: Sequence[Term], quickly: bool = False) -> list[bool]:
         """For each goal, whether it follows from ``given`` and the module's assumptions.
@@ -109,8 +106,8 @@ class Problem:
         proved = self.prover(queries)
         if quickly:
             return proved
-        left = iter(self.prover.decide([o for o, ok in zip(queries, proved, strict=True) if not ok]))
-        return [ok or isinstance(next(left), Effort) for ok in proved]
+        pairs = zip(queries, proved, strict=True)  # one at a time, because the budget may end
+        return [ok or isinstance(self.prover.decide([query])[0], Effort) for query, ok in pairs]
 
     def follows(self, given: Sequence[Term], goal: Term, share: float) -> bool:
         """Whether citations are found that prove ``given => goal`` within a share of the budget."""

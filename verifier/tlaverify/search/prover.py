@@ -9,6 +9,7 @@ from typing import Final
 
 from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.statement import obligation_digest
 from tlaverify.kernel.verdict import Refuted
 from tlaverify.schedule.cache import Cache
 from tlaverify.schedule.options import REFUTER, Options
@@ -19,7 +20,8 @@ from tlaverify.schedule.worker_pool import WorkerPool
 
 _EACH: Final = 0.02
 """Fixed cost of a query in nominal seconds, added to the solver's work."""
-
+_AGAIN: Final = 0.1
+"""The part of that cost for a query whose answer is known."""
 
 LEAST: Final = 0.05
 _MORE: Final = 3.0
@@ -51,6 +53,7 @@ class Effort:
 TYPED: Final = Effort("probe", 1.0, ("typed-def",))
 """Tried first: this encoding proves most goals, and the others cost far more where formulas are long."""
 QUICK: Final = Effort("probe", 0.25)
+BRIEF: Final = Effort("probe", 0.5)
 WHOLE: Final = Effort("probe", 1.0)
 LONG: Final = Effort("search", 1.0)
 _LONGER: Final = 2.5
@@ -75,6 +78,7 @@ class Prover:
         self.budget: Final = budget
         self.spent = 0.0
         self.kept = 0.0
+        self._asked: Final[dict[tuple[str, Effort, str], Result]] = {}
 
     @contextmanager
     def at_most(self, share: float) -> Iterator[None]:
@@ -119,9 +123,12 @@ class Prover:
             self._options, portfolio=effort.portfolio, budget=self._options.budget * effort.factor,
             encodings=effort.encodings or self._options.encodings, refuter=refuter,
         )
-        results = asked(obligations, options, self._cache, self._pool)
-        self.spent += sum(_EACH + r.work for r in results)
-        return results
+        keys = [(obligation_digest(o), effort, refuter) for o in obligations]
+        new = {key: o for key, o in zip(keys, obligations, strict=True) if key not in self._asked}
+        results = asked([*new.values()], options, self._cache, self._pool) if new else ()
+        self._asked.update(zip(new, results, strict=True))
+        self.spent += _EACH * max(len(new), _AGAIN) + sum(r.work for r in results)
+        return tuple(self._asked[key] for key in keys)
 
 
 def _taken(result: Result, effort: Effort) -> Effort | None:

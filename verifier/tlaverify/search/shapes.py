@@ -116,17 +116,20 @@ def exposed(term: Term, definitions: Definitions) -> Term:
 _LOGIC = CONNECTIVES | {"IF"}
 
 
-def peeled(goal: Term, definitions: Definitions, taken: Callable[[str], bool]) -> Sequent:
+def peeled(
+    goal: Term, definitions: Definitions, taken: Callable[[str], bool], primed: bool = True
+) -> Sequent:
     """Move the universal quantifiers and premises of a goal into its ASSUME.
 
     >>> # \\A x \\in S : P(x) => Q(x)    becomes    ASSUME NEW x \\in S, P(x) PROVE Q(x)
 
-    taken  whether a name is already in use, so that no new constant may have it.
+    taken   whether a name is already in use, so that no new constant may have it.
+    primed  whether to look into a primed goal, too.
     """
     context: list[New | Term | Sequent] = []
     used: set[str] = set()
     while True:
-        shown = exposed(goal, definitions)
+        shown = exposed(goal, definitions) if primed or not is_builtin(goal, "'") else goal
         if isinstance(shown, Bind) and shown.binder is Binder.FORALL:
             new, goal = with_constants(shown, lambda s: _constant(s, taken, used))
             context.extend(New(b.symbol, b.domain) for b in new)

@@ -31,6 +31,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.search.draft import Steps
+from tlaverify.search.premise_selection import helpful_steps
 from tlaverify.search.problem import Problem, closed
 from tlaverify.search.shapes import Definitions, exposed, is_recursive
 from tlaverify.semantics.levels import level_of
@@ -46,13 +47,14 @@ def from_failing_case(problem: Problem) -> Iterator[Steps]:
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
     if level_of(goal, definitions) is Level.TEMPORAL:
         return
-    known = [t for t in problem.known if level_of(t, definitions) is not Level.TEMPORAL]
+    other_cases = {h.statement for h in problem.obligation.hidden if h.name.startswith("<")}
+    other_cases -= {h.statement for h in helpful_steps(problem.obligation)}
+    known = [t for t in problem.known if level_of(t, definitions) < Level.TEMPORAL and t not in other_cases]
     terms = islice(_expanded([goal, *known], definitions), _TERMS)
     found = dict.fromkeys(c for t in terms for c in _conditions(t, definitions) if not c.free)
     conditions = [c for c in found if c not in (goal, exposed(goal, definitions), *known)][:_MOST]
-    helps = problem.follow([builtin("=>", c, goal) for c in conditions])
-    conditions = [c for c, ok in zip(conditions, helps, strict=True) if ok]
-    possible = (c for c in conditions if not any(problem.follow([negation(c)])))
+    helpful = (c for c in conditions if all(problem.follow([builtin("=>", c, goal)])))
+    possible = (c for c in helpful if not any(problem.follow([negation(c)])))
     for condition in islice(possible, _LEMMAS):
         yield closed(problem.step(1, _for_all_values(condition, problem)))
 

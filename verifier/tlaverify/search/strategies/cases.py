@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import islice
 
 from tlaverify.encodings.matching import match
-from tlaverify.kernel.rewrite import conjuncts, substitute
+from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.sequent import New, Sequent
-from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Kind, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.search.divide import ways_of
 from tlaverify.search.draft import Step, Steps
 from tlaverify.search.problem import Problem, closed
 from tlaverify.search.shapes import peeled, terms_assumed
-from tlaverify.semantics.levels import level_of
 from tlaverify.systems.actions import actions_of
-from tlaverify.systems.opened import opened
 from tlaverify.systems.system import Action
 
 
@@ -21,7 +21,7 @@ def cases(problem: Problem) -> Iterator[Steps]:
     """Split a goal about a step of ``[Next]_vars``: a case for each action and one for ``UNCHANGED vars``."""
     obligation = problem.obligation
     definitions = obligation.definitions
-    sequent = peeled(obligation.goal, definitions, problem.taken)
+    sequent = peeled(obligation.goal, definitions, problem.taken, primed=False)
     given = (*terms_assumed(obligation), *(h.statement for h in obligation.hidden if h.name.startswith("<")),
              *(e for e in sequent.context))
     change = next((t for t in given if isinstance(t, Term) and is_builtin(t, "[]_")), None)
@@ -44,18 +44,8 @@ def ways(problem: Problem) -> Iterator[Steps]:
 
     >>> # Receive(p) == inbox[p] # << >> /\\ (Ack(p) \\/ Data(p))    gives    CASE Ack(p) and CASE Data(p)
     """
-    obligation = problem.obligation
-    definitions = obligation.definitions
-    steps = (h.statement for h in obligation.hidden if h.name.startswith("<"))
-    given = dict.fromkeys((*terms_assumed(obligation), *steps))
-    for t in given:
-        if isinstance(t, Term) and not is_builtin(t, "[]_") and level_of(t, definitions) is Level.ACTION:
-            for part in conjuncts(opened(t, definitions)):
-                way = opened(part, definitions)
-                taken = isinstance(way, Apply) and any(a in given for a in way.args)
-                if is_builtin(way, "\\/") and not taken:
-                    yield closed(*(problem.step(n, a, keyword="CASE") for n, a in enumerate(way.args, 1)))
-                    return
+    for disjuncts in islice(ways_of(problem.obligation), 1):
+        yield closed(*(problem.step(n, a, keyword="CASE") for n, a in enumerate(disjuncts, 1)))
 
 
 def _is_case(action: Action, given: Sequence[object]) -> bool:

@@ -37,10 +37,13 @@ from tlaverify.semantics.levels import level_of
 from tlaverify.systems.opened import opened
 
 _STRONG: Final = "GeneralNatInduction"
+_FINITE_SETS: Final = "FS_Induction"
+_FOR_FINITE: Final = 0.03
+"""Share of the budget for proving that a subset is finite."""
 _RULES: Final = {
     "Nat": ("NatInduction", _STRONG),
     "Seq": ("SequencesInductionTail", "SequencesInductionAppend"),
-    "SUBSET": ("FS_Induction",),
+    "SUBSET": (_FINITE_SETS,),
 }
 """The library's induction rules for each kind of domain, the simplest first."""
 
@@ -49,12 +52,13 @@ _RULES: Final = {
 class _Claim:
     """A claim for induction: ``holds`` is true for all ``variable \\in whole``.
 
-    ``whole`` is Nat, ``Seq(S)`` or ``SUBSET S``.
+    ``whole`` is Nat, ``Seq(S)`` or ``SUBSET S``.  ``unsaid`` tells that no fact says that S is finite.
     """
 
     variable: Symbol
     holds: Term
     whole: Apply
+    unsaid: bool = False
 
 
 def induction(problem: Problem) -> Iterator[Steps]:
@@ -119,6 +123,8 @@ def _claims(problem: Problem) -> Iterator[_Claim]:
             continue
         others = [t for t in given if t is not fact and subject.op in symbols_of(t)]
         finite = fact.op.kind is Kind.DEFINED and fact.op.name == "IsFiniteSet"
+        if part := _is_subset(fact) and _is_folded_over(problem, subject):
+            finite = True
         if not finite and not is_builtin(fact, "\\in"):
             continue
         variable = Symbol("T" if finite else "s" if is_builtin(fact.args[1], "Seq") else "k", Kind.BOUND)
@@ -129,8 +135,21 @@ def _claims(problem: Problem) -> Iterator[_Claim]:
                 yield from dict.fromkeys((_generalised(claim, problem), claim))
             continue
         if others:  # assumptions about the whole set are mostly useful for its subsets without change
-            yield _Claim(variable, replace_symbols(goal, own), builtin("SUBSET", subject))
-        yield _Claim(variable, holds, builtin("SUBSET", subject))
+            yield _Claim(variable, replace_symbols(goal, own), builtin("SUBSET", subject), part)
+        yield _Claim(variable, holds, builtin("SUBSET", subject), part)
+
+
+def _is_subset(fact: Apply) -> bool:
+    return is_builtin(fact, "\\subseteq") or (is_builtin(fact, "\\in") and is_builtin(fact.args[1], "SUBSET"))
+
+
+def _is_folded_over(problem: Problem, subject: Term) -> bool:
+    """Whether the goal gives the set to an operator, as in ``Sum(f, S)``, and the set is finite."""
+    calls = (t for t in subterms(problem.obligation.goal) if isinstance(t, Apply) and subject in t.args)
+    if not any(t.op.kind is not Kind.BUILTIN and t.op.scope != "FiniteSets" for t in calls):
+        return False
+    has_rule = any(f.name == _FINITE_SETS for f in problem.facts)
+    return has_rule and problem.follows((), _finite(problem, subject), _FOR_FINITE)
 
 
 def _generalised(claim: _Claim, problem: Problem) -> _Claim:
@@ -201,7 +220,8 @@ class _Induction:
         own = self._variable
         holds = substitute(self._claim.holds, {self._claim.variable: ref(own)})
         define = self._problem.define(f"{self._predicate.name}({own.name})", holds)
-        premises = [self._problem.step(n, p) for n, p in enumerate(self._premises(rule), 1)]
+        finite = [_finite(self._problem, *self._claim.whole.args)] if self._claim.unsaid else []
+        premises = [self._problem.step(n, p) for n, p in enumerate((*finite, *self._premises(rule)), 1)]
         level = self._problem.level
         cited = By((*(f"<{level}>{n + 1}" for n in range(len(premises))), rule))
         return closed(define, *premises, self._problem.step(len(premises) + 1, self._conclusion(), cited))

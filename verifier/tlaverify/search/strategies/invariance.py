@@ -12,16 +12,32 @@ from typing import Final
 
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import Kind, Level, Symbol, Term, builtin, conjunction, is_builtin, ref
+from tlaverify.kernel.term import (
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
 from tlaverify.search.draft import Open, Step, Steps
 from tlaverify.search.facts import Citable
 from tlaverify.search.problem import Problem, closed, numbered
 from tlaverify.search.prover import OutOfBudget
 from tlaverify.search.shapes import Claim, Definitions, claim_of, implication, terms_assumed
 from tlaverify.search.strategies.generalise import generalised
-from tlaverify.search.strategies.strengthen import closed_under_steps, inductive_predicates, twice
+from tlaverify.search.strategies.strengthen import (
+    closed_under_steps,
+    inductive_predicates,
+    predicates_in_scope,
+    twice,
+)
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.printing import show
+from tlaverify.systems.opened import all_conjuncts
 
 _TRIED: Final = Open(tried=True)
 _STRENGTHENING: Final = 0.5, 0.6, 0.75
@@ -59,10 +75,12 @@ def invariance(problem: Problem) -> Iterator[Steps]:
     others = [*_others(problem, claim, known)]
     own_steps = [*_inductive(problem, claim, known, states, quickly=True)]
     best = plain = [*own_steps, *others]
-    for share, more in _additional(problem, claim, states) if _open(best) else ():
+    for number, (share, more) in enumerate(_additional(problem, claim, states) if _open(best) else ()):
         stronger: list[Step] = []
+        if number == 1 and (written := _with_written(problem, claim, known, states)):
+            yield closed(*numbered(written))
         with problem.prover.at_most(share), suppress(OutOfBudget):
-            own = inductive_predicates(problem, claim, known, states, more)
+            own = inductive_predicates(problem, claim, known, states, more, quickly=number == 0)
             if own:
                 stronger = _with_own(problem, claim, known, states, own, _open(best))
         if stronger and _open(stronger) < _open(best):
@@ -78,10 +96,33 @@ def invariance(problem: Problem) -> Iterator[Steps]:
     yield closed(*numbered(plain))
 
 
+def _with_written(
+    problem: Problem, claim: Claim, known: Sequence[Term], states: Sequence[Term]
+) -> list[Step]:
+    """The proof with predicates of the module that are inductive in small instances; empty if there are none.
+
+    Its steps are likely to hold, so they may stay open for other strategies.
+    """
+    definitions = problem.obligation.definitions
+    if not (written := problem.inferred.written(claim.always)):
+        return []
+    own = [p for p in written[1:] if p not in known and p in predicates_in_scope(problem)]
+    typed = (t for p in (*known, *own, *states) for t in all_conjuncts(p, definitions))
+    said = {t.args[0] for t in typed if is_builtin_of(t, ("\\in", "\\subseteq"))}
+    if any(ref(v) not in said for v in variables_in(written[0], definitions)):
+        own.insert(0, written[0])
+    implied = bool(own and states) and all(problem.hold((*known, *own), [conjunction(states)]))
+    whole = own if implied else [*own, *states]
+    steps = [*_inductive(problem, claim, known, whole)]
+    steps += [problem.implied(whole, known, conjunction(states))] if implied else []
+    return with_name(problem, [*steps, *_others(problem, claim, (*known, conjunction(whole)))], whole)
+
+
 def _additional(
     problem: Problem, claim: Claim, states: Sequence[Term]
 ) -> Iterator[tuple[float, tuple[Term, ...]]]:
     """Predicates to try besides the module's own, each with the share of the budget for all up to these."""
+    yield _STRENGTHENING[0], ()  # with short queries
     yield _STRENGTHENING[0], ()
     if claim.always and problem.inferred.types:
         yield _STRENGTHENING[1], problem.inferred.types
@@ -163,8 +204,10 @@ def _with_own(
     steps = list(_others(problem, claim, every))
     wanted: list[Term] = []
     if states:  # simplest if the other predicates imply the goal
-        implied = problem.implied((), tuple(p for p in every if p not in states), conjunction(states))
-        if not implied.is_proved and any(p in own for p in states):
+        others, inductive = tuple(p for p in every if p not in states), any(p in own for p in states)
+        possible = not inductive or all(problem.hold(others, [conjunction(states)], quickly=True))
+        implied = problem.implied((), others, conjunction(states)) if possible else None
+        if implied is None or (inductive and not implied.is_proved):
             wanted = [p for p in states if p in own]
             left = [p for p in states if p not in own]
             steps += [problem.implied((), every, conjunction(left))] if left else []

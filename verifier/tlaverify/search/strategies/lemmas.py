@@ -47,6 +47,18 @@ def lemmas(problem: Problem) -> Iterator[Steps]:
                     yield from _named(problem, lemma, values)
 
 
+def by_premises(problem: Problem) -> Iterator[Steps]:
+    """Prove the premises of a theorem that concludes the goal itself, such as the ASSUMEs of an instance."""
+    goal = problem.obligation.goal
+    for fact in reversed(problem.facts):
+        lemma = None if fact.schema or fact.assumed else lemma_of(fact.hypothesis.statement)
+        if lemma is None or fact.level is Level.TEMPORAL or any(p.free for p in lemma.premises):
+            continue
+        missing = [p for p in lemma.premises if p not in problem.known] if goal in lemma.conclusions else []
+        if missing and all(level_of(p, problem.obligation.definitions) is Level.CONSTANT for p in missing):
+            yield closed(*(problem.step(n, premise) for n, premise in enumerate(missing, 1)))
+
+
 def _named(problem: Problem, lemma: Lemma, values: dict[Symbol, Term]) -> Iterator[Steps]:
     """Define a value for a variable of the lemma that neither the goal nor the known facts determine."""
     definitions = problem.obligation.definitions

@@ -80,7 +80,7 @@ def liveness(problem: Problem) -> Iterator[Steps]:
     goal = leads_to(problem)
     if goal is not None:
         yield from _by_fairness(problem, goal)
-    stays = _ends(claim.other[0], "[]")
+    stays = ends_of(claim.other[0], "[]")
     if goal is None and stays is not None and _are_states(problem, stays):
         before, after = stays
         known = invariants_at(problem, claim)
@@ -93,7 +93,7 @@ def liveness(problem: Problem) -> Iterator[Steps]:
 def leads_to(problem: Problem) -> LeadsTo | None:
     """The goal as a leads-to between state predicates; None if it neither is one nor follows from one."""
     claim = liveness_claim(problem)
-    ends = None if claim is None else _ends(claim.other[0], "<>")
+    ends = None if claim is None else ends_of(claim.other[0], "<>")
     if claim is None or ends is None or not _are_states(problem, ends):
         return None
     return LeadsTo(claim, invariants_at(problem, claim), *ends)
@@ -175,7 +175,7 @@ def _recurrent(problem: Problem, claim: Claim) -> tuple[Term, ...]:
         if fact.level is Level.TEMPORAL and isinstance(statement, Term):
             other = claim_of(statement, (), definitions)
             found += other.other if set(claim.given).issuperset(other.given) else ()
-    ends = (_ends(t, "<>") for t in found if is_builtin(t, "[]"))
+    ends = (ends_of(t, "<>") for t in found if is_builtin(t, "[]"))
     recurrent = (e[1] for e in ends if e is not None and e[0] == negation(e[1]))
     return tuple(t for t in recurrent if level_of(t, definitions) <= Level.STATE)
 
@@ -210,7 +210,7 @@ def _is_fair(term: Term) -> bool:
     return is_builtin_of(term, ("WF_", "SF_"))
 
 
-def _ends(goal: Term, later: str) -> tuple[Term, Term] | None:
+def ends_of(goal: Term, later: str) -> tuple[Term, Term] | None:
     """P and Q if the goal is ``[](P => <>Q)`` or, for ``later = "[]"``, ``[](P => []Q)``.
 
     ``<>Q`` and ``[]<>Q`` count as ``~Q ~> Q``, from which they follow.
@@ -223,7 +223,7 @@ def _ends(goal: Term, later: str) -> tuple[Term, Term] | None:
         return negation(goal.args[0]), goal.args[0]
     inner = goal.args[0] if is_builtin(goal, "[]") else None
     if is_builtin(inner, "<>"):
-        return _ends(inner, later)
+        return ends_of(inner, later)
     if is_builtin(inner, "=>"):
         before, then = inner.args
         while is_builtin(then, "=>"):

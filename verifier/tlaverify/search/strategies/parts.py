@@ -5,11 +5,19 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from tlaverify.kernel.term import Apply, Bind, Binder, Level, builtin, is_builtin
+from tlaverify.search.divide import is_divisible
 from tlaverify.search.draft import Steps
 from tlaverify.search.problem import Problem, closed
 from tlaverify.search.shapes import exposed, peeled
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.opened import opened
+
+
+def conjuncts_of_step(problem: Problem) -> Iterator[Steps]:
+    """``parts`` for a conjunction about the next state: it comes before all that adds facts to the goal."""
+    goal, definitions = problem.obligation.goal, problem.obligation.definitions
+    if level_of(goal, definitions) is Level.ACTION and is_divisible(problem.obligation):
+        yield from parts(problem)
 
 
 def parts(problem: Problem) -> Iterator[Steps]:

@@ -32,29 +32,34 @@ def twice(predicates: Sequence[Term]) -> tuple[Term, ...]:
 
 def inductive_predicates(
     problem: Problem, claim: Claim, known: Sequence[Term], goals: Sequence[Term], more: Sequence[Term] = (),
+    quickly: bool = False,
 ) -> list[Term]:
     """The largest inductive subset of ``goals``, ``more`` and the module's predicates.
 
-    known  predicates that always hold.
+    known    predicates that always hold.
+    quickly  give each predicate one short query.
     """
     definitions = problem.obligation.definitions
     initially = claim.initially(definitions)
     covered = {part for p in (*known, *initially, *goals) for part in all_conjuncts(p, definitions)}
-    new = (p for p in _predicates(problem) if p not in covered)
+    new = (p for p in predicates_in_scope(problem) if p not in covered)
     own = [p for p in new if not covered.issuperset(all_conjuncts(p, definitions))]
     left = [*goals, *own[-_MOST:], *(p for p in more if p not in own)] if own or more else []
-    left = _holding(problem, (*initially, *known), {p: p for p in left})
+    left = _holding(problem, (*initially, *known), {p: p for p in left}, quickly)
     while left:
-        kept = _holding(problem, (*left, *claim.steps, *twice(known)), {p: builtin("'", p) for p in left})
+        after = {p: builtin("'", p) for p in left}
+        kept = _holding(problem, (*left, *claim.steps, *twice(known)), after, quickly)
         if kept == left:
             break
         left = kept
     return left
 
 
-def _holding(problem: Problem, given: Sequence[Term], goals: Mapping[Term, Term]) -> list[Term]:
+def _holding(
+    problem: Problem, given: Sequence[Term], goals: Mapping[Term, Term], quickly: bool
+) -> list[Term]:
     """The predicates whose goals follow from ``given``, if necessary with theorems about them."""
-    at_once = problem.hold(given, tuple(goals.values()))
+    at_once = problem.hold(given, tuple(goals.values()), quickly)
     return [
         p for (p, goal), ok in zip(goals.items(), at_once, strict=True)
         if ok or (_has_theorems(problem, p) and problem.follows(given, goal, _WITH_THEOREMS))
@@ -81,7 +86,7 @@ def closed_under_steps(
     return tuple(out)
 
 
-def _predicates(problem: Problem) -> Iterator[Term]:
+def predicates_in_scope(problem: Problem) -> Iterator[Term]:
     """The state predicates without parameters that are in scope at the theorem."""
     definitions = problem.obligation.definitions
     for entry in problem.theorem.context.scope.names.values():
