@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from functools import cache
 from itertools import islice
 from typing import Final
 
@@ -184,11 +183,14 @@ _MOST_EXPRESSIONS: Final = 10_000
 _latest: list[_Work] = []
 """The work for the last obligation, if any: the strategies for an obligation run one after the other."""
 
+_prefixes: Final[dict[Options, SharedPrefix]] = {}
+
 
 def _work_for(obligation: Obligation) -> _Work:
     if not _latest or _latest[0].obligation is not obligation:
         if smt.made() > _MOST_EXPRESSIONS:
-            _shared_prefix.cache_clear()
+            while _prefixes:
+                _prefixes.popitem()[1].clear()
             smt.forget()
         _latest[:] = [_Work(obligation, _prepared(obligation), {}, {})]
     return _latest[0]
@@ -214,7 +216,8 @@ def _scripts(
     return out
 
 
-@cache
 def _shared_prefix(options: Options) -> SharedPrefix:
     """One encoder for each set of options: successive sequents mostly begin with the same hypotheses."""
-    return SharedPrefix(options)
+    if options not in _prefixes:
+        _prefixes[options] = SharedPrefix(options)
+    return _prefixes[options]

@@ -83,6 +83,10 @@ class SharedPrefix:
             choice = _following(choice, alternatives)
         return out
 
+    def clear(self) -> None:
+        """Drop all hypotheses.  Their values refer to the encoder, and these cycles would keep the memory."""
+        self._keep(0)
+
     def _script(
         self, goal: Goal, confinement: Confinement, choice: Mapping[Symbol, int], stating: Stating,
         numeric: bool,

@@ -131,8 +131,11 @@ def made() -> int:
 
 
 def forget() -> None:
-    """Delete all expressions from the table.  Only call this when no expression is in use."""
-    kept = {key: e for key, e in _MADE.items() if e is TRUE or e is FALSE}
+    """Delete the expressions from the table.  Only call this when no expression is in use.
+
+    The variables stay.  They are few, and each would be garbage in a cycle: it is in its own ``free``.
+    """
+    kept = {key: e for key, e in _MADE.items() if e is TRUE or e is FALSE or e.kind == "var"}
     _MADE.clear()
     _MADE.update(kept)
 

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-import gc
 import pickle
+import subprocess
+import sys
 from itertools import pairwise
 from pathlib import Path
 
@@ -19,6 +20,29 @@ from tlaverify.schedule.wire import KEPT, Receiver, Sender
 from tlaverify.semantics.load import load_module
 
 THEOREMS = 40
+
+GARBAGE = """
+import gc, pathlib, sys
+from tlaverify.encodings import encode as encoding
+from tlaverify.obligations.generate import generate
+from tlaverify.semantics.load import load_module
+
+program = load_module(pathlib.Path(sys.argv[1]))
+found = [o for group in generate(program.main, program)[0] for o in group.obligations]
+print(len(found))
+for obligation in found[::-1]:  # what is made once for all is made now
+    encoding.encode(obligation, "typed-def")
+gc.collect()
+gc.disable()
+for most in (encoding._MOST_EXPRESSIONS, 100):
+    encoding._MOST_EXPRESSIONS = most
+    assert all(encoding.encode(obligation, "typed-def") for obligation in found)
+    print(gc.collect())
+"""
+"""Prints a module's number of obligations, and the garbage from encoding them without and with forgetting.
+
+It runs in a process of its own.  The collector also counts what other tests and their threads leave behind.
+"""
 
 
 @pytest.fixture
@@ -62,19 +86,8 @@ def test_encoding_leaves_no_garbage_in_cycles(tmp_path: Path) -> None:
     path = tmp_path / "Sets.tla"
     text = "\n".join(["EXTENDS Reals, Sequences", *theorems])
     path.write_text(f"---- MODULE Sets ----\n{text}\n====\n", encoding="utf-8")
-    program = load_module(path)
-    found = [o for group in generate(program.main, program)[0] for o in group.obligations]
-    assert len(found) == len(domains)
-    for obligation in found[::-1]:  # what is made once for all is made now
-        encode(obligation, "typed-def")
-    gc.collect()
-    gc.disable()
-    try:
-        for obligation in found:
-            assert encode(obligation, "typed-def")
-        assert gc.collect() == 0
-    finally:
-        gc.enable()
+    counted = subprocess.check_output([sys.executable, "-c", GARBAGE, path], text=True)
+    assert counted.split() == [str(len(domains)), "0", "0"]
 
 
 def test_a_symbol_that_comes_again_is_one_object(obligations: list[Obligation]) -> None:
