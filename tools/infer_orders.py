@@ -9,8 +9,8 @@ import argparse
 import shutil
 import sys
 import tempfile
-from collections.abc import Iterator
-from itertools import accumulate
+from collections.abc import Iterator, Sequence
+from itertools import accumulate, groupby
 from pathlib import Path
 from random import Random
 from statistics import median
@@ -23,10 +23,7 @@ from tlaverify.syntax.source import Source
 
 
 def reordered(text: str, seed: int, relation: str = "Next") -> str:
-    """The module with its declarations, and the disjuncts of ``relation``, in a random order.
-
-    All variables, and all constants, must be declared before the first of them is used.
-    """
+    """The module with its declarations, and the disjuncts of ``relation``, in a random order."""
     chance, units = Random(seed), parse_module(Source("", text)).units
     starts = [0, *accumulate(len(line) + 1 for line in text.split("\n"))]
 
@@ -43,15 +40,20 @@ def reordered(text: str, seed: int, relation: str = "Next") -> str:
 
     bodies = (u.body for u in units if isinstance(u, ast.OpDef) and u.name == relation)
     edits = [(where(body), action(body)) for body in bodies]
-    for names in (
-        [n for u in units if isinstance(u, ast.VariableDecl) for n in u.names],
-        [n for u in units if isinstance(u, ast.ConstantDecl) for n in u.ops],
-    ):
+    for names in _declared_together(units):
         others = chance.sample(names, len(names))
         edits += [(where(old), text[where(new)]) for old, new in zip(names, others, strict=True)]
     for place, new in sorted(edits, reverse=True):
         text = text[: place.start] + new + text[place.stop :]
     return text
+
+
+def _declared_together(units: Sequence[ast.Node]) -> Iterator[Sequence[ast.Node]]:
+    """The variables, and the constants, of each run of declarations: no use can stand between them."""
+    for _, run in groupby(units, lambda u: isinstance(u, ast.VariableDecl | ast.ConstantDecl)):
+        declarations = list(run)
+        yield [n for u in declarations if isinstance(u, ast.VariableDecl) for n in u.names]
+        yield [n for u in declarations if isinstance(u, ast.ConstantDecl) for n in u.ops]
 
 
 def _disjuncts(node: ast.Node) -> Iterator[ast.Node]:
