@@ -14,6 +14,13 @@ from tlaverify.schedule.sqlite_cache import SqliteCache
 PROOFS = Path(__file__).parents[2] / "data" / "proofs"
 
 
+def alone(module: str, name: str, folder: Path) -> Path:
+    """A copy of the module without its other theorems, because a false one would prove anything."""
+    path = shutil.copytree(PROOFS, folder, dirs_exist_ok=True) / f"{module}.tla"
+    path.write_text(re.sub(rf"THEOREM (?!{name} ).*\n", "", path.read_text("utf-8")), "utf-8")
+    return path
+
+
 @pytest.mark.parametrize(
     ("module", "name", "words"),
     [
@@ -28,10 +35,17 @@ PROOFS = Path(__file__).parents[2] / "data" / "proofs"
         ("Lamp", "Shines", r"<1>1. heat = 3 => heat \in 3..4"),
         ("Tally", "Ones", "<1>1. IsFiniteSet(S)"),
         ("Premise", "IsCheap", r"<1>1. \A n \in Nat : Fee[n] = 2 * n"),
+        ("Census", "Asked", r"<2> \A t, n : Living(t, n)' = Living(t, n)"),
+        ("Words", "Spelled", "BY <1>1, FS_WFInduction"),
+        ("Scribe", "Written", r"\A u \in Words(Left) : u \in Seq(Letter)"),
+        ("Seats", "Traded", r"<1>1. Trade(a, b) \in Moves"),
+        ("Seats", "Twice", r"[x \in Seat |-> m[n[x]]]"),
+        ("Seats", "Stay", "DEFINE s == <<a>>"),
+        ("Seats", "Outside", r"{x \in S : x \notin x}"),
     ],
 )
-def test_the_lemma_is_found(module: str, name: str, words: str, answers: SqliteCache) -> None:
-    proof, proved = found(PROOFS / f"{module}.tla", name, answers)
+def test_the_lemma_is_found(module: str, name: str, words: str, tmp_path: Path, answers: SqliteCache) -> None:
+    proof, proved = found(alone(module, name, tmp_path), name, answers)
     assert proved and words in proof, proof
 
 
@@ -40,12 +54,11 @@ def test_the_lemma_is_found(module: str, name: str, words: str, answers: SqliteC
     [
         ("Ballots", "Later"), ("Ballots", "Lost"), ("Ballots", "Owed"), ("Rounds", "LazyEnds"),
         ("Rounds", "ShortEnds"), ("Ring", "Stuck"), ("Locking", "Careless"), ("Locking", "Unfair"),
-        ("Lamp", "Cool"), ("Lamp", "Burns"), ("Tally", "Any"), ("Premise", "IsDear"),
+        ("Lamp", "Cool"), ("Lamp", "Burns"), ("Tally", "Any"), ("Premise", "IsDear"), ("Census", "Moved"),
+        ("Words", "Foreign"), ("Scribe", "Scrawled"), ("Seats", "Doubled"), ("Seats", "Back"),
+        ("Seats", "Jump"), ("Seats", "Inside"),
     ],
 )
 def test_its_false_twin_stays_open(module: str, name: str, tmp_path: Path, answers: SqliteCache) -> None:
-    """The other theorems are taken out, because a false one would prove anything."""
-    path = shutil.copytree(PROOFS, tmp_path, dirs_exist_ok=True) / f"{module}.tla"
-    path.write_text(re.sub(rf"THEOREM (?!{name} ).*\n", "", path.read_text("utf-8")), "utf-8")
-    proof, proved = found(path, name, answers)
+    proof, proved = found(alone(module, name, tmp_path), name, answers)
     assert not proved, proof

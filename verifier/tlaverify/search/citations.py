@@ -29,7 +29,7 @@ from tlaverify.search.premise_selection import (
     without_other_conjuncts,
 )
 from tlaverify.search.prover import BRIEF, LONG, QUICK, TYPED, WHOLE, Effort, Prover
-from tlaverify.search.shapes import needs_induction
+from tlaverify.search.shapes import needs_induction, terms_assumed
 from tlaverify.semantics.levels import level_of
 
 _WHOLE: Final = 1
@@ -48,6 +48,8 @@ _BRIEFLY: Final = 0.2
 """Nominal seconds after which a goal that can be divided gets no more queries."""
 _SMALL: Final = 0.2
 """If its queries took less, a counterexample is searched for, too."""
+_FOR_STATES: Final = 0.6
+"""If all that took less for a goal about one state, the other selections are tried, too."""
 _LEMMAS: Final = 6
 """The number of theorems about steps that such a goal is tried with."""
 _BEFORE_INDUCTION: Final = 0.03
@@ -123,9 +125,13 @@ def cite(
         taken = prover.prove(with_additions(bare, selection), effort)
         if taken is not None:
             return Sufficient(bare, selection, taken, pragmas)
-    if not temporal and not thorough and share == 1 and is_divisible(obligation):
-        return _briefly(obligation, facts, own, prover, Sufficient(bare, (), WHOLE, pragmas))
     deserved = min(share, _share_of(obligation, own))
+    if not temporal and not thorough and share == 1 and is_divisible(obligation):
+        start = prover.spent
+        brief = _briefly(obligation, facts, own, prover, Sufficient(bare, (), WHOLE, pragmas))
+        if brief is not None or prover.spent - start > _FOR_STATES or _is_about_a_step(obligation):
+            return brief
+        deserved = min(deserved, _FOR_ONE_ACTION)  # its queries are small, and it may need other theorems
     if any(f.rule for f in facts) and needs_induction(obligation):
         deserved = min(deserved, _BEFORE_INDUCTION)
     passes = (
@@ -149,6 +155,11 @@ def cite(
             if enough is not None:
                 return Sufficient(bare, selection, enough, pragmas)
     return None
+
+
+def _is_about_a_step(obligation: Obligation) -> bool:
+    stated = (obligation.goal, *terms_assumed(obligation))
+    return any(level_of(t, obligation.definitions) is Level.ACTION for t in stated)
 
 
 def _alone(

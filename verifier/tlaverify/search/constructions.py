@@ -55,12 +55,14 @@ class Material:
     images     sets of the form ``{e(x) : x \\in S}``.
     exist      facts of the form ``\\A x \\in S : \\E y \\in T : P(x, y)``.
     sequences  the terms whose lengths are mentioned or that are in a ``Seq(S)``.
+    elements   the constants that are assumed to be in a set.
     """
 
     functions: tuple[Term, ...]
     images: tuple[Bind, ...]
     exist: tuple[Bind, ...]
     sequences: tuple[Term, ...] = ()
+    elements: tuple[Term, ...] = ()
 
     def members(self, space: Space) -> Iterator[Term]:
         """Constructed elements of the space, the likeliest first."""
@@ -79,6 +81,7 @@ class Material:
         for s in self.sequences:
             yield builtin("Tail", s)
         yield builtin("<<>>")
+        yield from (builtin("<<>>", element) for element in self.elements)
 
     def _sets(self, over: Term) -> Iterator[Term]:
         x = ref(_X)
@@ -138,6 +141,7 @@ def material_of(obligation: Obligation) -> Material:
         tuple(islice((t for t in closed if t.binder is Binder.MAP), _FEW)),
         tuple(islice((t for t in closed if _states_existence(t)), _FEW)),
         tuple(islice((t for t in dict.fromkeys(sequences) if isinstance(t, Apply) and not t.free), _FEW)),
+        tuple(h.args[0] for h in reversed(whole.hypotheses) if is_builtin(h, "\\in"))[:_FEW],
     )
 
 

@@ -11,7 +11,7 @@ from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Obligation, Place
-from tlaverify.kernel.term import Level, builtin
+from tlaverify.kernel.term import Level, builtin, is_builtin
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.search.citations import PRAGMAS, Found, Sufficient, cite
 from tlaverify.search.draft import By, Draft, Open, Step, Steps, leaves, level_below, replaced, steps_at
@@ -30,33 +30,38 @@ from tlaverify.search.strategies.constructions import constructions, picks
 from tlaverify.search.strategies.extension import extension, positions
 from tlaverify.search.strategies.fair_simulation import fair_simulation
 from tlaverify.search.strategies.finiteness import finiteness
+from tlaverify.search.strategies.frames import frames
 from tlaverify.search.strategies.helpful_process import by_helpful_action, by_helpful_process
 from tlaverify.search.strategies.induction import induction, over_sequences
 from tlaverify.search.strategies.inferred_types import with_types
+from tlaverify.search.strategies.inner_recursion import by_inner_recursion
 from tlaverify.search.strategies.instances import instances
 from tlaverify.search.strategies.invariance import invariance
 from tlaverify.search.strategies.leads_to_chain import by_leads_to_chain
 from tlaverify.search.strategies.lemmas import by_premises, in_next_state, lemmas
 from tlaverify.search.strategies.liveness import liveness
-from tlaverify.search.strategies.parts import conjuncts_of_step, parts
+from tlaverify.search.strategies.parts import conjuncts_of_step, parts, properties
 from tlaverify.search.strategies.ranking_function import by_ranking_function
 from tlaverify.search.strategies.rounds import in_rounds
 from tlaverify.search.strategies.simulation import namesake, simulation, thorough_simulation
 from tlaverify.search.strategies.smallest import smallest
 from tlaverify.search.strategies.step_lemma import by_step_lemma
+from tlaverify.search.strategies.witnesses import witnesses
 from tlaverify.search.unused_steps import without_unused_steps
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.printing import called
 
 STRATEGIES: Final[tuple[Strategy, ...]] = (
-    by_step_lemma, invariance, bridges, with_types(by_helpful_action), with_types(liveness),
-    with_types(fair_simulation),
-    with_types(by_leads_to_chain), with_types(by_ranking_function), in_rounds, with_types(by_helpful_process),
-    by_premises, cases, namesake, ways, conjuncts_of_step,
-    simulation, in_next_state, instances, thorough_simulation, finiteness, constructions, smallest, lemmas,
-    induction, parts, extension, positions, over_sequences, picks, from_failing_case,
+    by_step_lemma, invariance, properties, bridges, with_types(by_helpful_action), with_types(liveness),
+    with_types(fair_simulation), with_types(by_leads_to_chain), with_types(by_ranking_function), in_rounds,
+    with_types(by_helpful_process), by_premises, cases, namesake, frames, ways, conjuncts_of_step,
+    simulation, in_next_state, instances, thorough_simulation, finiteness, witnesses, constructions, smallest,
+    lemmas, by_inner_recursion, induction, parts, extension, positions, over_sequences, picks,
+    from_failing_case,
 )
 """The strategies, in the order in which they are tried."""
+_ADDING: Final[tuple[Strategy, ...]] = (instances,)
+"""Those that only add facts.  They are tried below the greatest depth, too."""
 
 _GUESSING: Final[tuple[Strategy, ...]] = (induction, over_sequences, from_failing_case)
 _GUESS: Final = 0.3
@@ -206,6 +211,9 @@ class _Search:
         if proved is not None:
             return proved
         if level > self.depth:
+            deepest = level == level_below(obligation.step) and is_builtin(obligation.goal, "'")
+            if deepest and self._reduce(obligation.step, obligation, level) == 0:
+                return True
             return self._leave(obligation, "no citations were found that prove it")
         if self._reduce(obligation.step, obligation, level) == 0:
             return True
@@ -251,7 +259,7 @@ class _Search:
         fewest: int | None = None
         tried: list[Steps] = []
         problem = Problem(self.theorem, obligation, self.facts, self.prover, level, self.inferred)
-        for strategy in STRATEGIES:
+        for strategy in STRATEGIES if level <= self.depth else _ADDING:
             try:
                 for steps in strategy(problem):
                     if steps in tried:

@@ -98,7 +98,7 @@ def first_selections(obligation: Obligation, own: Sequence[Hypothesis]) -> Itera
     while new := [d for d in definitions if d in met and d not in mentioned and d not in opened]:
         opened |= {d: symbols_in([definitions[d].body]) for d in new}
         met = frozenset(s for d in new for s in opened[d])
-    leading = _leading_to(mentioned, opened)
+    leading = _leading_to(mentioned, opened) or [d for d in opened if d.level is Level.ACTION]
     steps = [*(h for h in case if not symbols_in([h.statement]).isdisjoint(leading)), *steps]
     constants = (d for d in definitions if d.level is Level.CONSTANT and (d in opened or d in mentioned))
     yield (*steps, *leading)

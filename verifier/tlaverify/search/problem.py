@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from itertools import count
 from typing import Final, TypeAlias
 
+from tlaverify.explain.missing import definitions_around, with_additions
 from tlaverify.kernel.rewrite import conjuncts, substitute
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
 from tlaverify.kernel.term import Bind, Binder, Bound, Kind, Level, Symbol, Term, free_name, is_builtin, ref
@@ -17,7 +18,7 @@ from tlaverify.search.facts import Citable
 from tlaverify.search.inferred import Inferred
 from tlaverify.search.minimisation import SHARE, Minimiser
 from tlaverify.search.premise_selection import helpful_steps, worth_expanding
-from tlaverify.search.prover import Effort, Prover
+from tlaverify.search.prover import BRIEF, QUICK, Effort, Prover
 from tlaverify.search.shapes import implication
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.printing import Writer, called, show
@@ -53,6 +54,15 @@ class Problem:
             return None
         return found.whole if share < SHARE and not offered else Minimiser(self.prover).minimal(found)
 
+    def by_theorem(self, goal: Term, theorem: Citable) -> Found | None:
+        """One query for a consequence of a theorem, with the goal's definitions but for the theorem's own."""
+        bare = replace(self.obligation, goal=goal, omitted=False, hidden=(), around=())
+        near, far, _ = definitions_around(replace(bare, hypotheses=()))
+        facts = (*(f.hypothesis for f in self.facts if f.assumed), theorem.hypothesis)
+        definitions = tuple(d for d in worth_expanding((*near, *far)) if d not in theorem.symbols)
+        proved = self.prover.prove(with_additions(bare, (*facts, *definitions)), BRIEF)
+        return None if proved is None else Found(facts, definitions)
+
     def needed(
         self, given: Sequence[Term], offered: Sequence[Term], goal: Term
     ) -> tuple[tuple[Term, ...], By] | None:
@@ -80,15 +90,15 @@ class Problem:
         every = (*(h.statement for h in self.obligation.hypotheses), *hidden, *assumed)
         return tuple(p for t in every if isinstance(t, Term) for p in conjuncts(t))
 
-    def follow(self, goals: Iterable[Term]) -> Iterator[bool]:
-        """For each goal in turn, whether a quick query proves it from what is known at this leaf."""
+    def follow(self, goals: Iterable[Term], effort: Effort = QUICK) -> Iterator[bool]:
+        """For each goal in turn, whether one query proves it from what is known at this leaf."""
         obligation = self.obligation
         known = (*(f.hypothesis for f in self.facts if f.assumed), *obligation.hypotheses)
         query = replace(
             obligation, omitted=False, hypotheses=(*helpful_steps(obligation), *known),
             visible=frozenset(worth_expanding(obligation.definitions)), hidden=(), around=(),
         )
-        return (self.prover([replace(query, goal=goal)])[0] for goal in goals)
+        return (self.prover([replace(query, goal=goal)], effort)[0] for goal in goals)
 
     def hold(self, given: Sequence[Term], goals: Sequence[Term], quickly: bool = False) -> list[bool]:
         """For each goal, whether it follows from ``given`` and the module's assumptions.

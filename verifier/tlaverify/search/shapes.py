@@ -113,6 +113,17 @@ def exposed(term: Term, definitions: Definitions) -> Term:
     return term
 
 
+def existential(formula: Term, definitions: Definitions) -> Bind | None:
+    r"""The formula as ``\E x \in S : P``, if it is one or says that a value is in ``{e : x \in S}``."""
+    shown = exposed(formula, definitions)
+    image = opened(shown.args[1], definitions) if is_builtin(shown, "\\in") else None
+    if is_builtin(shown, "\\in") and isinstance(image, Bind) and image.binder is Binder.MAP:
+        shown = Bind(Binder.EXISTS, image.bounds, builtin("=", shown.args[0], image.body))
+    if isinstance(shown, Bind) and shown.binder is Binder.EXISTS and len(shown.bounds) == 1:
+        return shown
+    return None
+
+
 _LOGIC = CONNECTIVES | {"IF"}
 
 

@@ -7,12 +7,14 @@ After:  the step ``Q => R``; the rest is propositional temporal logic.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from itertools import islice, product
 from typing import Final
 
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Level, Term, builtin, is_builtin, is_builtin_of, negation
 from tlaverify.search.draft import Steps
+from tlaverify.search.inferred import Inferred
 from tlaverify.search.problem import Problem, closed, numbered
 from tlaverify.search.shapes import claim_of, implication
 from tlaverify.search.strategies.liveness import ends_of, invariants_at, liveness_claim
@@ -35,7 +37,7 @@ def bridges(problem: Problem) -> Iterator[Steps]:
         pairs = [(a, b) for a, b in product((own[0], *ends), (*starts, own[1])) if a != b and (a, b) != own]
     else:
         return
-    known = invariants_at(problem, claim)
+    known = invariants_at(replace(problem, inferred=Inferred()), claim)  # no step proves inferred types
     holds = problem.hold(known, [builtin("=>", *pair) for pair in pairs], quickly=True)
     true = {
         Hypothesis(implication((*known, a), b), f"<0>{n}", necessitable=True, under=Level.CONSTANT): (a, b)

@@ -9,7 +9,7 @@ In the same way, a fact about all sets or functions of a kind is instantiated wi
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import chain, count, islice
 from typing import Final
 
@@ -17,6 +17,7 @@ from tlaverify.encodings.matching import match
 from tlaverify.kernel.rewrite import conjuncts, substitute, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
+    Apply,
     Bind,
     Binder,
     Bound,
@@ -32,9 +33,10 @@ from tlaverify.kernel.term import (
 from tlaverify.search.constructions import Material, Space, material_of, space_of
 from tlaverify.search.draft import Step, Steps
 from tlaverify.search.problem import Problem, closed
-from tlaverify.search.shapes import exposed
+from tlaverify.search.prover import LONG
+from tlaverify.search.shapes import existential, exposed
 from tlaverify.semantics.levels import level_of
-from tlaverify.systems.opened import all_conjuncts
+from tlaverify.systems.opened import all_conjuncts, opened
 
 _TRIED: Final = 8
 """The largest number of sets or functions that are tried for one variable."""
@@ -59,12 +61,22 @@ def constructions(problem: Problem) -> Iterator[Steps]:
     definitions = problem.obligation.definitions
     if level_of(problem.obligation.goal, definitions) is Level.TEMPORAL:
         return
-    places = [*_in_goal(problem), *_in_facts(problem)]
+    places = [*_in_goal(problem, problem.obligation.goal), *_in_facts(problem)]
     if not places:
         return
     material = material_of(problem.obligation)
     for place in places:
-        yield from _named(problem, place, material)
+        peers = _peers(problem, place)
+        yield from _named(problem, place, replace(material, functions=peers) if len(peers) > 1 else material)
+
+
+def _peers(problem: Problem, place: _Place) -> tuple[Term, ...]:
+    """The functions that are known to be in the set from which the goal wants one."""
+    wanted, *_ = conjuncts(place.formula)
+    if not place.goal or place.space.to is None or not is_builtin(wanted, "\\in"):
+        return ()
+    members = (t.args[0] for t in problem.known if is_builtin(t, "\\in") and t.args[1] == wanted.args[1])
+    return tuple(dict.fromkeys(members))
 
 
 def _named(problem: Problem, place: _Place, material: Material) -> Iterator[Steps]:
@@ -73,6 +85,9 @@ def _named(problem: Problem, place: _Place, material: Material) -> Iterator[Step
     goal = problem.obligation.goal
     queries = formulas if place.goal else [builtin("=>", s, goal) for s in formulas]
     found = next((v for v, ok in zip(values, problem.follow(queries), strict=True) if ok), None)
+    is_set = place.space.to is None and not place.space.sequences
+    if found is None and is_set and place.goal and all(problem.follow(queries[:1], LONG)):
+        found = values[0]
     if found is None:
         return
     name = problem.free("h" if place.space.to is not None else "s" if place.space.sequences else "D")
@@ -81,17 +96,23 @@ def _named(problem: Problem, place: _Place, material: Material) -> Iterator[Step
     yield closed(problem.define(name, found), *steps)
 
 
-def _in_goal(problem: Problem) -> Iterator[_Place]:
-    """The variable of an existential goal."""
+def _in_goal(problem: Problem, goal: Term) -> Iterator[_Place]:
+    """The variable of an existential goal; also in a filter, and behind a variable for a known element."""
     definitions = problem.obligation.definitions
-    shown = exposed(problem.obligation.goal, definitions)
-    if isinstance(shown, Bind) and shown.binder is Binder.EXISTS and len(shown.bounds) == 1:
-        (bound,) = shown.bounds
-        space = _space(bound, shown.body, definitions)
-        if space is not None:
-            inside = () if bound.domain is None else (builtin("\\in", ref(bound.symbol), bound.domain),)
-            holds = () if is_builtin(shown.body, "TRUE") else (shown.body,)
-            yield _Place(bound.symbol, space, conjunction((*inside, *holds)), True)
+    if (shown := existential(goal, definitions)) is None:
+        whole = opened(goal.args[1], definitions) if is_builtin(goal, "\\in") else None
+        if is_builtin(goal, "\\in") and isinstance(whole, Bind) and whole.binder is Binder.FILTER:
+            yield from _in_goal(problem, substitute(whole.body, {whole.bounds[0].symbol: goal.args[0]}))
+        return
+    (bound,) = shown.bounds
+    if (space := _space(bound, shown.body, definitions)) is not None:
+        inside = () if bound.domain is None else (builtin("\\in", ref(bound.symbol), bound.domain),)
+        holds = () if is_builtin(shown.body, "TRUE") else (shown.body,)
+        yield _Place(bound.symbol, space, conjunction((*inside, *holds)), True)
+        return
+    known = (t.args[0] for t in problem.known if is_builtin(t, "\\in") and t.args[1] == bound.domain)
+    for element in islice(known, 1):
+        yield from _in_goal(problem, substitute(shown.body, {bound.symbol: element}))
 
 
 def _in_facts(problem: Problem) -> Iterator[_Place]:
@@ -134,8 +155,8 @@ def picks(problem: Problem) -> Iterator[Steps]:
     steps: list[Step] = []
     names: list[str] = []
     for fact in problem.known:
-        shown = exposed(fact, definitions)
-        if not isinstance(shown, Bind) or shown.binder is not Binder.EXISTS or len(shown.bounds) > 1:
+        finite = isinstance(fact, Apply) and fact.op.name == "IsFiniteSet"  # its enumeration is of no use
+        if finite or (shown := existential(fact, definitions)) is None:
             continue
         (bound,) = shown.bounds
         if bound.domain is None or space_of(bound.domain, definitions) is None:

@@ -6,7 +6,7 @@ After:  a new step says ``Range(Tail(inbox[p])) = Range(inbox[p]) \\ {Head(inbox
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import product
 from typing import Final
@@ -27,6 +27,7 @@ from tlaverify.kernel.term import (
     builtin,
     conjunction,
     is_builtin,
+    ref,
 )
 from tlaverify.search.draft import Step, Steps
 from tlaverify.search.facts import Citable, relevant, symbols_in
@@ -62,13 +63,14 @@ def instances(problem: Problem) -> Iterator[Steps]:
         return defined <= known and statement not in problem.known
 
     conclusions = {
-        f: [s for s in dict.fromkeys(_conclusions(f, terms)) if is_new(s)]
+        f: [s for s in dict.fromkeys(_conclusions(f, terms, obligation.goal)) if is_new(s)]
         for f in problem.facts if f.level is Level.CONSTANT and not (f.schema or f.assumed or f.rule)
     }
     steps: list[Step] = []
     for fact in relevant([f for f, statements in conclusions.items() if statements], known, _LEMMAS):
         for statement in conclusions[fact][: _MOST - len(steps)]:
             found = problem.suffices(replace(obligation, goal=statement), share=_SHARE)
+            found = found or problem.by_theorem(statement, fact)
             if found is not None:
                 steps.append(problem.step("", statement, problem.by(found)))
     if steps:
@@ -97,8 +99,10 @@ def _terms(
             yield from _terms(argument, around, definitions)
 
 
-def _conclusions(fact: Citable, terms: Iterable[tuple[Apply, tuple[Bound, ...]]]) -> Iterator[Term]:
-    """The conclusions of the theorem for the terms that match a part of them."""
+def _conclusions(
+    fact: Citable, terms: Collection[tuple[Apply, tuple[Bound, ...]]], goal: Term
+) -> Iterator[Term]:
+    """The conclusions of the theorem for the terms that match a part of them, and for bound variables."""
     lemma = lemma_of(fact.hypothesis.statement)
     if lemma is None:
         return
@@ -106,6 +110,24 @@ def _conclusions(fact: Citable, terms: Iterable[tuple[Apply, tuple[Bound, ...]]]
         values = match(pattern, term, lemma.variables, {})
         if values is not None and lemma.variables <= values.keys():
             yield _closed(substitute(conjunction(lemma.conclusions), values), around)
+    for around in dict.fromkeys(around for _, around in terms if around):
+        for values in _for_variable(lemma, around[-1], goal):
+            yield _closed(substitute(conjunction(lemma.conclusions), values), around)
+
+
+def _for_variable(lemma: Lemma, bound: Bound, goal: Term) -> Iterator[dict[Symbol, Term]]:
+    r"""Values with which a premise says ``x \in Op(S)`` as the bound does.  The goal gives the other ones."""
+    if not isinstance(bound.domain, Apply) or bound.domain.op.kind is not Kind.DEFINED:
+        return
+    chosen = builtin("\\in", ref(bound.symbol), bound.domain)
+    for premise in lemma.premises:
+        values = match(premise, chosen, lemma.variables, {})
+        if values is None or not is_builtin(premise, "\\in") or not symbols_in((premise.args[1],)):
+            continue
+        parts = (t for conclusion in lemma.conclusions for t in subterms(conclusion))
+        patterns = (t for t in parts if isinstance(t, Apply) and t.args)
+        more = (match(p, t, lemma.variables, values) for p, t in product(patterns, subterms(goal)))
+        yield from (v for v in (values, *more) if v is not None and lemma.variables <= v.keys())
 
 
 def _closed(formula: Term, around: Sequence[Bound]) -> Term:

@@ -8,7 +8,7 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Level, builtin, is_builti
 from tlaverify.search.divide import is_divisible
 from tlaverify.search.draft import Steps
 from tlaverify.search.problem import Problem, closed
-from tlaverify.search.shapes import exposed, peeled
+from tlaverify.search.shapes import claim_of, exposed, implication, peeled, terms_assumed
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.opened import opened
 
@@ -18,6 +18,16 @@ def conjuncts_of_step(problem: Problem) -> Iterator[Steps]:
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
     if level_of(goal, definitions) is Level.ACTION and is_divisible(problem.obligation):
         yield from parts(problem)
+
+
+def properties(problem: Problem) -> Iterator[Steps]:
+    """A step for each liveness property, if the goal says that a specification has several."""
+    obligation, definitions = problem.obligation, problem.obligation.definitions
+    if level_of(obligation.goal, definitions) is Level.TEMPORAL:
+        claim = claim_of(obligation.goal, terms_assumed(obligation), definitions)
+        if not claim.always and len(claim.other) > 1:
+            goals = (implication(claim.assumed, later) for later in claim.other)
+            yield closed(*(problem.step(n, goal) for n, goal in enumerate(goals, 1)))
 
 
 def parts(problem: Problem) -> Iterator[Steps]:
