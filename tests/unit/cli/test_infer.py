@@ -16,6 +16,8 @@ import pytest
 
 from tlaverify.cli.start import run
 from tlaverify.infer.additions import open_module
+from tlaverify.infer.answer_text import answer_lines
+from tlaverify.infer.ask import Asker, Question
 from tlaverify.infer.check import Desk
 from tlaverify.infer.outcome import Found, Outcome, Stuck
 from tlaverify.infer.question import read_problem
@@ -243,6 +245,17 @@ def test_ctrl_c_keeps_what_was_found(folder: Path, moment: str, expected: str) -
     said = "\n".join(outcome_lines(problem, outcome, "verify infer Lock.tla", 96))
     assert expected in said
     assert ("FreeNeedsIdle ==" in said) == (moment != "more predicates")
+
+
+def test_ctrl_c_during_the_proof_says_in_which_states_the_property_holds(folder: Path) -> None:
+    def interrupt(_: object) -> None:
+        raise KeyboardInterrupt
+
+    with Prover(Options(jobs=1)) as prover:
+        desk = Desk(folder / "LockInductive.tla", (folder,), Workspace(), prover, interrupt)
+        answer = Asker(Question(folder / "Lock.tla", "Safe"), desk, print, print, 1.0).answer("Safe")
+    *_, cut, holds = answer_lines(answer, "verify infer Lock.tla", 96)
+    assert cut.endswith("were not checked to the end") and holds.startswith("Safe is true in ")
 
 
 def test_a_search_ends_when_its_budget_is_spent(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:

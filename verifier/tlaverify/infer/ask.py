@@ -135,7 +135,7 @@ class Asker:
         outcome, listed = answer.outcome, states.known(goal.term)
         if outcome is None:
             listed = _with_small(listed, lambda: list_small(system, goal.term, self.budget))
-        elif isinstance(outcome, Stuck) and (outcome.interrupted or listed is not None):
+        elif _is_interrupted(outcome) or (isinstance(outcome, Stuck) and listed is not None):
             listed = _with_small(listed, lambda: list_small(system, goal.term, briefly=True))
         if listed is not None and listed.trace is not None and (outcome is None or is_open(outcome)):
             return Answer(goal, None, False_(listed.trace), listed, answer.refused)
@@ -218,6 +218,13 @@ class Asker:
             return None
         module, additions = self._opened([*problem.from_model, *more])
         return problem_of(self._system(module, goal), goal, problem.typing, additions)
+
+
+def _is_interrupted(outcome: Outcome) -> bool:
+    """Whether Ctrl-C ended the search, or the check of its proof."""
+    if isinstance(outcome, Found):
+        return outcome.checked.interrupted and bool(outcome.checked.unproved)
+    return isinstance(outcome, Stuck) and outcome.interrupted
 
 
 def _with_small(listed: Listed | None, small: Callable[[], Listed]) -> Listed:
