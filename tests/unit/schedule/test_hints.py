@@ -133,6 +133,28 @@ def test_the_cache_learns_what_is_proved_again_and_again(tmp_path: Path) -> None
     ]  # fmt: skip
 
 
+LATE = r"""---- MODULE Queue ----
+EXTENDS Integers
+Divides(a, b) == \E k \in Nat : b = a * k
+THEOREM Sum == \A a, b, c \in Nat : Divides(a, b) /\ Divides(a, c) => Divides(a, b + c) BY DEF Divides
+THEOREM Twin == \A a, b, c \in Nat : Divides(a, b) /\ Divides(a, c) => Divides(a, b + 1) BY DEF Divides
+====
+"""
+
+
+def test_a_pass_that_succeeds_after_others_is_remembered_and_run_first(tmp_path: Path) -> None:
+    true, twin = obligations(tmp_path, LATE)
+    (whole,) = results([true], budget=1.0, hints=True, learn=True)
+    name = whole.attempts[-1].name
+    assert whole.proved and len(passes(whole)) > 2 and whole.hint == f"{statement_key(true)} @{name}"
+    forged = f"{statement_key(twin)} @{name}"
+    (tmp_path / "Queue.hints").write_text(render_hints([whole.hint, forged]), encoding="utf-8")
+    (again,) = results([true], budget=1.0, hints=True, hint_files=(str(tmp_path),))
+    assert again.proved and passes(again) == {name} and again.hint == whole.hint
+    hinted = results([twin], hints=True, hint_files=(str(tmp_path),))
+    assert not hinted[0].proved and told(hinted) == told(results([twin]))
+
+
 def test_wrong_and_malicious_hints_change_no_verdict(tmp_path: Path) -> None:
     made = obligations(tmp_path)
     expected = told(results(made))
@@ -147,6 +169,8 @@ def test_wrong_and_malicious_hints_change_no_verdict(tmp_path: Path) -> None:
         ["." + ",." * 5000, "AAAA" * 5000],
         ["".join(chance.choice("abcdXYZ019-_.,") for _ in range(60)) for _ in made],
         ["(assert false)", "\0"],
+        ["@no such pass", "@typed long"],
+        ["@counterexample", "@ptl"],
     ]
     for drill in drills:
         lines = (f"{key} {rest}" for key, rest in zip(keys, drill, strict=True))

@@ -18,7 +18,7 @@ from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Answer, NotApplicable, Outcome, Proved, Query, Verdict, text_digest
 from tlaverify.schedule.cache import credible
-from tlaverify.schedule.hints import hint_line, statement_key
+from tlaverify.schedule.hints import hint_line, pass_line, statement_key
 from tlaverify.schedule.portfolio import Pass
 from tlaverify.schedule.result import Attempt
 from tlaverify.schedule.tools import Tools
@@ -58,6 +58,8 @@ class Hinting:
         self._step: Pass | None = None
         self._hint: Hint | None = None
         self._new = False
+        self.late: Pass | None = None
+        """The late pass that has proved the obligation by itself."""
 
     def prove(self, step: Pass) -> Hinted | None:
         """Try the hint, if there is one and ``step`` is the first pass that takes hints.
@@ -79,8 +81,22 @@ class Hinting:
             return found
         return self._learned(step) if learn or hints.worth_learning(self._obligation) else None
 
+    def late_pass(self, step: Pass) -> Pass | None:
+        """The pass that the hints name, if ``step`` is the first pass that takes hints."""
+        if step is not self._step or self._tools.plan.learn:
+            return None
+        name = self._tools.hints.late_pass(self._obligation)
+        passes = self._tools.plan.portfolio.passes
+        return next((p for p in passes if p.name == name and p.kind == "smt"), None)
+
+    def is_late(self, step: Pass) -> bool:
+        """Whether hints are being learned, and ``step`` comes after the first pass that takes them."""
+        return self._tools.plan.learn and self._step not in (None, step)
+
     def line(self, verdict: Verdict) -> str:
         """The text for a file of hints; empty if it is not known what the proof needs."""
+        if self.late is not None:
+            return pass_line(statement_key(self._obligation), self.late.name)
         hint = self._hint
         if hint is not None:  # if there are new hypotheses, the next one should know them
             old = not self._hypotheses() <= (hint.known or frozenset())

@@ -10,6 +10,8 @@ of definitions, so that edits elsewhere leave it valid.  The lines that begin wi
 all hypotheses of the module's obligations, used or not: every other hypothesis is new.  Lines are sorted, so
 that files of two branches can be merged line by line.
 
+If only a late pass of the portfolio proves an obligation, its line names that pass instead: ``KEY @split``.
+
 The cache has the same for what is in no file.  Learning what a proof needs takes a little more time than the
 proof alone.  It pays only if the obligation is proved again later, under other definitions.  So this is done
 when its definitions have changed for the second time since the hint, or since the first proof.
@@ -20,10 +22,10 @@ from __future__ import annotations
 import base64
 import hashlib
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from itertools import chain
 from pathlib import Path
-from typing import Final
+from typing import Final, NamedTuple
 
 from tlaverify.encodings.encode import form_digest
 from tlaverify.encodings.stating import DIGITS, Digests, Hint
@@ -32,6 +34,7 @@ from tlaverify.schedule.cache import Cache
 
 _HEAD: Final = "# What proofs need, so that they are found again faster.  Written by: verify ledger update"
 _LINE: Final = re.compile(r"([\w-]{8}) ([\w,.-]+)(?: =([\w-]*))?")
+_PASS: Final = re.compile(r"([\w-]{8}) @([\w -]+)")
 _KNOWN: Final = re.compile(r"= ([\w-]+)")
 _NOTHING: Final = "."
 _WHOLE: Final = "?"
@@ -39,6 +42,13 @@ _CHANGED: Final = "?"
 """At the end of a hint in the cache: one for each proof by whole queries since, under other definitions."""
 _LONGEST: Final = 20_000_000
 """The largest file that is read, in bytes."""
+
+
+class _File(NamedTuple):
+    """The hints of a file, and the names of passes, by ``statement_key``."""
+
+    hints: dict[str, Hint]
+    passes: dict[str, str]
 
 
 class Hints:
@@ -49,16 +59,21 @@ class Hints:
 
     def __init__(self, folders: Iterable[str], cache: Cache | None = None) -> None:
         self._folders: Final = tuple(map(Path, folders))
-        self._read: dict[Path, tuple[tuple[int, int], dict[str, Hint]]] = {}
+        self._read: dict[Path, tuple[tuple[int, int], _File]] = {}
         self.cache: Final = cache
 
     def find(self, obligation: Obligation) -> Hint | None:
         """The hint for ``obligation``: the one in the cache, or else in the first folder that has one."""
-        key, module = statement_key(obligation), obligation.id.partition("!")[0]
+        key = statement_key(obligation)
         own = parse_hints(f"{key} {self._kept(key).rstrip(_CHANGED)}")
-        files = (self._hints(folder / f"{module}.hints") for folder in self._folders)
+        files = (file.hints for file in self._files(obligation))
         found = (hints.get(key) for hints in chain((own,), files))
         return next((hint for hint in found if hint is not None), None)
+
+    def late_pass(self, obligation: Obligation) -> str:
+        """The name of the pass that proved the obligation after others had failed; empty if none is known."""
+        names = (f.passes.get(statement_key(obligation)) for f in self._files(obligation) if f.passes)
+        return next(filter(None, names), "")
 
     def keep(self, obligation: Obligation, hint: Hint) -> None:
         """Store the hint in the cache."""
@@ -84,7 +99,11 @@ class Hints:
     def _kept(self, key: str) -> str:
         return "" if self.cache is None else self.cache.get_hint(key)
 
-    def _hints(self, file: Path) -> dict[str, Hint]:
+    def _files(self, obligation: Obligation) -> Iterator[_File]:
+        module = obligation.id.partition("!")[0]
+        return (self._file(folder / f"{module}.hints") for folder in self._folders)
+
+    def _file(self, file: Path) -> _File:
         try:
             status = file.stat()
             state = status.st_mtime_ns, status.st_size
@@ -92,9 +111,9 @@ class Hints:
             if known is None or known[0] != state:
                 small = status.st_size <= _LONGEST
                 text = file.read_text(encoding="utf-8", errors="replace") if small else ""
-                known = self._read[file] = state, parse_hints(text)
+                known = self._read[file] = state, _File(parse_hints(text), _passes(text))
         except (OSError, ValueError):
-            return {}
+            return _File({}, {})
         return known[1]
 
 
@@ -108,6 +127,15 @@ def statement_key(obligation: Obligation) -> str:
 def hint_line(key: str, hint: Hint) -> str:
     """The text for one obligation: ``key`` is its ``statement_key``."""
     return f"{key} {_written(hint)}"
+
+
+def pass_line(key: str, name: str) -> str:
+    """The text for an obligation that a late pass proves."""
+    return f"{key} @{name}"
+
+
+def _passes(text: str) -> dict[str, str]:
+    return {m[1]: m[2] for m in map(_PASS.fullmatch, text.splitlines()) if m is not None}
 
 
 def _written(hint: Hint) -> str:
@@ -133,9 +161,11 @@ def _digests(text: str) -> Digests:
 
 def render_hints(lines: Iterable[str]) -> str:
     """A file for the obligations with these lines.  It has their known hypotheses in common."""
-    hints = parse_hints("\n".join(lines))
+    text = "\n".join(lines)
+    hints = parse_hints(text)
     known = frozenset[str]().union(*(hint.known or () for hint in hints.values()))
     initials = sorted({digest[0] for digest in known})
     common = (f"= {''.join(sorted(d for d in known if d[0] == initial))}" for initial in initials)
     own = (hint_line(key, Hint(hint.used)) for key, hint in hints.items())
-    return "\n".join([_HEAD, *sorted([*common, *own])]) + "\n"
+    passes = (pass_line(key, name) for key, name in _passes(text).items())
+    return "\n".join([_HEAD, *sorted([*common, *own, *passes])]) + "\n"

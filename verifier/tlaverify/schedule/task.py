@@ -34,7 +34,7 @@ from tlaverify.kernel.verdict import (
 from tlaverify.kernel.work import OutOfWork
 from tlaverify.obligations.ptl import Exhausted, Open
 from tlaverify.schedule.cache import credible, disagreement, keepable
-from tlaverify.schedule.hinted import HINT, Hinting
+from tlaverify.schedule.hinted import HINT, Hinted, Hinting
 from tlaverify.schedule.portfolio import Pass
 from tlaverify.schedule.result import Attempt, Parts
 from tlaverify.schedule.tools import Plan, Tools
@@ -51,6 +51,8 @@ ENCODER_GUARD: Final = 300.0
 
 _SLACK: Final = 30.0
 _LEAST_BUDGET: Final = 0.05
+_WORTH_SKIPPING: Final = 0.05
+"""If failed passes took so many nominal seconds, a hint names the pass that succeeds."""
 
 _WRITTEN: Final = 2_000_000
 """Characters of query text that count as one nominal second, for the encoder and the solver's parser."""
@@ -185,6 +187,7 @@ class PortfolioRun:
         for step in self.tools.plan.portfolio.passes:
             verdict = self._by_hint(step) or self._pass(step)
             if verdict is not None:
+                self._learn_pass(step, verdict)
                 break
         if verdict is None:
             verdict = self._unproved()
@@ -206,12 +209,35 @@ class PortfolioRun:
     def _by_hint(self, step: Pass) -> Proved | None:
         """Try the hint for the obligation, before the first pass that takes hints."""
         found = self.hinting.prove(step)
+        if found is None and (late := self.hinting.late_pass(step)) is not None:
+            found = self._alone(late)
         if found is None:
             return None
         self.attempts.extend(found.attempts)
         self.encode_seconds += found.encode_seconds
         self.spent = self.tools.plan.portfolio.total  # what a proof without the hint takes is not known
         return found.proved
+
+    def _learn_pass(self, step: Pass, verdict: Verdict) -> None:
+        """Remember the pass that proved the obligation, if the passes before it took long."""
+        if not isinstance(verdict, Proved) or not self.hinting.is_late(step):
+            return
+        drivers = self.tools.plan.drivers
+        others = (a for a in self.attempts if a.name != step.name and a.solver in drivers)
+        if sum(cost(a, drivers[a.solver]) for a in others) >= _WORTH_SKIPPING:
+            self._alone(step)
+
+    def _alone(self, step: Pass) -> Hinted | None:
+        """Run one pass with a budget of its own.  If it fails, no verdict, budget or report mentions it."""
+
+        def progress(_: object, seconds: float) -> None:
+            self.progress(Started(Attempt(HINT, HINT)), seconds)
+
+        run = PortfolioRun(self.tools, self.obligation, (), progress)
+        if not isinstance(verdict := run._smt(step), Proved):
+            return None
+        self.hinting.late = step
+        return Hinted(verdict, tuple(run.attempts), run.encode_seconds)
 
     def _asking(self, seconds: float) -> None:
         self.progress(Started(Attempt(HINT, HINT)), guard_seconds(seconds, self.tools.plan.timeout))
