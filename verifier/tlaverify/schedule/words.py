@@ -28,6 +28,8 @@ def summary(attempts: Iterable[Attempt]) -> str:
             notes.setdefault(attempt.note, []).append(attempt.encoding)
         elif outcome.answer is not Answer.UNSAT:
             sat = outcome.answer is Answer.SAT
+            if sat and "horizon" in attempt.encoding:  # its query lacks facts, so its model says nothing
+                continue
             reason = "sat (a candidate counterexample, not checked)" if sat else outcome.reason
             reasons = by_solver.setdefault(outcome.solver, [])
             if reason not in reasons:

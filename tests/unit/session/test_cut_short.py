@@ -1,0 +1,29 @@
+"""A search for contradictory assumptions that has used up its budget is not reported as complete."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from tlaverify.kernel.verdict import Answer, Unknown
+from tlaverify.obligations.generate import obligations_of
+from tlaverify.schedule.options import Options
+from tlaverify.semantics.load import load_module
+from tlaverify.session.grounds import ask_quickly, find_grounds
+
+MODULE = r"""---- MODULE Endless ----
+CONSTANTS S, R(_, _)
+THEOREM ASSUME NEW a \in S, \A s \in S : \E m, n \in S : R(s, m) /\ ~R(s, n) /\ m # s /\ n # s PROVE FALSE
+OBVIOUS
+====
+"""
+
+
+def test_a_model_of_a_few_instances_is_no_model_of_the_context(tmp_path: Path) -> None:
+    (tmp_path / "Endless.tla").write_text(MODULE, encoding="utf-8")
+    program = load_module(tmp_path / "Endless.tla")
+    contexts = [o for theorem in obligations_of(program.main, program) for o in theorem.obligations]
+    (result,) = ask_quickly(contexts, Options(jobs=1), None).values()
+    assert any(a.name == "horizon" and a.outcome and a.outcome.answer is Answer.SAT for a in result.attempts)
+    assert isinstance(result.verdict, Unknown) and "counterexample" not in result.verdict.reason
+    (grounds,) = find_grounds(contexts, Options(jobs=1), None, {}).values()
+    assert "budget" in grounds.cut_short
