@@ -16,4 +16,6 @@ THEOREM Hot == Spec => [](lit => heat > 1)
 THEOREM Cool == Spec => [](lit => heat < 3)
 THEOREM Shines == Spec => (heat = 0 ~> lit)
 THEOREM Burns == Spec => (heat = 0 ~> heat = 4)
+THEOREM Both == Spec => (heat = 0 ~> lit) /\ (heat = 0 ~> heat > 2)
+THEOREM Half == Spec => (heat = 0 ~> lit) /\ (heat = 0 ~> heat > 3)
 ====

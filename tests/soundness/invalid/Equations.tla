@@ -81,4 +81,9 @@ THEOREM EQ42 == ASSUME \E r \in F(a) : P(r), \E r \in F(b) : ~P(r), F(a) = F(b) 
 THEOREM EQ43 == ASSUME \E r \in S : H(r, F(a)) = 1, \E r \in S : H(r, F(b)) = 2, F(a) = F(b)
                 PROVE  \E r \in S : H(r, F(a)) = 1 /\ H(r, F(b)) = 2
 OBVIOUS
+\* b = a is known only where a = b is, and with the same sign
+THEOREM EQ44 == ASSUME (a = b => P(c)), (b = a => P(i)) PROVE P(c) \/ P(i) OBVIOUS
+THEOREM EQ45 == ASSUME a # b, (b = a => P(c)) PROVE P(c) OBVIOUS
+THEOREM EQ46 == ASSUME a = b \/ a = c PROVE (IF b = a THEN 1 ELSE 2) = 1 OBVIOUS
+THEOREM EQ47 == ASSUME \E r \in S : r = a PROVE \A r \in S : a = r OBVIOUS
 ====

@@ -33,6 +33,7 @@ def alone(module: str, name: str, folder: Path) -> Path:
         ("Locking", "RefinesFairly", r"Inv /\ [Next]_vars => [O!Next]_inside"),
         ("Lamp", "Hot", "BY <1>1, <1>2, Step, PTL"),
         ("Lamp", "Shines", r"<1>1. heat = 3 => heat \in 3..4"),
+        ("Lamp", "Both", "<1>2. Spec => heat = 0 ~> 2 < heat"),
         ("Tally", "Ones", "<1>1. IsFiniteSet(S)"),
         ("Premise", "IsCheap", r"<1>1. \A n \in Nat : Fee[n] = 2 * n"),
         ("Census", "Asked", r"<2> \A t, n : Living(t, n)' = Living(t, n)"),
@@ -56,7 +57,7 @@ def test_the_lemma_is_found(module: str, name: str, words: str, tmp_path: Path, 
         ("Rounds", "ShortEnds"), ("Ring", "Stuck"), ("Locking", "Careless"), ("Locking", "Unfair"),
         ("Lamp", "Cool"), ("Lamp", "Burns"), ("Tally", "Any"), ("Premise", "IsDear"), ("Census", "Moved"),
         ("Words", "Foreign"), ("Scribe", "Scrawled"), ("Seats", "Doubled"), ("Seats", "Back"),
-        ("Seats", "Jump"), ("Seats", "Inside"),
+        ("Seats", "Jump"), ("Seats", "Inside"), ("Lamp", "Half"),
     ],
 )
 def test_its_false_twin_stays_open(module: str, name: str, tmp_path: Path, answers: SqliteCache) -> None:
