@@ -102,7 +102,7 @@ def cite(
 
     Returns a counterexample if one is found first, and None if neither is found.
 
-    facts    the theorems and assumptions that may be cited.
+    facts     the theorems and assumptions that may be cited.
     offered   additional hypotheses that may be used, besides the earlier steps of the proof.
     share     the largest share of the budget to spend; below 1, no counterexample is searched for.
     part      like ``share``, but a counterexample is searched for, and the selections are the same.

@@ -55,7 +55,7 @@ class Problem:
         return found.whole if share < SHARE and not offered else Minimiser(self.prover).minimal(found)
 
     def by_theorem(self, goal: Term, theorem: Citable) -> Found | None:
-        """One query for a consequence of a theorem, with the goal's definitions but for the theorem's own."""
+        """Try to prove the goal from one theorem, in one query.  The theorem's operators are not expanded."""
         bare = replace(self.obligation, goal=goal, omitted=False, hidden=(), around=())
         near, far, _ = definitions_around(replace(bare, hypotheses=()))
         facts = (*(f.hypothesis for f in self.facts if f.assumed), theorem.hypothesis)

@@ -97,7 +97,10 @@ def _named(problem: Problem, place: _Place, material: Material) -> Iterator[Step
 
 
 def _in_goal(problem: Problem, goal: Term) -> Iterator[_Place]:
-    """The variable of an existential goal; also in a filter, and behind a variable for a known element."""
+    """The variable of an existential goal.
+
+    It may stand in the condition of a set filter, or under another ``\\E`` for which an element is known.
+    """
     definitions = problem.obligation.definitions
     if (shown := existential(goal, definitions)) is None:
         whole = opened(goal.args[1], definitions) if is_builtin(goal, "\\in") else None

@@ -1,4 +1,4 @@
-r"""Prove what an operator gives that has a recursive function over subsets in a LET.
+r"""Prove a goal about an operator whose LET defines a recursive function over subsets.
 
 Before: a goal about ``Max(S)``, where ``Max(S) == LET m[T \in SUBSET S] == ... IN m[S]``.
 After:  ``DEFINE F[T \in SUBSET S] == ...``, and the goal about ``F[T]`` by well-founded induction on T.

@@ -116,7 +116,7 @@ def _conclusions(
 
 
 def _for_variable(lemma: Lemma, bound: Bound, goal: Term) -> Iterator[dict[Symbol, Term]]:
-    r"""Values with which a premise says ``x \in Op(S)`` as the bound does.  The goal gives the other ones."""
+    r"""Match a premise with the bound ``x \in Op(S)``, and the lemma's other variables with the goal."""
     if not isinstance(bound.domain, Apply) or bound.domain.op.kind is not Kind.DEFINED:
         return
     chosen = builtin("\\in", ref(bound.symbol), bound.domain)
