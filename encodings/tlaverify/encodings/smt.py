@@ -131,11 +131,11 @@ def made() -> int:
 
 
 def forget() -> None:
-    """Delete the expressions from the table.  Only call this when no expression is in use.
-
-    The variables stay.  They are few, and each would be garbage in a cycle: it is in its own ``free``.
-    """
-    kept = {key: e for key, e in _MADE.items() if e is TRUE or e is FALSE or e.kind == "var"}
+    """Delete all expressions from the table.  Only call this when no expression is in use."""
+    kept = {key: e for key, e in _MADE.items() if e is TRUE or e is FALSE}
+    for e in _MADE.values():
+        if e.kind == "var":
+            del e.free  # a variable is in its own ``free``, and that cycle would keep its memory
     _MADE.clear()
     _MADE.update(kept)
 

@@ -10,7 +10,8 @@ from tlaverify.encodings import smt
 from tlaverify.encodings.names import symbol_text
 from tlaverify.encodings.smt import BOOL, INT, Expr, U
 
-VARIABLES = [smt.var("x", INT), smt.var("y", INT), smt.var("u", U), smt.var("b", BOOL)]
+VARIABLES = [("?x", INT), ("?y", INT), ("?u", U), ("?b", BOOL)]
+"""Names and sorts.  The variables are made when they are drawn, because none outlives ``smt.forget``."""
 
 
 def text(e: Expr) -> str:
@@ -32,7 +33,8 @@ class Pair:
 
 
 def _leaf(sort: str) -> st.SearchStrategy[Pair]:
-    atoms = [Pair(v, symbol_text(v.op)) for v in VARIABLES if v.sort == sort]
+    names = [name for name, own in VARIABLES if own == sort]
+    atoms: list[Pair] = []
     if sort == INT:
         atoms += [Pair(smt.integer(n), str(n) if n >= 0 else f"(- {-n})") for n in (-1, 0, 1, 2)]
         atoms.append(Pair(smt.app("k", (), INT), "|k:|"))
@@ -40,7 +42,9 @@ def _leaf(sort: str) -> st.SearchStrategy[Pair]:
         atoms += [Pair(smt.app(c, (), U), f"|{c}:|") for c in "cd"]
     if sort == BOOL:
         atoms += [Pair(smt.TRUE, "true"), Pair(smt.FALSE, "false"), Pair(smt.app("p", (), BOOL), "|p:|")]
-    return st.sampled_from(atoms)
+    return st.sampled_from([*names, *atoms]).map(
+        lambda a: Pair(smt.var(a, sort), symbol_text(a)) if isinstance(a, str) else a
+    )
 
 
 def integers(depth: int) -> st.SearchStrategy[Pair]:
@@ -80,7 +84,8 @@ def formulas(depth: int) -> st.SearchStrategy[Pair]:
             decls = " ".join(f"({symbol_text(v.op)} {v.sort})" for v in bound)
             return Pair(make(bound, body.e), f"({kind} ({decls}) {body.plain})")
 
-        chosen = st.lists(st.sampled_from(VARIABLES), min_size=1, max_size=2, unique=True)
+        variables = st.sampled_from(VARIABLES).map(lambda v: smt.var(*v))
+        chosen = st.lists(variables, min_size=1, max_size=2, unique=True)
         return st.tuples(chosen, sub).map(build)
 
     return st.one_of(
@@ -99,7 +104,7 @@ def formulas(depth: int) -> st.SearchStrategy[Pair]:
 DECLARATIONS = (
     "(declare-sort |U:| 0)(declare-fun |k:| () Int)(declare-fun |p:| () Bool)"
     "(declare-fun |c:| () |U:|)(declare-fun |d:| () |U:|)"
-    + "".join(f"(declare-fun {symbol_text(v.op)} () {v.sort})" for v in VARIABLES)
+    + "".join(f"(declare-fun {symbol_text(name)} () {sort})" for name, sort in VARIABLES)
 )
 
 
@@ -119,7 +124,7 @@ def test_simplified_formulas_are_equivalent(pair: Pair) -> None:
 @settings(max_examples=150, deadline=None)
 @given(formulas(3), integers(1))
 def test_replacement_is_substitution(pair: Pair, by: Pair) -> None:
-    x = VARIABLES[0]
+    x = smt.var(*VARIABLES[0])
     replaced = smt.replace(pair.e, {x: by.e})
     plain = f"(let (({symbol_text(x.op)} {by.plain})) {pair.plain})"
     assert difference(text(replaced), plain) != z3.sat
@@ -132,7 +137,7 @@ def test_canonical_names_keep_the_meaning(pair: Pair) -> None:
 
 
 def test_one_point_rule() -> None:
-    x, c = VARIABLES[0], smt.app("k", (), INT)
+    x, c = smt.var(*VARIABLES[0]), smt.app("k", (), INT)
     body = smt.conj((smt.eq(x, c), smt.app("q", (x,), BOOL)))
     assert smt.exists((x,), body) == smt.app("q", (c,), BOOL)
     assert smt.forall((x,), smt.implies(smt.eq(x, c), smt.app("q", (x,), BOOL))) == smt.app("q", (c,), BOOL)
