@@ -33,8 +33,7 @@ class Pair:
 
 
 def _leaf(sort: str) -> st.SearchStrategy[Pair]:
-    names = [name for name, own in VARIABLES if own == sort]
-    atoms: list[Pair] = []
+    atoms: list[Pair | str] = [name for name, own in VARIABLES if own == sort]
     if sort == INT:
         atoms += [Pair(smt.integer(n), str(n) if n >= 0 else f"(- {-n})") for n in (-1, 0, 1, 2)]
         atoms.append(Pair(smt.app("k", (), INT), "|k:|"))
@@ -42,7 +41,7 @@ def _leaf(sort: str) -> st.SearchStrategy[Pair]:
         atoms += [Pair(smt.app(c, (), U), f"|{c}:|") for c in "cd"]
     if sort == BOOL:
         atoms += [Pair(smt.TRUE, "true"), Pair(smt.FALSE, "false"), Pair(smt.app("p", (), BOOL), "|p:|")]
-    return st.sampled_from([*names, *atoms]).map(
+    return st.sampled_from(atoms).map(
         lambda a: Pair(smt.var(a, sort), symbol_text(a)) if isinstance(a, str) else a
     )
 
