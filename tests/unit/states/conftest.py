@@ -9,8 +9,8 @@ import pytest
 
 from tlaverify.kernel.sequent import Place
 from tlaverify.semantics.load import load_module
-from tlaverify.states.configuration import read_configuration
-from tlaverify.states.configured import Configured, configured
+from tlaverify.states.tlc.configuration import read_configuration
+from tlaverify.states.tlc.configured import Configured, configured
 
 
 @pytest.fixture

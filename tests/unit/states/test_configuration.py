@@ -13,8 +13,8 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import Apply, Term
 from tlaverify.semantics.load import load_module
-from tlaverify.states.configuration import read_configuration
-from tlaverify.states.configured import configured
+from tlaverify.states.tlc.configuration import read_configuration
+from tlaverify.states.tlc.configured import configured
 
 MODULE = r"""---- MODULE M ----
 EXTENDS Naturals, TLC, Levels

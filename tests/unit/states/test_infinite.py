@@ -8,8 +8,8 @@ import pytest
 
 from tlaverify.evaluate.reach import Reach
 from tlaverify.kernel.term import ref
-from tlaverify.states.configured import Configured
 from tlaverify.states.problems import NotListed
+from tlaverify.states.tlc.configured import Configured
 
 Listed = Callable[..., Configured]
 

@@ -14,8 +14,8 @@ import pytest
 from tlaverify.evaluate.values import FALSE, TRUE, Function, Model
 from tlaverify.explain.trace import search_instance
 from tlaverify.kernel.term import ref
-from tlaverify.states.configured import Configured
 from tlaverify.states.problems import NotListed
+from tlaverify.states.tlc.configured import Configured
 
 Listed = Callable[..., Configured]
 HEAD = "EXTENDS Integers, Sequences, FiniteSets, TLC, Bags\nVARIABLES x, y\nvars == <<x, y>>\n"

@@ -24,10 +24,10 @@ from tlaverify.kernel.term import Symbol
 from tlaverify.semantics.naming import NamesAt
 from tlaverify.semantics.printing import show
 from tlaverify.semantics.program import ModuleInfo, TheoremUnit
-from tlaverify.states.configured import configuration_beside, instance_of
 from tlaverify.states.constants import small_instances
 from tlaverify.states.explore import Reached
 from tlaverify.states.instance import Instance
+from tlaverify.states.tlc.configured import configuration_beside, instance_of
 from tlaverify.systems.read import Claim
 from tlaverify.systems.system import TransitionSystem
 

@@ -26,7 +26,7 @@ from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.term import Term
 from tlaverify.semantics.printing import show
 from tlaverify.semantics.program import ModuleInfo
-from tlaverify.states.modelled import Modelled
+from tlaverify.states.constants.modelled import Modelled
 from tlaverify.states.problems import NotListed
 from tlaverify.systems.read import read_system
 from tlaverify.systems.system import TransitionSystem

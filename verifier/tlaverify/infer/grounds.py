@@ -15,7 +15,7 @@ from tlaverify.session.grounds import contradiction, find_grounds
 from tlaverify.session.prove import Prover
 from tlaverify.states.assuming import conditions
 from tlaverify.states.constants import small_instances
-from tlaverify.states.modelled import Modelled
+from tlaverify.states.constants.modelled import Modelled
 from tlaverify.states.problems import NotListed
 from tlaverify.systems.questions import holds_initially
 from tlaverify.systems.system import TransitionSystem

@@ -22,8 +22,8 @@ from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Kind, Num, Symbol, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.states.constants import small_instances
+from tlaverify.states.constants.modelled import Modelled
 from tlaverify.states.instance import Instance
-from tlaverify.states.modelled import Modelled
 from tlaverify.states.problems import NotListed
 from tlaverify.systems.opened import opened
 

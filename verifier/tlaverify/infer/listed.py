@@ -10,10 +10,10 @@ from tlaverify.explain.trace import Trace, find_trace, search_instance
 from tlaverify.infer.tlc_model import TlcModel
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.term import Term
-from tlaverify.states.configured import configured
 from tlaverify.states.constants import small_instances
 from tlaverify.states.explore import State
 from tlaverify.states.problems import NotListed
+from tlaverify.states.tlc.configured import configured
 from tlaverify.systems.system import TransitionSystem
 
 _STATES: Final = 10_000

@@ -31,8 +31,8 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.semantics.scope import FactEntry
-from tlaverify.states.modelled import Modelled
-from tlaverify.states.sorts import Sort, sorts_of
+from tlaverify.states.constants.modelled import Modelled
+from tlaverify.states.constants.sorts import Sort, sorts_of
 from tlaverify.systems.system import TransitionSystem
 
 

@@ -12,9 +12,9 @@ from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Place
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.session.workspace import Workspace
-from tlaverify.states.configuration import Configuration, read_configuration
-from tlaverify.states.configured import modelled, system_of_model
-from tlaverify.states.modelled import Modelled
+from tlaverify.states.constants.modelled import Modelled
+from tlaverify.states.tlc.configuration import Configuration, read_configuration
+from tlaverify.states.tlc.configured import modelled, system_of_model
 from tlaverify.systems.system import TransitionSystem
 
 _EXTENDS: Final = re.compile(r"^\s*EXTENDS\s+(\w+(?:\s*,\s*\w+)*)", re.MULTILINE)

@@ -14,7 +14,7 @@ from tlaverify.infer.problem import Problem
 from tlaverify.infer.types import INDICES
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Bound, Num, Symbol, builtin, is_builtin, ref
-from tlaverify.states.sorts import Env, Sort, Sorts
+from tlaverify.states.constants.sorts import Env, Sort, Sorts
 from tlaverify.systems.opened import opened
 
 

@@ -10,7 +10,7 @@ from tlaverify.infer.problem import Problem
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.term import Apply, Bind, Kind, Num, Symbol, Term, builtin, is_builtin, ref
-from tlaverify.states.sorts import sorts_of
+from tlaverify.states.constants.sorts import sorts_of
 from tlaverify.systems.opened import opened
 
 _NUMBERS: Final = (builtin("Nat"), builtin("Int"))

@@ -11,7 +11,7 @@ from tlaverify.evaluate.evaluate import Interpretation, truth
 from tlaverify.evaluate.show import show_value
 from tlaverify.kernel.term import Apply, Kind, Term
 from tlaverify.semantics.printing import show
-from tlaverify.states.facts import Facts
+from tlaverify.states.compile.facts import Facts
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotListed
 

@@ -14,14 +14,14 @@ from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Kind, Str, Symbol, Term
 from tlaverify.semantics.places import Places
 from tlaverify.semantics.program import ModuleInfo
-from tlaverify.states.computed import runtime, steps
-from tlaverify.states.exact import Meaning
+from tlaverify.states.compile.computed import runtime, steps
+from tlaverify.states.compile.exact import Meaning
+from tlaverify.states.compile.expressions import Expressions
+from tlaverify.states.compile.source import Source
+from tlaverify.states.compile.successors import write_generator
+from tlaverify.states.compile.views import Here, Var
 from tlaverify.states.explore import Reached, State, explore
-from tlaverify.states.expressions import Expressions
 from tlaverify.states.problems import NotListed
-from tlaverify.states.source import Source
-from tlaverify.states.successors import write_generator
-from tlaverify.states.views import Here, Var
 from tlaverify.systems.system import Action, TransitionSystem
 
 _FAILURES = (

@@ -11,10 +11,10 @@ from typing import TYPE_CHECKING
 
 from tlaverify.kernel.rewrite import map_children
 from tlaverify.kernel.term import Apply, Bind, Kind, Lambda, Let, Symbol, Term, builtin, fresh, ref
-from tlaverify.states.views import Here, Var
+from tlaverify.states.compile.views import Here, Var
 
 if TYPE_CHECKING:
-    from tlaverify.states.expressions import Expressions
+    from tlaverify.states.compile.expressions import Expressions
 
 
 def update(w: Expressions, args: tuple[Term, ...], here: Here) -> str:

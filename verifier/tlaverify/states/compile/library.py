@@ -15,10 +15,10 @@ from typing import TYPE_CHECKING, Any, Final, TypeAlias
 from tlaverify.evaluate.compare import size_of
 from tlaverify.evaluate.values import Boolean, Order, Unlisted, Value, function, pairs, to_text
 from tlaverify.kernel.term import Lambda, Term
-from tlaverify.states.views import Here, Var
+from tlaverify.states.compile.views import Here, Var
 
 if TYPE_CHECKING:
-    from tlaverify.states.expressions import Expressions
+    from tlaverify.states.compile.expressions import Expressions
 
 Rule: TypeAlias = "Callable[[Expressions, tuple[Term, ...], Here], str]"
 

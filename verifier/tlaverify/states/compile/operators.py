@@ -7,14 +7,14 @@ from typing import TYPE_CHECKING, Final, TypeAlias
 
 from tlaverify.evaluate.rules import STRICT
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Num, Str, Term, builtin, is_builtin
-from tlaverify.states.binders import comprehension
-from tlaverify.states.membership import kind_in
-from tlaverify.states.updates import update
-from tlaverify.states.views import SIMPLE, Here
+from tlaverify.states.compile.binders import comprehension
+from tlaverify.states.compile.membership import kind_in
+from tlaverify.states.compile.updates import update
+from tlaverify.states.compile.views import SIMPLE, Here
 from tlaverify.systems.opened import components
 
 if TYPE_CHECKING:
-    from tlaverify.states.expressions import Expressions
+    from tlaverify.states.compile.expressions import Expressions
 
 _SHORT: Final = 40
 """The largest length of a text that may be repeated in an expression."""

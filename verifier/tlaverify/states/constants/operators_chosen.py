@@ -6,8 +6,8 @@ from typing import Final
 
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Kind, Num, Symbol, Term, builtin, ref
-from tlaverify.states.modelled import Modelled, with_examples
-from tlaverify.states.sorts import sorts_of
+from tlaverify.states.constants.modelled import Modelled, with_examples
+from tlaverify.states.constants.sorts import sorts_of
 from tlaverify.systems.system import TransitionSystem
 
 _PLAINEST: Final[dict[str, Term]] = {"Boolean": builtin("TRUE"), "integer": Num(1), "set": builtin("{}")}

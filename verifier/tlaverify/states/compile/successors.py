@@ -15,14 +15,14 @@ from typing import TYPE_CHECKING, Final
 from tlaverify.kernel.rewrite import expand_call, subterms
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, builtin, is_builtin
-from tlaverify.states import binders, lets
-from tlaverify.states.membership import element_of
+from tlaverify.states.compile import binders, lets
+from tlaverify.states.compile.membership import element_of
+from tlaverify.states.compile.views import Here, Var, View
 from tlaverify.states.problems import NotListed
-from tlaverify.states.views import Here, Var, View
 from tlaverify.systems.opened import components
 
 if TYPE_CHECKING:
-    from tlaverify.states.expressions import Expressions
+    from tlaverify.states.compile.expressions import Expressions
 
 _SHARED: Final = 25
 """The conjuncts after a disjunction are repeated for each disjunct if they have at most this many

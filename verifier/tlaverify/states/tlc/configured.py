@@ -17,10 +17,10 @@ from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, ref
 from tlaverify.semantics.files import DISK, Files
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.semantics.scope import Declared, Defined, Interpreted
-from tlaverify.states.assumed import Assumed
-from tlaverify.states.configuration import Configuration, read_configuration
+from tlaverify.states.constants.assumed import Assumed
+from tlaverify.states.constants.modelled import Modelled, operator_by_cases, with_examples
 from tlaverify.states.instance import Instance
-from tlaverify.states.modelled import Modelled, operator_by_cases, with_examples
+from tlaverify.states.tlc.configuration import Configuration, read_configuration
 from tlaverify.systems.read import read_system, system_of
 from tlaverify.systems.system import TransitionSystem
 

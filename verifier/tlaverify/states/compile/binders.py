@@ -11,13 +11,13 @@ from tlaverify.evaluate.lazy import INT, NAT
 from tlaverify.evaluate.values import LazySet
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, fresh, is_builtin, ref
-from tlaverify.states.facts import recursive_function
-from tlaverify.states.membership import element_of
-from tlaverify.states.quantified import range_of_numbers
-from tlaverify.states.views import Here, Var
+from tlaverify.states.compile.facts import recursive_function
+from tlaverify.states.compile.membership import element_of
+from tlaverify.states.compile.quantified import range_of_numbers
+from tlaverify.states.compile.views import Here, Var
 
 if TYPE_CHECKING:
-    from tlaverify.states.expressions import Expressions
+    from tlaverify.states.compile.expressions import Expressions
 
 _FEW: Final = 16
 """For larger sets, the iterations are counted (``computed.steps``)."""

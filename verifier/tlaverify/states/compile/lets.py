@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING
 
 from tlaverify.kernel.rewrite import substitute, subterms
 from tlaverify.kernel.term import Apply, Lambda, Let, LetDef, Symbol, Term
-from tlaverify.states.views import Here, Var
+from tlaverify.states.compile.views import Here, Var
 
 if TYPE_CHECKING:
-    from tlaverify.states.expressions import Expressions
+    from tlaverify.states.compile.expressions import Expressions
 
 
 def let(w: Expressions, term: Let, here: Here, write: Callable[[Term, Here], str]) -> str:

@@ -28,13 +28,13 @@ from tlaverify.evaluate.values import (
     to_text,
 )
 from tlaverify.evaluate.work import Work
-from tlaverify.states.alike import MOST, member, rules, same
-from tlaverify.states.described import Image, Selection, SubsetsOfSize
-from tlaverify.states.exact import sure
-from tlaverify.states.library import library
-from tlaverify.states.membership import kind_inside, plain
+from tlaverify.states.compile.alike import MOST, member, rules, same
+from tlaverify.states.compile.described import Image, Selection, SubsetsOfSize
+from tlaverify.states.compile.exact import sure
+from tlaverify.states.compile.library import library
+from tlaverify.states.compile.membership import kind_inside, plain
+from tlaverify.states.compile.quantified import numbers
 from tlaverify.states.problems import OutOfSteps
-from tlaverify.states.quantified import numbers
 
 
 class Computed(dict[Value, Value]):

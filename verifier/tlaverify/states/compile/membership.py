@@ -21,11 +21,11 @@ from tlaverify.evaluate.lazy import INT, NAT, STRING, FunctionSet, Powerset, Pro
 from tlaverify.evaluate.values import LazySet, Value
 from tlaverify.kernel.term import Apply, Term, is_builtin
 from tlaverify.kernel.term import Kind as Role
-from tlaverify.states.alike import member
-from tlaverify.states.views import Here, Var, kind_name
+from tlaverify.states.compile.alike import member
+from tlaverify.states.compile.views import Here, Var, kind_name
 
 if TYPE_CHECKING:
-    from tlaverify.states.expressions import Expressions
+    from tlaverify.states.compile.expressions import Expressions
 
 _NAME: Final = re.compile(r"\bplain\d+\b")
 _HEAD: Final = re.compile(r"def .*:\n")

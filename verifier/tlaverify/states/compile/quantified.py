@@ -17,8 +17,8 @@ from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Num, Str, Term
 
 if TYPE_CHECKING:
-    from tlaverify.states.expressions import Expressions
-    from tlaverify.states.views import Here
+    from tlaverify.states.compile.expressions import Expressions
+    from tlaverify.states.compile.views import Here
 
 _COMPARING: Final = frozenset({
     "TRUE", "FALSE", "BOOLEAN", "Nat", "Int", "STRING", "/\\", "\\/", "~", "=>", "<=>", "=", "\\in",

@@ -16,11 +16,11 @@ from weakref import WeakKeyDictionary
 from tlaverify.evaluate.reach import Reach
 from tlaverify.evaluate.values import ORDER, Value
 from tlaverify.kernel.term import Symbol
-from tlaverify.states.assumed import Assumed, Constants
-from tlaverify.states.candidates import Candidates
+from tlaverify.states.constants.assumed import Assumed, Constants
+from tlaverify.states.constants.candidates import Candidates
+from tlaverify.states.constants.modelled import Modelled
+from tlaverify.states.constants.operators_chosen import with_operators
 from tlaverify.states.instance import Instance
-from tlaverify.states.modelled import Modelled
-from tlaverify.states.operators_chosen import with_operators
 from tlaverify.states.problems import NotListed
 from tlaverify.systems.system import TransitionSystem
 

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
 from tlaverify.evaluate.values import FiniteFunction, Value, boolean, function, pairs
-from tlaverify.states.sorts import Sort
+from tlaverify.states.constants.sorts import Sort
 
 _MOST: Final = 500
 

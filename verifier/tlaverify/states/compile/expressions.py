@@ -34,16 +34,16 @@ from tlaverify.kernel.term import (
     is_builtin_of,
 )
 from tlaverify.obligations.recursion import for_given_operators
-from tlaverify.states import binders, lets
-from tlaverify.states.exact import Meaning, Question
-from tlaverify.states.facts import Facts
-from tlaverify.states.library import AS_IN_TLC, NATIVE
-from tlaverify.states.membership import Sets, kind_in
-from tlaverify.states.operators import FORMULAS, value_of
+from tlaverify.states.compile import binders, lets
+from tlaverify.states.compile.exact import Meaning, Question
+from tlaverify.states.compile.facts import Facts
+from tlaverify.states.compile.library import AS_IN_TLC, NATIVE
+from tlaverify.states.compile.membership import Sets, kind_in
+from tlaverify.states.compile.operators import FORMULAS, value_of
+from tlaverify.states.compile.source import Source
+from tlaverify.states.compile.successors import write_generator
+from tlaverify.states.compile.views import Here, Var, View, kind_name
 from tlaverify.states.problems import NotListed
-from tlaverify.states.source import Source
-from tlaverify.states.successors import write_generator
-from tlaverify.states.views import Here, Var, View, kind_name
 
 _DEEPEST: Final = 30
 """The depth from which a term becomes a function of its own.  Python allows at most 200 nested

@@ -7,11 +7,11 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from tlaverify.evaluate.values import ORDER, Boolean, Model, Value, boolean
 from tlaverify.kernel.term import Symbol, Term
-from tlaverify.states.assumed import Assumed, Constants
-from tlaverify.states.modelled import Modelled
-from tlaverify.states.samples import Samples
-from tlaverify.states.sorts import Sort, sorts_of
-from tlaverify.states.uses import Uses
+from tlaverify.states.constants.assumed import Assumed, Constants
+from tlaverify.states.constants.modelled import Modelled
+from tlaverify.states.constants.samples import Samples
+from tlaverify.states.constants.sorts import Sort, sorts_of
+from tlaverify.states.constants.uses import Uses
 from tlaverify.systems.system import TransitionSystem
 
 
