@@ -91,14 +91,14 @@ soundness: .venv/.dev-stamp
 	TLAVERIFY_ANSWERS=.tlaverify/answers TLAVERIFY_CANDIDATES=60 TLAVERIFY_DIFFERENTIAL=2000 TLAVERIFY_FOLLOWS=20000 TLAVERIFY_INSTANCES=2000 \
 	TLAVERIFY_LIBRARY_TRIES=400 TLAVERIFY_RANDOM_BUDGET=0.2 TLAVERIFY_SOUNDNESS_BUDGET=2 TLAVERIFY_SEARCH_BUDGET=20 \
 	$(BIN)/python -m pytest $(PYTEST_ARGS) tests/soundness tests/systems tests/unit/explain/test_counterexample.py \
-	tests/unit/search/test_strategies.py --full-budget \
+	tests/unit/proof_search/test_strategies.py --full-budget \
 	--ignore tests/systems/test_minimise.py --ignore tests/systems/test_missing_drill.py; failed=$$?; \
 	$(BIN)/python tools/kept_answers.py .tlaverify/answers && exit $$failed
 
 # After a change to an encoding: let the tests ask anew what they ask in vain, and keep the answers.
 answers: .venv/.dev-stamp
 	TLAVERIFY_ANSWERS=.tlaverify/answers $(BIN)/python -m pytest $(PYTEST_ARGS) \
-	tests/soundness tests/systems tests/unit/search; failed=$$?; \
+	tests/soundness tests/systems tests/unit/proof_search; failed=$$?; \
 	$(BIN)/python tools/kept_answers.py .tlaverify/answers && exit $$failed
 
 drill-missing: .venv/.dev-stamp

@@ -17,9 +17,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from tlaverify.explain.missing import QUICK, Missing, missing_citations
-from tlaverify.explain.needed import Needed, all_citations, with_citations
-from tlaverify.explain.shorten import text_of
+from tlaverify.explain.citations.missing import QUICK, Missing, missing_citations
+from tlaverify.explain.citations.needed import Needed, all_citations, with_citations
+from tlaverify.explain.citations.shorten import text_of
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.schedule.options import Options

@@ -129,13 +129,13 @@ def look(file: Path, name: str, arguments: argparse.Namespace) -> dict[str, Any]
 
     from tlaverify.kernel.deep import more_recursion
     from tlaverify.obligations.generate import proof_contexts
+    from tlaverify.proof_search.find import find_proof
+    from tlaverify.proof_search.prover import Prover
+    from tlaverify.proofs.draft import lines
+    from tlaverify.proofs.elaborate import obligations_of_draft
     from tlaverify.schedule.options import Options
     from tlaverify.schedule.run import asked
     from tlaverify.schedule.worker_pool import WorkerPool
-    from tlaverify.search.draft import lines
-    from tlaverify.search.find import find_proof
-    from tlaverify.search.prover import Prover
-    from tlaverify.search.site import obligations_of_draft
     from tlaverify.semantics.load import load_module
 
     more_recursion()
@@ -156,7 +156,7 @@ def look(file: Path, name: str, arguments: argparse.Namespace) -> dict[str, Any]
 def kind(goal: Any, definitions: Any) -> str:
     """What sort of statement it is."""
     from tlaverify.kernel.term import Level
-    from tlaverify.search.shapes import claim_of
+    from tlaverify.proof_search.shapes import claim_of
     from tlaverify.semantics.levels import level_of
 
     level = level_of(goal, definitions)

@@ -14,7 +14,7 @@ from random_theorems import Theorems, theorems
 from tlaverify.encodings.encode import STRATEGIES, NotApplicable, encode
 from tlaverify.encodings.finite.scope import Scope
 from tlaverify.evaluate.evaluate import truth
-from tlaverify.explain.counterexample import find_counterexample, interpretation_of, statements
+from tlaverify.explain.counterexample.finite_search import find_counterexample, interpretation_of, statements
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Answer, prove_trivial

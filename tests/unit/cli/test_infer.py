@@ -15,14 +15,14 @@ import jsonschema
 import pytest
 
 from tlaverify.cli.start import run
-from tlaverify.infer.additions import open_module
-from tlaverify.infer.answer_text import answer_lines
 from tlaverify.infer.ask import Asker, Question
-from tlaverify.infer.check import Desk
+from tlaverify.infer.certify.check import Desk
 from tlaverify.infer.outcome import Found, Outcome, Stuck
+from tlaverify.infer.output.answer_text import answer_lines
+from tlaverify.infer.output.text import outcome_lines
+from tlaverify.infer.problem.additions import open_module
 from tlaverify.infer.question import read_problem
 from tlaverify.infer.stages import infer
-from tlaverify.infer.text import outcome_lines
 from tlaverify.schedule.options import Options
 from tlaverify.session.prove import Prover
 from tlaverify.session.workspace import Workspace

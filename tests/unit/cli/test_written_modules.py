@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.search.draft import By
-from tlaverify.search.put import put_proof
+from tlaverify.proof_search.put import put_proof
+from tlaverify.proofs.draft import By
 from tlaverify.session.folders import Folders
 from tlaverify.session.module_files import demand_own, edited, replace_file, write_own
 from tlaverify.session.project import open_project

@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.explain.condition import Condition, Provers, find_condition
-from tlaverify.explain.condition_text import condition_lines, condition_object
-from tlaverify.explain.counterexample import find_counterexample
-from tlaverify.explain.focus import focus
+from tlaverify.explain.conditions.condition import Condition, Provers, find_condition
+from tlaverify.explain.counterexample.finite_search import find_counterexample
+from tlaverify.explain.counterexample.focus import focus
+from tlaverify.explain.render.condition_text import condition_lines, condition_object
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.schedule.options import Options

@@ -10,8 +10,8 @@ import pytest
 
 from tlaverify.evaluate.lazy import NAT, Interval
 from tlaverify.evaluate.values import FALSE, Model, Value, function
-from tlaverify.explain.counterexample import find_counterexample
-from tlaverify.explain.itf import itf_object, itf_value
+from tlaverify.explain.counterexample.finite_search import find_counterexample
+from tlaverify.explain.render.itf import itf_object, itf_value
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.semantics.load import load_module
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from tlaverify.cli.start import run as verify
-from tlaverify.explain.missing import missing_citations
+from tlaverify.explain.citations.missing import missing_citations
 from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Proved, Refuted, Unknown

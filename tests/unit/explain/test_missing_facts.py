@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.explain.missing import missing_citations
+from tlaverify.explain.citations.missing import missing_citations
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.schedule.options import Options

@@ -9,10 +9,14 @@ import pytest
 
 from tlaverify.evaluate.evaluate import Interpretation, truth
 from tlaverify.evaluate.show import show_value
-from tlaverify.explain.counterexample import Counterexample, find_counterexample, interpretation_of
-from tlaverify.explain.reading import read_counterexample
+from tlaverify.explain.counterexample.finite_search import (
+    Counterexample,
+    find_counterexample,
+    interpretation_of,
+)
+from tlaverify.explain.counterexample.reading import read_counterexample
 from tlaverify.explain.refute import refute
-from tlaverify.explain.text import reading_lines
+from tlaverify.explain.render.text import reading_lines
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Term
 from tlaverify.obligations.generate import obligations_of

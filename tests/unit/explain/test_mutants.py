@@ -14,11 +14,15 @@ import pytest
 from tlaverify.evaluate.evaluate import truth
 from tlaverify.evaluate.show import tabulate
 from tlaverify.evaluate.values import FiniteFunction, Value, pairs
-from tlaverify.explain.counterexample import Counterexample, find_counterexample, interpretation_of
-from tlaverify.explain.names import shortly_named
-from tlaverify.explain.reading import read_counterexample
-from tlaverify.explain.text import reading_lines
-from tlaverify.explain.tlc import tlc_module
+from tlaverify.explain.counterexample.finite_search import (
+    Counterexample,
+    find_counterexample,
+    interpretation_of,
+)
+from tlaverify.explain.counterexample.names import shortly_named
+from tlaverify.explain.counterexample.reading import read_counterexample
+from tlaverify.explain.render.text import reading_lines
+from tlaverify.explain.render.tlc import tlc_module
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Term
 from tlaverify.obligations.generate import obligations_of

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from tlaverify.cli.start import run as verify
-from tlaverify.explain.needed import Needed, needed_citations, with_citations
-from tlaverify.explain.shorten import shortened
+from tlaverify.explain.citations.needed import Needed, needed_citations, with_citations
+from tlaverify.explain.citations.shorten import shortened
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.schedule.options import Options

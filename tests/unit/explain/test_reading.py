@@ -5,12 +5,12 @@ from __future__ import annotations
 import pytest
 
 from tlaverify.evaluate.values import Model, function
-from tlaverify.explain.counterexample import find_counterexample
-from tlaverify.explain.json_object import counterexample_object
+from tlaverify.explain.counterexample.finite_search import find_counterexample
+from tlaverify.explain.counterexample.names import shortly_named
+from tlaverify.explain.counterexample.reading import Reading, read_counterexample
 from tlaverify.explain.layout import Layout
-from tlaverify.explain.names import shortly_named
-from tlaverify.explain.reading import Reading, read_counterexample
-from tlaverify.explain.text import reading_lines, short_lines
+from tlaverify.explain.render.json_object import counterexample_object
+from tlaverify.explain.render.text import reading_lines, short_lines
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.semantics.load import load_module
 

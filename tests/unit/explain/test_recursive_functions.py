@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.explain.counterexample import find_counterexample
+from tlaverify.explain.counterexample.finite_search import find_counterexample
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.semantics.load import load_module
 

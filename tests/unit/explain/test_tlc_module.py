@@ -12,10 +12,10 @@ import pytest
 from tlaverify.encodings.finite.scope import Scope
 from tlaverify.evaluate.evaluate import Interpretation, evaluate, truth
 from tlaverify.evaluate.values import Model, Undefined, Value
-from tlaverify.explain.counterexample import Counterexample, find_counterexample
-from tlaverify.explain.names import shortly_named
-from tlaverify.explain.reading import read_counterexample
-from tlaverify.explain.tlc import tlc_module
+from tlaverify.explain.counterexample.finite_search import Counterexample, find_counterexample
+from tlaverify.explain.counterexample.names import shortly_named
+from tlaverify.explain.counterexample.reading import read_counterexample
+from tlaverify.explain.render.tlc import tlc_module
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Apply, Symbol, Term, is_builtin

@@ -9,10 +9,10 @@ from pathlib import Path
 import pytest
 
 from tlaverify.explain.claim import ClaimSearch, search_claim
-from tlaverify.explain.counterexample import find_counterexample
-from tlaverify.explain.trace import Trace
-from tlaverify.explain.trace_text import trace_itf, trace_lines, trace_object
-from tlaverify.explain.trace_tlc import trace_module
+from tlaverify.explain.counterexample.finite_search import find_counterexample
+from tlaverify.explain.render.trace_text import trace_itf, trace_lines, trace_object
+from tlaverify.explain.render.trace_tlc import trace_module
+from tlaverify.explain.traces.trace import Trace
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.semantics.load import load_module
 

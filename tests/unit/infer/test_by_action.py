@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from tlaverify.cli.start import run
-from tlaverify.infer.proof import Claim, Named, proof_module
+from tlaverify.infer.certify.proof import Claim, Named, proof_module
 from tlaverify.infer.question import read_problem
 from tlaverify.semantics.load import load_module
 

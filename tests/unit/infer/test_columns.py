@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from tlaverify.infer.atoms import Atom
-from tlaverify.infer.columns import Columns
-from tlaverify.infer.finder import Finder
+from tlaverify.infer.learn.finder import Finder
+from tlaverify.infer.problem.atoms import Atom
 from tlaverify.infer.question import read_problem
-from tlaverify.infer.sample import Sample
+from tlaverify.infer.samples.columns import Columns
+from tlaverify.infer.samples.sample import Sample
 from tlaverify.kernel.term import Bind, Binder, Bound, Kind, Num, Symbol, Term, builtin, ref
 from tlaverify.semantics.load import load_module
 

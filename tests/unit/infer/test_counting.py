@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from tlaverify.cli.start import run
-from tlaverify.infer.counting import without_counting
+from tlaverify.infer.problem.counting import without_counting
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import show
 from tlaverify.semantics.scope import Defined

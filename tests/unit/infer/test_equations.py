@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from tlaverify.cli.start import run
-from tlaverify.infer.elements import formulas_of_elements
-from tlaverify.infer.finder import Finder
+from tlaverify.infer.grammar.elements import formulas_of_elements
+from tlaverify.infer.learn.finder import Finder
 from tlaverify.infer.question import read_problem
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import show

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from tlaverify.cli.start import run
-from tlaverify.infer.frozen import frozen_facts
+from tlaverify.infer.problem.frozen import frozen_facts
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import show
 from tlaverify.systems.read import read_system

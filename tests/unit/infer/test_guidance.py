@@ -9,18 +9,18 @@ import pytest
 from infer_orders import reordered
 
 from tlaverify.cli.start import run
-from tlaverify.infer.atoms import Atom
-from tlaverify.infer.bounds import Bounds
-from tlaverify.infer.conjuncts import formulas_of_conjuncts
-from tlaverify.infer.directed import violating_state
-from tlaverify.infer.lemma import Lemma, Literal
-from tlaverify.infer.problem import Problem
+from tlaverify.infer.clauses.lemma import Lemma, Literal
+from tlaverify.infer.cti.symmetry import representatives, symmetric_values
+from tlaverify.infer.grammar.conjuncts import formulas_of_conjuncts
+from tlaverify.infer.grammar.from_types import formulas_of_types
+from tlaverify.infer.grammar.units import Units
+from tlaverify.infer.learn.directed import violating_state
+from tlaverify.infer.problem.atoms import Atom
+from tlaverify.infer.problem.problem import Problem
+from tlaverify.infer.problem.types import INDICES
 from tlaverify.infer.question import read_goal, read_problem
-from tlaverify.infer.sample import Sample
-from tlaverify.infer.symmetry import representatives, symmetric_values
-from tlaverify.infer.types import INDICES
-from tlaverify.infer.units import Units
-from tlaverify.infer.vocabulary import formulas_of_types
+from tlaverify.infer.samples.bounds import Bounds
+from tlaverify.infer.samples.sample import Sample
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import show
 from tlaverify.states.constants import small_instances

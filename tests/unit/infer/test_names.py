@@ -8,9 +8,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from tlaverify.infer.atoms import Atom
-from tlaverify.infer.lemma import Guard, Lemma, Literal
-from tlaverify.infer.names import name_lemmas
+from tlaverify.infer.clauses.lemma import Guard, Lemma, Literal
+from tlaverify.infer.clauses.names import name_lemmas
+from tlaverify.infer.problem.atoms import Atom
 from tlaverify.kernel.term import Bind, Symbol, Term
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.scope import Defined

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.infer.of_elements import of_elements
+from tlaverify.infer.certify.of_elements import of_elements
 from tlaverify.kernel.term import Term
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import show

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.infer.finder import Finder
-from tlaverify.infer.problem import Problem
+from tlaverify.infer.learn.finder import Finder
+from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.question import read_problem
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.semantics.load import load_module

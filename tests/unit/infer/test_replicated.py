@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 
 from tlaverify.cli.start import run
-from tlaverify.infer.families import facts_of_families, has_replicated_logs
-from tlaverify.infer.instances import Instances
+from tlaverify.infer.cti.steps import parts_of_step
+from tlaverify.infer.grammar.families import facts_of_families, has_replicated_logs
 from tlaverify.infer.question import read_problem
-from tlaverify.infer.steps import parts_of_step
+from tlaverify.infer.samples.instances import Instances
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import show
 

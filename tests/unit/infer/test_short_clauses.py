@@ -8,9 +8,9 @@ import pytest
 
 from tlaverify.cli.start import run
 from tlaverify.infer import stages
+from tlaverify.infer.learn.proof_graph import Argument
+from tlaverify.infer.learn.sorcar import ShortFinder
 from tlaverify.infer.question import read_problem
-from tlaverify.infer.short_clauses import ShortFinder
-from tlaverify.infer.support import Argument
 from tlaverify.semantics.load import load_module
 
 PROTOCOLS = Path(__file__).parents[3] / "specs" / "protocols"

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.infer.instances import Instances
 from tlaverify.infer.question import read_problem
+from tlaverify.infer.samples.instances import Instances
 from tlaverify.semantics.load import load_module
 
 MODULE = r"""---- MODULE Pairs ----

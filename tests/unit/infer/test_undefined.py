@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from tlaverify.infer.finder import Finder
+from tlaverify.infer.learn.finder import Finder
 from tlaverify.infer.question import read_problem
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import show

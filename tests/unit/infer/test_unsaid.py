@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
+from tlaverify.infer.premises.missing_assumptions import unsaid
 from tlaverify.infer.question import read_problem
-from tlaverify.infer.unsaid import unsaid
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import show
 

@@ -5,11 +5,11 @@ from __future__ import annotations
 from pathlib import Path
 
 from tlaverify.evaluate.values import Model
-from tlaverify.infer.lemma import Guard
-from tlaverify.infer.numbers import formulas_of_numbers
-from tlaverify.infer.sequences import formulas_of_sequences
-from tlaverify.infer.types import find_typing
-from tlaverify.infer.vocabulary import formulas_of_text
+from tlaverify.infer.clauses.lemma import Guard
+from tlaverify.infer.grammar.from_types import formulas_of_text
+from tlaverify.infer.grammar.numbers import formulas_of_numbers
+from tlaverify.infer.grammar.sequences import formulas_of_sequences
+from tlaverify.infer.problem.types import find_typing
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import show
 from tlaverify.systems.read import read_system

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.infer.without_numbers import without_numbers
+from tlaverify.infer.certify.without_numbers import without_numbers
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import show
 from tlaverify.semantics.scope import Defined

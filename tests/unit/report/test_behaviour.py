@@ -9,8 +9,8 @@ from tempfile import TemporaryDirectory
 
 import pytest
 
-from tlaverify.explain.picture import Message, Picture, picture_of
-from tlaverify.explain.trace import find_trace
+from tlaverify.explain.render.picture import Message, Picture, picture_of
+from tlaverify.explain.traces.trace import find_trace
 from tlaverify.infer.question import read_goal
 from tlaverify.report.html.behaviour import behaviour_picture
 from tlaverify.semantics.load import load_module

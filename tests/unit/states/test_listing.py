@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from tlaverify.evaluate.values import FALSE, TRUE, Function, Model
-from tlaverify.explain.trace import search_instance
+from tlaverify.explain.traces.trace import search_instance
 from tlaverify.kernel.term import ref
 from tlaverify.states.problems import NotListed
 from tlaverify.states.tlc.configured import Configured

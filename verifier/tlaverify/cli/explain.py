@@ -137,8 +137,8 @@ def _write_files(flags: ExplainFlags, explained: Sequence[Explanation], console:
     """
     import json
 
-    from tlaverify.explain.itf import itf_object
-    from tlaverify.explain.tlc import tlc_module
+    from tlaverify.explain.render.itf import itf_object
+    from tlaverify.explain.render.tlc import tlc_module
 
     if flags.itf is None and flags.tla is None:
         return

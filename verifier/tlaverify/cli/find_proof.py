@@ -19,10 +19,10 @@ if TYPE_CHECKING:
     from tlaverify.kernel.diagnostic import Diagnostic
     from tlaverify.kernel.sequent import Place
     from tlaverify.obligations.generate import ProofContext
+    from tlaverify.proof_search.find import Attempt
+    from tlaverify.proof_search.prover import Prover
     from tlaverify.schedule.options import Options
     from tlaverify.schedule.worker_pool import WorkerPool
-    from tlaverify.search.find import Attempt
-    from tlaverify.search.prover import Prover
     from tlaverify.session.project import SelectedModule, SelectedTheorem
     from tlaverify.session.standing import Standing
 
@@ -71,10 +71,10 @@ def verify_find(selectors: Sequence[str], flags: FindFlags) -> int:
     from tlaverify.cli.config import UsageProblem
     from tlaverify.cli.prove import caches_of, options_of
     from tlaverify.cli.selected import open_selected
+    from tlaverify.proof_search.prover import Prover
+    from tlaverify.proof_search.put import put_proof
     from tlaverify.schedule.run import asked
     from tlaverify.schedule.worker_pool import WorkerPool
-    from tlaverify.search.prover import Prover
-    from tlaverify.search.put import put_proof
     from tlaverify.session.standing import Standing
 
     if flags.depth < 0:
@@ -169,7 +169,7 @@ class _Search:
 
     def with_rules(self, theorem: ProofContext, depth: int) -> _Sought:
         """Search for a proof, also with induction rules from modules that this one does not extend."""
-        from tlaverify.search.rules import cited_modules, extended, missing_rules
+        from tlaverify.proof_search.rules import cited_modules, extended, missing_rules
 
         names = missing_rules(theorem) if depth and self.step == theorem.id else ()
         other = extended(self.module.path, self.module.roots, theorem, names) if names else None
@@ -189,10 +189,10 @@ class _Search:
         proved: a proof without them is better.
         """
         from tlaverify.cli.config import UsageProblem
+        from tlaverify.proof_search.find import find_proof
+        from tlaverify.proofs.draft import Open
+        from tlaverify.proofs.elaborate import obligations_of_draft
         from tlaverify.schedule.run import asked
-        from tlaverify.search.draft import Open
-        from tlaverify.search.find import find_proof
-        from tlaverify.search.site import obligations_of_draft
         from tlaverify.semantics.program import TheoremUnit
         from tlaverify.session.contexts import grounds_of_proof
 
@@ -253,7 +253,7 @@ def _demand_ptl(theorem: ProofContext) -> None:
 
 
 def _lines(one: _Sought, write: bool) -> Iterator[str]:
-    from tlaverify.search.draft import level_below, lines
+    from tlaverify.proofs.draft import level_below, lines
 
     attempt = one.attempt
     left = attempt.open(one.step)
@@ -276,8 +276,8 @@ def _lines(one: _Sought, write: bool) -> Iterator[str]:
 
 
 def _document(console: Console, diagnostics: Sequence[Diagnostic], sought: Sequence[_Sought]) -> None:
+    from tlaverify.proofs.draft import level_below, lines
     from tlaverify.report.json_report import document_with
-    from tlaverify.search.draft import level_below, lines
 
     console.document(document_with(
         diagnostics,

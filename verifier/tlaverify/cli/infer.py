@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from tlaverify.cli.config import Settings
     from tlaverify.cli.console import Console
     from tlaverify.infer.ask import Answer
-    from tlaverify.infer.check import Checked
+    from tlaverify.infer.certify.check import Checked
     from tlaverify.infer.outcome import Outcome
     from tlaverify.kernel.diagnostic import Diagnostic
 
@@ -96,7 +96,7 @@ def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
     from tlaverify.cli.config import UsageProblem, read_settings
     from tlaverify.cli.console import make_console
     from tlaverify.cli.reports import ENDINGS, PICTURE, formats_of
-    from tlaverify.infer.json_object import answer_object
+    from tlaverify.infer.output.json_object import answer_object
     from tlaverify.kernel.diagnostic import DiagnosticError
     from tlaverify.session.grounds import CONTRADICTORY
 
@@ -167,7 +167,7 @@ def _answers(
     from tlaverify.cli.config import UsageProblem
     from tlaverify.cli.prove import options_of
     from tlaverify.infer.ask import Asker, Question
-    from tlaverify.infer.check import Desk
+    from tlaverify.infer.certify.check import Desk
     from tlaverify.session.prove import Prover
     from tlaverify.session.workspace import Workspace
 
@@ -180,7 +180,7 @@ def _answers(
         numbers = count(1)
 
         def complete(checked: Checked) -> str | None:
-            from tlaverify.search.complete import completed
+            from tlaverify.proof_search.complete import completed
 
             return completed(checked, prover)
 
@@ -209,8 +209,8 @@ def _tell(
     """Print the answer and write the requested files; returns the exit code and the path of the written
     module."""
     from tlaverify.cli.reports import ENDINGS, PICTURE, formats_of
-    from tlaverify.infer.answer_text import answer_lines
     from tlaverify.infer.outcome import False_, Found
+    from tlaverify.infer.output.answer_text import answer_lines
 
     console.status()
     named = ["--property", answer.goal.name] if several > 1 else []
@@ -238,7 +238,7 @@ def _tell(
 
 def _odd(answer: Answer) -> list[Diagnostic]:
     """Warnings that a proof may say less than it seems to."""
-    from tlaverify.explain.idle import idle_actions
+    from tlaverify.explain.vacuity.dead_actions import idle_actions
     from tlaverify.infer.outcome import Found
     from tlaverify.semantics.readings import guesses
     from tlaverify.session.grounds import nothing_satisfies

@@ -12,12 +12,12 @@ from tlaverify.cli.console import Console
 from tlaverify.cli.exits import Exit
 from tlaverify.cli.last_run import circumstances
 from tlaverify.cli.reports import write_report
-from tlaverify.explain.picture import picture_of
-from tlaverify.explain.trace import Trace
+from tlaverify.explain.render.picture import picture_of
+from tlaverify.explain.traces.trace import Trace
+from tlaverify.infer.clauses.sentence import sentence
 from tlaverify.infer.outcome import Found
-from tlaverify.infer.problem import Problem
-from tlaverify.infer.sentence import sentence
-from tlaverify.infer.text import goal_name
+from tlaverify.infer.output.text import goal_name
+from tlaverify.infer.problem.problem import Problem
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.report.proof_graph import Need, Part, ProofGraph
 from tlaverify.report.sequent import sequent_lines

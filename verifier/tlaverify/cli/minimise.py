@@ -13,7 +13,7 @@ from tlaverify.cli.exits import exit_for
 from tlaverify.cli.flags import ProofFlags, with_flags
 
 if TYPE_CHECKING:
-    from tlaverify.explain.needed import Needed
+    from tlaverify.explain.citations.needed import Needed
     from tlaverify.kernel.diagnostic import Diagnostic
     from tlaverify.session.project import SelectedModule
 
@@ -34,7 +34,7 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
     """
     from tlaverify.cli.prove import caches_of, options_of
     from tlaverify.cli.selected import open_selected
-    from tlaverify.explain.needed import needed_citations
+    from tlaverify.explain.citations.needed import needed_citations
     from tlaverify.schedule.worker_pool import WorkerPool
     from tlaverify.session.contexts import contradictory_steps
     from tlaverify.session.spare import ShorterProofs
@@ -93,7 +93,7 @@ command = with_flags(MinimiseFlags, verify_minimise, "SELECTOR", "MODULE, FILE, 
 
 
 def _object(module: SelectedModule, needed: Needed) -> dict[str, object]:
-    from tlaverify.explain.shorten import text_of
+    from tlaverify.explain.citations.shorten import text_of
 
     assert module.info is not None
     source, node = module.info.source, needed.node
@@ -133,8 +133,8 @@ def _write(module: SelectedModule, found: Sequence[Needed]) -> None:
     Raises UsageProblem if the file has changed in the meantime, or cannot be written.
     """
     from tlaverify.cli.config import UsageProblem
-    from tlaverify.explain.needed import with_citations
-    from tlaverify.explain.shorten import shortened
+    from tlaverify.explain.citations.needed import with_citations
+    from tlaverify.explain.citations.shorten import shortened
     from tlaverify.session.module_files import edited, replace_file
     from tlaverify.syntax.parse import parse_module
     from tlaverify.syntax.source import Source, source_of

@@ -13,7 +13,7 @@ from tlaverify.report.transcript import Transcript
 from tlaverify.session.project import Project, open_project
 
 if TYPE_CHECKING:
-    from tlaverify.explain.picture import Picture
+    from tlaverify.explain.render.picture import Picture
 
 ENDINGS = {
     ".html": "html",

@@ -66,7 +66,7 @@ def infer_hints(modules: Sequence[SelectedModule], broken: Sequence[str]) -> lis
     if not broken:
         return []
     from tlaverify.explain.claim import theorem_of
-    from tlaverify.explain.inductive import invariant_to_infer
+    from tlaverify.explain.traces.inductive import invariant_to_infer
 
     out = []
     for module in modules:

@@ -11,8 +11,8 @@ from tlaverify.session.module_files import demand_own, write_own
 
 if TYPE_CHECKING:
     from tlaverify.cli.console import Console
-    from tlaverify.explain.tlc import TlcModule
-    from tlaverify.explain.trace import Trace
+    from tlaverify.explain.render.tlc import TlcModule
+    from tlaverify.explain.traces.trace import Trace
 
 _MODULE_NAME: Final = re.compile(r"[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*\Z")
 
@@ -37,8 +37,8 @@ def write_trace(
     trace: Trace, itf: Path | None, tla: Path | None, console: Console, extended: str = ""
 ) -> None:
     """Write the trace to the requested files.  Raises UsageProblem if this is impossible."""
-    from tlaverify.explain.trace_text import trace_itf
-    from tlaverify.explain.trace_tlc import trace_module
+    from tlaverify.explain.render.trace_text import trace_itf
+    from tlaverify.explain.render.trace_tlc import trace_module
 
     if itf is not None:
         write_file(itf, json.dumps(trace_itf(trace), indent=1, ensure_ascii=False) + "\n")

@@ -14,11 +14,11 @@ from typing import Any, Final
 
 from tlaverify.evaluate.reach import Reach
 from tlaverify.evaluate.values import Value
-from tlaverify.explain.counterexample import Counterexample
-from tlaverify.explain.inductive import read_invariant
-from tlaverify.explain.text import WIDTH
-from tlaverify.explain.trace import LIMIT, Search, find_trace, search_instance
-from tlaverify.explain.trace_text import doubtful_headline, trace_lines, trace_object
+from tlaverify.explain.counterexample.finite_search import Counterexample
+from tlaverify.explain.render.text import WIDTH
+from tlaverify.explain.render.trace_text import doubtful_headline, trace_lines, trace_object
+from tlaverify.explain.traces.inductive import read_invariant
+from tlaverify.explain.traces.trace import LIMIT, Search, find_trace, search_instance
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.term import Symbol
 from tlaverify.semantics.naming import NamesAt

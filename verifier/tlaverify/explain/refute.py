@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.encodings.finite.scope import Scope
-from tlaverify.explain.counterexample import Counterexample, find_counterexample
-from tlaverify.explain.names import shortly_named
-from tlaverify.explain.reading import Reading, read_counterexample
-from tlaverify.explain.text import broken, short_lines
+from tlaverify.explain.counterexample.finite_search import Counterexample, find_counterexample
+from tlaverify.explain.counterexample.names import shortly_named
+from tlaverify.explain.counterexample.reading import Reading, read_counterexample
+from tlaverify.explain.render.text import broken, short_lines
 from tlaverify.kernel.sequent import Obligation
 
 _STEPS: Final = 60_000

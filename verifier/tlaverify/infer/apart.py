@@ -9,7 +9,7 @@ from typing import Final
 
 from tlaverify.evaluate.show import explicit
 from tlaverify.evaluate.values import Value
-from tlaverify.explain.counterexample import Counterexample
+from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.explain.layout import enumerated
 from tlaverify.kernel.term import Symbol
 from tlaverify.states.constants import small_instances

@@ -9,19 +9,19 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
 
-from tlaverify.infer.additions import Additions, open_module
-from tlaverify.infer.check import Desk
+from tlaverify.infer.certify.check import Desk
+from tlaverify.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.infer.listed import Listed, list_small
-from tlaverify.infer.model_assumptions import choices, holds_in_model, model_assumptions
 from tlaverify.infer.model_states import FalseInModel, ModelStates
 from tlaverify.infer.outcome import False_, Found, Outcome, Stuck, is_open
-from tlaverify.infer.problem import Problem
+from tlaverify.infer.premises.missing_assumptions import unsaid
+from tlaverify.infer.premises.model_assumptions import choices, holds_in_model, model_assumptions
+from tlaverify.infer.problem.additions import Additions, open_module
+from tlaverify.infer.problem.problem import Problem
+from tlaverify.infer.problem.types import Typing
 from tlaverify.infer.question import Goal, problem_of, read_goal, typed
-from tlaverify.infer.refusal import TOO_LARGE, NotSearched
 from tlaverify.infer.stages import infer
 from tlaverify.infer.tlc_model import TlcModel, find_model
-from tlaverify.infer.types import Typing
-from tlaverify.infer.unsaid import unsaid
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.term import Term
 from tlaverify.semantics.printing import show

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Final
 
-from tlaverify.explain.trace import Trace, find_trace, search_instance
+from tlaverify.explain.traces.trace import Trace, find_trace, search_instance
 from tlaverify.infer.tlc_model import TlcModel
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.term import Term

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
-from tlaverify.explain.trace import Trace
+from tlaverify.explain.traces.trace import Trace
 from tlaverify.infer.listed import Listed, list_model
 from tlaverify.infer.tlc_model import TlcModel
 from tlaverify.kernel.term import Term, conjunction

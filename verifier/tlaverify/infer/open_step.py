@@ -6,11 +6,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from tlaverify.explain.trace import Trace, breaking_step
+from tlaverify.explain.traces.trace import Trace, breaking_step
 from tlaverify.infer.apart import Apart, apart
-from tlaverify.infer.induction import Induction
-from tlaverify.infer.lemma import Lemma
-from tlaverify.infer.statement import statement
+from tlaverify.infer.clauses.lemma import Lemma
+from tlaverify.infer.clauses.statement import statement
+from tlaverify.infer.cti.oracle import Induction
 from tlaverify.kernel.term import Term
 from tlaverify.states.explore import State
 

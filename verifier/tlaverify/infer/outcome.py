@@ -5,15 +5,15 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TypeAlias
 
-from tlaverify.explain.trace import Trace
+from tlaverify.explain.traces.trace import Trace
 from tlaverify.infer.apart import Apart
-from tlaverify.infer.check import (
+from tlaverify.infer.certify.check import (
     Checked,
 )
-from tlaverify.infer.lemma import Lemma
+from tlaverify.infer.certify.proof import Named
+from tlaverify.infer.clauses.lemma import Lemma
+from tlaverify.infer.learn.reasons import Reason
 from tlaverify.infer.open_step import OpenStep
-from tlaverify.infer.proof import Named
-from tlaverify.infer.reasons import Reason
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Symbol, Term
 

@@ -6,14 +6,14 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
-from tlaverify.infer.finder import Finder
-from tlaverify.infer.instances import Instances, Violated
-from tlaverify.infer.lemma import Lemma
-from tlaverify.infer.problem import Problem
+from tlaverify.infer.clauses.lemma import Lemma
+from tlaverify.infer.clauses.statement import statement
+from tlaverify.infer.learn.finder import Finder
+from tlaverify.infer.learn.proof_graph import Argument
+from tlaverify.infer.learn.written import true_definitions
+from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.question import Goal, problem_of, typed
-from tlaverify.infer.statement import statement
-from tlaverify.infer.support import Argument
-from tlaverify.infer.written import true_definitions
+from tlaverify.infer.samples.instances import Instances, Violated
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import mentions_next, symbols_in
 from tlaverify.kernel.rewrite import conjuncts

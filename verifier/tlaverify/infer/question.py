@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from tlaverify.infer.additions import Additions
-from tlaverify.infer.assumptions import demand_instance
-from tlaverify.infer.counting import without_counting
-from tlaverify.infer.frozen import frozen_facts
-from tlaverify.infer.problem import Problem
-from tlaverify.infer.refusal import NotSearched
-from tlaverify.infer.shapes import read_typing, speaks_of_strings
-from tlaverify.infer.types import Typing, find_typing
+from tlaverify.infer.cti.refusal import NotSearched
+from tlaverify.infer.premises.assumptions import demand_instance
+from tlaverify.infer.premises.types_from_states import read_typing, speaks_of_strings
+from tlaverify.infer.problem.additions import Additions
+from tlaverify.infer.problem.counting import without_counting
+from tlaverify.infer.problem.frozen import frozen_facts
+from tlaverify.infer.problem.problem import Problem
+from tlaverify.infer.problem.types import Typing, find_typing
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.term import Apply, Level, Term, builtin, is_builtin, ref

@@ -8,27 +8,28 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Final
 
-from tlaverify.explain.counterexample import Counterexample
+from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.explain.refute import Refutation
-from tlaverify.explain.trace import find_trace
+from tlaverify.explain.traces.trace import find_trace
 from tlaverify.infer.apart import apart_from_reachable
-from tlaverify.infer.assumptions import demand_instance, false_without, lacking
-from tlaverify.infer.check import (
+from tlaverify.infer.certify.check import (
     Desk,
     check_text,
 )
-from tlaverify.infer.claims import loses_types
-from tlaverify.infer.conditional_types import conditional_types
-from tlaverify.infer.families import has_replicated_logs
-from tlaverify.infer.finder import Finder, needs_lemmas
-from tlaverify.infer.grounds import demand_consistent
-from tlaverify.infer.instances import Instances, Violated
-from tlaverify.infer.kept_types import with_inductive
+from tlaverify.infer.certify.claims import loses_types
+from tlaverify.infer.cti.refusal import NotSearched
+from tlaverify.infer.grammar.families import has_replicated_logs
+from tlaverify.infer.learn.finder import Finder, needs_lemmas
+from tlaverify.infer.learn.sorcar import ShortFinder
+from tlaverify.infer.learn.written import true_definitions
 from tlaverify.infer.outcome import False_, Found, Outcome, Stuck, is_open
-from tlaverify.infer.problem import Problem
-from tlaverify.infer.refusal import NotSearched
-from tlaverify.infer.short_clauses import ShortFinder
-from tlaverify.infer.types import Typing, typing_of
+from tlaverify.infer.premises.assumptions import demand_instance, false_without, lacking
+from tlaverify.infer.premises.conditional_types import conditional_types
+from tlaverify.infer.premises.consistency import demand_consistent
+from tlaverify.infer.premises.kept_types import with_inductive
+from tlaverify.infer.problem.problem import Problem
+from tlaverify.infer.problem.types import Typing, typing_of
+from tlaverify.infer.samples.instances import Instances, Violated
 from tlaverify.infer.with_lemmas import search_and_prove
 from tlaverify.infer.without_search import (
     prove_for_each_state,
@@ -36,7 +37,6 @@ from tlaverify.infer.without_search import (
     prove_with_fewer_types,
     prove_written,
 )
-from tlaverify.infer.written import true_definitions
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.verdict import Refuted, Unknown

@@ -7,7 +7,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
-from tlaverify.infer.check import (
+from tlaverify.infer.certify.check import (
     QUICK,
     Checked,
     Desk,
@@ -17,21 +17,27 @@ from tlaverify.infer.check import (
     is_about_types,
     resumed,
 )
-from tlaverify.infer.claims import claim_of, loses_types, named_parts, with_fewer_types, with_needed_types
-from tlaverify.infer.families import facts_of_families, facts_of_operators
-from tlaverify.infer.finder import Finder
-from tlaverify.infer.labels import join_labels
-from tlaverify.infer.lemma import Lemma
-from tlaverify.infer.of_elements import of_elements
+from tlaverify.infer.certify.claims import (
+    claim_of,
+    loses_types,
+    named_parts,
+    with_fewer_types,
+    with_needed_types,
+)
+from tlaverify.infer.certify.of_elements import of_elements
+from tlaverify.infer.certify.proof import Named
+from tlaverify.infer.certify.unused_assumptions import without_spare
+from tlaverify.infer.certify.without_numbers import without_numbers
+from tlaverify.infer.clauses.lemma import Lemma
+from tlaverify.infer.grammar.families import facts_of_families, facts_of_operators
+from tlaverify.infer.learn.finder import Finder
+from tlaverify.infer.learn.labels import join_labels
+from tlaverify.infer.learn.proof_graph import Argument, argue_by_action
+from tlaverify.infer.learn.reasons import reasons
+from tlaverify.infer.learn.synthesis import Gap
 from tlaverify.infer.open_step import open_step
 from tlaverify.infer.outcome import Found, Stuck
-from tlaverify.infer.problem import Problem
-from tlaverify.infer.proof import Named
-from tlaverify.infer.reasons import reasons
-from tlaverify.infer.search import Gap
-from tlaverify.infer.spare import without_spare
-from tlaverify.infer.support import Argument, argue_by_action
-from tlaverify.infer.without_numbers import without_numbers
+from tlaverify.infer.problem.problem import Problem
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Refuted
 

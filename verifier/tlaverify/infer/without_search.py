@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import Final
 
-from tlaverify.infer.check import (
+from tlaverify.infer.certify.check import (
     QUICK,
     Checked,
     Desk,
@@ -15,15 +15,15 @@ from tlaverify.infer.check import (
     failed_parts,
     is_hopeless,
 )
-from tlaverify.infer.claims import claim_of, loses_types, name_of_goal, named_parts, with_fewer_types
-from tlaverify.infer.few_states import disjunction, few_states
-from tlaverify.infer.names import free_name
+from tlaverify.infer.certify.claims import claim_of, loses_types, name_of_goal, named_parts, with_fewer_types
+from tlaverify.infer.certify.few_states import disjunction, few_states
+from tlaverify.infer.certify.proof import Claim, Named
+from tlaverify.infer.certify.unused_assumptions import without_spare
+from tlaverify.infer.learn.proof_graph import Argument
+from tlaverify.infer.learn.written import lemma_of
 from tlaverify.infer.outcome import Found
-from tlaverify.infer.problem import Problem
-from tlaverify.infer.proof import Claim, Named
-from tlaverify.infer.spare import without_spare
-from tlaverify.infer.support import Argument
-from tlaverify.infer.written import lemma_of
+from tlaverify.infer.problem.fresh_names import unused_name
+from tlaverify.infer.problem.problem import Problem
 from tlaverify.kernel.term import Apply
 
 _FOR_PLAIN: Final = 0.1
@@ -73,7 +73,7 @@ def prove_for_each_state(problem: Problem, desk: Desk) -> Found | None:
     if not states:
         return None
     taken = (*problem.system.module.scope.names, name_of_goal(problem))
-    every = Named(free_name("States", taken), disjunction(tuple(states)))
+    every = Named(unused_name("States", taken), disjunction(tuple(states)))
     goal = Named(name_of_goal(problem), problem.goal, (), bool(problem.name))
     claim = Claim(problem.system, (every, goal), additions=problem.additions, states=states)
     checked = check_proof(claim, replace(desk, effort=_FOR_STATES))

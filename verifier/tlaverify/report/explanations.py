@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from tlaverify.explain.claim import theorem_id
-from tlaverify.explain.condition_text import condition_lines, condition_object
-from tlaverify.explain.json_object import counterexample_object
-from tlaverify.explain.text import WIDTH, reading_lines
+from tlaverify.explain.render.condition_text import condition_lines, condition_object
+from tlaverify.explain.render.json_object import counterexample_object
+from tlaverify.explain.render.text import WIDTH, reading_lines
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Error, Unknown

@@ -10,7 +10,7 @@ from tlaverify.report.proof_graph import ProofGraph
 from tlaverify.report.transcript import Transcript
 
 if TYPE_CHECKING:
-    from tlaverify.explain.picture import Picture
+    from tlaverify.explain.render.picture import Picture
 
 
 def document(

@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING, Final
 
 from lsprotocol import types
 
-from tlaverify.explain.missing import Missing, definitions_around
-from tlaverify.search.decompose import decompositions
-from tlaverify.search.draft import By
-from tlaverify.search.write import has_proof, node_of
+from tlaverify.explain.citations.missing import Missing, definitions_around
+from tlaverify.proof_search.decompose import decompositions
+from tlaverify.proofs.draft import By
+from tlaverify.proofs.write import has_proof, node_of
 from tlaverify.semantics.printing import called
 from tlaverify.semantics.program import TheoremUnit
 from tlaverify.server.apply import edit_of

@@ -7,7 +7,7 @@ from typing import Any
 
 
 def behaviour_text(trace: Mapping[str, Any]) -> str:
-    """The text for a trace from ``explain.trace_text.trace_object``.
+    """The text for a trace from ``explain.render.trace_text.trace_object``.
 
     Each state lists all variables; ``*`` marks those that the step has changed.
     """

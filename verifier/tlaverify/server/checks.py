@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Final
 
-from tlaverify.explain.missing import Missing, first_hints
+from tlaverify.explain.citations.missing import Missing, first_hints
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.schedule.portfolio import probing

@@ -6,11 +6,11 @@ from collections.abc import Mapping, Sequence
 
 from lsprotocol import types
 
-from tlaverify.explain.missing import Missing
+from tlaverify.explain.citations.missing import Missing
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.obligations.generate import ProofContext
-from tlaverify.search.write import node_of
+from tlaverify.proofs.write import node_of
 from tlaverify.semantics.program import TheoremUnit
 from tlaverify.server.merge import changed_parts
 from tlaverify.server.names import Word

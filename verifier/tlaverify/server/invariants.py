@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Final
 
-from tlaverify.infer.inside import proof_inside
+from tlaverify.infer.certify.inside import proof_inside
 from tlaverify.kernel.term import Apply, Kind, Term, is_builtin
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.semantics.program import TheoremUnit

@@ -7,18 +7,18 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from tlaverify.obligations.generate import ProofContext
+from tlaverify.proof_search.citations import Sufficient, cite
+from tlaverify.proof_search.decompose import decompositions
+from tlaverify.proof_search.facts import citable_facts
+from tlaverify.proof_search.find import find_proof
+from tlaverify.proof_search.minimisation import Minimiser
+from tlaverify.proof_search.problem import Problem
+from tlaverify.proof_search.prover import OutOfBudget
+from tlaverify.proof_search.prover import Prover as Searcher
+from tlaverify.proofs.draft import Draft, Open, level_below, replaced
+from tlaverify.proofs.elaborate import obligations_of_draft
+from tlaverify.proofs.write import node_of, with_proof
 from tlaverify.schedule.run import Goal
-from tlaverify.search.citations import Sufficient, cite
-from tlaverify.search.decompose import decompositions
-from tlaverify.search.draft import Draft, Open, level_below, replaced
-from tlaverify.search.facts import citable_facts
-from tlaverify.search.find import find_proof
-from tlaverify.search.minimisation import Minimiser
-from tlaverify.search.problem import Problem
-from tlaverify.search.prover import OutOfBudget
-from tlaverify.search.prover import Prover as Searcher
-from tlaverify.search.site import obligations_of_draft
-from tlaverify.search.write import node_of, with_proof
 from tlaverify.semantics.program import TheoremUnit
 from tlaverify.server.state import ModuleState
 from tlaverify.session.contexts import grounds_of_proof
@@ -76,7 +76,7 @@ def found_proof(state: ModuleState, theorem: ProofContext, step: str, depth: int
 
 
 def decomposed(state: ModuleState, theorem: ProofContext, step: str, title: str) -> Proposal:
-    """Decompose a step or theorem by the method of ``search.decompose`` with this title.
+    """Decompose a step or theorem by the method of ``proof_search.decompose`` with this title.
 
     A part is proved if citations suffice for it; else it stays open.
     """
@@ -140,8 +140,8 @@ def shorter_proofs(state: ModuleState, theorem: ProofContext) -> Proposal:
     """Remove unneeded citations from a theorem's proof; a second run confirms the result."""
 
     def work(prover: Prover, token: Cancellation, told: Callable[[str], None]) -> str:
-        from tlaverify.explain.needed import needed_citations
-        from tlaverify.explain.shorten import shortened
+        from tlaverify.explain.citations.needed import needed_citations
+        from tlaverify.explain.citations.shorten import shortened
 
         snapshot = state.snapshot
         assert snapshot is not None and snapshot.program is not None

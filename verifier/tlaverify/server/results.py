@@ -6,7 +6,7 @@ from collections import OrderedDict
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Final
 
-from tlaverify.explain.missing import Missing
+from tlaverify.explain.citations.missing import Missing
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Proved
 from tlaverify.schedule.cache import Cache

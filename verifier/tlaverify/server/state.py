@@ -8,7 +8,7 @@ from enum import StrEnum
 from pathlib import Path
 
 from tlaverify.audit.dependencies import DependencyGraph, OpenFact
-from tlaverify.explain.missing import Missing
+from tlaverify.explain.citations.missing import Missing
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Cited, Obligation
 from tlaverify.kernel.verdict import Omitted, Proved

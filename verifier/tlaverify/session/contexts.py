@@ -93,7 +93,7 @@ def grounds_of_proof(
 
     obligations  the proof's obligations; ``results`` are their results.
     """
-    from tlaverify.explain.absurd import context_of_theorem
+    from tlaverify.explain.vacuity.contradiction import context_of_theorem
 
     context = context_of_theorem(theorem, f"{info.name}!{theorem.id}", obligations, _assumed(info))
     if context is None:
@@ -150,7 +150,7 @@ def contradictory_steps(
 
     Returns the diagnostics that name these facts, by the ids of the obligations.
     """
-    from tlaverify.explain.absurd import context_of_step
+    from tlaverify.explain.vacuity.contradiction import context_of_step
 
     units = _theorems(module)
     contexts = {}
@@ -173,7 +173,7 @@ def proves_anything(
 
     They do if they are contradictory, or if they imply that the goal's subject does not exist.
     """
-    from tlaverify.explain.absurd import context_of_step, of_anything
+    from tlaverify.explain.vacuity.contradiction import context_of_step, of_anything
 
     unit = _theorems(module).get("!".join(obligation.step.split("!")[:2]))
     context = None if unit is None else context_of_step(unit, obligation)
@@ -193,7 +193,7 @@ def _theorems(module: SelectedModule):  # type: ignore[no-untyped-def]
 
 def _contexts(module: SelectedModule) -> Iterator[tuple[str, Obligation]]:
     """Each theorem's id with the context of its assumptions; theorems without assumptions are skipped."""
-    from tlaverify.explain.absurd import context_of_theorem
+    from tlaverify.explain.vacuity.contradiction import context_of_theorem
 
     units = _theorems(module)
     if module.info is None or not units:

@@ -12,12 +12,12 @@ from tlaverify.schedule.run import asked
 from tlaverify.session.standing import Standing
 
 if TYPE_CHECKING:  # most of it is needed only if something fails
+    from tlaverify.explain.citations.missing import Missing
+    from tlaverify.explain.citations.stuttering import Stuttering
     from tlaverify.explain.claim import ClaimSearch
-    from tlaverify.explain.condition import Condition
-    from tlaverify.explain.counterexample import Counterexample
-    from tlaverify.explain.missing import Missing
-    from tlaverify.explain.reading import Reading
-    from tlaverify.explain.stuttering import Stuttering
+    from tlaverify.explain.conditions.condition import Condition
+    from tlaverify.explain.counterexample.finite_search import Counterexample
+    from tlaverify.explain.counterexample.reading import Reading
     from tlaverify.kernel.sequent import Obligation
     from tlaverify.schedule.options import Options
     from tlaverify.schedule.result import Result
@@ -70,7 +70,7 @@ class Explainer:
 
     def quickly(self, obligation: Obligation, result: Result) -> Missing | None:
         """A single citation that makes an unknown obligation provable, if one of the nearest does."""
-        from tlaverify.explain.missing import first_hints
+        from tlaverify.explain.citations.missing import first_hints
         from tlaverify.kernel.verdict import Unknown
 
         if not isinstance(result.verdict, Unknown):
@@ -79,9 +79,9 @@ class Explainer:
 
     def refuted(self, obligation: Obligation, result: Result) -> Explanation:
         """The explanation with a counterexample, if there is one."""
-        from tlaverify.explain.counterexample import find_counterexample
-        from tlaverify.explain.names import shortly_named
-        from tlaverify.explain.reading import read_counterexample
+        from tlaverify.explain.counterexample.finite_search import find_counterexample
+        from tlaverify.explain.counterexample.names import shortly_named
+        from tlaverify.explain.counterexample.reading import read_counterexample
         from tlaverify.explain.refute import Refutation
         from tlaverify.kernel.verdict import Refuted
 
@@ -156,9 +156,9 @@ class Explainer:
 
     def _conditioned(self, one: Explanation) -> Explanation:
         """Add the missing citations; if there are none, the condition under which the obligation fails."""
-        from tlaverify.explain.condition import Provers, find_condition
-        from tlaverify.explain.missing import may_be_missing, missing_citations
-        from tlaverify.explain.stuttering import left_out_stuttering
+        from tlaverify.explain.citations.missing import may_be_missing, missing_citations
+        from tlaverify.explain.citations.stuttering import left_out_stuttering
+        from tlaverify.explain.conditions.condition import Provers, find_condition
 
         def proved_at_length(obligations: Sequence[Obligation]) -> list[bool]:
             options = replace(self._options, fail_fast=False)

@@ -49,14 +49,14 @@ def find_grounds(
     contexts: Sequence[Obligation], options: Options, pool: WorkerPool | None, work: Mapping[str, float],
     alone: Callable[[Obligation], Obligation | None] | None = None,
 ) -> dict[str, Grounds]:
-    """Check each context, an obligation ``facts |- FALSE`` (``explain.absurd``); the grounds by its id.
+    """Check each context, an obligation ``facts |- FALSE`` (``contradiction``); the grounds by its id.
 
     work   by the same ids, the nominal seconds of the proof's hardest step; 0 if not known.
-    alone  reduces a context to the assumptions of modules; by default ``explain.absurd.assumptions_of``.
+    alone  reduces a context to the assumptions of modules; by default ``contradiction.assumptions_of``.
 
     Raises KeyboardInterrupt.
     """
-    from tlaverify.explain.absurd import assumptions_of
+    from tlaverify.explain.vacuity.contradiction import assumptions_of
 
     out: dict[str, Grounds] = {}
     assumed: dict[str, Obligation] = {}
@@ -125,7 +125,7 @@ def ask_quickly(
     contexts: Sequence[Obligation], options: Options, pool: WorkerPool | None
 ) -> dict[str, Result]:
     """Try to derive FALSE from each context with a small budget.  Returns the results by id."""
-    from tlaverify.explain.absurd import ABSURD
+    from tlaverify.explain.vacuity.contradiction import ABSURD
     from tlaverify.schedule.portfolio import probing
     from tlaverify.schedule.run import asked
 

@@ -43,8 +43,8 @@ def hint_lines(
         asked = [o for o in asked if o.unused_assumptions][:_MOST_OWN]
         if not asked:
             return []
-    from tlaverify.explain.missing import first_hints
-    from tlaverify.explain.stuttering import left_out_stuttering
+    from tlaverify.explain.citations.missing import first_hints
+    from tlaverify.explain.citations.stuttering import left_out_stuttering
     from tlaverify.schedule.portfolio import probing
     from tlaverify.schedule.run import asked as ask
     from tlaverify.session.recursion import unused_equations
@@ -81,7 +81,7 @@ def trace_hints(run: Run, modules: Sequence[SelectedModule]) -> list[str]:
     if run.interrupted or run.stopped or not failed:
         return []
     from tlaverify.explain.claim import search_claim, theorem_of
-    from tlaverify.explain.trace_text import trace_headline
+    from tlaverify.explain.render.trace_text import trace_headline
 
     found: dict[TheoremUnit, ModuleInfo] = {}
     for module in modules:

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
 
 def with_idle_actions(batch: Sequence[SelectedModule]) -> list[SelectedModule]:
-    """The modules, with a note for each idle action (``explain.idle``).
+    """The modules, with a note for each idle action (``explain.vacuity.dead_actions``).
 
     Only specifications in a selected theorem ``Spec => []P`` are checked.  If several modules use the same
     specification, it is checked once.
@@ -21,7 +21,7 @@ def with_idle_actions(batch: Sequence[SelectedModule]) -> list[SelectedModule]:
     known: dict[object, tuple[Diagnostic, ...]] = {}
 
     def notes(system: TransitionSystem) -> tuple[Diagnostic, ...]:
-        from tlaverify.explain.idle import idle_actions
+        from tlaverify.explain.vacuity.dead_actions import idle_actions
 
         key = system.init, system.next, tuple(action.place for action in system.actions)
         if key not in known:

@@ -1,4 +1,4 @@
-"""Find citations that proofs do not need: the workers answer the questions of ``explain.needed``."""
+"""Find citations that proofs do not need: the workers answer the questions of ``citations.needed``."""
 
 from __future__ import annotations
 

@@ -52,7 +52,7 @@ class Scope:
     steps       the largest number of ground formulas.
     descending  whether CHOOSE takes the last value instead of the first, as in ``evaluate.Interpretation``.
 
-    Models of exact queries suggest further values (``explain.models``):
+    Models of exact queries suggest further values (``explain.counterexample.models``):
 
     numbers     additional integers.
     sizes       for single constants, the number of elements of a set, or the value of a number that is an

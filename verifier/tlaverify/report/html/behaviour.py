@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from tlaverify.explain.picture import Message, Picture, Row
+from tlaverify.explain.render.picture import Message, Picture, Row
 from tlaverify.report.html.frame import footer, resource, whole_page
 from tlaverify.report.html.markup import Html, tag
 from tlaverify.report.html.words import badge

@@ -1,0 +1,31 @@
+"""Steps that nothing cites are removed from a found proof."""
+
+from __future__ import annotations
+
+from tlaverify.proof_search.unused_steps import without_unused_steps
+from tlaverify.proofs.draft import OBVIOUS, By, Draft, Open, Step, Steps, lines
+
+
+def proof(last: Draft) -> Steps:
+    inner = Steps((Step("1", "D", By(("<1>2",))), Step("", "QED", By(("<2>1",)))))
+    return Steps((
+        Step("1", "A", OBVIOUS), Step("2", "B", OBVIOUS), Step("3", r"PICK x \in S : TRUE", OBVIOUS),
+        Step("4", "C", inner), Step("", "QED", last),
+    ))
+
+
+def test_the_others_are_numbered_anew() -> None:
+    text = " ".join(line.strip() for line in lines(without_unused_steps(proof(By(("<1>4",))), 1)))
+    assert text == (
+        r"<1>1. B OBVIOUS <1>2. PICK x \in S : TRUE OBVIOUS "
+        "<1>3. C <2>1. D BY <1>1 <2> QED BY <2>1 <1> QED BY <1>3"
+    )
+
+
+def test_an_open_step_may_need_any_of_them() -> None:
+    assert without_unused_steps(proof(Open()), 1) == proof(Open())
+
+
+def test_a_lone_qed_becomes_the_proof() -> None:
+    draft = Steps((Step("1", "A", OBVIOUS), Step("", "QED", By(("Lemma",)))))
+    assert without_unused_steps(draft, 1) == By(("Lemma",))

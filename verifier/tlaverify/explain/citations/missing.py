@@ -1,0 +1,299 @@
+"""Suggest uncited facts and definitions with which a step can be proved.
+
+Usually a single citation is missing.  So each addition is first tried alone, then all together.  From a
+successful set, the unneeded additions are removed.  Facts with the same name are cited together.
+
+All queries have the small budget ``QUICK``, which counts solver resources.  The result is only a suggestion;
+the step's verdict does not change.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Final
+
+from tlaverify.evaluate.evaluate import truth
+from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.sequent import Hypothesis, Obligation
+from tlaverify.kernel.term import Kind, Level, Symbol, Term
+from tlaverify.obligations.replace import terms_of
+from tlaverify.schedule.options import Options
+from tlaverify.semantics.printing import called
+
+Prover = Callable[[Sequence[Obligation]], Sequence[bool]]
+"""Whether each obligation is proved, in the order given."""
+
+Judge = Callable[[Obligation, Sequence[Hypothesis]], Mapping[Hypothesis, str]]
+"""Reports problems with facts that were added to an obligation, such as "refuted" or "omitted"."""
+
+_NEVER: Final = ("refuted", "contradictory")
+_ROUNDS: Final = 4
+
+QUICK: Final = Options(portfolio="probe")
+"""The options for one query.  Most additions that help are found at once, and most others fail at once."""
+
+_MOST: Final = 60
+_CHUNK: Final = 12
+
+
+@dataclass(frozen=True, slots=True)
+class Missing:
+    """Facts and definitions with which the step's proof succeeds.
+
+    unproved  the facts that are not proved themselves, with their states: ``(("Left", "omitted"),)``.
+    own       the facts that are assumptions of the step itself or of an enclosing step.
+    """
+
+    facts: tuple[str, ...]
+    definitions: tuple[str, ...]
+    unproved: tuple[tuple[str, str], ...] = ()
+    own: tuple[str, ...] = ()
+
+    def text(self) -> str:
+        """The citation to add: ``TypeOK DEF Send``."""
+        words = ", ".join(self.facts)
+        if self.definitions:
+            words += (" " if words else "") + "DEF " + ", ".join(self.definitions)
+        return words
+
+    def advice(self, step: str = "it") -> str:
+        """The suggestion as a sentence: ``it is proved with this cited too, add: Left (but Left is
+        omitted)``.
+
+        For a step's own assumptions: ``the assumptions of <1>a are not used: cite <1>a``.
+        """
+        if self.own:
+            alone = self.facts == self.own and not self.definitions
+            more = "" if alone else f"; {step} is proved with these cited too: {self.text()}"
+            where = "" if step == "it" else f"{step}: "
+            return f"{where}{said_unused(self.own)}{more}"
+        these = "this" if len(self.facts) + len(self.definitions) == 1 else "these"
+        but = ", ".join(f"{name} is {state}" for name, state in self.unproved)
+        return f"{step} is proved with {these} cited too, add: {self.text()}{f' (but {but})' if but else ''}"
+
+
+def said_unused(names: Iterable[str]) -> str:
+    """The sentence ``the assumptions of <1>a are not used: cite <1>a``."""
+    steps = list(dict.fromkeys(names))
+    return f"the assumptions of {' and '.join(steps)} are not used: cite {', '.join(steps)}"
+
+
+Addition = Hypothesis | Symbol
+"""A fact to cite, or an operator whose definition to expand."""
+
+
+def missing_citations(obligation: Obligation, proved: Prover, judge: Judge | None = None) -> Missing | None:
+    """A small set of uncited facts and definitions with which the obligation is proved, or None.
+
+    judge  if given, facts that it calls refuted or contradictory are excluded, and the search continues.
+    """
+    for _ in range(_ROUNDS):
+        near, far, reached = definitions_around(with_additions(obligation, obligation.unused_assumptions))
+        facts = _facts(obligation, reached)
+        pool: list[Addition] = [*near, *facts[: _MOST - len(near)], *far]
+        found = _single(obligation, pool[:_MOST], proved) or _several(obligation, near, far, facts, proved)
+        if found is None:
+            return None
+        amiss = _amiss(obligation, found, judge)
+        if not _never(amiss):
+            return _named(found, amiss, obligation)
+        obligation = _without(obligation, _never(amiss))
+    return None
+
+
+def _amiss(
+    obligation: Obligation, found: Sequence[Addition], judge: Judge | None
+) -> Mapping[Hypothesis, str]:
+    own = obligation.unused_assumptions  # these need no proof, and may contradict each other
+    facts = [a for a in found if isinstance(a, Hypothesis) and a not in own]
+    return judge(with_additions(obligation, found), facts) if judge is not None and facts else {}
+
+
+def _never(amiss: Mapping[Hypothesis, str]) -> frozenset[Hypothesis]:
+    return frozenset(fact for fact, state in amiss.items() if state in _NEVER)
+
+
+def _without(obligation: Obligation, facts: frozenset[Hypothesis]) -> Obligation:
+    """The obligation without these facts in scope."""
+    return replace(
+        obligation,
+        hidden=tuple(h for h in obligation.hidden if h not in facts),
+        around=tuple(h for h in obligation.around if h not in facts),
+    )
+
+
+def may_be_missing(obligation: Obligation, found: Counterexample | None) -> bool:
+    """Whether an uncited fact may exclude the counterexample.
+
+    A definition cannot, because all of them are expanded in it.
+    """
+    if found is None:
+        return True
+    meaning = interpretation_of(found, obligation)
+    return any(
+        h.name and not (isinstance(h.statement, Term) and truth(h.statement, meaning) is True)
+        for h in obligation.unused
+    )
+
+
+def first_hints(
+    obligations: Sequence[Obligation], proved: Prover, judge: Judge | None = None, most: int = _CHUNK
+) -> dict[str, Missing]:
+    """For each obligation, by id, the first candidate with which it is proved.
+
+    ``proved`` is called once for all candidates.  A candidate with a step's own assumptions and definitions
+    is minimised by further calls.
+
+    judge  as for ``missing_citations``.
+    most   the largest number of candidates for each obligation.
+    """
+    tries: list[tuple[Obligation, list[Addition]]] = []
+    for obligation in obligations:
+        near, _, reached = definitions_around(obligation)
+        own: list[Addition] = [*obligation.unused_assumptions]
+        few = _CHUNK // 2
+        facts = _facts(obligation, reached)[: _CHUNK - min(few, len(near))]
+        others = _by_name([*near[:few], *(f for f in facts if f not in own)])
+        tries += [(obligation, lot) for lot in [*_lots_of_own(obligation, own), *others][:most]]
+    out: dict[str, Missing] = {}
+    answers = proved([with_additions(o, lot) for o, lot in tries]) if tries else ()
+    for (obligation, lot), ok in zip(tries, answers, strict=True):
+        if ok and obligation.id not in out:
+            enough = fewest(obligation, lot, proved) if any(isinstance(a, Symbol) for a in lot[1:]) else lot
+            amiss = _amiss(obligation, enough, judge)
+            if not _never(amiss):
+                out[obligation.id] = _named(enough, amiss, obligation)
+    return out
+
+
+def _lots_of_own(obligation: Obligation, own: list[Addition]) -> list[list[Addition]]:
+    """The unused assumptions of each enclosing step, all of them together, and these with the definitions
+    they mention."""
+    if not own:
+        return []
+    lots = _by_name(own)
+    opened = definitions_around(with_additions(obligation, own))[0]
+    return [*lots, *([own] if len(lots) > 1 else []), *([[*own, *opened]] if opened else [])]
+
+
+def _named(
+    found: Sequence[Addition], amiss: Mapping[Hypothesis, str], obligation: Obligation
+) -> Missing:
+    return Missing(
+        tuple(dict.fromkeys(a.name for a in found if isinstance(a, Hypothesis))),
+        tuple(called(a, obligation.names) for a in found if isinstance(a, Symbol)),
+        tuple(dict.fromkeys((fact.name, state) for fact, state in amiss.items())),
+        tuple(dict.fromkeys(h.name for h in obligation.unused_assumptions if h in found)),
+    )
+
+
+def _single(obligation: Obligation, pool: Sequence[Addition], proved: Prover) -> list[Addition] | None:
+    """The first addition that suffices alone; a few are tried at a time."""
+    lots = _by_name(pool)
+    for start in range(0, len(lots), _CHUNK):
+        some = lots[start : start + _CHUNK]
+        for lot, ok in zip(some, proved([with_additions(obligation, lot) for lot in some]), strict=True):
+            if ok:
+                return lot
+    return None
+
+
+def _by_name(pool: Iterable[Addition]) -> list[list[Addition]]:
+    """The additions that are cited together: a definition, or all facts with the same name."""
+    lots: dict[Addition | str, list[Addition]] = {}
+    for addition in pool:
+        lots.setdefault(addition.name if isinstance(addition, Hypothesis) else addition, []).append(addition)
+    return list(lots.values())
+
+
+def _several(
+    obligation: Obligation, near: Sequence[Symbol], far: Sequence[Symbol], facts: Sequence[Hypothesis],
+    proved: Prover,
+) -> list[Addition] | None:
+    """Additions that suffice together: the first successful one of a few large sets, without what is not
+    needed."""
+    lots: list[list[Addition]] = [
+        [*near], [*facts], [*near, *facts], [*near, *far], [*near, *far, *facts]
+    ]
+    lots = [lot for i, lot in enumerate(lots) if len(lot) > 1 and lot not in lots[:i]]
+    for lot, enough in zip(lots, proved([with_additions(obligation, lot) for lot in lots]), strict=True):
+        if enough:
+            return fewest(obligation, lot, proved)
+    return None
+
+
+def fewest(obligation: Obligation, pool: list[Addition], proved: Prover) -> list[Addition]:
+    """Remove additions that are not needed: first halves of the set, then quarters, and so on."""
+    kept, size = pool, len(pool) // 2
+    while size:
+        parts = [kept[i : i + size] for i in range(0, len(kept), size)]
+        tries = [[a for a in kept if a not in part] for part in parts]
+        answers = proved([with_additions(obligation, t) for t in tries])
+        spare = [a for part, ok in zip(parts, answers, strict=True) if ok for a in part]
+        rest = [a for a in kept if a not in spare]
+        if spare and rest and proved([with_additions(obligation, rest)])[0]:
+            kept = rest
+        elif spare:
+            kept = next(t for t, ok in zip(tries, answers, strict=True) if ok)
+            continue
+        size = min(size // 2, len(kept) // 2) if size > 1 else 0
+    return kept
+
+
+def with_additions(obligation: Obligation, additions: Sequence[Addition]) -> Obligation:
+    """The obligation with additional usable facts and visible definitions."""
+    symbols = frozenset(a for a in additions if isinstance(a, Symbol))
+    facts = tuple(a for a in additions if isinstance(a, Hypothesis))
+    return replace(
+        obligation,
+        hypotheses=(*map(_cited, facts), *obligation.hypotheses),
+        hidden=tuple(h for h in obligation.hidden if h not in facts),
+        around=tuple(h for h in obligation.around if h not in facts),
+        visible=obligation.visible | symbols,
+    )
+
+
+def _cited(fact: Hypothesis) -> Hypothesis:
+    """The fact as a hypothesis when it is cited.  Theorems and assumptions of modules hold in all states."""
+    return fact if fact.name.startswith("<") else replace(fact, necessitable=True, under=Level.CONSTANT)
+
+
+def _facts(obligation: Obligation, reached: set[Symbol]) -> list[Hypothesis]:
+    """The unused facts, the most relevant first: steps of the proof from the last one, then facts of modules.
+
+    Facts of modules are left out if they share no symbol with the obligation.
+    """
+    steps = [h for h in reversed(obligation.unused) if h.name.startswith("<")]
+    others = [
+        h for h in reversed(obligation.unused) if h.name and not h.name.startswith("<")
+        and any(s in reached and s.kind in (Kind.DEFINED, Kind.CONSTANT, Kind.VARIABLE)
+                for term in terms_of([h.statement]) for s in symbols_in(term))
+    ]
+    return [*steps, *sorted(others, key=lambda h: not h.is_assumption)]
+
+
+def definitions_around(obligation: Obligation) -> tuple[list[Symbol], list[Symbol], set[Symbol]]:
+    """The invisible definitions with a name here, and all symbols that the obligation uses.
+
+    The first list has the definitions that the obligation mentions, the second those that these mention.
+    """
+    near: dict[Symbol, None] = {}
+    far: dict[Symbol, None] = {}
+    seen: set[Symbol] = set()
+    stated = (obligation.goal, *(h.statement for h in obligation.hypotheses))
+    todo = [(s, True) for term in terms_of(stated) for s in symbols_in(term)]
+    while todo:
+        symbol, direct = todo.pop(0)
+        if symbol in seen:
+            continue
+        seen.add(symbol)
+        definition = obligation.definitions.get(symbol)
+        if symbol.kind is not Kind.DEFINED or definition is None:
+            continue
+        if symbol not in obligation.visible and called(symbol, obligation.names):
+            (near if direct else far)[symbol] = None
+            direct = False
+        todo.extend((s, direct) for s in symbols_in(definition.body))
+    return list(near), list(far), seen

@@ -1,0 +1,99 @@
+"""Determine which action a step took, and with which parameters."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from tlaverify.evaluate.frames import Env, Frame
+from tlaverify.evaluate.machine import Machine
+from tlaverify.evaluate.values import Undefined, Value
+from tlaverify.explain.counterexample.blame import rows
+from tlaverify.kernel.mentions import mentions_next
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Term, is_builtin
+
+STUTTERING: Final = "a stuttering step"
+
+
+@dataclass(frozen=True, slots=True)
+class Action:
+    """An action with its arguments, such as ``Phase2b(a2)``, and witnesses for its existential
+    quantifiers."""
+
+    name: str
+    arguments: tuple[Value | None, ...] = ()
+    witnesses: tuple[tuple[str, Value], ...] = ()
+
+
+def action_taken(machine: Machine, facts: Sequence[Term], frame: Frame) -> Action | None:
+    """The innermost named action that is TRUE of the step; None if there is none."""
+    for fact in facts:
+        found = _taken(machine, fact, {}, frame, None, 0)
+        if found is not None:
+            return found
+    return None
+
+
+def _taken(
+    machine: Machine, term: Term, env: Env, frame: Frame, best: Action | None, depth: int
+) -> Action | None:
+    """Follow the disjuncts, witnesses and definitions that are TRUE."""
+    if depth > 30 or machine.truth(term, env, frame) is not True:
+        return None
+    if isinstance(term, Bind) and term.binder is Binder.EXISTS:
+        return _instance(machine, term, env, frame, best, depth)
+    if isinstance(term, Let):
+        return _taken(machine, term.body, machine.opened(term, env), frame, best, depth + 1)
+    if not isinstance(term, Apply):
+        return best
+    if term.op.kind is Kind.DEFINED and term.op in machine.definitions:
+        definition = machine.definitions[term.op]
+        if not mentions_next(definition.body, machine.definitions):
+            return None
+        own = _named(machine, term, env, frame)
+        opened = machine.arguments(definition.params, term.args, env)
+        return _taken(machine, definition.body, opened, frame, own, depth + 1) or own
+    if is_builtin(term, "\\/"):
+        for part in term.args:
+            found = _taken(machine, part, env, frame, best, depth + 1)
+            if found is not None:
+                return found
+        return best
+    if is_builtin(term, "/\\") and term.args:
+        return _conjunction(machine, term, env, frame, best, depth)
+    if is_builtin(term, "[]_"):
+        return _taken(machine, term.args[0], env, frame, None, depth + 1) or Action(STUTTERING)
+    return best
+
+
+def _conjunction(
+    machine: Machine, term: Apply, env: Env, frame: Frame, best: Action | None, depth: int
+) -> Action | None:
+    """Inside a named action, conjuncts only add witnesses.  Otherwise one of them may be a named action."""
+    for part in term.args:
+        if best is None:
+            found = _taken(machine, part, env, frame, None, depth + 1)
+            if found is not None:
+                return found
+        elif isinstance(part, Bind) and part.binder is Binder.EXISTS:
+            best = _taken(machine, part, env, frame, best, depth + 1) or best
+    return best
+
+
+def _instance(
+    machine: Machine, term: Bind, env: Env, frame: Frame, best: Action | None, depth: int
+) -> Action | None:
+    for inner in rows(machine, term, env, frame):
+        if machine.truth(term.body, inner, frame) is not True:
+            continue
+        if best is not None and mentions_next(term, machine.definitions):
+            chosen = tuple((b.symbol.name, v) for b in term.bounds if isinstance(v := inner[b.symbol], Value))
+            best = Action(best.name, best.arguments, (*best.witnesses, *chosen))
+        return _taken(machine, term.body, inner, frame, best, depth + 1)
+    return best
+
+
+def _named(machine: Machine, term: Apply, env: Env, frame: Frame) -> Action:
+    found = [machine.value(a, env, frame) for a in term.args]
+    return Action(term.op.name, tuple(None if isinstance(v, Undefined) else v for v in found))

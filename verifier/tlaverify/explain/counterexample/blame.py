@@ -1,0 +1,222 @@
+"""Find the smallest false part of a formula, and the values that make it false."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+from itertools import chain, islice, product
+from typing import Final
+
+from tlaverify.evaluate import compare
+from tlaverify.evaluate.frames import Env, Frame, Thunk
+from tlaverify.evaluate.machine import Machine
+from tlaverify.evaluate.values import Boolean, LazySet, Undefined, Value
+from tlaverify.evaluate.work import Work
+from tlaverify.explain.counterexample.misfit import misfit
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Term, is_builtin, is_builtin_of
+
+_DEEPEST: Final = 40
+_MOST_PARTS: Final = 6
+_MOST_ROWS: Final = 50_000
+_FURTHEST: Final = 1_000
+
+
+@dataclass(frozen=True, slots=True)
+class Reason:
+    """A formula on the path from the goal to its smallest false part.
+
+    values    the values of its bound variables.
+    primed    whether the formula is about the next state.
+    holds     whether the formula is TRUE, because it occurs under a negation; else it is FALSE.
+    note      an additional explanation, if there is one.
+    culprit   the element that the note is about, if any.
+    parts     for the last reason, the values of its subexpressions.
+    conjunct  whether it is one of several conjuncts.
+    each      for the last reason, if it is a disjunction: why each disjunct is false.
+    """
+
+    term: Term
+    values: tuple[tuple[str, Value], ...]
+    primed: bool
+    holds: bool = False
+    note: str = ""
+    culprit: Value | None = None
+    parts: tuple[tuple[Term, Value], ...] = ()
+    conjunct: bool = False
+    each: tuple[tuple[Term, Reason], ...] = ()
+
+
+def why_false(machine: Machine, goal: Term, frame: Frame) -> list[Reason]:
+    """The path from the goal to its smallest false part, one reason for each level."""
+    return list(_Trace(machine).follow(goal, {}, frame, False, False, 0))
+
+
+@dataclass(frozen=True, slots=True)
+class _Trace:
+    machine: Machine
+
+    def follow(
+        self, term: Term, env: Env, frame: Frame, primed: bool, holds: bool, depth: int,
+        conjunct: bool = False,
+    ) -> Iterator[Reason]:
+        """The path from a formula that is FALSE, or TRUE if ``holds`` is set."""
+        here = Reason(term, bound_values(self.machine, term, env, frame), primed, holds, conjunct=conjunct)
+        step = None if depth > _DEEPEST else self._below(term, env, frame, primed, holds)
+        if step is None:
+            yield self._last(here, term, env, frame, depth)
+            return
+        shown, part, inner, then, later, wanted = step
+        if shown:
+            yield here
+        chosen = is_builtin(term, "/\\") or (conjunct and not shown)
+        yield from self.follow(part, inner, then, later, wanted, depth + 1, chosen)
+
+    def _below(
+        self, term: Term, env: Env, frame: Frame, primed: bool, holds: bool
+    ) -> tuple[bool, Term, Env, Frame, bool, bool] | None:
+        """The subformula that determines the truth value.  The first component says whether to show the
+        whole formula, too."""
+        m = self.machine
+        if isinstance(term, Bind):
+            return self._instance(term, env, frame, primed, holds)
+        if isinstance(term, Let):
+            return False, term.body, m.opened(term, env), frame, primed, holds
+        if not isinstance(term, Apply):
+            return None
+        if term.op.kind is Kind.DEFINED:
+            definition = m.definitions.get(term.op)
+            if definition is None or definition.recursive or (holds and term.args):
+                return None
+            inner = m.arguments(definition.params, term.args, env)
+            return True, definition.body, inner, frame, primed, holds
+        if is_builtin(term, "~"):
+            return True, term.args[0], env, frame, primed, not holds
+        if is_builtin(term, "'") and frame.following is not None:
+            return False, term.args[0], env, frame.following, True, holds
+        if is_builtin(term, "=>") and not holds:
+            return True, term.args[1], env, frame, primed, False
+        if is_builtin(term, "IF"):
+            test = m.truth(term.args[0], env, frame)
+            if not isinstance(test, Undefined):
+                return True, term.args[1 if test else 2], env, frame, primed, holds
+        if (is_builtin(term, "/\\") and not holds) or (is_builtin(term, "\\/") and holds):
+            part = next((p for p in term.args if m.truth(p, env, frame) is holds), None)
+            if part is not None:
+                return False, part, env, frame, primed, holds
+        return None
+
+    def _instance(
+        self, term: Bind, env: Env, frame: Frame, primed: bool, holds: bool
+    ) -> tuple[bool, Term, Env, Frame, bool, bool] | None:
+        r"""The instance that determines a quantifier's value.  For a false \E, only if its domain has a
+        single element."""
+        if term.binder is (Binder.EXISTS if holds else Binder.FORALL):
+            for inner in rows(self.machine, term, env, frame):
+                if self.machine.truth(term.body, inner, frame) is holds:
+                    return True, term.body, inner, frame, primed, holds
+        elif term.binder is Binder.EXISTS and all(b.domain is not None for b in term.bounds):
+            few = list(islice(rows(self.machine, term, env, frame), 2))
+            if len(few) == 1 and self.machine.truth(term.body, few[0], frame) is False:
+                return True, term.body, few[0], frame, primed, False
+        return None
+
+    def _last(self, here: Reason, term: Term, env: Env, frame: Frame, depth: int) -> Reason:
+        culprit, note = (None, "") if here.holds else self._note(term, env, frame)
+        parts = () if isinstance(term, Bind) else tuple(self._parts(term, env, frame))
+        each: tuple[tuple[Term, Reason], ...] = ()
+        if is_builtin(term, "\\/") and not here.holds and depth <= _DEEPEST:
+            each = tuple(
+                (t, list(self.follow(t, env, frame, here.primed, False, depth + 1))[-1]) for t in term.args
+            )
+        return replace(here, note=note, culprit=culprit, parts=parts, each=each)
+
+    def _note(self, term: Term, env: Env, frame: Frame) -> tuple[Value | None, str]:
+        m = self.machine
+        if isinstance(term, Bind) and term.binder is Binder.EXISTS:
+            few = list(islice(rows(m, term, env, frame), 1))
+            return None, "none does" if few else "there is none to choose from"
+        if is_builtin(term, "ENABLED"):
+            return None, "no next state makes it true"
+        if is_builtin(term, "[]_"):
+            return None, "the action is false, and the variables change"
+        if is_builtin_of(term, ("\\in", "\\subseteq")):
+            left, right = m.value(term.args[0], env, frame), m.value(term.args[1], env, frame)
+            if not isinstance(left, Undefined) and not isinstance(right, Undefined):
+                return misfit(left, right, m.work, inside=is_builtin(term, "\\subseteq"))
+        return None, ""
+
+    def _parts(self, term: Term, env: Env, frame: Frame) -> Iterator[tuple[Term, Value]]:
+        """The values of the largest subexpressions that do not depend on variables bound in the formula."""
+        seen: dict[Term, None] = {}
+        todo = [term]
+        while todo and len(seen) < _MOST_PARTS:
+            t = todo.pop()
+            if not isinstance(t, Apply) or t in seen or is_builtin(t, "ENABLED"):
+                continue
+            if t is not term and self._telling(t):
+                value = self.machine.value(t, env, frame)
+                if not isinstance(value, (Undefined, Boolean)):
+                    seen[t] = None
+                    yield t, value
+                    continue
+            todo.extend(reversed(t.args))
+
+    @staticmethod
+    def _telling(t: Apply) -> bool:
+        """Whether the value of the expression is informative, as that of a variable or a function
+        application."""
+        if t.op.kind is Kind.BUILTIN:
+            return t.op.name in ("APPLY", "DOMAIN", "+", "-", "*", "%", "\\div", "'")
+        if t.op.kind is Kind.DEFINED:
+            return bool(t.args) or t.op.name not in ("Nat", "Int", "Real", "STRING", "BOOLEAN")
+        return t.op.kind is not Kind.BOUND
+
+
+def rows(machine: Machine, term: Bind, env: Env, frame: Frame) -> Iterator[Env]:
+    """The values of a quantifier's variables, as environments; for infinite domains, only some of them."""
+    columns: list[Iterable[Value]] = []
+    for bound in term.bounds:
+        if bound.domain is None:
+            columns.append((*machine.work.witnesses, *machine.work.models))
+            continue
+        domain = machine.value(bound.domain, env, frame)
+        listed = domain if isinstance(domain, Undefined) else compare.elements(domain, machine.work)
+        if isinstance(listed, Undefined):
+            # this records the value for which an infinite quantifier is false
+            machine.truth(term, env, frame)
+        if not isinstance(listed, Undefined):
+            columns.append(listed)
+        elif not isinstance(domain, LazySet):
+            columns.append(())
+        elif len(term.bounds) == 1:
+            columns.append(chain(_some(domain, machine.work), _further(domain, machine.work)))
+        else:
+            columns.append(tuple(_some(domain, machine.work)))
+    symbols = [b.symbol for b in term.bounds]
+    found_rows = ((x,) for x in columns[0]) if len(columns) == 1 else product(*columns)
+    for row in islice(found_rows, _MOST_ROWS):
+        yield {**env, **dict(zip(symbols, row, strict=True))}
+
+
+def _some(domain: LazySet, work: Work) -> Iterator[Value]:
+    """Witnesses and samples that are in the set."""
+    yield from (x for x in work.witnesses if compare.member(x, domain, work) is True)
+    yield from domain.samples(work)
+
+
+def _further(domain: LazySet, work: Work) -> Iterator[Value]:
+    """Integers in the set, in the order of their distance from 0."""
+    for n in range(_FURTHEST):
+        yield from (x for x in (n, -n) if compare.member(x, domain, work) is True)
+
+
+def bound_values(machine: Machine, term: Term, env: Env, frame: Frame) -> tuple[tuple[str, Value], ...]:
+    """The values of the bound variables that occur in the term, in the order of the text."""
+    out = []
+    for symbol in (s for s in symbols_in(term) if s in term.free):
+        found = env.get(symbol)
+        value = machine.force(found, frame) if isinstance(found, Thunk) else found
+        if isinstance(value, Value):
+            out.append((symbol.name, value))
+    return tuple(out)

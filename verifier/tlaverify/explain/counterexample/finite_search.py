@@ -1,0 +1,366 @@
+"""Search for a counterexample to an obligation, and check it with the evaluator."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from itertools import islice
+from typing import Final
+
+from tlaverify.encodings.finite.circuit import FALSE, Lit
+from tlaverify.encodings.finite.combine import TooLarge
+from tlaverify.encodings.finite.scope import Candidate, Scope, Unknowns, formula_of
+from tlaverify.encodings.finite.told import Told
+from tlaverify.encodings.finite.unsaid import Said, actions_of
+from tlaverify.evaluate.evaluate import SPENT, Interpretation, truth
+from tlaverify.evaluate.values import Undefined, Value, to_text
+from tlaverify.explain.counterexample.models import scopes_of_models
+from tlaverify.explain.counterexample.skolemise import Opened, open_goal
+from tlaverify.explain.counterexample.solve import Solver
+from tlaverify.kernel.mentions import reached
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.sequent import New, Obligation, Sequent
+from tlaverify.kernel.term import Bind, Binder, Kind, Level, Num, Symbol, Term
+from tlaverify.kernel.work import OutOfWork, at_most
+from tlaverify.obligations.formula import close, matrix
+from tlaverify.obligations.replace import symbols_of
+from tlaverify.solvers.dialogue import LocalContext, Open
+
+SCOPES: Final = (
+    Scope(2, 2), Scope(2, 2, loose=True), Scope(2, 2, descending=True), Scope(0, 2), Scope(2, 3), Scope(3, 3),
+)
+"""The scopes that are searched, smallest first."""
+
+_WORK: Final = 600_000
+"""The limit on conjunctions in the circuit of one scope, about four seconds of work; the test suite needs
+130,000."""
+_MOST_STEPS: Final = 2_000_000
+"""The limit on steps for an obligation's terms, because their number is unbounded; the test suite needs
+2,048."""
+_TRIES: Final = 10
+_MOST_ASSUMPTIONS: Final = 12
+_LARGEST_NUMERAL: Final = 24
+
+
+@dataclass(frozen=True, slots=True)
+class Counterexample:
+    """Values for which all hypotheses of the obligation are TRUE and its goal is FALSE.
+
+    The evaluator has confirmed this with all definitions expanded.  No ASSUME of the module is FALSE, whether
+    it is cited or not: a model that an uncited ASSUME excludes is no counterexample.
+
+    undecided   the names of the uncited ASSUMEs whose truth the evaluator cannot determine.
+    witnesses   values that the evaluator tries for quantifiers over infinite sets.
+    descending  whether CHOOSE is the second choice operator of ``evaluate.Interpretation``.
+    unused      the enclosing steps with an uncited assumption that is not TRUE.  The step itself may then be
+                true, and only its proof lacks a citation.
+    """
+
+    constants: Mapping[Symbol, Value]
+    tables: Mapping[Symbol, Mapping[tuple[Value, ...], Value]]
+    state: Mapping[Symbol, Value]
+    next_state: Mapping[Symbol, Value]
+    scope: Scope
+    undecided: tuple[str, ...] = ()
+    witnesses: tuple[Value, ...] = ()
+    descending: bool = False
+    unused: tuple[str, ...] = ()
+
+
+def find_counterexample(
+    obligation: Obligation, scopes: Sequence[Scope] = SCOPES, budget: int = 20_000_000, candidates: int = 6,
+    where: Open = LocalContext, work: int = _WORK,
+) -> Counterexample | None:
+    """A confirmed counterexample with small sets, or None.
+
+    budget      Z3's resource units for each query about a circuit.
+    candidates  the number of further scopes to try, which are taken from models of the exact queries.
+    where       opens contexts of Z3.
+    work        the limit on conjunctions in a scope.  A scope that exceeds it is skipped, with all larger
+                ones.
+    """
+    if obligation.omitted or obligation.refused or obligation.level is Level.TEMPORAL:
+        return None
+    try:
+        with at_most(_MOST_STEPS, "look for a counterexample"):
+            found = _search(obligation, scopes, budget, candidates, where, work)
+            own = obligation.unused_assumptions
+            if found is None or not own:
+                return found
+            meaning = interpretation_of(found, obligation)
+            broken = [
+                h.name for h in own
+                if not isinstance(h.statement, Term) or truth(h.statement, meaning) is not True
+            ]
+            if not broken:
+                return found
+            # a counterexample that satisfies the step's assumptions is more informative
+            cited = replace(obligation, hypotheses=(*own, *obligation.hypotheses))
+            better = _search(cited, scopes, budget, 0, where, work)
+            return better or replace(found, unused=tuple(dict.fromkeys(broken)))
+    except OutOfWork:
+        return None
+
+
+def _search(
+    obligation: Obligation, scopes: Sequence[Scope], budget: int, candidates: int, where: Open, work: int
+) -> Counterexample | None:
+    stated = statements(obligation)
+    if stated is None:
+        return None
+    return _Search(obligation, stated, _assumptions(obligation), budget, where, work).run(scopes, candidates)
+
+
+_TOO_LARGE: Final = (TooLarge, OverflowError, RecursionError)
+
+
+@dataclass(frozen=True, slots=True)
+class _Search:
+    """The search for a counterexample, whether or not it satisfies uncited assumptions of enclosing steps.
+
+    stated               the hypotheses as formulas.
+    extra                uncited ASSUMEs of modules, by name.  None of them may be FALSE.
+    budget, where, work  as for ``find_counterexample``.
+    """
+
+    obligation: Obligation
+    stated: list[Term]
+    extra: list[tuple[str, Term]]
+    budget: int
+    where: Open
+    work: int
+
+    def run(self, scopes: Sequence[Scope], candidates: int) -> Counterexample | None:
+        """The first counterexample in these scopes, in others that the obligation suggests, or in
+        ``candidates`` scopes from models."""
+        goal, definitions = self.obligation.goal, self.obligation.definitions
+        parts = [t for whole in reached((*self.stated, goal), definitions) for t in subterms(whole)]
+        numerals = list(dict.fromkeys(t.value for t in parts if isinstance(t, Num)))
+        chooses = any(isinstance(t, Bind) and t.binder is Binder.CHOOSE for t in parts)
+        too_large: list[Scope] = []
+        free = self._scopes_of_free(scopes[0])
+        wider = _scopes_of_numerals(numerals, scopes)
+        also = [replace(s, free=2) for s in wider if free]
+        for scope in (scopes[0], *free, *scopes[1:], *wider, *also):
+            if (scope.descending and not chooses) or any(_within(small, scope) for small in too_large):
+                continue
+            try:
+                found = self._in_scope(Opened((), (), goal), scope)
+            except _TOO_LARGE:
+                too_large += [] if scope.free else [scope]
+                continue
+            if found is not None:
+                return found
+        opened = open_goal(goal, definitions)
+        base = free[-1] if free else scopes[0]
+        for scope in islice(scopes_of_models(self.obligation, numerals, base, self.where), candidates):
+            with suppress(*_TOO_LARGE):
+                found = self._in_scope(opened, scope)
+                if found is not None:
+                    return found
+        return None
+
+    def _scopes_of_free(self, scope: Scope) -> tuple[Scope, ...]:
+        """Scopes that allow variables to change if the step does not determine their next value."""
+        obligation = self.obligation
+        told = Told(self.stated, obligation.goal, obligation.definitions)
+        actions = actions_of(told)
+        said = Said(told, obligation.definitions).always(actions)
+        if not actions or all(s in said for s in obligation.declared if s.kind is Kind.VARIABLE):
+            return ()
+        return tuple(replace(scope, free=n) for n in (1, 2))
+
+    def _in_scope(self, opened: Opened, scope: Scope) -> Counterexample | None:
+        """Search one scope.  Raises one of ``_TOO_LARGE``."""
+        obligation = self.obligation
+        stated = (*self.stated, *opened.stated)
+        told = [*stated, *(t for _, t in self.extra)]
+        declared = (*obligation.declared, *opened.symbols)
+        unknowns = Unknowns(declared, told, opened.goal, obligation.definitions, scope, self.work)
+        if not unknowns.free_sets and (scope.loose or scope.models == 0):
+            return None
+        asserted = [formula_of(unknowns, f).holds for f in stated]
+        for _, t in self.extra[:_MOST_ASSUMPTIONS]:
+            truth_of = formula_of(unknowns, t)
+            asserted.append(-truth_of.fails if truth_of.holds == FALSE else truth_of.holds)
+        asserted.append(formula_of(unknowns, opened.goal).fails)
+        if FALSE in asserted:
+            return None
+
+        def read(true: frozenset[Lit]) -> tuple[Candidate, Candidate]:
+            """The values with constants for the opened goal, and without these constants but with their
+            values as witnesses."""
+            found = unknowns.read(true)
+            numbers = tuple(scope.numbers)
+            constants = {s: v for s, v in found.constants.items() if s not in opened.symbols}
+            own = tuple(v for s, v in found.constants.items() if s in opened.symbols)
+            whole = replace(found, constants=constants, witnesses=own + numbers)
+            return replace(found, witnesses=numbers), whole
+
+        def good(true: frozenset[Lit]) -> bool:
+            instance, candidate = read(true)
+            if opened.symbols:  # a single instance is refuted faster than the whole goal
+                meaning = interpretation_of(instance, obligation)
+                if truth(opened.goal, meaning) is not False:
+                    return False
+                if any(truth(t, meaning) is not True for t in opened.stated):
+                    return False
+            meaning = interpretation_of(candidate, obligation)
+            return self._confirms(candidate) and all(truth(t, meaning) is not False for _, t in self.extra)
+
+        model = _confirmed_model(unknowns, Solver(unknowns.circuit, asserted, self.budget, self.where), good)
+        return None if model is None else self._settled(read(model)[1], scope)
+
+    def _confirms(self, candidate: Candidate | Counterexample) -> bool:
+        """Whether the evaluator finds the goal FALSE and every hypothesis TRUE.
+
+        Raises OutOfWork if it takes too many steps to evaluate the goal.  For other values it would, too.
+        """
+        meaning = interpretation_of(candidate, self.obligation)
+        value = truth(self.obligation.goal, meaning)
+        if value == SPENT:
+            raise OutOfWork("the evaluation of the goal")
+        return value is False and all(truth(s, meaning) is True for s in self.stated)
+
+    def _settled(self, candidate: Candidate, scope: Scope) -> Counterexample:
+        """The counterexample, without changes of variables that it does not need."""
+        meaning = interpretation_of(candidate, self.obligation)
+        found = Counterexample(
+            candidate.constants, candidate.tables, candidate.state, candidate.next_state, scope,
+            tuple(n for n, t in self.extra if isinstance(truth(t, meaning), Undefined)), candidate.witnesses,
+            candidate.descending,
+        )
+        for variable, value in found.state.items():
+            if found.next_state.get(variable, value) != value:
+                fewer = replace(found, next_state={**found.next_state, variable: value})
+                if self._confirms(fewer):
+                    found = fewer
+        return found
+
+
+def _within(small: Scope, scope: Scope) -> bool:
+    """Whether ``scope`` contains ``small``.  If ``small`` is too large to search, so is ``scope``."""
+    if not small.models:
+        return not scope.models and small.naturals <= scope.naturals
+    return small.models <= scope.models and small.naturals <= scope.naturals
+
+
+def _scopes_of_numerals(numerals: Sequence[int], scopes: Sequence[Scope]) -> tuple[Scope, ...]:
+    """Scopes with the numbers that the obligation mentions, if ``scopes`` do not contain them."""
+    largest = max(numerals, default=0)
+    most = max(s.naturals for s in scopes)
+    if not most <= largest <= _LARGEST_NUMERAL:
+        return ()
+    return (replace(scopes[0], naturals=largest + 2), replace(scopes[0], models=0, naturals=largest + 2))
+
+
+def statements(obligation: Obligation) -> list[Term] | None:
+    """The hypotheses as formulas; None if one of them cannot be evaluated.
+
+    ASSUME/PROVE facts that declare constants become universal formulas.  A fact that declares operators, such
+    as an induction principle, is left out if it mentions none of the obligation's own symbols: it holds in
+    all interpretations.
+    """
+    own = frozenset(obligation.declared)
+    out: list[Term] = []
+    for h in obligation.hypotheses:
+        if isinstance(h.statement, Term):
+            out.append(h.statement)
+            continue
+        closed = _closed(h.statement)
+        if closed is not None:
+            out.append(closed)
+        elif not _general(h.statement, own):
+            return None
+    return out
+
+
+def _closed(statement: Sequent) -> Term | None:
+    """The sequent as a formula, if it declares only constants."""
+    for e in statement.context:
+        if isinstance(e, New) and (e.symbol.arity or e.symbol.kind is not Kind.CONSTANT):
+            return None
+    schema = matrix(statement, lambda t: t)
+    return None if schema is None or schema.operators else close(schema)
+
+
+def _general(statement: Sequent, own: frozenset[Symbol]) -> bool:
+    """Whether the sequent mentions no symbols except those that it declares, and constant definitions."""
+    new: set[Symbol] = set()
+    for e in statement.context:
+        if isinstance(e, New):
+            new.add(e.symbol)
+            if e.domain is not None and not (_used(e.domain) <= new):
+                return False
+        elif isinstance(e, Sequent) or not (_used(e) <= new):
+            return False
+    return _used(statement.goal) <= new and new.isdisjoint(own)
+
+
+def _used(term: Term) -> frozenset[Symbol]:
+    return frozenset(
+        s for s in symbols_of(term) if not (s.kind is Kind.DEFINED and s.level is Level.CONSTANT)
+    )
+
+
+def _assumptions(obligation: Obligation) -> list[tuple[str, Term]]:
+    """The modules' ASSUMEs that are not usable here, by name."""
+    own = frozenset(obligation.declared)
+    return [
+        (h.name, h.statement) for h in obligation.unused
+        if h.is_assumption and isinstance(h.statement, Term) and own & symbols_of(h.statement)
+    ]
+
+
+def _confirmed_model(
+    unknowns: Unknowns, solver: Solver, good: Callable[[frozenset[Lit]], bool]
+) -> frozenset[Lit] | None:
+    """A model that the evaluator confirms; it is searched for the smallest sets in the state."""
+    best: frozenset[Lit] | None = None
+    too_few, enough, tries = -1, 0, _TRIES
+    while tries and (best is None or too_few + 1 < enough):
+        middle = (too_few + enough) // 2
+        true = solver.model((), [] if best is None else [solver.at_most(middle, unknowns.sizes)])
+        if true is None and best is None:
+            return None
+        if true is None:
+            too_few = middle
+            continue
+        if not good(true):
+            learnt = unknowns.learn(true)
+            solver.require(learnt)
+            if learnt:
+                continue
+            tries -= 1
+            solver.exclude(true)
+            true = solver.minimised(true, unknowns.memberships)
+            if not good(true):
+                continue
+        number = sum(i in true for i in unknowns.sizes)
+        if best is None or number < enough:
+            best, enough = true, number
+    if best is None:
+        return None
+    small = solver.minimised(best, [*unknowns.sizes, *unknowns.memberships])
+    return small if good(small) else best
+
+
+def interpretation_of(found: Candidate | Counterexample, obligation: Obligation) -> Interpretation:
+    constants: dict[Symbol, Value | Callable[[tuple[Value, ...]], Value | Undefined]] = dict(found.constants)
+    for symbol, table in found.tables.items():
+        constants[symbol] = _lookup(symbol, table)
+    return Interpretation(
+        constants, found.state, found.next_state, obligation.definitions, found.descending,
+        witnesses=found.witnesses,
+    )
+
+
+def _lookup(
+    symbol: Symbol, table: Mapping[tuple[Value, ...], Value]
+) -> Callable[[tuple[Value, ...]], Value | Undefined]:
+    def call(args: tuple[Value, ...]) -> Value | Undefined:
+        value = table.get(args)
+        return Undefined(f"{symbol.name}({', '.join(map(to_text, args))})") if value is None else value
+
+    return call

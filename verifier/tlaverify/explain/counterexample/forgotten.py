@@ -1,0 +1,82 @@
+"""Detect that an action does not determine the next value of a variable, and that this causes the
+counterexample.
+
+    Up == a' = a + 1        "Up says nothing of b' (add UNCHANGED b)"
+
+The evaluator decides this: the action does not determine the variable if it is TRUE although the variable has
+no next value.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+
+from tlaverify.encodings.finite.told import Told
+from tlaverify.encodings.finite.unsaid import Said, actions_of
+from tlaverify.evaluate.evaluate import truth
+from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of, statements
+from tlaverify.kernel.mentions import mentions_next
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.term import Kind, Level, Symbol, Term
+
+
+@dataclass(frozen=True, slots=True)
+class Forgotten:
+    """The variables that the action does not determine.
+
+    partly  whether the action determines them in another of its cases.
+    """
+
+    variables: tuple[str, ...]
+    partly: bool = False
+
+    def text(self, action: str) -> str:
+        """``Up says nothing of b' (add UNCHANGED b)``."""
+        *most, last = (f"{v}'" for v in self.variables)
+        primed = f"{', '.join(most)} and {last}" if most else last
+        add = f"UNCHANGED <<{', '.join(self.variables)}>>" if most else f"UNCHANGED {self.variables[0]}"
+        where = " in one of its cases" if self.partly else ""
+        return f"{action} says nothing of {primed}{where} (add {add}{' there' if self.partly else ''})"
+
+
+def forgotten(obligation: Obligation, found: Counterexample, action: str) -> Forgotten | None:
+    """The variables that the action does not determine, if leaving them unchanged removes the counterexample.
+
+    action  the name of the action that was taken; empty if it has none.
+    """
+    stated = statements(obligation)
+    if stated is None or not found.next_state:
+        return None
+    told = Told(stated, obligation.goal, obligation.definitions)
+    actions = actions_of(told)
+    if not actions or not _is_whole(obligation):
+        return None
+    said = Said(told, obligation.definitions)
+    always = said.always(actions)
+    meaning = interpretation_of(found, obligation)
+
+    def is_open(variable: Symbol) -> bool:
+        rest = {v: x for v, x in found.next_state.items() if v != variable}
+        return all(truth(a, replace(meaning, next_state=rest)) is True for a in actions)
+
+    variables = [v for v in obligation.declared if v.kind is Kind.VARIABLE and v in found.next_state]
+    free = [v for v in variables if v not in always and is_open(v)]
+    if not any(found.state.get(v) != found.next_state[v] for v in free):
+        return None
+    unchanged = {**found.next_state, **{v: found.state[v] for v in free if v in found.state}}
+    if truth(obligation.goal, replace(meaning, next_state=unchanged)) is False:
+        return None  # the goal is false for another reason
+    named = (d for s, d in obligation.definitions.items() if s.name == action and s.level is Level.ACTION)
+    partly = any(v in said.anywhere(d.body) for d in named for v in free)
+    return Forgotten(tuple(v.name for v in free), partly)
+
+
+def _is_whole(obligation: Obligation) -> bool:
+    """Whether the hypotheses contain the whole action, not only facts that other steps have proved about
+    it."""
+    around = {"", *obligation.step.split("!")[1:]}
+    return all(
+        h.name in around
+        or (isinstance(h.statement, Term) and not mentions_next(h.statement, obligation.definitions))
+        for h in obligation.hypotheses
+    )

@@ -1,0 +1,198 @@
+"""The contents of a counterexample, independent of the output format."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from tlaverify.evaluate.values import Value, to_text
+from tlaverify.evaluate.work import OutOfWork
+from tlaverify.explain.counterexample.action import Action, action_taken
+from tlaverify.explain.counterexample.blame import Reason, why_false
+from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of
+from tlaverify.explain.counterexample.focus import focus
+from tlaverify.explain.counterexample.forgotten import Forgotten, forgotten
+from tlaverify.explain.counterexample.machine import machine_of
+from tlaverify.explain.counterexample.names import chosen_names, field_order, models_of, renamed
+from tlaverify.explain.layout import Layout
+from tlaverify.kernel.mentions import mentions_next
+from tlaverify.kernel.rewrite import conjuncts, substitute
+from tlaverify.kernel.sequent import Naming, Obligation
+from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, is_builtin
+from tlaverify.semantics.printing import show
+
+Values = tuple[tuple[str, Value], ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Reading:
+    """A counterexample with readable names for its values.
+
+    assumed    the named state predicates among the assumptions, as text.
+    stepwise   whether the counterexample is a step, with a state after it.
+    action     the named action that was taken, if any.
+    table      the values of declared operators, with ``Op(x)`` as text.
+    before     the variables in the first or only state.
+    after      the variables in the next state.
+    reasons    the path from the goal to its smallest false part.
+    undecided  the names of uncited assumptions whose truth the evaluator cannot determine.
+    fields     the rank of each record field.
+    names      the names of symbols in the obligation's scope.
+    violated   the false defined formulas, from the outermost to the innermost, each with its false conjunct,
+               or else its whole body.
+    unused     the enclosing steps with uncited assumptions that do not hold.
+    forgotten  the variables that the action does not determine, if this is why the goal is false.
+    """
+
+    assumed: tuple[str, ...]
+    stepwise: bool
+    action: Action | None
+    constants: Values
+    table: Values
+    before: Values
+    after: Values
+    reasons: tuple[Reason, ...]
+    undecided: tuple[str, ...]
+    fields: Mapping[str, int]
+    names: Naming | None = None
+    violated: tuple[tuple[Symbol, Term], ...] = ()
+    unused: tuple[str, ...] = ()
+    forgotten: Forgotten | None = None
+
+    def layout(self, width: int = 80) -> Layout:
+        """The layout for its values and formulas in ``width`` columns."""
+        return Layout(width, self.fields, self.names)
+
+    @property
+    def inductive(self) -> bool:
+        """Whether the false formula is about the next state."""
+        return any(r.primed for r in self.reasons)
+
+    @property
+    def lacks_lemmas(self) -> bool:
+        """Whether lemmas may make the invariant inductive, because neither the action nor the proof has a
+        visible mistake."""
+        return self.inductive and self.forgotten is None and not self.unused
+
+    def changed(self) -> Values:
+        """The variables that the step changes, with their new values."""
+        old = dict(self.before)
+        return tuple((n, v) for n, v in self.after if old.get(n) != v)
+
+
+def read_counterexample(obligation: Obligation, found: Counterexample) -> Reading:
+    machine, frame = machine_of(interpretation_of(found, obligation))
+    stated, _ = stated_and_goal(obligation)
+    try:
+        reasons = why_false(machine, obligation.goal, frame)
+        action = action_taken(machine, stated, frame)
+        chosen = chosen_names(obligation, machine, frame)
+        case = [s.name for s, _ in focus(obligation, found).of_action]
+    except (OutOfWork, RecursionError):
+        reasons, action, chosen, case = [], None, {}, []
+    names = _plain_names(found, chosen)
+    formulas = (*stated, obligation.goal)
+    stepwise = bool(found.next_state) and any(mentions_next(t, machine.definitions) for t in formulas)
+    declared = {s.name for s in obligation.declared}
+    return Reading(
+        tuple(_assumed(stated, obligation.names)), stepwise, action and _named_action(action, names),
+        _values(((s, v) for s, v in found.constants.items() if s.name in declared), names),
+        tuple(_table(found, names)), _values(found.state.items(), names),
+        _values(found.next_state.items(), names) if stepwise else (),
+        tuple(_named(_apart(r, declared | set(case)), names) for r in reasons), found.undecided,
+        field_order(obligation), obligation.names, tuple(_violated(reasons)),
+        found.unused, forgotten(obligation, found, "" if action is None else action.name),
+    )
+
+
+def _violated(reasons: Sequence[Reason]) -> Iterator[tuple[Symbol, Term]]:
+    """Each definition on the path, with the last conjunct before the next definition."""
+    asserted = [r for r in reasons if not r.holds]
+    names = [(i, t.op) for i, t in enumerate(r.term for r in asserted) if isinstance(t, Apply)]
+    defined = [(i, symbol) for i, symbol in names if symbol.kind is Kind.DEFINED]
+    ends = [*(i for i, _ in defined[1:]), len(asserted) - 1]
+    for (i, symbol), end in zip(defined, ends, strict=False):
+        inside = asserted[i + 1 : end + 1]
+        if inside:
+            yield symbol, next((r.term for r in reversed(inside) if r.conjunct), inside[0].term)
+
+
+def stated_and_goal(obligation: Obligation) -> tuple[list[Term], Term]:
+    """All assumptions, including the antecedents of the goal, and the rest of the goal."""
+    stated = [h.statement for h in obligation.hypotheses if isinstance(h.statement, Term)]
+    goal = obligation.goal
+    while is_builtin(goal, "=>"):
+        stated.append(goal.args[0])
+        goal = goal.args[1]
+    return stated, goal
+
+
+def _assumed(stated: Sequence[Term], names: Naming | None) -> Iterable[str]:
+    """The named state predicates among the assumptions; those with arguments come last."""
+    found = {
+        part: None for fact in stated for part in conjuncts(fact)
+        if isinstance(part, Apply) and part.op.kind is Kind.DEFINED and part.op.level is Level.STATE
+    }
+    for part in sorted(found, key=lambda t: len(t.args) > 0):
+        yield show(part, names=names)
+
+
+def _plain_names(found: Counterexample, chosen: Mapping[str, str]) -> dict[str, str]:
+    """Names for the reserved values of CHOOSE; a value that no definition chooses is called ``other...``."""
+    names = dict(chosen)
+    for m in models_of(found):
+        if m.name.startswith("choice!"):
+            names.setdefault(m.name, f"other{m.name[7:]}")
+    return names
+
+
+def _values(pairs: Iterable[tuple[Symbol, Value]], names: Mapping[str, str]) -> Values:
+    return tuple((s.name, renamed(v, names)) for s, v in pairs)
+
+
+def _table(found: Counterexample, names: Mapping[str, str]) -> Iterable[tuple[str, Value]]:
+    for symbol, table in found.tables.items():
+        for args, value in table.items():
+            shown = ", ".join(to_text(renamed(a, names)) for a in args)
+            yield f"{symbol.name}({shown})", renamed(value, names)
+
+
+def _named_action(action: Action, names: Mapping[str, str]) -> Action:
+    return Action(
+        action.name,
+        tuple(v if v is None else renamed(v, names) for v in action.arguments),
+        tuple((n, renamed(v, names)) for n, v in action.witnesses),
+    )
+
+
+def _apart(reason: Reason, declared: set[str]) -> Reason:
+    """Rename bound variables that have the name of a constant or of an action's variable."""
+    clashing = [s for s in reason.term.free if s.name in declared]
+    other = {s: Symbol(f"{s.name}_1", Kind.BOUND, s.arity, s.level) for s in clashing}
+    each = tuple((_with_names(t, other), _apart(r, declared)) for t, r in reason.each)
+    if not other:
+        return replace(reason, each=each)
+    new = {s.name: o.name for s, o in other.items()}
+    return replace(
+        reason, term=_with_names(reason.term, other), each=each,
+        values=tuple((new.get(n, n), v) for n, v in reason.values),
+        parts=tuple((_with_names(t, other), v) for t, v in reason.parts),
+    )
+
+
+def _with_names(term: Term, other: Mapping[Symbol, Symbol]) -> Term:
+    return substitute(term, {s: Apply(o) for s, o in other.items()})
+
+
+def _named(reason: Reason, names: Mapping[str, str]) -> Reason:
+    note = reason.note
+    for old, new in names.items():
+        note = note.replace(old, new)
+    return replace(
+        reason,
+        values=tuple((n, renamed(v, names)) for n, v in reason.values),
+        parts=tuple((t, renamed(v, names)) for t, v in reason.parts),
+        each=tuple((t, _named(r, names)) for t, r in reason.each),
+        note=note,
+        culprit=None if reason.culprit is None else renamed(reason.culprit, names),
+    )

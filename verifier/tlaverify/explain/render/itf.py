@@ -1,0 +1,89 @@
+"""A counterexample in Apalache's Informal Trace Format.
+
+Source of the format: Apalache, ADR 015, "Informal Trace Format in JSON".
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any, Final
+
+from tlaverify.evaluate.show import tabulate
+from tlaverify.evaluate.values import ORDER, Boolean, Function, Model, Value, to_text
+from tlaverify.explain.counterexample.finite_search import Counterexample
+from tlaverify.explain.counterexample.reading import read_counterexample
+from tlaverify.explain.render.text import headline
+from tlaverify.kernel.sequent import Obligation
+
+_RESERVED: Final = frozenset({"tag", "value"})
+
+
+def itf_object(obligation: Obligation, found: Counterexample) -> dict[str, Any]:
+    """A trace with the states before and after the step, or with a single state if there is no step.
+
+    The constants are the trace's parameters; the initial state contains their values.  The format has no
+    place for the values of declared operators; they are in ``#meta``.
+    """
+    reading = read_counterexample(obligation, found)
+    constants, variables = dict(reading.constants), [name for name, _ in reading.before]
+    states: list[Mapping[str, Value]] = [dict(reading.before)]
+    if reading.stepwise:
+        states.append(dict(reading.after))
+    out = itf_states(f"{obligation.id}: {headline(reading)}", constants, variables, states)
+    if reading.table:
+        out["#meta"]["operators"] = {name: itf_value(v) for name, v in reading.table}
+    return out
+
+
+def itf_states(
+    description: str, constants: Mapping[str, Value], variables: Sequence[str],
+    states: Sequence[Mapping[str, Value]],
+) -> dict[str, Any]:
+    """A trace whose parameters are the constants; the initial state contains their values."""
+    first, *others = states
+    return {
+        "#meta": {
+            "format": "ITF",
+            "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",
+            "description": description,
+        },
+        "params": list(constants),
+        "vars": list(variables),
+        "states": [
+            {"#meta": {"index": i}, **{name: itf_value(v) for name, v in state.items()}}
+            for i, state in enumerate(({**constants, **first}, *others))
+        ],
+    }
+
+
+def itf_value(value: Value) -> Any:
+    """A value in the Informal Trace Format.
+
+    A model value is a string, like a value of an uninterpreted type.  A function on strings is an object,
+    unless the object would look like another construct: one with a field ``#...``, or a variant with ``tag``
+    and ``value``.  It is then a map.
+    """
+    value = tabulate(value)
+    if isinstance(value, Boolean):
+        return value.value
+    if isinstance(value, str):
+        return value
+    if isinstance(value, int):
+        return {"#bigint": str(value)}
+    if isinstance(value, Model):
+        return value.name
+    if isinstance(value, frozenset):
+        return {"#set": [itf_value(v) for v in ORDER.sorted(value)]}
+    if isinstance(value, tuple):
+        return {"#tup": [itf_value(v) for v in value]}
+    if isinstance(value, Function):
+        keys = ORDER.sorted(frozenset(value))
+        fields = {k: value[k] for k in keys if isinstance(k, str)}
+        if len(fields) == len(keys) and _is_record(fields):
+            return {k: itf_value(v) for k, v in fields.items()}
+        return {"#map": [[itf_value(k), itf_value(value[k])] for k in keys]}
+    return {"#unserializable": to_text(value)}
+
+
+def _is_record(fields: Mapping[str, Value]) -> bool:
+    return fields.keys() != _RESERVED and all(f.isidentifier() for f in fields)

@@ -1,0 +1,230 @@
+"""A behaviour as a table: a column for each process, a row for each step, messages between columns.
+
+Nothing in a specification says what a process is.  Here it is an element of the set over which most functions
+among the variables are defined, if the actions of the behaviour have such elements as arguments.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from tlaverify.evaluate.values import ORDER, FiniteFunction, Value, domain, pairs, to_text
+from tlaverify.explain.counterexample.action import Action
+from tlaverify.explain.layout import Layout
+from tlaverify.explain.render.text import called
+from tlaverify.explain.render.trace_text import Named, doubtful_headline, fields_of, trace_headline, way_lines
+from tlaverify.explain.traces.trace import Trace
+from tlaverify.semantics.printing import show
+from tlaverify.systems.opened import opened
+
+Values = Mapping[str, Value]
+
+_MOST_COLUMNS: Final = 8
+_WIDTH: Final = 72
+
+
+@dataclass(frozen=True, slots=True)
+class Message:
+    """A message that a step sends; ``sender`` and ``receiver`` are numbers of columns.
+
+    label  what it says apart from them, in short: ``grant, term 3``.
+    """
+
+    sender: int
+    receiver: int
+    text: str
+    label: str
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """A state and the step that leads to it.
+
+    title     ``1. Buy(p1, s1)``.
+    actor     the column of the process that takes the step; None if that is not known.
+    cells     for each column, the values that the step changes; in the first row, all values.
+    messages  the messages that the step sends; they are not among the changes.
+    """
+
+    title: str
+    actor: int | None
+    cells: tuple[tuple[str, ...], ...]
+    messages: tuple[Message, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Picture:
+    """The whole behaviour.
+
+    headline   ``SoldOnce is false after 2 steps of Spec``.
+    goal       the property's name or formula, and what it says.
+    text       the behaviour as lines of text, with the values of the constants.
+    columns    their headings; the first is empty if some variables belong to no process.
+    """
+
+    headline: str
+    goal: tuple[str, str]
+    columns: tuple[str, ...]
+    rows: tuple[Row, ...]
+    text: tuple[str, ...]
+
+
+def picture_of(trace: Trace) -> Picture:
+    named, layout = Named(trace), Layout(1_000_000, fields_of(trace))
+    states = [dict(named(state)) for state in trace.states]
+    processes = _processes(states, trace.actions)
+    own = [name for name in states[0] if _by_process(states, name, processes)]
+    painter = _Painter(layout, processes, own, len(own) < len(states[0]))
+    rows = [painter.row("initial state", None, {}, states[0])]
+    for n, (action, before, after) in enumerate(zip(trace.actions, states, states[1:], strict=False), 1):
+        rows.append(painter.row(f"{n}. {called(action)}", action, before, after))
+    goal = show(trace.goal), show(opened(trace.goal, trace.instance.system.definitions), _WIDTH)
+    headline = doubtful_headline(trace) if trace.given else trace_headline(trace)
+    text = way_lines(trace, "initial state", _WIDTH)
+    return Picture(headline, goal, painter.headings, tuple(rows), tuple(text[1:]))
+
+
+def _processes(states: Sequence[Values], actions: Sequence[Action]) -> tuple[Value, ...]:
+    """The processes, in order; empty if none are found."""
+    arguments = {v for action in actions for v in action.arguments if v is not None}
+    domains = Counter(
+        domain(value) for name, value in states[0].items()
+        if isinstance(value, FiniteFunction) and not _is_record(value)
+    )
+    found = [
+        (len(d & arguments), count, d) for d, count in domains.items()
+        if 0 < len(d) <= _MOST_COLUMNS and d & arguments
+    ]
+    if not found:
+        return ()
+    best = max(found, key=lambda f: (f[0], f[1], ORDER.key(f[2])))
+    return ORDER.sorted(best[2])
+
+
+def _is_record(value: Value) -> bool:
+    return to_text(value).startswith("[")
+
+
+def _by_process(states: Sequence[Values], name: str, processes: Sequence[Value]) -> bool:
+    """Whether the variable has a value for each process, in every state."""
+    return bool(processes) and all(
+        isinstance(v := state[name], FiniteFunction) and domain(v) == set(processes) for state in states
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class _Painter:
+    """Makes rows.
+
+    own     the variables that have a value for each process.
+    shared  whether there are others; they are in the first column.
+    """
+
+    layout: Layout
+    processes: tuple[Value, ...]
+    own: Sequence[str]
+    shared: bool
+
+    @property
+    def headings(self) -> tuple[str, ...]:
+        return (*([""] if self.shared else []), *(self.layout.flat(p) for p in self.processes))
+
+    def _column(self, process: Value) -> int:
+        return self.processes.index(process) + self.shared
+
+    def row(self, title: str, action: Action | None, before: Values, after: Values) -> Row:
+        """The row for a state; ``before`` is empty for the first one."""
+        arguments = () if action is None else action.arguments
+        actor = next((self._column(a) for a in arguments if a in self.processes), None)
+        messages: list[Message] = []
+        cells: list[list[str]] = [[] for _ in self.headings]
+        for name, value in after.items():
+            old = before.get(name)
+            if old == value:
+                continue
+            sent = [] if old is None else list(self._sent(name, old, value, actor))
+            messages += (message for _, message in sent)
+            if name in self.own and isinstance(value, FiniteFunction):
+                for process, mine in pairs(value).items():
+                    was = pairs(old).get(process) if isinstance(old, FiniteFunction) else None
+                    if was != mine:
+                        new = _without(mine, was, [m for m, _ in sent])
+                        cells[self._column(process)] += self._said(name, was, new)
+            else:
+                cells[0] += self._said(name, old, _without(value, old, [m for m, _ in sent]))
+        return Row(title, actor, tuple(map(tuple, cells)), tuple(messages))
+
+    def _said(self, name: str, old: Value | None, new: Value) -> Iterator[str]:
+        """The change of one value: ``free - s1``, ``pc = "done"``."""
+        if old == new:
+            return
+        if isinstance(old, frozenset) and isinstance(new, frozenset) and old & new:
+            yield from (f"{name} + {self.layout.flat(v)}" for v in ORDER.sorted(new) if v not in old)
+            yield from (f"{name} - {self.layout.flat(v)}" for v in ORDER.sorted(old) if v not in new)
+        elif (
+            isinstance(old, FiniteFunction) and isinstance(new, FiniteFunction) and domain(old) == domain(new)
+        ):
+            before, after = pairs(old), pairs(new)
+            for key in ORDER.sorted(domain(new)):
+                index = f".{key}" if _is_record(new) else f"[{self.layout.flat(key)}]"
+                yield from self._said(f"{name}{index}", before[key], after[key])
+        else:
+            yield f"{name} = {self.layout.flat(new)}"
+
+    def _sent(self, name: str, old: Value, new: Value, actor: int | None) -> Iterator[tuple[Value, Message]]:
+        """The messages among the new elements of a variable: records and tuples that name a process, and all
+        that a process puts into a set or sequence of another one."""
+        if name in self.own and isinstance(new, FiniteFunction) and isinstance(old, FiniteFunction):
+            for process, mine in pairs(new).items():
+                column = self._column(process)
+                if actor is not None and column != actor:
+                    for element in _added(pairs(old)[process], mine):
+                        yield element, self._message(actor, column, element)
+            return
+        for element in _added(old, new):
+            named = [self._column(p) for p in _parts(element) if p in self.processes]
+            sender = actor if actor is not None else next(iter(named), None)
+            if sender is None or not named:
+                continue
+            others = [c for c in named if c != sender]
+            if others or self.shared:
+                yield element, self._message(sender, others[0] if others else 0, element)
+
+    def _message(self, sender: int, receiver: int, element: Value) -> Message:
+        text = self.layout.flat(element)
+        ends = [p for p in self.processes if self._column(p) in (sender, receiver)]
+        if not isinstance(element, FiniteFunction) or not _is_record(element):
+            return Message(sender, receiver, text, text)
+        said = [
+            value if isinstance(value, str) else f"{field} {self.layout.flat(value)}"
+            for field, value in pairs(element).items() if value not in ends
+        ]
+        return Message(sender, receiver, text, ", ".join(said) or text)
+
+
+def _added(old: Value, new: Value) -> tuple[Value, ...]:
+    """The elements that a set has gained, or a sequence at its end."""
+    if isinstance(old, frozenset) and isinstance(new, frozenset):
+        return tuple(v for v in ORDER.sorted(new) if v not in old)
+    if isinstance(old, tuple) and isinstance(new, tuple) and new[: len(old)] == old:
+        return new[len(old) :]
+    return ()
+
+
+def _without(new: Value, old: Value | None, sent: Sequence[Value]) -> Value:
+    """The value without the messages that are drawn; the old one if nothing else has changed."""
+    if not sent or old is None:
+        return new
+    left = [v for v in _added(old, new) if v not in sent]
+    gone = isinstance(old, frozenset) and isinstance(new, frozenset) and old - new
+    return new if left or gone else old
+
+
+def _parts(message: Value) -> Iterator[Value]:
+    """The fields of a record or the elements of a tuple."""
+    if isinstance(message, FiniteFunction):
+        items = pairs(message)
+        yield from (items[k] for k in ORDER.sorted(domain(message)))

@@ -1,0 +1,179 @@
+"""A counterexample as text for a terminal."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+from tlaverify.evaluate.values import ORDER, FiniteFunction, Function, Value, domain, pairs, to_text
+from tlaverify.explain.citations.missing import said_unused
+from tlaverify.explain.counterexample.action import STUTTERING, Action
+from tlaverify.explain.counterexample.forgotten import Forgotten
+from tlaverify.explain.counterexample.reading import Reading, Values
+from tlaverify.explain.counterexample.why import why_lines
+from tlaverify.explain.layout import Layout, enumerated, wrapped
+from tlaverify.kernel.term import Apply, Kind
+
+WIDTH: Final = 80
+_LONGEST_NAME: Final = 40
+_MOST_SHORT: Final = 14
+
+
+def reading_lines(reading: Reading, width: int = WIDTH) -> list[str]:
+    """The explanation of a counterexample: the summary, the constants, the states with their changes, the
+    false part.  Only long words exceed ``width``."""
+    layout = reading.layout(width)
+    out = textwrap.wrap(headline(reading), width)
+    out += section(layout, "constants", (*reading.constants, *reading.table))
+    out += section(layout, "state before" if reading.stepwise else "state", reading.before)
+    if reading.stepwise:
+        out += _step(layout, reading)
+        out += ["", "  state after", *changes(layout, reading.before, reading.after)]
+    why = list(why_lines(reading.reasons, layout))
+    if why:
+        title = "what is false in the state after" if reading.inductive else "what is false"
+        out += ["", f"  {title}", *why]
+    return [*out, *undecided_lines(reading, width)]
+
+
+def short_lines(reading: Reading, width: int = WIDTH) -> list[str]:
+    """A short form for a list of failures, without headings and with a limited number of lines."""
+    layout = reading.layout(width)
+    body: list[str] = []
+    for name, value in (*reading.constants, *reading.table, *reading.before):
+        body += layout.assigned(f"{name} = ", value, 2)
+    if reading.stepwise:
+        wide = reading.layout(width + 2)
+        body += [line[2:] for line in changes(wide, reading.before, reading.after)]
+    why = [line[2:] for line in why_lines(reading.reasons, reading.layout(width + 2), brief=True)]
+    if len(body) > _MOST_SHORT:
+        body = [*body[: _MOST_SHORT - 1], "  ..."]
+    return [*textwrap.wrap(headline(reading), width), *body, *why, *undecided_lines(reading, width)]
+
+
+def headline(reading: Reading) -> str:
+    """A sentence that summarises the counterexample."""
+    if reading.unused:
+        return f"{said_unused(reading.unused)} (without them the goal may be false, as here)"
+    if reading.forgotten is not None:
+        they = "it" if len(reading.forgotten.variables) == 1 else "they"
+        return f"{_forgotten(reading, reading.forgotten)}, so {they} may be anything after it"
+    if not reading.inductive:
+        place = "in this step" if reading.stepwise else "here"
+        return f"does not follow: all that is assumed holds {place}, and the goal does not"
+    goal = next((reading.layout().formula(r.term) for r in reading.reasons if r.primed and not r.holds), "")
+    assumed = _joined(sorted(reading.assumed, key=lambda name: name != goal))
+    if assumed == goal:
+        wrong = "does not"
+    elif goal and len(goal) <= _LONGEST_NAME:
+        wrong = f"does not satisfy {goal}"
+    else:
+        wrong = "makes the goal false"
+    step = "the next one" if reading.action is None else f"{called(reading.action)} leads to one that"
+    return f"not inductive: this state satisfies {assumed}, and {step} {wrong}"
+
+
+def _forgotten(reading: Reading, what: Forgotten) -> str:
+    named = reading.action is not None and reading.action.name != STUTTERING
+    return what.text(reading.action.name if named and reading.action else "the step")
+
+
+def broken(reading: Reading) -> str:
+    """``Note(w2) breaks Fenced``, with the innermost named part of the goal that is false in the next state.
+
+    If the goal is about a single state: ``Fenced is false``.  Empty if no false part has a name.
+    """
+    if reading.forgotten is not None:
+        return _forgotten(reading, reading.forgotten)
+    named = [
+        r.term for r in reading.reasons
+        if r.primed == reading.inductive and not r.holds
+        and isinstance(r.term, Apply) and r.term.op.kind is Kind.DEFINED
+    ]
+    if not named:
+        return ""
+    if not reading.inductive:
+        return f"{reading.layout().formula(named[-1])} is false"
+    step = "the step" if reading.action is None else called(reading.action)
+    return f"{step} breaks {reading.layout().formula(named[-1])}"
+
+
+def called(action: Action) -> str:
+    """The action with its arguments, such as ``Phase2b(a2)``; long arguments are omitted."""
+    if action.name == STUTTERING or not action.arguments:
+        return action.name
+    text = f"{action.name}({', '.join('...' if v is None else to_text(v) for v in action.arguments)})"
+    return text if len(text) <= _LONGEST_NAME else f"{action.name}(...)"
+
+
+def _joined(names: Sequence[str]) -> str:
+    short = [n for n in names if len(n) <= _LONGEST_NAME]
+    if not short:
+        return "what is assumed"
+    if len(short) == 1 or len(names) <= 3:
+        return enumerated(short)
+    return f"{short[0]} and all else that is assumed"
+
+
+def section(layout: Layout, title: str, values: Values) -> Iterator[str]:
+    if values:
+        yield ""
+        yield f"  {title}"
+        for name, value in values:
+            yield from layout.assigned(f"{name} = ", value, 4)
+
+
+def _step(layout: Layout, reading: Reading) -> Iterator[str]:
+    """The action with the witnesses of its existential quantifiers."""
+    action = reading.action
+    constants = dict(reading.constants)
+    if action is None or action.name == STUTTERING:
+        return
+    telling = [(n, v) for n, v in action.witnesses if constants.get(n) != v]
+    if telling:
+        yield ""
+        yield f"  {called(action)} with"
+        for name, value in telling:
+            yield from layout.assigned(f"{name} = ", value, 4)
+
+
+def changes(layout: Layout, before: Values, after: Values) -> Iterator[str]:
+    """The changes in the next state; for a set or function, only the changed elements."""
+    old = dict(before)
+    changed = [(n, v) for n, v in after if old.get(n) != v]
+    for name, value in changed:
+        yield from _difference(layout, f"{name}'", name, old.get(name), value)
+    same = [n for n, _ in after if n not in dict(changed)]
+    if same:
+        yield from wrapped(f"unchanged: {', '.join(same)}", layout.width, 4, 2)
+
+
+def _difference(layout: Layout, new_name: str, name: str, old: Value | None, new: Value) -> Iterator[str]:
+    if isinstance(old, frozenset) and isinstance(new, frozenset) and old & new:
+        yield f"    {new_name} = {name}"
+        for v in ORDER.sorted(new):
+            if v not in old:
+                yield from layout.assigned("+ ", v, 6)
+        for v in ORDER.sorted(old):
+            if v not in new:
+                yield from layout.assigned("- ", v, 6)
+    elif isinstance(old, FiniteFunction) and isinstance(new, FiniteFunction) and domain(old) == domain(new):
+        before, after = pairs(old), pairs(new)
+        for k in ORDER.sorted(domain(new)):
+            if before[k] != after[k]:
+                index = f"[{layout.flat(k)}]"
+                yield from _difference(layout, new_name + index, name + index, before[k], after[k])
+    else:
+        was = ""
+        if old is not None and not isinstance(old, (frozenset, tuple, Function)):
+            was = f"   (was {layout.flat(old)})"
+        yield from layout.assigned(f"{new_name} = ", new, 4, was)
+
+
+def undecided_lines(reading: Reading, width: int) -> list[str]:
+    """The lines about uncited assumptions whose truth the evaluator cannot determine."""
+    if not reading.undecided:
+        return []
+    names = ", ".join(n for n in reading.undecided if n) or "an unnamed ASSUME"
+    return ["", *wrapped(f"{names} is not cited, and could not be evaluated here", width, 2)]

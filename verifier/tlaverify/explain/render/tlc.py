@@ -1,0 +1,419 @@
+"""Write a counterexample as a module with a configuration that TLC can run.
+
+The module contains the values of the constants, the two states, and all definitions that the obligation uses.
+TLC takes the step between the states, and reports that ``Goal`` is violated and ``Assumed`` is not.
+
+TLC cannot evaluate quantifiers over all values.  Assumptions with such quantifiers are left out, and a
+comment says so. Nat and Int are replaced by finite intervals that contain the numbers of the counterexample.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Final
+
+from tlaverify.evaluate.frames import Frame
+from tlaverify.evaluate.machine import Machine
+from tlaverify.evaluate.values import ORDER, FiniteFunction, Model, Undefined, Value, pairs, to_text
+from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of, statements
+from tlaverify.explain.counterexample.focus import focus
+from tlaverify.explain.counterexample.machine import machine_of
+from tlaverify.explain.counterexample.names import chosen_names, field_order, models_of, renamed
+from tlaverify.explain.counterexample.reading import read_counterexample
+from tlaverify.explain.layout import Layout
+from tlaverify.explain.render.tlc_names import Names, is_infix
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.operators import PARTIAL
+from tlaverify.kernel.rewrite import map_children, substitute, subterms, with_symbols
+from tlaverify.kernel.sequent import Definition, Obligation
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Kind,
+    Level,
+    Num,
+    Str,
+    Symbol,
+    Term,
+    builtin,
+    free_name,
+    is_builtin,
+    is_builtin_of,
+)
+from tlaverify.semantics.printing import show
+
+_STANDARD: Final = frozenset({"Naturals", "Integers", "Sequences", "FiniteSets", "TLC"})
+_RESERVED: Final = frozenset(
+    (
+        "Nat", "Int", "Seq", "Len", "Head", "Tail", "Append", "SubSeq", "SelectSeq", "Cardinality",
+        "IsFiniteSet", "Print", "PrintT", "Assert", "JavaTime", "Permutations", "SortSeq", "TLCGet", "TLCSet",
+        "RandomElement", "Any", "ToString", "TLCEval", "STRING", "BOOLEAN", "TRUE", "FALSE",
+    )
+)
+"""The names that the extended modules define."""
+_LARGEST: Final = 2**31 - 1
+"""TLC's integers have 32 bits."""
+_WIDTH: Final = 78
+_MORE_NUMBERS: Final = 3
+
+
+@dataclass(frozen=True, slots=True)
+class TlcModule:
+    """The texts of ``NAME.tla`` and ``NAME.cfg``.
+
+    warning  why TLC cannot run them; empty if it can.
+    """
+
+    module: str
+    configuration: str
+    warning: str = ""
+
+
+def tlc_module(obligation: Obligation, found: Counterexample, name: str) -> TlcModule:
+    writer = _Writer(obligation, found, name)
+    if not writer.evaluable(obligation.goal):
+        # TLC cannot search all values for those that make the goal false, so the module must contain them
+        case = focus(obligation, found)
+        constants = {**found.constants, **dict(case.values)}
+        instance = replace(obligation, declared=case.obligation.declared, goal=case.obligation.goal)
+        writer = _Writer(instance, replace(found, constants=constants), name)
+    return writer.write()
+
+
+class _Writer:
+    def __init__(self, obligation: Obligation, found: Counterexample, name: str) -> None:
+        self.obligation, self.found, self.name = obligation, found, name
+        self.reading = read_counterexample(obligation, found)
+        self.layout = Layout(_WIDTH, field_order(obligation))
+        self.machine, self.frame = machine_of(interpretation_of(found, obligation))
+        facts = statements(obligation) or []
+        self.facts = [f for f in facts if self.evaluable(f)]
+        self.left_out = [f for f in facts if f not in self.facts]
+        self.definitions = self._used([*self.facts, obligation.goal])
+        self.names = Names({*_RESERVED, name})
+        values = (self._value(d, self.machine, self.frame) for d in self.definitions)
+        models = list(dict.fromkeys([*models_of(found), *(v for v in values if isinstance(v, Model))]))
+        chosen = chosen_names(obligation, self.machine, self.frame)
+        self.models = {m.name: self.names.new(_model_name(m.name, chosen)) for m in models}
+        declared = [s for s in (*found.constants, *found.tables, *found.state) if s in obligation.declared]
+        fixed = [d.symbol for d in self.definitions if self._value(d, self.machine, self.frame) is not None]
+        # a definition that chooses a model value is replaced by this model value
+        self.symbols: dict[Symbol, Symbol] = {
+            s: Symbol(self.models[m], Kind.CONSTANT)
+            for m, s in self._choosers(models).items() if s in fixed
+        }
+        for symbol in [*declared, *(d.symbol for d in self.definitions)]:
+            if symbol not in self.symbols:
+                self.symbols[symbol] = self.names.symbol(symbol)
+        self.step = self.names.new("step")
+        own = ("StateBefore", "StateAfter", "Step", "Assumed", "Goal", "allVariables")
+        self.before, self.after, self.next, self.assumed, self.goal, self.all = map(self.names.new, own)
+
+    def _used(self, terms: Iterable[Term]) -> list[Definition]:
+        """The definitions that the terms use, each after those on which it depends."""
+        out: dict[Symbol, Definition] = {}
+        begun: set[Symbol] = set()
+
+        def visit(term: Term) -> None:
+            for t in subterms(term):
+                if isinstance(t, Apply) and t.op.kind is Kind.DEFINED and t.op not in begun:
+                    begun.add(t.op)
+                    definition = self.obligation.definitions.get(t.op)
+                    if definition is not None and t.op.scope not in _STANDARD:
+                        visit(definition.body)
+                        out[t.op] = definition
+
+        for term in terms:
+            visit(term)
+        return list(out.values())
+
+    def evaluable(self, fact: Term) -> bool:
+        """Whether TLC can evaluate the formula: no quantifier ranges over all values, Seq(S) or STRING."""
+        if _unbounded(fact):
+            return False
+        for definition in self._used([fact]):
+            if _unbounded(definition.body) and self._value(definition, self.machine, self.frame) is None:
+                return False
+        return True
+
+    @staticmethod
+    def _value(definition: Definition, machine: Machine, frame: Frame) -> Value | None:
+        r"""The value of a definition such as ``None == CHOOSE v : v \notin S``, for which TLC finds no or
+        another value."""
+        body = definition.body
+        if definition.params or not isinstance(body, Bind) or body.binder is not Binder.CHOOSE:
+            return None
+        if definition.symbol.level is not Level.CONSTANT or _function(definition) is not None:
+            return None
+        found = machine.value(body, {}, frame)
+        return None if isinstance(found, Undefined) else found
+
+    def _choosers(self, models: Sequence[Value]) -> dict[str, Symbol]:
+        """For each reserved model value, the first definition that chooses it."""
+        out: dict[str, Symbol] = {}
+        for definition in self.definitions:
+            value = self._value(definition, self.machine, self.frame)
+            if value in models:
+                out.setdefault(repr(value), definition.symbol)
+        return out
+
+    def _numbers(self) -> tuple[int, int]:
+        """The least and the greatest number in the counterexample and the formulas."""
+        seen = {0}
+        for group in (self.found.constants, self.found.state, self.found.next_state):
+            for value in group.values():
+                seen.update(v for v in atoms_of(value) if isinstance(v, int))
+        for term in self._terms():
+            seen.update(t.value for t in subterms(term) if isinstance(t, Num))
+        return min(seen), max(seen)
+
+    def write(self) -> TlcModule:
+        low, high = self._numbers()
+        nat, whole = self.names.new("SomeNat"), self.names.new("SomeInt")
+        lines = [f"---- MODULE {self.name} ----", *self._comment()]
+        lines.append("EXTENDS Integers, Sequences, FiniteSets, TLC")
+        lines += self._strings()
+        lines += ["", f"{nat} == 0..{high + _MORE_NUMBERS}"]
+        lines += [f"{whole} == {low - _MORE_NUMBERS}..{high + _MORE_NUMBERS}"]
+        if self.models:
+            lines += ["", f"CONSTANTS {', '.join(self.models.values())}"]
+        late = self._late()
+        lines += ["", *self._constants(lambda s: s not in late)]
+        variables = [self.symbols[s].name for s in self.found.state if s in self.symbols]
+        lines += ["", f"VARIABLES {', '.join([*variables, self.step])}"]
+        known = {s.name for old, s in self.symbols.items() if old not in late} | set(self.models.values())
+        for definition in self.definitions:
+            lines += self._definition(definition, known)
+        lines += ["", *self._constants(lambda s: s in late)]
+        known |= {s.name for s in self.symbols.values()}
+        lines += self._states(variables)
+        lines += ["", f"{self.assumed} ==", *self._conjunction(self.facts, known)]
+        lines += ["", f"{self.goal} ==", "  " + self._show(self.obligation.goal, 2, known)]
+        config = [f"INIT {self.before}", f"NEXT {self.next}"]
+        config += [f"CONSTANT {m} = {m}" for m in self.models.values()]
+        config += [f"CONSTANT Nat <- {nat}", f"CONSTANT Int <- {whole}"]
+        if self.reading.stepwise:
+            held, wanted = self.names.new("AssumedOfTheStep"), self.names.new("GoalOfTheStep")
+            lines += ["", f"{held} == [][{self.assumed}]_{self.all}"]
+            lines += [f"{wanted} == [][{self.goal}]_{self.all}"]
+            config += [f"PROPERTY {held}", f"PROPERTY {wanted}"]
+        else:
+            config += [f"INVARIANT {self.assumed}", f"INVARIANT {self.goal}"]
+        warning = "" if -_LARGEST <= low <= high <= _LARGEST else "TLC cannot read numbers from 2^31 on"
+        text = "\n".join(_once_blank([*lines, "===="])) + "\n"
+        return TlcModule(text, "\n".join(config) + "\n", warning)
+
+    def _strings(self) -> Iterator[str]:
+        """A definition that lists all strings in order.  TLC's CHOOSE prefers the string that it has read
+        first."""
+        inside = [t for term in self._terms() for t in subterms(term)]
+        found = {t.value for t in inside if isinstance(t, Str)}
+        for group in (self.found.constants, self.found.state, self.found.next_state):
+            found.update(v for value in group.values() for v in atoms_of(value) if isinstance(v, str))
+        if len(found) > 1 and any(isinstance(t, Bind) and t.binder is Binder.CHOOSE for t in inside):
+            order = ", ".join(map(to_text, sorted(found, key=ORDER.key)))
+            yield from ("", f"{self.names.new('StringsInOrder')} == <<{order}>>")
+
+    def _terms(self) -> Iterator[Term]:
+        yield from (*self.facts, self.obligation.goal, *(d.body for d in self.definitions))
+
+    def _comment(self) -> Iterator[str]:
+        kind = "is TRUE here"
+        if self.reading.stepwise:
+            kind = "is TRUE of the step from StateBefore to StateAfter"
+        yield f"\\* A counterexample to {self.obligation.id}: all that is"
+        yield f"\\* assumed {kind}, and Goal is FALSE."
+        yield f"\\* Run TLC with {self.name}.cfg: it reports that Goal does not hold."
+        for fact in self.left_out:
+            text = show(fact, 100_000, names=self.obligation.names)
+            yield f"\\* Assumed too, but TLC cannot evaluate it: {text[:200]}"
+        if not self.evaluable(self.obligation.goal):
+            yield "\\* TLC cannot evaluate Goal, which has a quantifier over all values."
+
+    def _late(self) -> set[Symbol]:
+        """The constants that no definition uses.
+
+        They are defined after the definitions, because these may bind variables with the same names.
+        """
+        used = {s for d in self.definitions for s in symbols_in(d.body)}
+        return {s for s in (*self.found.constants, *self.found.tables) if s not in used}
+
+    def _constants(self, wanted: object) -> Iterator[str]:
+        assert callable(wanted)
+        for symbol, value in self.found.constants.items():
+            if symbol in self.symbols and wanted(symbol):
+                yield from self._assigned(f"{self.symbols[symbol].name} == ", value)
+        for symbol, table in self.found.tables.items():
+            if symbol in self.symbols and wanted(symbol):
+                yield from self._table(self.symbols[symbol], table)
+
+    def _table(self, symbol: Symbol, table: Mapping[tuple[Value, ...], Value]) -> Iterator[str]:
+        params = [self.names.new(f"x{i}") for i in range(1, symbol.arity + 1)]
+        yield f"{symbol.name}({', '.join(params)}) =="
+        word = "CASE"
+        for args, v in table.items():
+            guard = " /\\ ".join(f"{p} = {self._flat(a)}" for p, a in zip(params, args, strict=True))
+            yield f"  {word} {guard} -> {self._flat(v)}"
+            word = "[]  "
+
+    def _definition(self, definition: Definition, known: set[str]) -> Iterator[str]:
+        symbol = self.symbols[definition.symbol]
+        if symbol.name in self.models.values():
+            return
+        yield ""
+        value = self._value(definition, self.machine, self.frame)
+        if value is not None:
+            yield "\\* one possible choice"
+            yield from self._assigned(f"{symbol.name} == ", value)
+            return
+        function = _function(definition)
+        if function is not None:
+            # recursive calls in the body must use the function's name
+            body = function.body
+            own = definition.body.bounds[0].symbol  # type: ignore[attr-defined]
+            body = substitute(body, {own: Apply(definition.symbol)})
+            whole = self._renamed(Bind(function.binder, function.bounds, body))
+            bounds, _, text = show(whole, 100_000, 0, known)[1:-1].partition(" |-> ")
+            yield f"{symbol.name}[{bounds}] =="
+            yield f"  {text}"
+            return
+        # parameters are printed like bound variables, so their names must be unique
+        inside = subterms(definition.body)
+        taken = known | {t.op.name for t in inside if isinstance(t, Apply) and t.op.kind is Kind.BOUND}
+        new = {p: Symbol(_free_name(p.name, known, taken), Kind.BOUND, p.arity) for p in definition.params}
+        body = substitute(definition.body, {p: Apply(n) for p, n in new.items() if p.name != n.name})
+        params = [f"{n.name}({', '.join('_' * n.arity)})" if n.arity else n.name for n in new.values()]
+        if definition.recursive:
+            places = f"({', '.join('_' * len(params))})" if params else ""
+            yield f"RECURSIVE {symbol.name}{places}"
+        head = symbol.name
+        if is_infix(symbol):
+            head = f"{params[0]} {symbol.name} {params[1]}"
+        elif params:
+            head += f"({', '.join(params)})"
+        text = self._show(body, 2, known | {n.name for n in new.values()})
+        if "\n" in text or len(head) + 4 + len(text) > _WIDTH:
+            yield f"{head} =="
+            yield f"  {text}"
+        else:
+            yield f"{head} == {text}"
+
+    def _states(self, variables: Sequence[str]) -> Iterator[str]:
+        yield ""
+        yield f"{self.all} == <<{', '.join([*variables, self.step])}>>"
+        yield ""
+        yield f"{self.before} =="
+        yield f'  /\\ {self.step} = "before"'
+        for symbol, value in self.found.state.items():
+            if symbol in self.symbols:
+                yield from self._assigned(f"  /\\ {self.symbols[symbol].name} = ", value)
+        yield ""
+        if not self.reading.stepwise:
+            yield f"{self.next} == UNCHANGED {self.all}"
+            return
+        yield f"{self.after} =="
+        yield f'  /\\ {self.step}\' = "after"'
+        for symbol, value in self.found.next_state.items():
+            if symbol in self.symbols:
+                yield from self._assigned(f"  /\\ {self.symbols[symbol].name}' = ", value)
+        yield ""
+        yield f"{self.next} =="
+        yield f'  \\/ {self.step} = "before" /\\ {self.after}'
+        yield f'  \\/ {self.step} = "after" /\\ UNCHANGED {self.all}'
+
+    def _conjunction(self, facts: Sequence[Term], known: set[str]) -> Iterator[str]:
+        if not facts:
+            yield "  TRUE"
+        for fact in facts:
+            yield "  /\\ " + self._show(fact, 5, known)
+
+    def _renamed(self, term: Term) -> Term:
+        return with_symbols(_equations_first(term), self.symbols)
+
+    def _show(self, term: Term, indent: int, known: set[str]) -> str:
+        return show(self._renamed(term), _WIDTH, indent, known)
+
+    def _assigned(self, head: str, value: Value) -> list[str]:
+        return self.layout.assigned(head, renamed(value, self.models), 0)
+
+    def _flat(self, value: Value) -> str:
+        return self.layout.flat(renamed(value, self.models))
+
+
+def _model_name(name: str, chosen: Mapping[str, str]) -> str:
+    return chosen.get(name, f"other{name[7:]}" if name.startswith("choice!") else name)
+
+
+def _free_name(name: str, known: set[str], taken: set[str]) -> str:
+    """The name, or the name with the first free number if it stands for something else."""
+    return free_name(name.replace("$", "_"), lambda n: n in known or (n != name and n in taken), "_")
+
+
+def _unbounded(term: Term) -> bool:
+    for t in subterms(term):
+        if isinstance(t, Bind):
+            for bound in t.bounds:
+                domain = bound.domain
+                if domain is None or is_builtin_of(domain, ("Seq", "STRING")):
+                    return True
+    return False
+
+
+def _function(definition: Definition) -> Bind | None:
+    r"""The function constructor in ``CHOOSE f : f = [x \in S |-> e]``, which is the meaning of
+    ``f[x \in S] == e``."""
+    body = definition.body
+    if not isinstance(body, Bind) or body.binder is not Binder.CHOOSE or body.bounds[0].domain is not None:
+        return None
+    equation = body.body
+    if not is_builtin(equation, "="):
+        return None
+    left, right = equation.args
+    if left == Apply(body.bounds[0].symbol) and isinstance(right, Bind) and right.binder is Binder.FUNCTION:
+        return right
+    return None
+
+
+def _equations_first(term: Term) -> Term:
+    r"""Reorder disjunctions such that TLC can evaluate them from left to right.
+
+    >>> # s[i] < s[i + 1] \/ i = Len(s)   becomes   i = Len(s) \/ s[i] < s[i + 1]
+    """
+    term = map_children(term, _equations_first)
+    if not is_builtin(term, "\\/"):
+        return term
+    return builtin("\\/", *sorted(term.args, key=lambda part: not _is_total_equation(part)))
+
+
+def _is_total_equation(term: Term) -> bool:
+    inner = term.args[0] if is_builtin(term, "~") else term
+    if not is_builtin(inner, "=") and not is_builtin(inner, "\\in"):
+        return False
+    return all(
+        t.op.kind is not Kind.DEFINED and (t.op.kind is not Kind.BUILTIN or t.op.name not in PARTIAL)
+        for t in subterms(inner) if isinstance(t, Apply)
+    )
+
+
+def atoms_of(value: Value) -> Iterator[Value]:
+    """The numbers, strings and model values in a value."""
+    if isinstance(value, frozenset):
+        for v in ORDER.sorted(value):
+            yield from atoms_of(v)
+    elif isinstance(value, FiniteFunction):
+        for k, v in pairs(value).items():
+            yield from atoms_of(k)
+            yield from atoms_of(v)
+    else:
+        yield value
+
+
+def _once_blank(lines: Sequence[str]) -> Iterator[str]:
+    """Merge consecutive blank lines."""
+    last = "x"
+    for line in lines:
+        if line or last:
+            yield line
+        last = line

@@ -1,0 +1,96 @@
+"""A trace as text for a terminal, as plain values for JSON, and in the Informal Trace Format."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Mapping
+from typing import Any
+
+from tlaverify.evaluate.values import Value
+from tlaverify.explain.counterexample.names import fields_in, renamed
+from tlaverify.explain.layout import Layout
+from tlaverify.explain.render.itf import itf_states
+from tlaverify.explain.render.text import WIDTH, called, changes, section
+from tlaverify.explain.traces.trace import Trace, chosen_values
+from tlaverify.kernel.term import Symbol
+from tlaverify.semantics.load import library_modules
+from tlaverify.semantics.naming import NamesAt
+from tlaverify.semantics.printing import show
+
+_ONE_LINE = 1_000_000
+
+
+def trace_headline(trace: Trace) -> str:
+    """A sentence that summarises the trace."""
+    steps = len(trace.actions)
+    after = f"after {steps} step{'s' * (steps != 1)}" if steps else "in an initial state"
+    return f"{_goal(trace, 96)} is false {after} of {trace.instance.system.name}"
+
+
+def doubtful_headline(trace: Trace) -> str:
+    """The summary of a trace that violates the goal only under the conditions ``trace.given``."""
+    return f"if {' and '.join(trace.given)}, {trace_headline(trace)}"
+
+
+def _goal(trace: Trace, width: int) -> str:
+    return show(trace.goal, width, names=NamesAt(trace.instance.system.module.scope))
+
+
+def trace_lines(trace: Trace, width: int = WIDTH) -> list[str]:
+    """The whole trace: the constants, the first state, and the changes in each further state."""
+    return [*textwrap.wrap(trace_headline(trace), width), *way_lines(trace, "initial state", width)]
+
+
+def way_lines(trace: Trace, first: str, width: int = WIDTH) -> list[str]:
+    """The trace without the summary; ``first`` is the heading of the first state."""
+    layout, named = Layout(width, fields_of(trace)), Named(trace)
+    out = [*section(layout, "constants", named(trace.instance.constants))]
+    out += section(layout, first, named(trace.states[0]))
+    pairs = zip(trace.actions, trace.states, trace.states[1:], strict=False)
+    for number, (action, before, after) in enumerate(pairs, 1):
+        out += ["", f"  {number}. {called(action)}", *changes(layout, named(before), named(after))]
+    return out
+
+
+def trace_object(trace: Trace) -> dict[str, Any]:
+    """The trace as plain values for JSON; values are TLA+ text."""
+    layout, named = Layout(_ONE_LINE, fields_of(trace)), Named(trace)
+
+    def values(of: Mapping[Symbol, Value]) -> dict[str, str]:
+        return {name: layout.flat(v) for name, v in named(of)}
+
+    return {
+        "headline": trace_headline(trace),
+        "specification": trace.instance.system.name,
+        "goal": _goal(trace, _ONE_LINE),
+        "constants": values(trace.instance.constants),
+        "states": [values(s) for s in trace.states],
+        "actions": [
+            {"name": a.name, "arguments": [None if v is None else layout.flat(v) for v in a.arguments]}
+            for a in trace.actions
+        ],
+    }
+
+
+def trace_itf(trace: Trace) -> dict[str, Any]:
+    """The trace in Apalache's Informal Trace Format."""
+    named = Named(trace)
+    constants = dict(named(trace.instance.constants))
+    states = [dict(named(s)) for s in trace.states]
+    return itf_states(trace_headline(trace), constants, list(states[0]), states)
+
+
+def fields_of(trace: Trace) -> dict[str, int]:
+    library = library_modules()
+    definitions = trace.instance.system.definitions.values()
+    return fields_in(d.body for d in definitions if d.symbol.scope not in library)
+
+
+class Named:
+    """Replaces values by the names that the module defines for them."""
+
+    def __init__(self, trace: Trace) -> None:
+        self._names = chosen_values(trace.instance)
+
+    def __call__(self, values: Mapping[Symbol, Value]) -> tuple[tuple[str, Value], ...]:
+        return tuple((s.name, renamed(v, self._names)) for s, v in values.items())

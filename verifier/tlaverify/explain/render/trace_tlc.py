@@ -1,0 +1,94 @@
+"""Write a trace as a TLC module that extends the specification, so that TLC can confirm the behaviour.
+
+Each step must satisfy the specification's next-state relation.  The goal is an invariant, which TLC reports
+as violated after exactly these steps.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Final
+
+from tlaverify.evaluate.values import Model, Value
+from tlaverify.explain.counterexample.names import renamed
+from tlaverify.explain.layout import Layout
+from tlaverify.explain.render.tlc import TlcModule, atoms_of
+from tlaverify.explain.render.tlc_names import Names
+from tlaverify.explain.traces.trace import Trace, chosen_values
+from tlaverify.kernel.term import Symbol
+from tlaverify.semantics.naming import NamesAt
+from tlaverify.semantics.printing import Writer
+
+_WIDTH: Final = 78
+_ONE_LINE: Final = 1_000_000
+_MORE_NUMBERS: Final = 3
+
+
+def trace_module(trace: Trace, name: str, extended: str = "") -> TlcModule:
+    """The trace as a module called ``name``; TLC must find the specification's module beside it.
+
+    extended  the module to extend, if the system's own module has no file.
+    """
+    return _Writer(trace, name, extended or trace.instance.system.module.name).write()
+
+
+class _Writer:
+    def __init__(self, trace: Trace, name: str, extended: str) -> None:
+        self.trace, self.name, self.extended = trace, name, extended
+        self.system = trace.instance.system
+        self.names = Names({name, *self.system.module.scope.names})
+        self.layout = Layout(_WIDTH)
+        values = [*trace.instance.constants.values(), *(v for s in trace.states for v in s.values())]
+        models = dict.fromkeys(m for v in values for m in atoms_of(v) if isinstance(m, Model))
+        self.chosen = chosen_values(trace.instance)
+        self.models = {m.name: self.chosen.get(m.name) or self.names.new(m.name) for m in models}
+        numbers = [m for v in values for m in atoms_of(v) if isinstance(m, int)]
+        self.largest = max((*numbers, *(trace.instance.reach.numbers or ()), 0)) + _MORE_NUMBERS
+
+    def write(self) -> TlcModule:
+        system, states = self.system, self.trace.states
+        own = ("step", "TraceInit", "TraceNext", "TraceGoal", "SomeNat", "SomeInt")
+        step, init, following, goal, nat, whole = map(self.names.new, own)
+        # LOCAL definitions of the specification have no name in this module
+        here = NamesAt(system.module.scope, system.module.exports)
+        show = Writer(here, _WIDTH, (step, init, following, goal, nat, whole)).formula
+        claimed = Writer(here, _ONE_LINE).formula(self.trace.goal)
+        new = [m for m in self.models.values() if m not in self.chosen.values()]
+        config = [f"INIT {init}", f"NEXT {following}", f"INVARIANT {goal}"]
+        config += [f"CONSTANT {m} = {m}" for m in dict.fromkeys([*new, *self.chosen.values()])]
+        lines = [f"---- MODULE {self.name} ----", f"\\* {claimed} is violated.",
+                 f"\\* Run TLC with {self.name}.cfg, beside {self.extended}.tla.",
+                 f"EXTENDS {self.extended}, Integers, Sequences, TLC", ""]  # fmt: skip
+        lines += [f"CONSTANTS {', '.join(new)}", ""] if new else []
+        for symbol, value in self.trace.instance.constants.items():
+            if isinstance(value, Model) and self.models[value.name] == symbol.name:
+                config.append(f"CONSTANT {symbol.name} = {symbol.name}")
+                continue
+            constant = self.names.new(f"const_{symbol.name}")
+            lines += [*self._assigned(f"{constant} == ", value, 0), ""]
+            config.append(f"CONSTANT {symbol.name} <- {constant}")
+        for symbol, definition in self.trace.instance.replaced.items():
+            other = self.names.new(f"new_{symbol.name}")
+            params = f"({', '.join(p.name for p in definition.params)})" if definition.params else ""
+            lines += [f"{other}{params} == {show(definition.body, 2)}", ""]
+            config.append(f"CONSTANT {symbol.name} <- {other}")
+        if self.trace.instance.reach.cut:  # TLC cannot enumerate Nat either
+            lines += [f"{nat} == 0..{self.largest}", f"{whole} == -{self.largest}..{self.largest}", ""]
+            config += [f"CONSTANT Nat <- {nat}", f"CONSTANT Int <- {whole}"]
+        lines += [f"VARIABLE {step}", "", f"{init} ==", f"  /\\ {step} = 1"]
+        lines += self._state(states[0], "", 2)
+        lines += [f"  /\\ {show(system.init, 5)}", "", f"{following} =="]
+        for number, state in enumerate(states[1:], 1):
+            lines += [f"  \\/ /\\ {step} = {number} /\\ {step}' = {number + 1}", *self._state(state, "'", 5)]
+            lines.append(f"     /\\ {show(system.next, 8)}")
+        if len(states) == 1:
+            lines.append("  FALSE")
+        lines += ["", f"{goal} ==", f"  {show(self.trace.goal, 2)}", "===="]
+        return TlcModule("\n".join(lines) + "\n", "\n".join(config) + "\n")
+
+    def _state(self, state: dict[Symbol, Value], prime: str, indent: int) -> Iterator[str]:
+        for symbol, value in state.items():
+            yield from self._assigned(f"/\\ {symbol.name}{prime} = ", value, indent)
+
+    def _assigned(self, head: str, value: Value, indent: int) -> list[str]:
+        return self.layout.assigned(head, renamed(value, self.models), indent)

@@ -1,0 +1,180 @@
+"""Find a shortest behaviour that leads to a state in which a property is false.
+
+It is found by listing the states of small instances (``states/``).  So it is a counterexample to
+``Spec => []P`` itself. A counterexample to an inductive step, in contrast, may start in an unreachable state.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass, replace
+from itertools import pairwise
+from typing import Final
+
+from tlaverify.evaluate.values import Model, Value
+from tlaverify.explain.counterexample.action import Action
+from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, ref
+from tlaverify.semantics.load import library_modules
+from tlaverify.states.assuming import conditions
+from tlaverify.states.explore import Reached, State
+from tlaverify.states.instance import Instance
+from tlaverify.states.problems import NotListed
+
+LIMIT: Final = 5_000
+"""The largest number of states listed for each instance."""
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class Trace:
+    """The states of a behaviour from an initial state to one in which ``goal`` is false, and the actions
+    between them.
+
+    states   the values of the variables.
+    actions  the actions; there is one less than states.
+    given    the conditions under which this is a behaviour of the specification (``assuming.conditions``).
+    """
+
+    instance: Instance
+    goal: Term
+    states: tuple[dict[Symbol, Value], ...]
+    actions: tuple[Action, ...]
+    given: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class Search:
+    """The result of listing an instance's states.
+
+    trace     a behaviour that violates the goal; None if the goal holds in all listed states.
+    doubtful  a behaviour that violates the goal under conditions that may not hold; it refutes nothing.
+    reached   the listed states.
+    refused   why the states could not be listed.
+    error     the same as an error with its place.
+    """
+
+    instance: Instance | None
+    trace: Trace | None = None
+    reached: Reached | None = None
+    refused: str = ""
+    error: NotListed | None = None
+    doubtful: Trace | None = None
+
+    @property
+    def complete(self) -> bool:
+        """Whether all states of the instance were listed."""
+        return self.reached is not None and self.reached.complete and not self.reached.cut
+
+
+def find_trace(goal: Term, instances: Iterable[Instance], limit: int = LIMIT) -> Search:
+    """The first violation of the state predicate ``goal`` in these instances; else the result for the last
+    instance.
+
+    limit  the largest number of states listed for each instance.
+    """
+    last = Search(None, refused="there is no small instance")
+    doubtful = None
+    for instance in instances:
+        last = search_instance(goal, instance, limit)
+        if last.trace is not None:
+            return last
+        doubtful = doubtful or last.doubtful
+    return replace(last, doubtful=doubtful)
+
+
+def search_instance(
+    goal: Term, instance: Instance, limit: int = LIMIT, keep: Callable[[State], bool] | None = None,
+    allow: Callable[[State, State], bool] | None = None,
+) -> Search:
+    """Search a single instance.
+
+    keep   states for which it is False are left out.
+    allow  steps for which it is False are left out.
+    """
+    try:
+        holds = instance.predicate(goal)
+        reached = instance.explore(limit, keep, lambda s: not instance.call(holds, s), allow)
+        states = reached.states
+        if not states or instance.call(holds, states[-1]):
+            return Search(instance, None, reached)
+        way = reached.way_to(len(states) - 1)
+        actions = tuple(
+            _action(instance, reached.actions[n], states[m], states[n])
+            for m, n in pairwise(way)
+        )
+        given = (*conditions(instance), *_only_in_tlc(instance, [states[n] for n in way], goal))
+    except NotListed as error:
+        return Search(instance, refused=error.reason, error=error)
+    except RecursionError:
+        deep = NotListed("the specification is nested too deeply", instance.system.place)
+        return Search(instance, refused=deep.reason, error=deep)
+    trace = Trace(instance, goal, tuple(_values(instance, states[n]) for n in way), actions, given)
+    return Search(instance, None, reached, doubtful=trace) if given else Search(instance, trace, reached)
+
+
+def _only_in_tlc(instance: Instance, way: Sequence[State], goal: Term) -> tuple[str, ...]:
+    """Conditions for the behaviour if only TLC allows it: TLC takes the first arm of a CASE that applies."""
+    strict = instance.strict()
+    if strict is instance:
+        return ()
+    try:
+        sure = any(s == way[0] for s in strict.initial()) and all(
+            any(s == after for s in strict.successors(before)) for before, after in pairwise(way)
+        )
+        if sure and not strict.call(strict.predicate(goal), way[-1]):
+            return ()
+    except NotListed:
+        pass
+    return instance.relied
+
+
+def breaking_step(goal: Term, instance: Instance, state: State) -> Trace | None:
+    """A step from ``state``, which may be unreachable, to a state in which ``goal`` is false.
+
+    None if there is no such step or if it cannot be listed.
+    """
+    try:
+        holds = instance.predicate(goal)
+        for number, after in instance.steps(state):
+            if not instance.call(holds, after):
+                states = _values(instance, state), _values(instance, after)
+                return Trace(instance, goal, states, (_action(instance, number, state, after),))
+    except (NotListed, RecursionError):
+        pass
+    return None
+
+
+def _values(instance: Instance, state: State) -> dict[Symbol, Value]:
+    return dict(zip(instance.system.variables, state, strict=True))
+
+
+def _action(instance: Instance, number: int, before: State, after: State) -> Action:
+    """The action with its arguments, such as ``Receive(s2, k1)``, even if quantifiers in the specification
+    bind them."""
+    action = instance.system.actions[number]
+    found = instance.arguments(action, before, after) or ()
+    calls = (p for p in conjuncts(action.formula) if isinstance(p, Apply) and p.op.name == action.name)
+    if found and (call := next(calls, None)) is not None:
+        parameters = [b.symbol for b in action.parameters]
+        functions = [instance.function(argument, parameters) for argument in call.args]
+        found = tuple(instance.call(function, before, *found) for function in functions)
+    return Action(action.name, tuple(v for v in found))
+
+
+def chosen_values(instance: Instance) -> dict[str, str]:
+    r"""For each value chosen by a definition such as ``None == CHOOSE v : v \notin S``, the definition's
+    name."""
+    out: dict[str, str] = {}
+    module, library = instance.system.module, library_modules()
+    for symbol, definition in module.definitions.items():
+        body = definition.body
+        if symbol.scope in library or symbol.arity or symbol.name not in module.scope.names:
+            continue
+        if isinstance(body, Bind) and body.binder is Binder.CHOOSE and body.bounds[0].domain is None:
+            try:
+                value = instance.value(ref(symbol))
+            except NotListed:  # it is another kind of CHOOSE, or a recursive function with an infinite domain
+                continue
+            if isinstance(value, Model):
+                out.setdefault(value.name, symbol.name)
+    return out

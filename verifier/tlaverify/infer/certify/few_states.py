@@ -1,0 +1,92 @@
+"""Prove a property of a system with few states by proving, for each state, where its steps lead."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+from tlaverify.evaluate.values import ORDER, Boolean, Function, Value
+from tlaverify.infer.problem.problem import Problem
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import (
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Num,
+    Str,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    ref,
+)
+from tlaverify.states.constants import small_instances
+from tlaverify.states.explore import State
+from tlaverify.states.problems import NotListed
+
+_MOST: Final = 64
+"""The largest number of states.  Each of them takes about half a second."""
+
+
+def few_states(problem: Problem) -> dict[Term, Term]:
+    """For each reachable state, a formula for it and one for the states to which its steps lead.
+
+    Empty if there are too many, or if they may depend on constants: an assumption has to give the value of
+    each constant that the specification uses.
+
+    >>> # {x = 1 /\\ on = TRUE: x = 2 /\\ on = TRUE  \\/  x = 1 /\\ on = FALSE, ...}
+    """
+    system = problem.system
+    used = symbols_in(builtin("/\\", system.init, system.next, problem.goal), system.definitions)
+    statements = (f.hypothesis.statement for f in system.assumptions)
+    fixed = {s.args[0] for s in statements if isinstance(s, Term) and is_builtin(s, "=")}
+    if any(c in used and ref(c) not in fixed for c in system.constants):
+        return {}
+    try:
+        instance = small_instances(system, 2)[0]
+        reached = instance.explore(_MOST + 1)
+        if not reached.complete or reached.cut or len(reached.states) > _MOST:
+            return {}
+        formulas = {s: _formula(system.variables, s) for s in reached.states}
+        after = {s: dict.fromkeys(instance.successors(s)) for s in formulas}
+        return {formulas[s]: disjunction([formulas[t] for t in after[s]]) for s in formulas}
+    except NotListed:
+        return {}
+
+
+def disjunction(parts: Sequence[Term]) -> Term:
+    return parts[0] if len(parts) == 1 else builtin("\\/", *parts) if parts else builtin("FALSE")
+
+
+def _formula(variables: Sequence[Symbol], state: State) -> Term:
+    return conjunction([builtin("=", ref(v), _term(x)) for v, x in zip(variables, state, strict=True)])
+
+
+def _term(value: Value) -> Term:
+    """The term for a value.  Raises NotListed if it has none that is the same in all instances."""
+    match value:
+        case int():
+            return Num(value) if value >= 0 else builtin("-.", Num(-value))
+        case str():
+            return Str(value)
+        case Boolean():
+            return builtin("TRUE" if value.value else "FALSE")
+        case tuple():
+            return builtin("<<>>", *map(_term, value))
+        case frozenset():
+            return builtin("{}", *map(_term, ORDER.sorted(value)))
+        case Function():
+            return _function(value)
+    raise NotListed("a value depends on the instance", None)
+
+
+def _function(value: Function) -> Term:
+    keys = list(ORDER.sorted(frozenset(value)))
+    if all(isinstance(k, str) for k in keys):
+        return builtin("REC", *(part for k in keys for part in (Str(str(k)), _term(value[k]))))
+    argument = Symbol("a", Kind.BOUND)
+    tests = ((builtin("=", ref(argument), _term(k)), _term(value[k])) for k in keys)
+    bounds = (Bound(argument, builtin("{}", *map(_term, keys))),)
+    return Bind(Binder.FUNCTION, bounds, builtin("CASE", *(part for case in tests for part in case)))

@@ -1,0 +1,90 @@
+"""Name lemmas after their content: ``DecisionHasQuorum``, ``OneOwner``, ``NoReaderWithWriter``."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Final
+
+from tlaverify.infer.clauses.lemma import Lemma
+from tlaverify.infer.clauses.nouns import camel, first_words, noun
+from tlaverify.infer.problem.fresh_names import unused_name
+from tlaverify.kernel.term import Apply, Bind, Kind, Term, is_builtin_of
+
+_LONGEST: Final = 28
+"""The preferred largest length of a name.  A longer one is only taken if all shorter ones are in use."""
+
+
+def name_lemmas(lemmas: Sequence[Lemma], taken: Iterable[str]) -> dict[Lemma, str]:
+    """A unique name for each lemma that is not in ``taken``."""
+    used = set(taken)
+    out = {}
+    for lemma in lemmas:
+        found = (n.replace("-", "Minus") for n in _names(lemma))  # a noun may be a negative number
+        names = list(dict.fromkeys(n for n in found if n[0].isalpha()))
+        names.sort(key=lambda n: len(n) > _LONGEST and len(n))
+        first = names[0] if names else "Lemma"
+        name = next((n for n in names if n not in used), "") or unused_name(first, used)
+        used.add(name)
+        out[lemma] = name
+    return out
+
+
+def _names(lemma: Lemma) -> Iterator[str]:
+    """Possible names, the most descriptive first."""
+    literals = sorted(lemma.literals, key=lambda x: (x.atom.index, x.variables))
+    given = [x.atom.term for x in literals if x.positive]
+    shown = [x.atom.term for x in literals if not x.positive]
+    if _unique(lemma):
+        what = noun(given[0]) or "State"
+        yield f"One{what}"
+        yield f"One{camel(_sort_name(lemma))}Of{what}"
+        return
+    if len(given) == len(shown) == 1 and given == shown:
+        yield f"{noun(given[0]) or 'State'}ForAll"
+        return
+    equal = not shown and len(given) == 2 and [g.relation for g in lemma.guards] == ["#"]
+    for most in (2, 1, len(literals)):
+        for one, two in ((False, False), (False, True), (True, False), (True, True)):
+            nouns = [noun(t, one) for t in given], [noun(t, two) for t in shown]
+            if equal:
+                yield "Equals".join(nouns[0])
+            yield from _said(*nouns, most, shown)
+
+
+def _said(given: list[str], shown: list[str], most: int, terms: Sequence[Term]) -> Iterator[str]:
+    """Names that read like a sentence, with at most ``most`` nouns on each side.  Avoids names such as
+    ``XNeedsX``."""
+    one, two = first_words(given, most), first_words(shown, most)
+    if one and two:
+        two = [n for n in two if n not in one]
+        if two:
+            verb = "Has" if any(isinstance(t, Bind) for t in terms) else "Needs"
+            yield f"{'With'.join(one)}{verb}{'Or'.join(two)}"
+    elif one:
+        if most > 1 or len(set(given)) == 1:
+            yield f"No{'With'.join(one)}"
+    elif two:
+        if len(set(shown)) > 1:
+            if most > 1:
+                yield "Or".join(two)
+        else:
+            yield two[0] if _is_relation(terms[0]) else f"Always{two[0]}"
+
+
+def _is_relation(term: Term) -> bool:
+    """Whether the atom's name already states a relation, as in ``TicketUpToNext``."""
+    return is_builtin_of(term, ("=", "<=", "<", "\\subseteq"))
+
+
+def _unique(lemma: Lemma) -> bool:
+    """Whether the lemma says that at most one element satisfies an atom."""
+    if len(lemma.literals) != 2 or [g.relation for g in lemma.guards] not in (["#"], ["<"]):
+        return False
+    one, two = lemma.literals
+    return one.positive and two.positive and one.atom is two.atom
+
+
+def _sort_name(lemma: Lemma) -> str:
+    """The name of the sort that has at most one element for which the atom holds."""
+    sort = lemma.sorts[lemma.guards[0].left]
+    return sort.op.name if isinstance(sort, Apply) and sort.op.kind is not Kind.BUILTIN else ""

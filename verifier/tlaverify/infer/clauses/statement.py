@@ -1,0 +1,103 @@
+"""Lemmas as TLA+ formulas."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from typing import Final
+
+from tlaverify.infer.clauses.lemma import Lemma
+from tlaverify.kernel.rewrite import map_children, substitute
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    disjunction,
+    is_builtin,
+    ref,
+)
+from tlaverify.semantics.printing import show
+
+_MADE: Final = re.compile(r"[axyz]\d+(\W\d+)?\Z")
+"""The names of variables that generated quantifiers bind."""
+
+
+def statement(lemma: Lemma, taken: Iterable[str] = ()) -> Term:
+    r"""``\A n, m \in Node : <<n, m>> \in votes => voted[n]``: the positive literals imply one of the others.
+
+    taken  names that the bound variables must not have.
+    """
+    used = set(taken)
+    symbols = _variables(lemma, used)
+    given: list[Term] = []
+    shown: list[Term] = []
+    for guard in lemma.guards:
+        left, right = ref(symbols[guard.left]), ref(symbols[guard.right])
+        match guard.relation:
+            case "#":
+                shown.append(builtin("=", left, right))
+            case "\\notin":
+                shown.append(builtin("\\in", left, right))
+            case relation:
+                given.append(builtin(relation, left, right))
+    for literal in lemma.literals:
+        formula = literal.atom.at(ref(symbols[v]) for v in literal.variables)
+        (given if literal.positive else shown).append(formula)
+    body = with_plain_names(implication(given, shown), used)
+    if not symbols:
+        return body
+    return Bind(Binder.FORALL, tuple(Bound(s, d) for s, d in zip(symbols, lemma.sorts, strict=True)), body)
+
+
+def implication(given: list[Term], shown: list[Term]) -> Term:
+    """The formula that the premises ``given`` imply one of the formulas ``shown``."""
+    if given and shown:
+        return builtin("=>", conjunction(given), disjunction(shown))
+    return disjunction(shown) if shown else builtin("~", conjunction(given))
+
+
+def _variables(lemma: Lemma, taken: set[str]) -> tuple[Symbol, ...]:
+    """Name each variable after the first letter of its sort: ``n1``, ``n2`` for Node, ``q`` for Quorum."""
+    letters = [_letter(sort) for sort in lemma.sorts]
+    out = []
+    for i, letter in enumerate(letters):
+        alone = letters.count(letter) == 1
+        name = letter if alone else f"{letter}{letters[:i].count(letter) + 1}"
+        while name in taken:
+            name += "_"
+        taken.add(name)
+        out.append(Symbol(name, Kind.BOUND))
+    return tuple(out)
+
+
+def with_plain_names(term: Term, taken: set[str]) -> Term:
+    r"""Rename the variables of generated quantifiers after their domains: ``\E q \in Quorum`` instead of
+    ``\E a0``."""
+    if isinstance(term, Bind):
+        bounds, body = [], term.body
+        for bound in term.bounds:
+            symbol = bound.symbol
+            if _MADE.match(symbol.name) and bound.domain is not None:
+                name = _letter(bound.domain)
+                while name in taken:
+                    name += "_"
+                symbol = Symbol(name, Kind.BOUND)
+                body = substitute(body, {bound.symbol: ref(symbol)})
+            bounds.append(Bound(symbol, bound.domain))
+            taken = taken | {symbol.name}
+        return Bind(term.binder, tuple(bounds), with_plain_names(body, taken))
+    return map_children(term, lambda t: with_plain_names(t, taken))
+
+
+def _letter(sort: Term) -> str:
+    if is_builtin(sort, "SUBSET"):
+        return "s"
+    if isinstance(sort, Apply) and (is_builtin(sort, "..") or sort.op.name in ("Nat", "Int")):
+        return "i"
+    return next((c for c in show(sort) if c.isalpha()), "x").lower()

@@ -1,0 +1,52 @@
+r"""Atoms from the conditions of actions: each conjunct of a quantified conjunction alone.
+
+>>> # \E Q \in Quorums(config[s]) : \A v \in Q : term[v] <= term[s] /\ Older(v, s)
+>>> # gives   \E Q \in Quorums(config[s]) : \A v \in Q : Older(v, s)
+>>> # and     \E Q \in Quorums(config[s]) : \A v \in Q : term[v] <= t     for t \in Nat
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+
+from tlaverify.infer.grammar.variants import with_parameters
+from tlaverify.infer.problem.atoms import Formula, read_off
+from tlaverify.infer.problem.type_structure import Shapes
+from tlaverify.kernel.mentions import mentions_next, variables_in
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import Bind, Binder, Symbol, Term, is_builtin, ref
+from tlaverify.systems.opened import opened
+from tlaverify.systems.system import TransitionSystem
+
+
+def formulas_of_conjuncts(system: TransitionSystem, types: Mapping[Symbol, Term]) -> Iterator[Formula]:
+    """The quantified conjuncts of the actions' conditions, also with a parameter for a part of the state."""
+    definitions, shapes = system.own, Shapes(system.definitions)
+    for action in system.actions:
+        sorts = {b.symbol: b.domain for b in action.parameters if b.domain and shapes.constant(b.domain)}
+        inner = replace(action, parameters=tuple(b for b in action.parameters if b.symbol not in sorts))
+        for part in _conjuncts(inner.closed, definitions):
+            if isinstance(part, Bind) and variables_in(part.body, definitions):
+                for formula in read_off(part, sorts, definitions):
+                    yield formula
+                    yield from with_parameters(formula, shapes, types)
+
+
+def _conjuncts(formula: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
+    """The conjuncts about the present state, each under the quantifiers whose variables it mentions."""
+    term = opened(formula, definitions)
+    if is_builtin(term, "/\\"):
+        for part in term.args:
+            yield from _conjuncts(part, definitions)
+    elif isinstance(term, Bind) and term.binder in (Binder.FORALL, Binder.EXISTS):
+        for part in _conjuncts(term.body, definitions):
+            bounds = tuple(b for b in term.bounds if b.symbol in part.free)
+            yield Bind(term.binder, bounds, part) if bounds else part
+    elif not mentions_next(formula, definitions) and not _is_member(formula):
+        yield formula
+
+
+def _is_member(formula: Term) -> bool:
+    r"""Whether the formula is ``m \in messages`` for a bound variable: that only repeats its domain."""
+    return is_builtin(formula, "\\in") and formula.args[0] in [*map(ref, formula.free)]

@@ -1,0 +1,264 @@
+r"""Linear equations between numbers in the state, constants, and cardinalities.
+
+>>> # free + Cardinality({t \in Thread : pc[t] = "in"}) = Permits
+>>> # count[o] = Cardinality({c \in Client : <<c, o>> \in holds})         for o \in Object
+
+They are computed from the states of the samples.  The coefficients of the equations that hold in all states
+solve a system of linear equations.  It is solved by Gaussian elimination modulo a prime.  Source: M. Karr,
+"Affine relationships among variables of a program", 1976.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from math import lcm
+from typing import Any, Final
+
+from tlaverify.infer.grammar.from_types import formulas_of_types
+from tlaverify.infer.problem.atoms import Formula
+from tlaverify.infer.problem.counting import counts_state
+from tlaverify.infer.problem.type_structure import Shapes
+from tlaverify.infer.samples.sample import Sample
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.rewrite import substitute, subterms
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Num,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
+from tlaverify.semantics.scope import Defined
+from tlaverify.states.problems import NotListed
+from tlaverify.systems.opened import opened
+from tlaverify.systems.system import TransitionSystem
+
+_COUNT: Final = Symbol("Cardinality", Kind.DEFINED, 1, scope="FiniteSets")
+_PRIME: Final = 2**61 - 1
+_LARGE: Final = ("Nat", "Int", "Seq", "SUBSET", "\\")
+_STATES: Final = 400
+"""The number of states of each sample that are used."""
+_ROWS: Final = 40
+_MOST_TERMS: Final = 40
+_LONGEST: Final = 6
+_LARGEST: Final = 6
+"""The largest number of terms in an equation, and the largest coefficient."""
+
+
+def formulas_of_equations(
+    system: TransitionSystem, types: Mapping[Symbol, Term], goal: Term, given: Callable[[], Sequence[Sample]]
+) -> Iterator[Formula]:
+    """The equations that hold in all states of the samples and that mention a number in the state.
+
+    Cardinalities are only used for sets that are known to be finite, because nothing else can be proved.  If
+    the goal itself mentions a cardinality, all sets are used.
+
+    given  makes the samples.
+    """
+    shapes = Shapes(system.definitions)
+    parts = [p for v, t in types.items() for p in shapes.parts(ref(v), t)]
+    numbers = [p for p, t in parts if shapes.is_number(t) and len(p.parameters) < 2]
+    lengths = [
+        Formula(builtin("Len", p.term), p.parameters) for p, t in parts
+        if is_builtin(shapes.opened(t), "Seq") and len(p.parameters) < 2
+    ]
+    if not numbers:
+        return
+    samples = given()
+    fixed = [Formula(ref(c)) for c in system.constants if not c.arity]
+    count = _cardinality(system)
+    sets: list[Formula] = []
+    if count is not None:
+        finite = None if counts_state(goal, system.definitions) else _finite(system)
+        sets += _counted(count, formulas_of_types(system, types, ()), shapes, finite)
+    for sort in dict.fromkeys([None, *(b.domain for p in numbers for b in p.parameters)]):
+        own = _Parameter(sort)
+        terms = [Num(1), *(own.terms((*fixed, *numbers, *lengths, *sets)))][:_MOST_TERMS]
+        state = set(own.terms(numbers))
+        for sides in _equations(terms, own, samples):
+            if any(t in state and (sort is None or own.symbol in t.free) for t, _ in sides):
+                yield Formula(_equation(sides), own.bounds)
+
+
+class _Parameter:
+    """The parameter of an equation, which ranges over ``sort``; there is none if that is None."""
+
+    def __init__(self, sort: Term | None) -> None:
+        self.symbol: Final = Symbol("p", Kind.BOUND)
+        self.sort: Final = sort
+        self.bounds: Final = () if sort is None else (Bound(self.symbol, sort),)
+
+    def terms(self, formulas: Sequence[Formula]) -> Iterator[Term]:
+        """The terms without parameters, and those whose only parameter has this sort, applied to this
+        parameter."""
+        for formula in formulas:
+            if not formula.parameters:
+                yield formula.term
+            elif len(formula.parameters) == 1 and formula.parameters[0].domain == self.sort:
+                yield substitute(formula.term, {formula.parameters[0].symbol: ref(self.symbol)})
+
+
+def _cardinality(system: TransitionSystem) -> Symbol | None:
+    """The operator of FiniteSets, even if the module does not extend it; None if the name is used for
+    another one."""
+    entry = system.module.scope.lookup(_COUNT.name)
+    if entry is None or (isinstance(entry, Defined) and entry.definition.symbol == _COUNT):
+        return _COUNT
+    return None
+
+
+def _finite(system: TransitionSystem) -> frozenset[Term]:
+    """The sets that assumptions call finite."""
+    assumed = (f.hypothesis.statement for f in system.assumptions)
+    parts = (t for s in assumed if isinstance(s, Term) for t in subterms(s))
+    return frozenset(t.args[0] for t in parts if isinstance(t, Apply) and t.op.name == "IsFiniteSet")
+
+
+def _counted(
+    count: Symbol, formulas: Iterable[Formula], shapes: Shapes, finite: frozenset[Term] | None
+) -> Iterator[Formula]:
+    """The cardinality of the set of elements that satisfy a formula.
+
+    A formula with two parameters gives one cardinality for each value of the other parameter.
+    """
+    for formula in formulas:
+        term = formula.term
+        if not 1 <= len(formula.parameters) <= 2 or is_builtin(term, "<="):
+            continue
+        other = term.args[1] if is_builtin(term, "=") else None
+        if other is not None and (other.free or variables_in(other, shapes.definitions)):
+            continue  # comparisons with variables do not classify elements
+        for element in formula.parameters:
+            sort = element.domain
+            if sort is None or any(is_builtin(shapes.opened(sort), s) for s in _LARGE):
+                continue
+            whole = opened(sort, shapes.definitions)
+            if finite is None or sort in finite or is_builtin_of(whole, ("..", "{}")):
+                these = Bind(Binder.FILTER, (element,), formula.term)
+                others = tuple(b for b in formula.parameters if b is not element)
+                yield Formula(Apply(count, (these,)), others)
+
+
+def _equations(
+    terms: Sequence[Term], own: _Parameter, samples: Sequence[Sample]
+) -> Iterator[list[tuple[Term, int]]]:
+    """For each equation, the terms with their coefficients; the weighted sum is zero."""
+    values = _values(terms, own, samples)
+    known = [i for i, column in enumerate(values) if column is not None]
+    rows = list(dict.fromkeys(zip(*(values[i] for i in known), strict=True)))
+    some = rows[:: max(1, len(rows) // _ROWS)]
+    while True:
+        found = _solutions(some, len(known))
+        wrong = next(
+            (row for row in rows for s in found if sum(a * b for a, b in zip(row, s, strict=True))), None
+        )
+        if wrong is None:
+            break
+        some.append(wrong)
+    for solution in found:
+        sides = [(terms[known[i]], factor) for i, factor in enumerate(solution) if factor]
+        if len(sides) <= _LONGEST:
+            yield sides
+
+
+def _values(
+    terms: Sequence[Term], own: _Parameter, samples: Sequence[Sample]
+) -> list[list[int] | None]:
+    """For each term, its values in all states and for all elements; None if one of them is not a number."""
+    out: list[list[int] | None] = []
+    for term in terms:
+        column: list[int] | None = []
+        for sample in samples:
+            states = sample.states[:: max(1, len(sample.states) // _STATES)]
+            elements: Sequence[tuple[Any, ...]] = [()]
+            if own.sort is not None:
+                elements = [(e,) for e in sample.elements(own.sort)]
+            try:
+                value = sample.instance.function(term, [b.symbol for b in own.bounds])
+                new = [sample.instance.call(value, s, *e) for s in states for e in elements]
+            except NotListed:
+                column = None
+                break
+            if any(type(v) is not int for v in new):
+                column = None
+                break
+            assert column is not None
+            column += new
+        out.append(column)
+    return out
+
+
+def _solutions(rows: Sequence[Sequence[int]], width: int) -> list[list[int]]:
+    """A basis of the integer vectors that are orthogonal to all rows; vectors with large coefficients are
+    left out."""
+    reduced: dict[int, list[int]] = {}
+    for row in rows:
+        left = [v % _PRIME for v in row]
+        for pivot, known in reduced.items():
+            if left[pivot]:
+                factor = left[pivot]
+                left = [(a - factor * b) % _PRIME for a, b in zip(left, known, strict=True)]
+        first = next((i for i, v in enumerate(left) if v), None)
+        if first is None:
+            continue
+        inverse = pow(left[first], -1, _PRIME)
+        left = [v * inverse % _PRIME for v in left]
+        for pivot, known in reduced.items():
+            if known[first]:
+                factor = known[first]
+                reduced[pivot] = [(a - factor * b) % _PRIME for a, b in zip(known, left, strict=True)]
+        reduced[first] = left
+    out = []
+    for free in range(width):
+        if free not in reduced:
+            parts = {free: 1} | {p: -row[free] % _PRIME for p, row in reduced.items() if row[free]}
+            small = _small(parts)
+            if small is not None:
+                out.append([small.get(i, 0) for i in range(width)])
+    return out
+
+
+def _small(parts: Mapping[int, int]) -> dict[int, int] | None:
+    """Scale the coefficients to small integers; None if that is impossible."""
+    whole = 1
+    for value in parts.values():
+        below = next((d for d in range(1, _LARGEST + 1) if abs(_signed(value * d)) <= _LARGEST**2), None)
+        if below is None:
+            return None
+        whole = lcm(whole, below)
+    found = {i: _signed(v * whole) for i, v in parts.items()}
+    return found if all(abs(v) <= _LARGEST for v in found.values()) else None
+
+
+def _signed(value: int) -> int:
+    value %= _PRIME
+    return value if value <= _PRIME // 2 else value - _PRIME
+
+
+def _equation(sides: Sequence[tuple[Term, int]]) -> Term:
+    """The equation ``2 * a + b = c`` for the coefficients 2, 1 and -1."""
+    more = [_times(t, n) for t, n in sides if n > 0]
+    less = [_times(t, -n) for t, n in sides if n < 0]
+    if len(more) < len(less):
+        more, less = less, more
+    return builtin("=", _sum(more), _sum(less))
+
+
+def _times(term: Term, factor: int) -> Term:
+    if isinstance(term, Num):
+        return Num(term.value * factor)
+    return term if factor == 1 else builtin("*", Num(factor), term)
+
+
+def _sum(terms: Sequence[Term]) -> Term:
+    whole = terms[0] if terms else Num(0)
+    for term in terms[1:]:
+        whole = builtin("+", whole, term)
+    return whole

@@ -1,0 +1,154 @@
+r"""Formulas about the members of a family of sets: ``\A s \in Q : term[s] < t`` for a quorum Q.
+
+The families are those that quantifiers of the specification range over, such as ``Quorums(Server)``.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import islice
+
+from tlaverify.infer.clauses.nouns import noun
+from tlaverify.infer.problem.atoms import Formula
+from tlaverify.infer.samples.sample import Sample
+from tlaverify.kernel.mentions import reached, symbols_in, variables_in
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.states.constants import small_instances
+from tlaverify.states.instance import Instance
+from tlaverify.states.problems import NotListed
+from tlaverify.systems.system import TransitionSystem
+
+_MEMBER_SET = Symbol("Q", Kind.BOUND)
+_ANY_SET = Symbol("S", Kind.BOUND)
+
+
+def has_replicated_logs(system: TransitionSystem, types: Mapping[Symbol, Term]) -> bool:
+    """Whether states contain sequences, and a quantifier ranges over a family of sets such as quorums.
+
+    Lemmas about such systems relate servers, indices and terms.
+    """
+    definitions = system.definitions
+    named = (s for t in types.values() for s in symbols_in(t, definitions) if s in definitions)
+    whole = (*types.values(), *(definitions[s].body for s in named))
+    if not any(is_builtin(t, "Seq") for term in whole for t in subterms(term)):
+        return False
+    try:
+        return bool(families_in(Instance(system, small_instances(system, 2)[0].constants)))
+    except NotListed:
+        return False
+
+
+def families_in(instance: Instance) -> dict[Term, frozenset[object]]:
+    """The constant families of sets that a quantifier ranges over, each with the union of its sets.
+
+    A family with the empty set is left out: it has all subsets of a set, and not those that decide.
+    """
+    system = instance.system
+    used = [s for s in symbols_in(system.next, system.definitions) if s in system.definitions]
+    texts = (system.next, *(system.definitions[s].body for s in used))
+    domains = dict.fromkeys(
+        b.domain for text in texts for t in subterms(text) if isinstance(t, Bind) for b in t.bounds
+        if b.domain is not None and not b.domain.free and not variables_in(b.domain, system.definitions)
+    )
+    out: dict[Term, frozenset[object]] = {}
+    for domain in domains:
+        try:
+            value = instance.value(domain)
+        except NotListed:
+            continue
+        if isinstance(value, frozenset) and value and all(isinstance(e, frozenset) and e for e in value):
+            out[domain] = frozenset[object]().union(*value)  # type: ignore[arg-type]
+    return out
+
+
+def formulas_of_families(
+    formulas: Iterable[Formula], families: Mapping[Term, frozenset[object]], instance: Instance
+) -> Iterator[Formula]:
+    """The formulas, or their negations, for all members of a set in a family."""
+    for formula in formulas:
+        for bound in formula.parameters:
+            rest = tuple(b for b in formula.parameters if b is not bound)
+            if bound.domain is None or any(b.domain == bound.domain for b in rest):
+                continue
+            for family, members in families.items():
+                if _is(instance, bound.domain, members):
+                    for body in (formula.term, builtin("~", formula.term)):
+                        inside = Bind(Binder.FORALL, (Bound(bound.symbol, ref(_MEMBER_SET)),), body)
+                        yield Formula(inside, (*rest, Bound(_MEMBER_SET, family)))
+
+
+def _is(instance: Instance, domain: Term, members: frozenset[object]) -> bool:
+    try:
+        return instance.value(domain) == members
+    except NotListed:
+        return False
+
+
+def facts_of_families(samples: Sequence[Sample]) -> dict[Term, dict[str, Term]]:
+    r"""What is true in all samples of the families that a quantifier of the specification ranges over.
+
+    Each fact has a name, such as ``QuorumsOverlap``.
+
+    >>> # \\A Q, R \\in Quorums(Server) : Q \\cap R # {}
+    >>> # \\A Q \\in Quorums(Server) : Q \\subseteq Server
+    """
+    instance = samples[0].instance
+    sets = [ref(c) for c in instance.system.constants if not c.arity]
+    out = {}
+    for family, members in families_in(instance).items():
+        if isinstance(family, Apply) and family.op.kind is Kind.CONSTANT:
+            continue  # the module's assumptions say what is known of it
+        one, name = Bound(_MEMBER_SET, family), noun(family) or "Family"
+        facts = {f"{name}Overlap": _overlap(family)}
+        for whole in sets:
+            if _is(instance, whole, members):
+                within = builtin("\\subseteq", ref(one.symbol), whole)
+                facts[f"{name}Within{noun(whole)}"] = Bind(Binder.FORALL, (one,), within)
+                member, largest = Bound(Symbol("s", Kind.BOUND), whole), builtin("\\in", whole, family)
+                facts[f"{noun(whole)}In{name}"] = Bind(Binder.FORALL, (member,), largest)
+        out[family] = {n: f for n, f in facts.items() if all(s.always(f) for s in samples)}
+    return out
+
+
+def facts_of_operators(
+    samples: Sequence[Sample], types: Mapping[Symbol, Term]
+) -> dict[Term, dict[str, Term]]:
+    r"""Like ``facts_of_families``, for operators that make a family of any set in the state.
+
+    >>> # \A S \in SUBSET Server : \A Q, R \in Quorums(S) : Q \cap R # {}
+    >>> # \A S \in SUBSET Server : \A Q \in Quorums(S) : Q \subseteq S
+    """
+    system = samples[0].instance.system
+    sorts = dict.fromkeys(t for type_ in types.values() for t in subterms(type_) if is_builtin(t, "SUBSET"))
+    out: dict[Term, dict[str, Term]] = {}
+    for operator in _operators_on_state(system):
+        family = Apply(operator, (ref(_ANY_SET),))
+        name, one = noun(family) or "Family", Bound(_MEMBER_SET, family)
+        within = Bind(Binder.FORALL, (one,), builtin("\\subseteq", ref(_MEMBER_SET), ref(_ANY_SET)))
+        for sort in islice(sorts, 1):
+            facts = {f"{name}Overlap": _overlap(family), f"{name}Within": within}
+            every: dict[str, Term] = {
+                n: Bind(Binder.FORALL, (Bound(_ANY_SET, sort),), f) for n, f in facts.items()
+            }
+            if all(s.always(f) for f in every.values() for s in samples):
+                out[family] = every
+    return out
+
+
+def _operators_on_state(system: TransitionSystem) -> Iterator[Symbol]:
+    r"""The operators like ``Quorums(S) == {Q \in SUBSET S : ...}`` that steps apply to the state."""
+    terms = (t for whole in reached([system.next], system.definitions) for t in subterms(whole))
+    calls = (t for t in terms if isinstance(t, Apply) and len(t.args) == 1 and t.op in system.definitions)
+    for operator in dict.fromkeys(t.op for t in calls if variables_in(t.args[0], system.definitions)):
+        known = system.definitions[operator]
+        body, subsets = known.body, builtin("SUBSET", ref(known.params[0]))
+        selects = isinstance(body, Bind) and body.binder is Binder.FILTER and body.bounds[0].domain == subsets
+        if selects and not variables_in(body, system.definitions):
+            yield operator
+
+
+def _overlap(family: Term) -> Term:
+    one, two = Bound(_MEMBER_SET, family), Bound(Symbol("R", Kind.BOUND), family)
+    both = builtin("\\cap", ref(one.symbol), ref(two.symbol))
+    return Bind(Binder.FORALL, (one, two), builtin("~", builtin("=", both, builtin("{}"))))

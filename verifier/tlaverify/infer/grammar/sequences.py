@@ -1,0 +1,72 @@
+r"""Formulas about the elements of sequences: ``i \in 1 .. Len(queue) /\ queue[i] = d``."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Final
+
+from tlaverify.infer.problem.atoms import Formula
+from tlaverify.infer.problem.type_structure import Shapes
+from tlaverify.kernel.term import Num, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.systems.system import TransitionSystem
+
+_NATURAL: Final = builtin("Nat")
+
+
+def formulas_of_sequences(
+    system: TransitionSystem, types: Mapping[Symbol, Term], indices: Term = _NATURAL
+) -> Iterator[Formula]:
+    """For each sequence in the state: formulas about its indices, and comparisons of its elements.
+
+    indices  the set that parameters for indices range over.
+
+    A formula about an element includes the condition that its index is valid.
+    """
+    shapes = Shapes(system.definitions)
+    parts = [p for v, t in types.items() for p in shapes.parts(ref(v), t)]
+    for sequence, own in parts:
+        found = shapes.opened(own)
+        if not is_builtin(found, "Seq"):
+            continue
+        index, at = shapes.variable(indices)
+        bounds = (*sequence.parameters, *at)
+        given = builtin("\\in", index, builtin("..", Num(1), builtin("Len", sequence.term)))
+        yield Formula(given, bounds)
+        element = builtin("APPLY", sequence.term, index)
+        inside = list(shapes.parts(element, found.args[0], bounds))
+        for whole, type_ in dict.fromkeys((*inside, (Formula(element, bounds), found.args[0]))):
+            for said in _said(shapes, whole, type_, parts):
+                yield Formula(builtin("/\\", given, said.term), said.parameters)
+
+
+def formulas_of_common_elements(
+    system: TransitionSystem, types: Mapping[Symbol, Term], indices: Term
+) -> Iterator[Formula]:
+    """For two sequences of the same type: whether they have the same element at an index."""
+    shapes = Shapes(system.definitions)
+    parts = [p for v, t in types.items() for p in shapes.parts(ref(v), t)]
+    sequences = [(part, own) for part, own in parts if is_builtin(shapes.opened(own), "Seq")]
+    for i, (one, type_) in enumerate(sequences):
+        for j, (two, other_type) in enumerate(sequences):
+            if type_ != other_type or j < i or (i == j and not one.parameters):
+                continue
+            other, bounds = shapes.apart(two.term, two.parameters)
+            index, at = shapes.variable(indices)
+            both = (one.term, other)
+            given = (builtin("\\in", index, builtin("..", Num(1), builtin("Len", s))) for s in both)
+            same = builtin("=", *(builtin("APPLY", s, index) for s in both))
+            yield Formula(builtin("/\\", *given, same), (*one.parameters, *bounds, *at))
+
+
+def _said(
+    shapes: Shapes, value: Formula, type_: Term, parts: Sequence[tuple[Formula, Term]]
+) -> Iterator[Formula]:
+    """Comparisons of a value with elements of its type, and with parts of the state that have the same
+    type."""
+    number = shapes.is_number(type_)
+    others = [shapes.apart(p.term, p.parameters) for p, t in parts if t == type_]
+    for other, bounds in (*shapes.members(type_), *others):
+        yield Formula(builtin("=", value.term, other), (*value.parameters, *bounds))
+        if number:
+            yield Formula(builtin("<=", value.term, other), (*value.parameters, *bounds))
+            yield Formula(builtin("<=", other, value.term), (*value.parameters, *bounds))

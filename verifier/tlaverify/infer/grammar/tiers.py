@@ -1,0 +1,124 @@
+r"""Build more atoms from the first ones: quantify parameters, then combine two atoms under one quantifier.
+
+>>> # <<n, v>> \in votes                     gives  \E n \in Node : <<n, v>> \in votes
+>>> # n \in alive,  <<n, v>> \in votes       give   \E n \in q : n \in alive /\ <<n, v>> \notin votes
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from itertools import combinations, product
+from typing import Final
+
+from tlaverify.infer.problem.atoms import Atom, Formula
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
+
+Tier = Callable[[Sequence[Atom]], Iterable[Formula]]
+"""Makes the formulas of a tier from the present atoms."""
+
+_MOST_PARAMETERS: Final = 3
+
+
+def tiers(families: Mapping[Term, Term], infinite: Callable[[Term], bool]) -> tuple[Tier, ...]:
+    r"""The tiers, in the order in which they are added.
+
+    families  for a set, the constant whose elements are subsets of it: Quorum for Node.
+    infinite  whether a set is infinite.  A small instance contains only some of its elements.  So a
+              quantifier may only range over it if a conjunct ``x \in S`` restricts the variable to a set in
+              the state.
+    """
+
+    def finite(formulas: Iterable[Formula]) -> Iterator[Formula]:
+        return (f for f in formulas if _bounded(f.term, infinite))
+
+    return (
+        lambda atoms: finite(_quantified(atoms)),
+        lambda atoms: finite(_pairs(atoms, families, inside=True)),
+        lambda atoms: finite(_pairs(atoms, families, inside=False)),
+    )
+
+
+def _bounded(term: Term, infinite: Callable[[Term], bool]) -> bool:
+    r"""Whether each variable with an infinite domain occurs on the left of a conjunct ``e \in S``."""
+    if not isinstance(term, Bind):
+        return True
+    wide = {
+        b.symbol for b in term.bounds if b.domain is not None and not b.domain.free and infinite(b.domain)
+    }
+    if term.binder is Binder.EXISTS:
+        parts = (
+            term.body.args if is_builtin(term.body, "/\\") else (term.body,)
+        )
+        for part in parts:
+            if is_builtin(part, "\\in"):
+                wide -= part.args[0].free
+    return not wide and _bounded(term.body, infinite)
+
+
+def _quantified(atoms: Sequence[Atom]) -> Iterator[Formula]:
+    """Each atom with some of its parameters quantified."""
+    for atom in atoms:
+        bounds = _bounds(atom)
+        for count in range(1, len(bounds) + 1):
+            for chosen in combinations(bounds, count):
+                rest = tuple(b for b in bounds if b not in chosen)
+                for binder in (Binder.EXISTS, Binder.FORALL):
+                    yield Formula(Bind(binder, chosen, atom.term), rest)
+
+
+def _pairs(atoms: Sequence[Atom], families: Mapping[Term, Term], inside: bool) -> Iterator[Formula]:
+    r"""``\E x \in S : a(x) /\ b(x)``, where each atom may be negated.
+
+    inside  whether S is a parameter that ranges over a family, such as Quorum.  Else S is the sort of x.
+    """
+    basic = [a for a in atoms if a.tier == 0 and _is_plain(a.term)]
+    for sort in dict.fromkeys(s for a in basic for s in a.sorts):
+        if inside and sort not in families:
+            continue
+        places = [(a, i) for a in basic for i, s in enumerate(a.sorts) if s == sort]
+        for (a, i), (b, j) in combinations(places, 2):
+            if a is not b:
+                for bounds, left, right in _joined(a, i, b, j):
+                    x = Bound(_X, sort)
+                    if inside:
+                        x, bounds = Bound(_X, ref(_SET)), (*bounds, Bound(_SET, families[sort]))
+                    if len(bounds) > _MOST_PARAMETERS:
+                        continue
+                    for one, two in product((left, builtin("~", left)), (right, builtin("~", right))):
+                        yield Formula(Bind(Binder.EXISTS, (x,), builtin("/\\", one, two)), bounds)
+
+
+def _is_plain(term: Term) -> bool:
+    """Whether the formula has no quantifier, or only one over a set in the state."""
+    if not isinstance(term, Bind):
+        return True
+    parts = [t for b in term.bounds if b.domain is not None for t in subterms(b.domain)]
+    return any(isinstance(t, Apply) and t.op.kind is Kind.VARIABLE for t in parts)
+
+
+_X: Final = Symbol("x", Kind.BOUND)
+_SET: Final = Symbol("S", Kind.BOUND)
+
+
+def _joined(a: Atom, i: int, b: Atom, j: int) -> Iterator[tuple[tuple[Bound, ...], Term, Term]]:
+    """Apply both atoms to x, as the i-th and j-th argument.
+
+    The other parameters of the second atom are new, or equal to parameters of the first.
+    """
+    own = [Symbol(f"y{k}", Kind.BOUND) for k in range(len(a.sorts))]
+    first = tuple(Bound(own[k], s) for k, s in enumerate(a.sorts) if k != i)
+    left = a.at(ref(_X if k == i else own[k]) for k in range(len(own)))
+    others = [k for k in range(len(b.sorts)) if k != j]
+    choices = [[None, *(f.symbol for f in first if f.domain == b.sorts[k])] for k in others]
+    for pick in product(*choices):
+        new = {
+            k: Symbol(f"z{k}", Kind.BOUND) for k, shared in zip(others, pick, strict=True) if shared is None
+        }
+        chosen = {k: shared or new[k] for k, shared in zip(others, pick, strict=True)}
+        right = b.at(ref(_X if k == j else chosen[k]) for k in range(len(b.sorts)))
+        yield (*first, *(Bound(s, b.sorts[k]) for k, s in new.items())), left, right
+
+
+def _bounds(atom: Atom) -> tuple[Bound, ...]:
+    return tuple(Bound(p, s) for p, s in zip(atom.parameters, atom.sorts, strict=True))

@@ -1,0 +1,95 @@
+"""Units of numbers: an index of a log is no term, although both are in Nat.
+
+Two numbers have the same unit if the specification compares them, adds them, or stores them in one place.
+Source: P. Guo, J. Perkins, S. McCamant and M. Ernst, "Dynamic inference of abstract types", ISSTA 2006.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from typing import Final
+
+from tlaverify.infer.problem.atoms import Formula
+from tlaverify.infer.problem.problem import Problem
+from tlaverify.infer.problem.types import INDICES
+from tlaverify.kernel.rewrite import substitute
+from tlaverify.kernel.term import Apply, Bound, Num, Symbol, builtin, is_builtin, ref
+from tlaverify.states.constants.sorts import Env, Sort, Sorts
+from tlaverify.systems.opened import opened
+
+
+class _Unifier(Sorts):
+    """Sorts in which each unit is a sort of its own; ``index`` is the unit of indices and lengths."""
+
+    def __init__(self, problem: Problem) -> None:
+        super().__init__(problem.system.definitions)
+        self.index = Sort("integer")
+
+    def _builtin(self, term: Apply, env: Env) -> Sort:
+        name = term.op.name
+        if name in ("<", "<=", "+", "-", ".."):
+            unit = Sort("integer")
+            for argument in term.args:
+                unit = unit.unify(self._sort(argument, env))
+            return Sort("set", unit) if name == ".." else unit if name in ("+", "-") else Sort("Boolean")
+        found = super()._builtin(term, env)
+        if name == "Seq":
+            self.index.unify(found.parts[0].parts[0])
+        return self.index if name == "Len" else found
+
+    def parameters(self, formula: Formula) -> dict[Symbol, Sort]:
+        """Infer sorts from the formula, and return those of its parameters."""
+        sorts = {b.symbol: Sort() for b in formula.parameters}
+        self._sort(formula.term, sorts)
+        return sorts
+
+
+class Units:
+    """The units of the numbers in the states of a problem."""
+
+    def __init__(self, problem: Problem) -> None:
+        self._problem: Final = problem
+        self._known: Final = _Unifier(problem)
+        self._known.look_at(builtin("\\in", ref(v), t) for v, t in problem.typing.types.items())
+        self._known.look_at((problem.system.next, problem.searched))
+
+    def agree(self, formula: Formula) -> bool:
+        """Whether the formula relates only numbers of the same unit."""
+        unifier, units = self._copy()
+        unifier.parameters(formula)
+        return len({unit.found for unit in units}) == len(units)
+
+    def with_indices(self, formulas: Iterable[Formula]) -> Iterator[Formula]:
+        """The formulas in which parameters that are indices range over INDICES; and the same for 0.
+
+        One variable of a lemma can then be an index in several atoms, and is never a term in another one.
+        """
+        definitions = self._problem.system.definitions
+        for formula in formulas:
+            unifier, _ = self._copy()
+            sorts = unifier.parameters(formula)
+            indices = [
+                b.symbol for b in formula.parameters
+                if b.domain is not None and is_builtin(opened(b.domain, definitions), "Nat")
+                and sorts[b.symbol].found is unifier.index.found
+            ]
+            bounds = tuple(Bound(b.symbol, INDICES) if b.symbol in indices else b for b in formula.parameters)
+            yield Formula(formula.term, bounds)
+            yield from (Formula(substitute(formula.term, {i: Num(0)}), bounds) for i in indices)
+
+    def _copy(self) -> tuple[_Unifier, list[Sort]]:
+        """A copy of what is known of the variables, which unification may change; and its units."""
+        copies: dict[Sort, Sort] = {}
+
+        def copied(sort: Sort) -> Sort:
+            if sort.found not in copies:
+                new = copies[sort.found] = Sort(sort.found.shape)
+                new.parts = tuple(map(copied, sort.found.parts))
+                new.fields = {name: copied(field) for name, field in sort.found.fields.items()}
+            return copies[sort.found]
+
+        unifier = _Unifier(self._problem)
+        unifier.index = copied(self._known.index)
+        for variable in self._problem.system.variables:
+            unifier.of(variable).unify(copied(self._known.of(variable)))
+        return unifier, [s for s in copies.values() if s.shape == "integer"]

@@ -1,0 +1,71 @@
+r"""Vary formulas of the text: replace a part of the state by a parameter, or a parameter by a part of the
+state.
+
+>>> # \A s \in Q : <<s, term[c], c>> \in votes
+>>> # gives   \A s \in Q : <<s, t, c>> \in votes     for t \in Nat
+>>> # vs \in Majority
+>>> # gives   voters[n] \in Majority
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+
+from tlaverify.infer.problem.atoms import Formula
+from tlaverify.infer.problem.type_structure import Shapes
+from tlaverify.kernel.rewrite import replace_terms, substitute, subterms
+from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, is_builtin
+
+
+def with_parameters(formula: Formula, shapes: Shapes, types: Mapping[Symbol, Term]) -> Iterator[Formula]:
+    """The variants of the formula in which a new parameter replaces a part of the state."""
+    for part in dict.fromkeys(subterms(formula.term)):
+        if isinstance(part, Apply) and not part.free - {b.symbol for b in formula.parameters}:
+            type_ = _type_of(part, shapes, types)
+            if type_ is not None and not _compound(shapes.opened(type_)):
+                new, bounds = shapes.variable(type_)
+                term = replace_terms(formula.term, {part: new})
+                if not any(t == part for t in subterms(term)):
+                    yield Formula(term, (*formula.parameters, *bounds))
+
+
+def with_parts(formula: Formula, shapes: Shapes, parts: Iterable[tuple[Formula, Term]]) -> Iterator[Formula]:
+    """The variants of the formula in which a part of the state replaces a parameter of the same type."""
+    for parameter in formula.parameters:
+        for part, type_ in parts:
+            if type_ == parameter.domain:
+                value, bounds = shapes.apart(part.term, part.parameters)
+                rest = tuple(b for b in formula.parameters if b is not parameter)
+                yield Formula(substitute(formula.term, {parameter.symbol: value}), (*rest, *bounds))
+
+
+def with_numerals(formula: Formula, shapes: Shapes, numerals: Iterable[Num]) -> Iterator[Formula]:
+    """The variants of the formula in which a number replaces a parameter."""
+    for parameter in formula.parameters:
+        if parameter.domain is not None and shapes.is_number(parameter.domain):
+            rest = tuple(b for b in formula.parameters if b is not parameter)
+            for numeral in numerals:
+                yield Formula(substitute(formula.term, {parameter.symbol: numeral}), rest)
+
+
+def _type_of(term: Apply, shapes: Shapes, types: Mapping[Symbol, Term]) -> Term | None:
+    """The type of a part of the state; None for other terms."""
+    if term.op.kind is Kind.VARIABLE:
+        return types.get(term.op)
+    if not is_builtin(term, "APPLY") or not isinstance(term.args[0], Apply):
+        return None
+    whole = _type_of(term.args[0], shapes, types)
+    found = None if whole is None else shapes.opened(whole)
+    if not isinstance(found, Apply):
+        return None
+    if is_builtin(found, "[->]"):
+        return found.args[1]
+    if is_builtin(found, "RECSET"):
+        return dict(zip(found.args[::2], found.args[1::2], strict=True)).get(term.args[1])
+    return None
+
+
+def _compound(type_: Term) -> bool:
+    return any(
+        is_builtin(type_, op) for op in ("[->]", "RECSET", "\\X", "SUBSET", "Seq", "{}", "BOOLEAN", "\\cup")
+    )

@@ -1,0 +1,155 @@
+"""Generalise literals about single elements to a lemma about all elements."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from itertools import islice, permutations
+from typing import Any, Final
+
+from tlaverify.infer.clauses.lemma import Guard, Lemma, Literal
+from tlaverify.infer.samples.sample import Sample
+from tlaverify.kernel.term import Term
+
+_MOST_VARIABLES: Final = 5
+_MOST_RELATED: Final = 12
+"""The largest number of ways to relate the elements of a lemma by one constant."""
+
+
+class Generaliser:
+    """Makes the most general lemmas that hold in all samples.
+
+    samples  a list to which the search may add samples; it must then call ``forget``.
+    """
+
+    def __init__(self, samples: Sequence[Sample]) -> None:
+        self._samples = samples
+        self._known: dict[tuple[Any, ...], Lemma | None] = {}
+
+    def forget(self) -> None:
+        """Discard all results, because there are new samples or atoms."""
+        self._known.clear()
+
+    def holds(self, lemma: Lemma) -> bool:
+        """Whether the lemma is true in all known states."""
+        return all(lemma.holds_in(s) for s in self._samples)
+
+    def lemma(self, sample: Sample, row: int, cover: Iterable[int]) -> Lemma | None:
+        """The most general lemma that denies the values that the atoms of ``cover`` have in ``row``; None if
+        it is false.
+
+        First, each element becomes a variable.  Guards, and literals about constants such as
+        ``<<a, b>> \\in Link``, state all relations between the elements.  Then the lemma is weakened while it
+        stays true in all samples: relations are dropped, and new variables replace single occurrences.
+        """
+        cover = tuple(cover)
+        ground = sample, cover, row & sum(1 << bit for bit in cover)
+        if ground not in self._known:
+            first = _opened(sample, row, cover)
+            if first.key not in self._known:
+                self._known[first.key] = self._general(first) if self.holds(first) else None
+            self._known[ground] = self._known[first.key]
+        return self._known[ground]
+
+    def refutation(
+        self, sample: Sample, row: int, chosen: Sequence[int], others: Iterable[int]
+    ) -> frozenset[int] | None:
+        """Which atoms have the same values as in ``row`` in a state that makes the clause false.
+
+        chosen  the atoms whose values the clause denies, for all elements that are related like theirs.
+        others  the atoms to compare, about the same elements.
+
+        None if the clause is true.
+        """
+        elements = _elements(sample, chosen)
+        clause = _opened(sample, row, chosen)
+        for known in self._samples:
+            found = clause.violation(known)
+            if found is None:
+                continue
+            values, state = found
+            to = dict(zip(elements, values, strict=True))
+            alike = set(chosen)
+            for bit in others:
+                atom, own = sample.ground[bit]
+                places = [to.get(e) for e in zip(own, atom.sorts, strict=True)]
+                if None not in places:
+                    column = known.columns[known.index[atom.index, tuple(places)]]
+                    if (column >> state & 1) == (row >> bit & 1):
+                        alike.add(bit)
+            return frozenset(alike)
+        return None
+
+    def _general(self, lemma: Lemma) -> Lemma:
+        for literal in lemma.literals:
+            if literal.atom in self._samples[0].relations:
+                rest = Lemma(lemma.sorts, lemma.guards, [x for x in lemma.literals if x != literal])
+                if len(rest.sorts) == len(lemma.sorts) and self.holds(rest):
+                    lemma = rest
+        for guard in lemma.guards:
+            wider = Lemma(lemma.sorts, [g for g in lemma.guards if g != guard], lemma.literals)
+            if len(wider.sorts) == len(lemma.sorts) and self.holds(wider):
+                lemma = wider
+        while len(lemma.sorts) < _MOST_VARIABLES:
+            split = next((x for x in _splits(lemma) if self.holds(x)), None)
+            if split is None:
+                break
+            lemma = split
+        return lemma
+
+
+def _elements(sample: Sample, cover: Iterable[int]) -> list[tuple[Any, Term]]:
+    """The elements that the atoms mention, with their sorts."""
+    ground = (sample.ground[bit] for bit in cover)
+    return list(dict.fromkeys(e for atom, values in ground for e in zip(values, atom.sorts, strict=True)))
+
+
+def _opened(sample: Sample, row: int, cover: Iterable[int]) -> Lemma:
+    """The lemma with a variable for each element, and with all guards that the elements satisfy."""
+    cover = list(cover)
+    elements = _elements(sample, cover)
+    literals = []
+    for bit in cover:
+        atom, values = sample.ground[bit]
+        places = tuple(elements.index(e) for e in zip(values, atom.sorts, strict=True))
+        literals.append(Literal(atom, places, bool(row >> bit & 1)))
+    for atom in sample.relations:
+        ways = permutations(range(len(elements)), len(atom.sorts))
+        for chosen in islice(ways, _MOST_RELATED):
+            if all(elements[i][1] == sort for i, sort in zip(chosen, atom.sorts, strict=True)):
+                bit = sample.index[atom.index, tuple(elements[i][0] for i in chosen)]
+                literals.append(Literal(atom, chosen, bool(row >> bit & 1)))
+    guards = []
+    for i, j in permutations(range(len(elements)), 2):
+        (a, sort), (b, other) = elements[i], elements[j]
+        if i < j and sort == other:
+            if isinstance(a, int):
+                guards.append(Guard("<", i, j) if a < b else Guard("<", j, i))
+            else:
+                guards.append(Guard("#", i, j))
+        if (
+            isinstance(b, frozenset)
+            and not isinstance(a, frozenset)
+            and any(a in s for s in sample.elements(other))
+        ):
+            guards.append(Guard("\\in" if a in b else "\\notin", i, j))
+    return Lemma([sort for _, sort in elements], guards, literals)
+
+
+def _splits(lemma: Lemma) -> Iterable[Lemma]:
+    """The variants of the lemma in which a new variable replaces one occurrence of a repeated variable."""
+    places: defaultdict[int, list[tuple[int, int]]] = defaultdict(list)
+    for k, literal in enumerate(lemma.literals):
+        for i, variable in enumerate(literal.variables):
+            places[variable].append((k, i))
+    new = len(lemma.sorts)
+    for variable, found in places.items():
+        if len(found) < 2:
+            continue
+        for k, i in found:
+            variables = list(lemma.literals[k].variables)
+            variables[i] = new
+            literals = list(lemma.literals)
+            literals[k] = replace(literals[k], variables=tuple(variables))
+            yield Lemma((*lemma.sorts, lemma.sorts[variable]), lemma.guards, literals)

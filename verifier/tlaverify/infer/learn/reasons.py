@@ -1,0 +1,37 @@
+"""Explain why each lemma is needed: what would become false without it, and by which action."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from tlaverify.infer.clauses.lemma import Lemma
+from tlaverify.infer.clauses.statement import statement
+from tlaverify.infer.cti.oracle import Induction
+from tlaverify.infer.learn.proof_graph import Argument
+from tlaverify.kernel.term import Term
+
+
+@dataclass(frozen=True, slots=True)
+class Reason:
+    """Without ``lemma``, a step of ``action`` could make ``target`` false; None stands for the goal."""
+
+    lemma: Lemma
+    target: Lemma | None
+    action: str
+
+
+def reasons(instances: Sequence[Induction], argument: Argument, goal: Term) -> list[Reason]:
+    """A reason for each dependency in the argument, if an instance has a step that shows it."""
+    out = []
+    for target, needs in argument.needs.items():
+        own = () if target is None else (target,)
+        for lemma in needs:
+            others = [x for x in needs if x != lemma]
+            for instance in instances:
+                state = instance.counterexample((*own, *others), target)
+                if state is not None:
+                    action = instance.breaking(state, goal if target is None else statement(target))
+                    out.append(Reason(lemma, target, action))
+                    break
+    return out

@@ -1,0 +1,121 @@
+"""Use the module's own state predicates as lemmas.  Many modules define an inductive invariant for TLC."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from typing import Final
+
+from tlaverify.infer.clauses.lemma import Lemma, Literal
+from tlaverify.infer.cti.oracle import Induction
+from tlaverify.infer.grammar.vocabulary import Vocabulary
+from tlaverify.infer.problem.atoms import Atom
+from tlaverify.infer.problem.problem import Problem
+from tlaverify.infer.samples.instances import Instances
+from tlaverify.infer.samples.sample import Sample
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
+from tlaverify.states.problems import NotListed, OutOfSteps
+from tlaverify.systems.opened import all_conjuncts, opened
+
+_MOST: Final = 60
+"""The largest number of predicates to try."""
+_ANSWERS: Final = 100
+"""How often the evaluator may be asked about one predicate.  It can need 0.1 s for a state."""
+_FORMULAS: Final = ("/\\", "\\/", "~", "=>", "<=>", "=", "\\in", "\\subseteq", "<=", "<")
+
+
+def written_lemmas(problem: Problem, vocabulary: Vocabulary, samples: Sequence[Sample]) -> list[Lemma]:
+    """A lemma for each state predicate, each of its conjuncts, and each hint that holds in all samples."""
+    out = []
+    for term in list(dict.fromkeys(_predicates(problem)))[:_MOST]:
+        try:
+            if all(_always(s, term) for s in samples):
+                out.append(Lemma((), (), (Literal(vocabulary.state_predicate(term), (), False),)))
+        except (NotListed, OutOfSteps, RecursionError):
+            continue  # such as ENABLED, or a quantifier over an infinite set
+    return out
+
+
+def true_definitions(instances: Instances) -> list[Apply]:
+    """The module's state predicates that hold in the smallest instance, and say more than goal and types.
+
+    Conjunctions of earlier ones are left out.  Raises Violated.
+    """
+    system, new = instances.problem.system, set(_predicates(instances.problem))
+    out = []
+    for term in (ref(s) for s in system.own if not s.arity and s.level is Level.STATE):
+        parts = {term, *all_conjuncts(term, system.definitions)}
+        if term != system.init and term.op.name in system.module.scope.names and not new.isdisjoint(parts):
+            with suppress(NotListed, OutOfSteps, RecursionError):
+                if (sample := instances.smallest()) is not None and _always(sample, term):
+                    out.append(term)
+                    new -= parts
+    return out
+
+
+def lemma_of(predicate: Term, number: int) -> Lemma:
+    """The lemma that states the predicate, outside a search.  Lemmas with the same number are equal."""
+    return Lemma((), (), (Literal(Atom(number, predicate, (), (), 0), (), False),))
+
+
+def _always(sample: Sample, term: Term) -> bool:
+    """Whether the predicate is true in all states.  Raises OutOfSteps if that is slow to find out."""
+    sample.instance.allow(None, _ANSWERS)
+    try:
+        return sample.always(term)
+    finally:
+        sample.instance.allow(None)
+
+
+def _predicates(problem: Problem) -> Iterator[Term]:
+    system = problem.system
+    own = (s for s in system.own if not s.arity and s.level is Level.STATE)
+    types = problem.typing.types.items()
+    known: set[Term] = {builtin("\\in", ref(v), t) for v, t in types}
+    known |= {builtin("\\subseteq", ref(v), t.args[0]) for v, t in types if is_builtin(t, "SUBSET")}
+    known |= {problem.goal, *all_conjuncts(problem.goal, system.definitions)}
+    for term in (*problem.additions.hints, *map(ref, own)):
+        parts = list(all_conjuncts(term, system.definitions))
+        for part in parts if len(parts) > 1 else (term,):
+            if part not in known and _is_formula(opened(part, system.definitions)):
+                yield part
+
+
+def _is_formula(term: Term) -> bool:
+    if isinstance(term, Bind):
+        return term.binder in (Binder.FORALL, Binder.EXISTS)
+    return is_builtin_of(term, _FORMULAS)
+
+
+def definition_of(lemma: Lemma) -> Symbol | None:
+    """The definition that the lemma consists of; None for other lemmas."""
+    if len(lemma.literals) != 1 or lemma.sorts or lemma.literals[0].positive:
+        return None
+    term = lemma.literals[0].atom.term
+    named = isinstance(term, Apply) and term.op.kind is Kind.DEFINED and not term.args
+    return term.op if isinstance(term, Apply) and named else None
+
+
+def inductive_together(instances: Sequence[Induction], lemmas: Sequence[Lemma]) -> list[Lemma]:
+    """The largest subset of the lemmas that is inductive together with the goal.
+
+    Lemmas that a step can make false are removed until none are left.
+    """
+    kept = [x for x in lemmas if all(i.can_say(x) for i in instances)]
+    while True:
+        lost = [x for x in kept if any(i.counterexample(kept, x) is not None for i in instances)]
+        if not lost:
+            return kept
+        kept = [x for x in kept if x not in lost]

@@ -1,0 +1,80 @@
+r"""Types that depend on the control state: ``\A p \in Proc : pc[p] = "busy" => buffer[p] \in Request``.
+
+A type such as ``Request \cup Reply \cup {None}`` is seldom inductive without them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+
+from tlaverify.infer.clauses.statement import with_plain_names
+from tlaverify.infer.problem.atoms import Formula
+from tlaverify.infer.problem.type_structure import Shapes
+from tlaverify.infer.problem.types import Typing
+from tlaverify.infer.samples.sample import Sample
+from tlaverify.kernel.rewrite import substitute
+from tlaverify.kernel.term import Bind, Binder, Term, builtin, disjunction, is_builtin, ref
+from tlaverify.states.problems import NotListed
+
+
+def conditional_types(typing: Typing, sample: Sample) -> Iterator[Term]:
+    """For each part of the state whose type is a union, the sets in which it is at each control state.
+
+    The formulas hold in all states of the sample.
+    """
+    system = sample.instance.system
+    shapes = Shapes(system.definitions)
+    parts = [
+        (part, [*_alternatives(own, shapes)])
+        for variable, type_ in typing.types.items() for part, own in shapes.parts(ref(variable), type_)
+    ]
+    controls = [(p, sets) for p, sets in parts if all(is_builtin(s, "{}") for s in sets)]
+    unions = [(p, sets) for p, sets in parts if len(sets) > 1 and (p, sets) not in controls]
+    for control, labels in controls:
+        for part, sets in unions:
+            with suppress(NotListed):
+                for fact in _facts(control, labels, part, sets, sample):
+                    yield with_plain_names(fact, set(system.module.scope.names))
+
+
+def _facts(
+    control: Formula, labels: list[Term], part: Formula, sets: list[Term], sample: Sample
+) -> Iterator[Term]:
+    pairs = zip(control.parameters, part.parameters, strict=False)
+    same = {b.symbol: ref(a.symbol) for a, b in pairs if a.domain == b.domain}
+    bounds = (*control.parameters, *(b for b in part.parameters if b.symbol not in same))
+    value = substitute(part.term, same)
+
+    def fact(at: list[Term], within: list[Term]) -> Term:
+        sides = ((control.term, at), (value, within))
+        body = builtin("=>", *(disjunction([_member(term, s) for s in own]) for term, own in sides))
+        return Bind(Binder.FORALL, bounds, body) if bounds else body
+
+    found: dict[tuple[Term, ...], list[Term]] = {}
+    for label in labels:
+        needed = sets
+        for one in sets:
+            fewer = [s for s in needed if s != one]
+            needed = fewer if sample.always(fact([label], fewer)) else needed
+        if needed and needed != sets:
+            found.setdefault(tuple(needed), []).append(label)
+    return (fact(at, [*within]) for within, at in found.items())
+
+
+def _member(value: Term, within: Term) -> Term:
+    return builtin("=", value, within.args[0]) if is_builtin(within, "{}") else builtin("\\in", value, within)
+
+
+def _alternatives(type_: Term, shapes: Shapes) -> Iterator[Term]:
+    """The parts of a union; each element of an enumeration is a part of its own."""
+    found = shapes.opened(type_)
+    if is_builtin(found, "\\cup"):
+        for part in found.args:
+            yield from _alternatives(part, shapes)
+    elif is_builtin(found, "{}"):
+        yield from (builtin("{}", element) for element in found.args)
+    elif is_builtin(found, "BOOLEAN"):
+        yield from (builtin("{}", builtin(name)) for name in ("TRUE", "FALSE"))
+    else:
+        yield type_

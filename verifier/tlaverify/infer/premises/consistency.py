@@ -1,0 +1,68 @@
+"""Check that the assumptions are consistent: a contradiction would imply any property."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from tlaverify.explain.vacuity.contradiction import context_of_assumptions
+from tlaverify.infer.premises.model_assumptions import holds_in_model
+from tlaverify.infer.problem.problem import Problem
+from tlaverify.kernel.diagnostic import Annotation, DiagnosticError
+from tlaverify.kernel.sequent import Hypothesis
+from tlaverify.kernel.term import Term, builtin
+from tlaverify.semantics.printing import show
+from tlaverify.session.grounds import contradiction, find_grounds
+from tlaverify.session.prove import Prover
+from tlaverify.states.assuming import conditions
+from tlaverify.states.constants import small_instances
+from tlaverify.states.constants.modelled import Modelled
+from tlaverify.states.problems import NotListed
+from tlaverify.systems.questions import holds_initially
+from tlaverify.systems.system import TransitionSystem
+
+
+def demand_consistent(problem: Problem, prover: Prover, work: float = 0.0) -> tuple[Hypothesis, ...]:
+    """The assumptions if it is unknown whether they are consistent; empty if they are.
+
+    work  the nominal seconds that the hardest proof step took; 0 if there is no proof yet.
+
+    Raises DiagnosticError, with the contradictory assumptions, if they are inconsistent.
+    """
+    system = problem.system
+    if _some_constants_satisfy(system):
+        return ()
+    facts = [_told(f.hypothesis, problem) for f in system.assumptions]
+    question = context_of_assumptions(
+        holds_initially(system, builtin("TRUE")), facts, f"{system.module.name}!{system.name}"
+    )
+    if question is None:
+        return ()
+    found = find_grounds(
+        [question], prover.options, prover.pool, {question.id: work}, alone=lambda context: context
+    )[question.id]
+    if found.contradictory:
+        place = Annotation(system.place)
+        raise DiagnosticError([contradiction(system.name, place, found.contradictory)])
+    return found.unmet
+
+
+def _some_constants_satisfy(system: TransitionSystem) -> bool:
+    """Whether all assumptions are true for the constants of the TLC model or of a small instance.
+
+    Evaluating them takes a fraction of the time that solvers need to find a model.
+    """
+    statements = [f.hypothesis.statement for f in system.assumptions]
+    formulas = [s for s in statements if isinstance(s, Term)]
+    if isinstance(system, Modelled) and all(holds_in_model(system, f) for f in formulas):
+        return True
+    try:
+        return not conditions(small_instances(system, 2)[0])
+    except NotListed:
+        return False
+
+
+def _told(fact: Hypothesis, problem: Problem) -> Hypothesis:
+    """Name an assumption of the command line by its formula, because it has no place in a file."""
+    if fact.name not in problem.additions.assumed or not isinstance(fact.statement, Term):
+        return fact
+    return replace(fact, name=f"--assume '{show(fact.statement)}'", place=None)

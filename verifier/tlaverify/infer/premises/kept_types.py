@@ -1,0 +1,92 @@
+"""Find the largest part of a type invariant that all steps preserve.
+
+Types that are read off the states of small instances may be too narrow.  One such type makes the proof of the
+whole type invariant fail, although the property may not need it.
+
+Source: C. Flanagan and K. R. M. Leino, "Houdini, an annotation assistant for ESC/Java", FME 2001.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Final
+
+from tlaverify.infer.problem.fresh_names import unused_name
+from tlaverify.infer.problem.problem import Problem
+from tlaverify.infer.problem.types import Typing
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.term import Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.schedule.portfolio import probing
+from tlaverify.session.prove import Prover
+from tlaverify.systems.opened import opened
+from tlaverify.systems.questions import induction
+
+_BUDGET: Final = 0.3
+"""The part of the prover's budget for each query."""
+
+
+def kept_types(problem: Problem, prover: Prover) -> Typing:
+    """The type invariant with Int in place of Nat where that is needed, and without the types that some step
+    still violates.  Of a type ``[S -> T]``, it keeps that the variable is a function with the domain S."""
+    typing = problem.typing
+    while typing.types and (lost := _lost(problem, typing, prover)):
+        typing = typing.weaker(lost, problem.system.definitions)
+    dropped = {v: t for v, t in problem.typing.types.items() if v not in typing.types}
+    facts = list(_domains(problem, dropped))
+    formula = builtin("/\\", typing.formula, *facts)
+    steps = _unproved(induction(problem.system, formula), prover) if facts else []
+    single = [_about(step, fact, str(i)) for step in steps for i, fact in enumerate(facts)]
+    open_ = {o.id.rpartition("/")[2] for o in _unproved(single, prover)}
+    kept = [fact for i, fact in enumerate(facts) if str(i) not in open_]
+    return replace(typing, formula=builtin("/\\", typing.formula, *kept)) if kept else typing
+
+
+def with_inductive(problem: Problem, facts: Sequence[Term], prover: Prover) -> Typing | None:
+    """The type invariant with the inductive ones among the facts; None if it is still not inductive."""
+    typing = problem.typing
+    while facts:
+        stronger = typing.with_frozen(tuple(facts))
+        steps = _unproved(induction(problem.system, stronger.formula), prover)
+        if not steps:
+            return stronger
+        if _unproved([_about(step, typing.formula, "types") for step in steps], prover):
+            break
+        kept = [f for f in facts if not _unproved([_about(step, f, "fact") for step in steps], prover)]
+        if kept == facts:
+            break
+        facts = kept
+    return None
+
+
+def _domains(problem: Problem, types: Mapping[Symbol, Term]) -> Iterator[Term]:
+    r"""``f = [x \in S |-> f[x]]`` for ``f \in [S -> T]``."""
+    for variable, type_ in types.items():
+        found = opened(type_, problem.system.definitions)
+        if is_builtin(found, "[->]"):
+            argument = Symbol(unused_name("x", problem.system.module.scope.names), Kind.BOUND)
+            value = builtin("APPLY", ref(variable), ref(argument))
+            yield builtin("=", ref(variable), Bind(Binder.FUNCTION, (Bound(argument, found.args[0]),), value))
+
+
+def _lost(problem: Problem, typing: Typing, prover: Prover) -> set[Symbol]:
+    """The variables whose type is not proved to hold initially or after some action."""
+    steps = induction(problem.system, typing.formula)
+    parts = [
+        (variable, _about(step, builtin("\\in", ref(variable), type_), variable.name))
+        for step in _unproved(steps, prover) for variable, type_ in typing.types.items()
+    ]
+    open_ = {o.id for o in _unproved([o for _, o in parts], prover)}
+    return {variable for variable, o in parts if o.id in open_}
+
+
+def _about(step: Obligation, formula: Term, name: str) -> Obligation:
+    """The same step with ``formula`` as its goal."""
+    goal = builtin("'", formula) if is_builtin(step.goal, "'") else formula
+    return replace(step, id=f"{step.id}/{name}", goal=goal)
+
+
+def _unproved(obligations: Sequence[Obligation], prover: Prover) -> list[Obligation]:
+    options = replace(prover.options, budget=_BUDGET * prover.options.budget, refuter="", parts=False)
+    options = probing(options)
+    return [o for o, holds in zip(obligations, prover.proved(obligations, options), strict=True) if not holds]

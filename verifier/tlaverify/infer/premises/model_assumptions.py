@@ -1,0 +1,219 @@
+r"""Generalise the constants of a TLC configuration to assumptions that a proof may use.
+
+``Leader = Leader  Follower = Follower  Node = {n1, n2}`` describes a single model.  But its author most
+likely assumes ``Leader # Follower`` and ``Leader \notin Node`` for all models.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import combinations, islice, product
+
+from tlaverify.evaluate.evaluate import Interpretation, truth
+from tlaverify.evaluate.values import Boolean, FiniteFunction, Model, Value, domain, pairs
+from tlaverify.explain.traces.trace import Trace
+from tlaverify.infer.premises.missing_assumptions import IS_FINITE
+from tlaverify.infer.problem.fresh_names import unused_name
+from tlaverify.kernel.mentions import reached, symbols_in
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Str,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    ref,
+)
+from tlaverify.semantics.program import ModuleInfo
+from tlaverify.semantics.scope import FactEntry
+from tlaverify.states.constants.modelled import Modelled
+from tlaverify.states.constants.sorts import Sort, sorts_of
+from tlaverify.systems.system import TransitionSystem
+
+
+def model_assumptions(system: Modelled, goal: Term) -> list[Term]:
+    """Formulas that hold for the constants' examples and that no ASSUME states.
+
+    They only relate constants of the same sort: one role with another role, but not a role with a message.
+    Constants that neither the specification nor the goal mentions are left out.
+    """
+    used = symbols_in(builtin("/\\", system.init, system.next, goal), system.definitions)
+    examples = {c: v for c, v in system.examples.items() if c in used}
+    statements = [f.hypothesis.statement for f in system.assumptions]
+    said = {part for s in statements if isinstance(s, Term) for part in subterms(s)}
+    found = [*_types(system, examples), *_operators(system, goal), *_relations(system, examples)]
+    found += [f for f in instantiated(system.module) if holds_in_model(system, f)]
+    predicates = (ref(s) for s in system.own if not s.arity)  # they may become lemmas
+    if any(s.name == "Cardinality" for p in predicates for s in symbols_in(p, system.definitions)):
+        sets = (c for c, v in examples.items() if isinstance(v, frozenset))
+        found += [Apply(IS_FINITE, (ref(c),)) for c in sets]
+    return [f for f in dict.fromkeys(found) if f not in said]
+
+
+def instantiated(module: ModuleInfo) -> dict[Term, FactEntry]:
+    """The named ASSUMEs of instantiated modules, in the words of the module that instantiates them."""
+    facts = (e for e in module.scope.names.values() if isinstance(e, FactEntry))
+    others = (e for e in facts if not (e.assumed or e.theorem or e.params))
+    return {e.statement: e for e in others if isinstance(e.statement, Term)}
+
+
+def choices(system: TransitionSystem, trace: Trace | None = None) -> list[Term]:
+    """``Careful = TRUE`` or ``Mode = "fast"`` for each such constant.
+
+    trace  leave out the constants that have the same value in this behaviour.
+    """
+    examples = system.examples.items() if isinstance(system, Modelled) else ()
+    out: list[Term] = []
+    for constant, value in examples:
+        other = None if trace is None else trace.instance.constants.get(constant, value)
+        if isinstance(value, Boolean | str) and other != value:
+            said = Str(value) if isinstance(value, str) else builtin(str(value.value).upper())
+            out.append(builtin("=", ref(constant), said))
+    return out
+
+
+def holds_in_model(system: Modelled, formula: Term) -> bool:
+    """Whether the formula is true for the constants' examples."""
+    constants = {**system.examples, **system.atoms}
+    if is_builtin(formula, "\\notin"):
+        formula = builtin("~", builtin("\\in", *formula.args))
+    return truth(formula, Interpretation(constants, definitions=system.definitions)) is True
+
+
+def _types(system: Modelled, examples: dict[Symbol, Value]) -> Iterator[Term]:
+    """The types of numbers, Booleans, functions and sets, and the formulas about families of sets."""
+    sorts = sorts_of(system)
+    for constant, value in examples.items():
+        term = ref(constant)
+        if isinstance(value, int):
+            yield builtin("\\in", term, builtin("Nat" if value >= 0 else "Int"))
+        elif isinstance(value, Boolean):
+            yield builtin("\\in", term, builtin("BOOLEAN"))
+        elif isinstance(value, Model | str) and sorts.of(constant).shape == "Boolean":
+            yield builtin("\\notin", term, builtin("BOOLEAN"))
+        elif isinstance(value, Model | str) and sorts.of(constant).shape == "integer":
+            yield builtin("\\notin", term, builtin("Int"))
+        elif isinstance(value, frozenset) and value:
+            if all(isinstance(e, int) for e in value):
+                yield builtin("\\subseteq", term, builtin("Nat"))
+            elif all(isinstance(e, frozenset) for e in value):
+                yield from _family(system, constant, value, examples)
+            elif all(isinstance(e, tuple) and len(e) == 2 for e in value):
+                yield from _graph(system, constant, examples)
+        elif isinstance(value, FiniteFunction):
+            yield from _function(constant, value, examples)
+
+
+def _graph(system: Modelled, edges: Symbol, examples: dict[Symbol, Value]) -> Iterator[Term]:
+    r"""That the edges connect the nodes of a constant set, go both ways, and are no loops, if it is so."""
+    names = [Symbol(unused_name(n, system.module.scope.names), Kind.BOUND) for n in "ab"]
+    a, b = map(ref, names)
+    ab, ba = (builtin("\\in", builtin("<<>>", *pair), ref(edges)) for pair in ((a, b), (b, a)))
+    for nodes in (ref(c) for c, v in examples.items() if isinstance(v, frozenset)):
+        within = builtin("\\subseteq", ref(edges), builtin("\\X", nodes, nodes))
+        if holds_in_model(system, within):
+            bounds = tuple(Bound(name, nodes) for name in names)
+            results = (ba, builtin("~", builtin("=", a, b)))
+            facts = (Bind(Binder.FORALL, bounds, builtin("=>", ab, result)) for result in results)
+            yield from (within, *(f for f in facts if holds_in_model(system, f)))
+            return
+
+
+def _function(constant: Symbol, value: FiniteFunction, examples: dict[Symbol, Value]) -> Iterator[Term]:
+    r"""``Next \in [Node -> Node]``, or ``[Node -> SUBSET Node]``, for constant sets."""
+    sets = [(c, v) for c, v in examples.items() if isinstance(v, frozenset) and v]
+    arguments = next((c for c, elements in sets if elements == domain(value)), None)
+    if arguments is None:
+        return
+    values = frozenset(pairs(value).values())
+    if all(isinstance(v, int) and v >= 0 for v in values):
+        yield builtin("\\in", ref(constant), builtin("[->]", ref(arguments), builtin("Nat")))
+    members = [v for v in values if isinstance(v, frozenset)]
+    for other, elements in sets:
+        if values <= elements:
+            yield builtin("\\in", ref(constant), builtin("[->]", ref(arguments), ref(other)))
+            return
+        if len(members) == len(values) and any(members) and all(m <= elements for m in members):
+            whole = builtin("SUBSET", ref(other))
+            yield builtin("\\in", ref(constant), builtin("[->]", ref(arguments), whole))
+            return
+
+
+def _operators(system: Modelled, goal: Term) -> Iterator[Term]:
+    r"""``\A n \in Node : Weight(n) \in Nat`` for the constant operators that the specification applies."""
+    sets = [c for c, v in system.examples.items() if isinstance(v, frozenset) and v]
+    kinds = [*map(ref, sets), builtin("BOOLEAN"), builtin("Nat"), builtin("Int")]
+    domains: dict[Symbol, Term] = {}
+    calls: dict[Apply, None] = {}
+    for whole in reached([system.init, system.next, goal], system.module.definitions):
+        for term in subterms(whole):
+            if isinstance(term, Bind):
+                domains |= {b.symbol: b.domain for b in term.bounds if b.domain is not None}
+            elif isinstance(term, Apply) and term.args and term.op in system.constants:
+                calls[term] = None
+    for call in calls:
+        arguments = [a.op for a in call.args if isinstance(a, Apply) and a.op.kind is Kind.BOUND]
+        if len(set(arguments)) < len(call.args):
+            continue
+        # the parameter of a definition may be an element of any constant set
+        choices = [[domains[a]] if a in domains else list(map(ref, sets)) for a in arguments]
+        for row in product(*choices):
+            bounds = tuple(Bound(a, d) for a, d in zip(arguments, row, strict=True))
+            typed = (Bind(Binder.FORALL, bounds, builtin("\\in", call, kind)) for kind in kinds)
+            yield from islice((f for f in typed if not f.free and holds_in_model(system, f)), 1)
+
+
+def _family(
+    system: Modelled, constant: Symbol, value: frozenset[Value], examples: dict[Symbol, Value]
+) -> Iterator[Term]:
+    """``Quorum \\subseteq SUBSET Node``, and that any two quorums meet."""
+    members = [e for e in value if isinstance(e, frozenset)]
+    union = frozenset[Value]().union(*members)
+    for other, whole in examples.items():
+        if isinstance(whole, frozenset) and whole >= union and whole:
+            yield builtin("\\subseteq", ref(constant), builtin("SUBSET", ref(other)))
+            break
+    if all(a & b for a in members for b in members):
+        yield any_two_meet(system, constant)
+
+
+def any_two_meet(system: TransitionSystem, family: Symbol) -> Term:
+    r"""``\A Q, R \in Quorum : Q \cap R # {}``."""
+    one, two = (Symbol(unused_name(n, system.module.scope.names), Kind.BOUND) for n in ("Q", "R"))
+    common = builtin("~", builtin("=", builtin("\\cap", ref(one), ref(two)), builtin("{}")))
+    return Bind(Binder.FORALL, (Bound(one, ref(family)), Bound(two, ref(family))), common)
+
+
+def _relations(system: Modelled, examples: dict[Symbol, Value]) -> Iterator[Term]:
+    r"""Formulas that relate constants of the same sort: ``c # d``, ``c \in S`` or ``c \notin S``, and
+    disjoint sets or subsets."""
+    sorts = sorts_of(system)
+
+    def element(constant: Symbol) -> Sort:
+        parts = sorts.of(constant).parts
+        return parts[0].found if parts else Sort()
+
+    single = [(c, v) for c, v in examples.items() if isinstance(v, Model | str)]
+    sets = [
+        (c, v) for c, v in examples.items()
+        if isinstance(v, frozenset) and v and all(isinstance(e, Model | str) for e in v)
+    ]
+    for (c, v), (d, w) in combinations(single, 2):
+        if v != w and sorts.of(c) is sorts.of(d):
+            yield builtin("~", builtin("=", ref(c), ref(d)))
+    for c, v in single:
+        for s, elements in sets:
+            if sorts.of(c) is element(s):
+                yield builtin("\\in" if v in elements else "\\notin", ref(c), ref(s))
+    for (s, some), (t, more) in combinations(sets, 2):
+        if not some & more and element(s) is element(t):
+            yield builtin("=", builtin("\\cap", ref(s), ref(t)), builtin("{}"))
+        elif some <= more:
+            yield builtin("\\subseteq", ref(s), ref(t))
+        elif more <= some:
+            yield builtin("\\subseteq", ref(t), ref(s))

@@ -1,0 +1,42 @@
+"""The problem that the search solves: a system and a property."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+
+from tlaverify.infer.problem.additions import Additions
+from tlaverify.infer.problem.types import Typing
+from tlaverify.kernel.term import Term
+from tlaverify.systems.system import TransitionSystem
+
+
+@dataclass(frozen=True, slots=True)
+class Problem:
+    """Find an inductive invariant of the system that implies ``goal``.
+
+    name    the goal's name in the module; empty if it has none.
+    plain   a formula without cardinalities that implies the goal (``counting``); None if there is none.
+    steps   actions that all steps must satisfy, too: ``[High!Next]_v`` for a refinement.
+    typing  the type invariant.
+    additions  the assumptions and hints that are not in the module's text.
+    """
+
+    system: TransitionSystem
+    goal: Term
+    name: str
+    typing: Typing
+    additions: Additions = field(default_factory=Additions)
+    plain: Term | None = None
+    steps: tuple[Term, ...] = ()
+
+    @property
+    def from_model(self) -> tuple[Term, ...]:
+        """The assumptions that come from a TLC configuration."""
+        told = {n for n, teller in self.additions.assumed.items() if teller != "--assume"}
+        found = (f.hypothesis for f in self.system.assumptions if f.hypothesis.name in told)
+        return tuple(h.statement for h in found if isinstance(h.statement, Term))
+
+    @property
+    def searched(self) -> Term:
+        """The property for which the search finds an invariant."""
+        return self.goal if self.plain is None else self.plain

@@ -1,0 +1,290 @@
+r"""Evaluate formulas in many states at once.  The result is a bit vector with a bit for each state.
+
+Connectives and quantifiers are operations on bit vectors.  Only the other subformulas are evaluated in each
+state, once for all formulas that contain them.  A part need not have a value in every state: in
+``i \in 1 .. Len(log) /\ log[i] = t``, the second conjunct counts only where the first one is true.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
+from itertools import product
+from operator import itemgetter
+from typing import Any, Final
+
+from tlaverify.evaluate.values import Unlisted
+from tlaverify.infer.problem.atoms import Atom
+from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.kernel.rewrite import substitute
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_builtin, is_builtin_of, ref
+from tlaverify.states.explore import State
+from tlaverify.states.instance import Instance
+from tlaverify.states.problems import NotListed
+from tlaverify.systems.opened import opened
+
+Elements = tuple[Any, ...]
+Bits = tuple[int, int]
+"""The states in which a formula is true, and those in which it has no value."""
+Column = Callable[[Elements], Bits]
+"""The bit vectors of a formula as a function of the values of its free variables."""
+
+_FEW: Final = 32
+"""The largest number of elements for which a quantifier over a set in the state works on bit vectors."""
+UNDEFINED: Final = (
+    TypeError, KeyError, IndexError, NotImplementedError, AttributeError, ValueError, ArithmeticError,
+    Unlisted, NotListed,
+)
+"""The exceptions for a formula without a value in a state."""
+
+
+
+def _and(a: Bits, b: Bits) -> Bits:
+    return a[0] & b[0], a[1] | a[0] & b[1]
+
+
+def _not(a: Bits) -> Bits:
+    return ~(a[0] | a[1]), a[1]
+
+
+def _or(a: Bits, b: Bits) -> Bits:
+    return a[0] | b[0] & ~a[1], a[1] | b[1] & ~a[0]
+
+
+_JOINED: Final[dict[str, Callable[[Bits, Bits], Bits]]] = {
+    "/\\": _and,
+    "\\/": _or,
+    "=>": lambda a, b: _or(_not(a), b),
+    "<=>": lambda a, b: (~(a[0] ^ b[0]) & ~(a[1] | b[1]), a[1] | b[1]),
+}
+
+
+class Columns:
+    """Computes bit vectors of formulas for some states of an instance.
+
+    elements  gives the elements of a constant set.
+    """
+
+    def __init__(
+        self, instance: Instance, states: Sequence[State], elements: Callable[[Term], Elements]
+    ) -> None:
+        self.all: Final = (1 << len(states)) - 1
+        self._tests: dict[Term, Column] = {}
+        self._instance, self._states, self._elements = instance, states, elements
+        self._definitions = instance.system.definitions
+        self._places = {v: i for i, v in enumerate(instance.system.variables)}
+        self._alike: dict[tuple[int, ...], list[tuple[State, int]]] = {}
+        self._known: dict[Term, dict[Elements, Bits]] = {}
+        self._few: dict[tuple[object, ...], dict[Any, int] | None] = {}
+        self._members: dict[Apply, dict[Any, int] | None] = {}
+
+    def of(self, atom: Atom) -> list[int]:
+        """The bit vectors of an atom, for all arguments in the order of ``product``.
+
+        Raises one of UNDEFINED if the atom has no value for some of them.
+        """
+        slots = {p: i for i, p in enumerate(atom.parameters)}
+        rows = list(product(*(self._elements(s) for s in atom.sorts)))
+        try:
+            column = self._formula(atom.term, slots, len(slots))
+            found = [column(row) for row in rows]
+        except UNDEFINED:
+            found = [(0, self.all)]
+        if any(undefined & self.all for _, undefined in found):  # the whole can have a value nevertheless
+            holds = self._instance.predicate(atom.term, atom.parameters)
+            states = self._differing(atom.term)
+            return [sum(bits for state, bits in states if holds(state, *row)) for row in rows]
+        return [true & self.all for true, _ in found]
+
+    def _formula(self, term: Term, slots: dict[Symbol, int], depth: int) -> Column:
+        """The bit vector of a formula as a function of a row of values.
+
+        slots  the position of each variable in the row.
+        depth  the length of the row.
+        """
+        if not variables_in(term, self._definitions):
+            return self._asked(term, slots)
+        if isinstance(term, Bind):
+            domains = [b.domain for b in term.bounds if b.domain is not None]
+            constant = not any(variables_in(d, self._definitions) for d in domains)
+            bounded = constant and len(domains) == len(term.bounds)
+            if bounded and term.binder in (Binder.FORALL, Binder.EXISTS):
+                return self._quantified(term, domains, slots, depth)
+            if len(domains) == len(term.bounds) == 1 and term.binder in (Binder.FORALL, Binder.EXISTS):
+                return self._over_state(term, domains[0], slots, depth)
+        elif isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
+            body = opened(term, self._definitions)
+            if body != term:
+                return self._formula(body, slots, depth)
+        elif is_builtin(term, "~"):
+            inner = self._formula(term.args[0], slots, depth)
+            return lambda row: _not(inner(row))
+        elif is_builtin_of(term, _JOINED):
+            join = _JOINED[term.op.name]
+            first, *others = [self._formula(a, slots, depth) for a in term.args]
+
+            def joined(row: Elements) -> Bits:
+                out = first(row)
+                for other in others:
+                    out = join(out, other(row))
+                return out
+
+            return joined
+        return self._asked(term, slots)
+
+    def _quantified(
+        self, term: Bind, domains: Sequence[Term], slots: dict[Symbol, int], depth: int
+    ) -> Column:
+        inner = slots | {b.symbol: depth + i for i, b in enumerate(term.bounds)}
+        body = self._formula(term.body, inner, depth + len(term.bounds))
+        ranges = [self._range(d, slots) for d in domains]
+        some = term.binder is Binder.EXISTS
+        join, none = (_or, (0, 0)) if some else (_and, (self.all, 0))
+
+        def quantified(row: Elements) -> Bits:
+            out = none
+            for values in product(*(r(row) for r in ranges)):
+                out = join(out, body(row + values))
+            return out
+
+        return quantified
+
+    def _over_state(self, term: Bind, domain: Term, slots: dict[Symbol, int], depth: int) -> Column:
+        """A quantifier over a set that depends on the state, such as ``Quorums(config[s])``."""
+        body = self._formula(term.body, slots | {term.bounds[0].symbol: depth}, depth + 1)
+        own, asked = [s for s in slots if s in domain.free], self._asked(term, slots)
+        some = term.binder is Binder.EXISTS
+
+        def quantified(row: Elements) -> Bits:
+            elements = self._few_elements(domain, own, tuple(row[slots[s]] for s in own))
+            if elements is None:
+                return asked(row)
+            out = 0, 0
+            for element, inside in elements.items():
+                holds = body((*row, element))
+                out = _or(out, _and((inside, 0), holds if some else _not(holds)))
+            return out if some else _not(out)
+
+        return quantified
+
+    def _few_elements(self, domain: Term, own: Sequence[Symbol], values: Elements) -> dict[Any, int] | None:
+        """For each value, the states in which the set has it; None if there are many, or any is unknown."""
+        key = domain, tuple(own), values
+        if key not in self._few:
+            self._few[key], found = None, dict[Any, int]()
+            with suppress(*UNDEFINED):
+                members = self._instance.members(domain, own)
+                for state, bits in self._differing(domain):
+                    for element in members(state, *values):
+                        found[element] = found.get(element, 0) | bits
+                        if len(found) > _FEW:
+                            return None
+                self._few[key] = found
+        return self._few[key]
+
+    def _range(self, domain: Term, slots: dict[Symbol, int]) -> Callable[[Elements], Iterable[Any]]:
+        """The elements of a set that is constant, or that depends only on bound variables."""
+        if not domain.free:
+            elements = self._elements(domain)
+            return lambda _: elements
+        own = [s for s in slots if s in domain.free]
+        members = self._instance.members(domain, own)
+        known: dict[Elements, Elements] = {}
+
+        def ranged(row: Elements) -> Elements:
+            values = tuple(row[slots[s]] for s in own)
+            if values not in known:
+                known[values] = tuple(members((), *values))
+            return known[values]
+
+        return ranged
+
+    def _asked(self, term: Term, slots: dict[Symbol, int]) -> Column:
+        """Evaluate the term in each state; states with the same values for its variables share one
+        evaluation."""
+        own = [s for s in symbols_in(term) if s in term.free and s in slots]
+        names = [Symbol(f"p{i}", Kind.BOUND) for i in range(len(own))]
+        normal = substitute(term, {old: ref(new) for old, new in zip(own, names, strict=True)})
+        if normal not in self._tests:
+            self._tests[normal] = self._member(normal, names) or self._test(normal, names)
+        test = self._tests[normal]
+        places = [slots[s] for s in own]
+        known = self._known.setdefault(normal, {})
+
+        def asked(row: Elements) -> Bits:
+            values = tuple(row[p] for p in places)
+            column = known.get(values)
+            if column is None:
+                column = known[values] = test(values)
+            return column
+
+        return asked
+
+    def _test(self, term: Term, names: Sequence[Symbol]) -> Column:
+        holds = self._instance.predicate(term, names)
+        states = self._differing(term)
+
+        def test(values: Elements) -> Bits:
+            true = undefined = 0
+            for state, bits in states:
+                try:
+                    if holds(state, *values):
+                        true |= bits
+                except NotListed:
+                    raise
+                except UNDEFINED:
+                    undefined |= bits
+            return true, undefined
+
+        return test
+
+    def _member(self, term: Term, names: Sequence[Symbol]) -> Column | None:
+        r"""For ``e \in v`` with a variable v and a constant e: look up the states whose set v contains e."""
+        if not is_builtin(term, "\\in"):
+            return None
+        element, owner = term.args
+        if not isinstance(owner, Apply) or owner.op not in self._places:
+            return None
+        if variables_in(element, self._definitions):
+            return None
+        if owner not in self._members:
+            self._members[owner] = self._with_each(owner)
+        members = self._members[owner]
+        if members is None:
+            return None
+        value = self._instance.function(element, names)
+        return lambda values: (members.get(value((), *values), 0), 0)
+
+    def _with_each(self, variable: Apply) -> dict[Any, int] | None:
+        """For each value, the states in whose set it is; None if the variable is not always a listed set."""
+        members: dict[Any, int] = {}
+        for state, bits in self._differing(variable):
+            whole = state[self._places[variable.op]]
+            if not isinstance(whole, frozenset):
+                return None
+            for member in whole:
+                members[member] = members.get(member, 0) | bits
+        return members
+
+    def _differing(self, term: Term) -> list[tuple[State, int]]:
+        """One state for each combination of values of the term's variables, with the bits of all states
+        that have it."""
+        used = tuple(sorted(self._places[v] for v in variables_in(term, self._definitions)))
+        if used not in self._alike:
+            values: Callable[[State], Any] = itemgetter(*used) if used else lambda _: None
+            alike: dict[Any, list[int]] = {}
+            for number, state in enumerate(self._states):
+                alike.setdefault(values(state), []).append(number)
+            self._alike[used] = [
+                (self._states[numbers[0]], sum(1 << n for n in numbers)) for numbers in alike.values()
+            ]
+        return self._alike[used]
+
+
+def with_columns(rows: Sequence[int], columns: Sequence[int], first: int) -> list[int]:
+    """Append the new columns to the rows; their bits begin at ``first``."""
+    if not columns or not rows:
+        return list(rows)
+    texts = [format(c, f"0{len(rows)}b") for c in reversed(columns)]
+    found = [int("".join(bits), 2) for bits in zip(*texts, strict=True)]
+    return [row | new << first for row, new in zip(rows, reversed(found), strict=True)]

@@ -1,0 +1,409 @@
+"""The small instances in which the search looks for an invariant."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import Final
+
+from tlaverify.evaluate.reach import Reach
+from tlaverify.evaluate.values import Boolean, Value
+from tlaverify.explain.counterexample.finite_search import Counterexample
+from tlaverify.explain.traces.trace import Search, Trace, search_instance
+from tlaverify.infer.grammar.families import has_replicated_logs
+from tlaverify.infer.problem.problem import Problem
+from tlaverify.infer.samples.bounds import Bounds, numbers_in
+from tlaverify.infer.samples.sample import Sample
+from tlaverify.infer.samples.sampling import spread, walks
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import Kind, Num, Symbol, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.states.constants import small_instances
+from tlaverify.states.constants.modelled import Modelled
+from tlaverify.states.instance import Instance
+from tlaverify.states.problems import NotListed
+from tlaverify.systems.numerals import numerals_in
+from tlaverify.systems.opened import opened
+
+_MOST_ELEMENTS: Final = 3
+_MOST_NUMBERS: Final = 5
+_MOST_WRITTEN: Final = 1_000
+"""The largest number that is taken from a counterexample."""
+_SOME: Final = 2500
+"""The number of states that are listed of an instance that only tests whether lemmas are true."""
+_FEW: Final = 300
+_DEEP: Final = ((3, 5), (2, 5), (4, 4))
+"""The numbers of elements and of natural numbers in the instances for long behaviours."""
+_WALKED: Final = 1200
+_ANY_LENGTH: Final = 1_000_000
+_FOR_LOGS: Final = 3
+"""How many times as many states are listed of systems that replicate sequences, because short sequences show
+too little."""
+
+
+class Violated(Exception):
+    """The goal is false in a reachable state; ``trace`` is a behaviour that leads to it."""
+
+    def __init__(self, trace: Trace) -> None:
+        super().__init__()
+        self.trace = trace
+
+
+@dataclass(frozen=True, slots=True)
+class Size:
+    """The size of an instance.
+
+    sets     for each constant: the number of elements of a set, or the value of a number.  For a Boolean or a
+             string, it says which of the possible values to take.
+    numbers  the number of natural numbers in states.
+    longest  the largest length of sequences; 0 unless the system replicates them.
+    other    whether to take the second choice for families of sets (``small_instances``).
+    """
+
+    sets: tuple[tuple[Symbol, int], ...]
+    numbers: int
+    other: bool = False
+    longest: int = 0
+
+    def with_set(self, symbol: Symbol, size: int) -> Size:
+        """The size with another value for one constant."""
+        return replace(self, sets=tuple((s, size if s == symbol else n) for s, n in self.sets))
+
+
+class Instances:
+    """Makes instances of a problem and lists their states.
+
+    limit     the largest number of states listed for each instance.
+    refused   why the states of an instance could not be listed.
+    doubtful  a behaviour that violates the goal in an instance for which an ASSUME could not be decided.
+    """
+
+    def __init__(self, problem: Problem, limit: int = 4000) -> None:
+        self.problem: Final = problem
+        system = problem.system
+        parts = [t for type_ in problem.typing.types.values() for t in _opened(type_, system.definitions)]
+        self._longest: Final = int(has_replicated_logs(system, problem.typing.types))
+        self._spread = bool(self._longest)
+        self._width: Final = max((len(t.args) for t in parts if is_builtin_of(t, ("\\X", "<<>>"))), default=1)
+        self.limit: Final = limit * _FOR_LOGS if self._longest else limit
+        whole = builtin("/\\", system.init, system.next, *problem.typing.types.values())
+        used = {s.name for s in symbols_in(whole, system.definitions) if s.kind is Kind.BUILTIN}
+        texts = (system.init, system.next, problem.goal, *problem.typing.types.values())
+        written = {n.value for n in numerals_in(system, texts)}
+        self._counts: Final = bool(used & {"Nat", "Int", "Seq"}) or any(n > 1 for n in written)
+        self._large: Final = frozenset(n for n in written if n >= _MOST_NUMBERS)
+        self._written = self._large
+        self._lowest: Final = self._least()
+        self._made: Final[dict[Size, Sample | None]] = {}
+        self._seen: Final[set[tuple[object, ...]]] = set()
+        self._partial: Final[dict[tuple[object, ...], Search]] = {}
+        self._used: frozenset[Symbol] = frozenset(problem.system.constants)
+        self.largest = Size((), 2)
+        self.refused: NotListed | None = None
+        self.doubtful: Trace | None = None
+
+    def first(self) -> list[Sample]:
+        """The largest instance whose states can all be listed, and samples of others.
+
+        Some specifications have no state if all sets have three elements, but have states if one set has
+        four, for example if nodes are linked in pairs.  Such an instance is then used.
+
+        Raises Violated if the goal is false in one of them, and NotListed if no instance has states.
+        """
+        best = self._grown(self._small)
+        if self.logs:
+            self.largest = best
+            found = self.sample(best)
+            if found is None:
+                raise self.refused or NotListed("no small instance has a state", self.problem.system.place)
+            return [found]
+        sets = tuple((s, max(n, _MOST_ELEMENTS) if s in self._sets else n) for s, n in best.sets)
+        top = replace(best, sets=sets, numbers=best.numbers + 1 if self._counts else best.numbers)
+        more = (top.with_set(s, _MOST_ELEMENTS + 1) for s, _ in top.sets if s in self._sets)
+        if self.sample(top) is not None:
+            self.largest = top
+        else:
+            self.largest = next((size for size in more if self._has_size(size)), best)
+        # numbers such as Term are 2, so that ``n + Term`` differs from ``n + 1``
+        twos = tuple((s, n if s in self._open | self._first else 2) for s, n in best.sets)
+        chosen = [best, self.largest, replace(self.largest, other=True), replace(best, sets=twos)]
+        # each value of a Boolean or string constant
+        chosen += [best.with_set(s, n) for s in self._either for n in (1, 2)]
+        samples = [s for size in dict.fromkeys(chosen) if (s := self.sample(size)) is not None]
+        if not samples and self.doubtful is not None:
+            raise Violated(self.doubtful)
+        if not samples:
+            raise self.refused or NotListed("no small instance has a state", self.problem.system.place)
+        return samples
+
+    def smallest(self) -> Sample | None:
+        """The states of the smallest instance that ``first`` looks at.  Raises as ``first`` does."""
+        return self.sample(self._small)
+
+    @cached_property
+    def _small(self) -> Size:
+        return self._smallest()
+
+    @property
+    def extent(self) -> tuple[tuple[Symbol, int], ...]:
+        """The sizes of the sets, and the numbers, in the largest instance."""
+        return tuple((s, n) for s, n in self.largest.sets if s not in self._either)
+
+    def deep(self) -> list[Sample]:
+        """States on random walks in instances with two to four elements in each set, and with more numbers.
+
+        Raises as ``first`` does.
+        """
+        small, self._spread = self._small, True
+        out = []
+        for elements, numbers in _DEEP:
+            sets = tuple((s, elements if s in self._open else n) for s, n in small.sets)
+            size = replace(small, sets=sets, numbers=numbers if self._counts else small.numbers)
+            if (found := self.sample(size, _WALKED)) is not None:
+                out.append(found)
+                self.largest = size if elements == _MOST_ELEMENTS else self.largest
+        if not out:
+            raise self.refused or NotListed("no small instance has a state", self.problem.system.place)
+        return out
+
+    def smaller(self) -> list[Sample]:
+        """The states of instances with a single element in one set: "not for all" is often false there."""
+        sizes = (self._small.with_set(s, 1) for s, _ in self._small.sets if s in self._sets)
+        return [s for size in sizes if size not in self._made and (s := self.sample(size, _FEW)) is not None]
+
+    def larger(self) -> list[Sample]:
+        """Some states of larger instances: lemmas that are true in small ones by chance are false there."""
+        size = self.largest
+        sizes = [replace(size, longest=size.longest + 1)]
+        fewer = replace(size, numbers=max(2, size.numbers - 1))
+        for more in (1, 2):
+            sets = tuple((s, n + more if s in self._sets else n) for s, n in size.sets)
+            sizes.append(replace(fewer, sets=sets))
+        return [s for one in sizes if (s := self.sample(one, _SOME)) is not None]
+
+    @property
+    def logs(self) -> bool:
+        """Whether the system replicates sequences (``has_replicated_logs``)."""
+        return bool(self._longest)
+
+    def _has_size(self, size: Size) -> bool:
+        """Whether there is an instance whose sets have exactly these sizes."""
+        sample = self.sample(size)
+        constants = {} if sample is None else sample.instance.constants
+        sets = {s: v for s, v in constants.items() if s in self._sets and isinstance(v, frozenset)}
+        return bool(sets) and all(len(v) == dict(size.sets)[s] for s, v in sets.items())
+
+    def _smallest(self) -> Size:
+        """The size with two elements in each set, or the nearest size that satisfies the assumptions."""
+        found = small_instances(self.problem.system, 2)[0]
+        constants = {s: v for s, v in found.constants.items() if not s.arity}
+        sizes = {s: len(v) for s, v in constants.items() if isinstance(v, frozenset) and not
+        _has_sets(v)}
+        self._sets = set(sizes)
+        ends = self._ends()
+        read = symbols_in(self.problem.system.next, self.problem.system.definitions)
+        numbers = {s: v for s, v in constants.items() if isinstance(v, int)}
+        # a number that only the initial states have is the least one, which leaves room for others
+        examples = self.problem.system.examples if isinstance(self.problem.system, Modelled) else {}
+        initial = (s for s in numbers if s not in read and s not in ends)
+        self._first = {s for s in initial if self._longest or examples.get(s) == 0}
+        sizes |= {s: n if s in ends else int(s not in self._first) for s, n in numbers.items()}
+        self._open = {s for s in sizes if s in self._sets or s in ends}
+        self._either = [s for s, v in constants.items() if isinstance(v, Boolean | str)]
+        sizes |= dict.fromkeys(self._either, 0)
+        if self._longest:
+            read_at_all = symbols_in(builtin("/\\", *self._read()), self.problem.system.definitions)
+            self._used = frozenset(read_at_all)
+        chosen = tuple((s, sizes[s]) for s in constants if s in sizes and s in self._used)
+        size = Size(chosen, 2, longest=self._longest)
+        found_all = self.sample(size)
+        # the specification's large numbers lead to too many states
+        if self._written and (found_all is None or not found_all.complete):
+            self._written = frozenset()
+            self._made.clear()
+        self.sample(size)
+        return size
+
+    def _read(self) -> Iterator[Term]:
+        """The formulas whose constants matter."""
+        system = self.problem.system
+        yield from (system.init, system.next, self.problem.goal, *self.problem.typing.types.values())
+        yield from (s for f in system.assumptions if isinstance(s := f.hypothesis.statement, Term))
+
+    def _ends(self) -> set[Symbol]:
+        """The constants in upper bounds of intervals, such as N in ``1..N``."""
+        found: set[Symbol] = set()
+        for t in self._parts():
+            if is_builtin(t, ".."):
+                used = symbols_in(t.args[1], self.problem.system.definitions)
+                found |= {s for s in used if s.kind is Kind.CONSTANT}
+        return found
+
+    def _least(self) -> int:
+        """The smallest number in states.
+
+        It is negative if the specification writes a negative number, such as ``-1`` for "none", or if a type
+        is Int.
+        """
+        negated = (t.args[0] for t in self._parts() if is_builtin(t, "-."))
+        integers = [-1] if any(is_builtin(t, "Int") for t in self._types()) else []
+        written = (-n.value for n in negated if isinstance(n, Num) and n.value <= _MOST_NUMBERS)
+        return min((*integers, *written), default=0)
+
+    def _types(self) -> Iterator[Term]:
+        for term in self.problem.typing.types.values():
+            yield from subterms(term)
+
+    def _parts(self) -> Iterator[Term]:
+        """All subterms of the specification and the types, also in definitions."""
+        system = self.problem.system
+        todo: list[Term] = [system.init, system.next, *self.problem.typing.types.values()]
+        for used in [s for t in todo for s in symbols_in(t, system.definitions)]:
+            if used in system.definitions:
+                todo.append(system.definitions[used].body)
+        for whole in dict.fromkeys(todo):
+            yield from subterms(whole)
+
+    def _grown(self, size: Size) -> Size:
+        """Increase the size as long as all states can be listed."""
+        open_: list[Symbol | str | None] = [s for s, _ in size.sets if s in self._open]
+        if self._counts:
+            open_.append(None)
+        if self._longest:
+            open_.append("longest")
+        if (start := self.sample(size)) is not None and not start.complete:
+            return size
+        while open_:
+            for symbol in list(open_):
+                wider = self._raised(size, symbol)
+                found = None if wider is None else self._tried(wider)
+                if wider is not None and found is not None and found.complete:
+                    size = wider
+                else:
+                    open_.remove(symbol)
+        return size
+
+    def _tried(self, size: Size) -> Sample | None:
+        """The sample of this size; None if it has too many states."""
+        if size in self._made:
+            return self.sample(size)
+        found = self._sampled(size, self.limit, partly=False)
+        if found is not None:
+            self._made[size] = found
+        return found
+
+    def _raised(self, size: Size, symbol: Symbol | str | None) -> Size | None:
+        """The size with one more element or number, or with longer sequences; None at the limit."""
+        if isinstance(symbol, str):
+            return replace(size, longest=size.longest + 1) if size.longest < _MOST_NUMBERS else None
+        if symbol is None:
+            return replace(size, numbers=size.numbers + 1) if size.numbers < _MOST_NUMBERS else None
+        n = dict(size.sets)[symbol]
+        return size.with_set(symbol, n + 1) if n < _MOST_ELEMENTS else None
+
+    def others(self, size: Size) -> Iterator[Size]:
+        """Sizes at which lemmas found at ``size`` may be false."""
+        small = replace(size, sets=tuple((s, min(n, 2)) for s, n in size.sets))
+        sizes = [size.with_set(s, n) for n in (4, 1) for s, _ in size.sets if s in self._open]
+        sizes += [small.with_set(s, 0) for s, _ in size.sets if s in self._sets]
+        sizes += [small.with_set(s, 5) for s, _ in size.sets if s in self._open]
+        closed = [(s, n) for s, n in size.sets if s not in self._open | self._first]
+        sizes += [small.with_set(s, 2) for s, _ in closed]
+        sizes += [size.with_set(s, n + 1) for s, n in closed]
+        if self._counts:
+            sizes.append(replace(small, numbers=size.numbers + 2))
+        yield from (s for s in dict.fromkeys(sizes) if s != size)
+
+    def sample(self, size: Size, limit: int = 0) -> Sample | None:
+        """The states of the instance of this size.  None if there is no instance, or if an earlier size gave
+        the same one.
+
+        Raises Violated.
+        """
+        if size not in self._made:
+            self._made[size] = self._sampled(size, limit or self.limit)
+        return self._made[size]
+
+    def _sampled(self, size: Size, limit: int, partly: bool = True) -> Sample | None:
+        system = self.problem.system
+        try:
+            found = small_instances(system, 2, sizes=dict(size.sets))[-1 if size.other else 0]
+        except NotListed:
+            return None
+        width = self._width if size.longest else _ANY_LENGTH
+        used = {s: v for s, v in found.constants.items() if s in self._used}
+        bounds = Bounds.of(size.numbers, used, self._lowest, self._written, size.longest, width)
+        reach = size.longest or size.numbers
+        return self._listed(found.constants, bounds, reach, limit, size.longest, partly)
+
+    def like(self, found: Counterexample) -> Sample | None:
+        """The states of the instance in which a proof step failed, with the numbers in its two states.
+
+        None as for ``sample``.  Raises Violated.
+        """
+        given = {c: v for c, v in found.constants.items() if c in self.problem.system.constants}
+        states = (*found.state.values(), *found.next_state.values())
+        numbers = {n for v in states for n in numbers_in(v) if n <= _MOST_WRITTEN}
+        try:
+            constants = small_instances(self.problem.system, 2, given)[0].constants
+        except NotListed:
+            return None
+        least = max(min((self._lowest, *numbers)), -_MOST_NUMBERS)
+        bounds = Bounds.of(self.largest.numbers, constants, least, self._large | numbers)
+        return self._listed(constants, bounds, self.largest.numbers, self.limit)
+
+    def _listed(
+        self, constants: Mapping[Symbol, Value], bounds: Bounds, reach: int, limit: int, longest: int = 0,
+        partly: bool = True,
+    ) -> Sample | None:
+        """The states with these constants; None if they were listed before, or if there are none.
+
+        partly  whether some of the states do if there are more than ``limit``; else the result is None then.
+        """
+        system = self.problem.system
+        key = (tuple(constants.items()), bounds.numbers, longest)
+        if key in self._seen:
+            return None
+        self._seen.add(key)
+        search = self._partial.pop(key, None)
+        if search is None:
+            made = Instance(system, constants, reach=Reach(bounds.wider or None, reach), in_order=True)
+            search = search_instance(self.problem.goal, made, limit, bounds)
+        instance = search.instance
+        assert instance is not None
+        if search.trace is not None:
+            raise Violated(search.trace)
+        if search.doubtful is not None:  # another instance may violate the goal without doubt
+            self.doubtful = self.doubtful or search.doubtful
+            return None
+        reached = search.reached
+        if reached is None or not reached.states:
+            self.refused = self.refused or search.error
+            return None
+        states = reached.states
+        if not reached.complete and not partly:
+            self._seen.discard(key)
+            self._partial[key] = search
+            return None
+        if self._spread and not reached.complete:
+            states = spread(instance, limit, bounds)
+        elif not reached.complete:
+            smaller = [s for s in self._made.values() if s and s.instance.constants == instance.constants]
+            known = smaller[-1].states if smaller else []
+            states = list(dict.fromkeys([*known, *walks(instance, reached, limit, bounds)]))
+        return Sample(instance, states, reached.complete, bounds, longest)
+
+
+def _opened(type_: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
+    """The subterms of a type, also of the definitions that it uses."""
+    for term in subterms(type_):
+        found = opened(term, definitions)
+        yield found
+        if found != term:
+            yield from _opened(found, definitions)
+
+
+def _has_sets(value: frozenset[Value]) -> bool:
+    return any(isinstance(e, frozenset) for e in value)

@@ -1,0 +1,1 @@
+"""``verify prove``: search for a proof by premise selection and by the tactics in ``strategies``."""

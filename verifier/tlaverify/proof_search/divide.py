@@ -1,0 +1,44 @@
+"""Tell whether a goal can be divided into cases or conjuncts.
+
+The parts of a long goal are mostly proved in milliseconds, where the whole uses up any budget.  So such a
+goal gets a few short queries only, and the thorough search for citations is left to its parts.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.term import Level, Term, is_builtin
+from tlaverify.proof_search.shapes import cases_around, exposed, peeled, terms_assumed
+from tlaverify.semantics.levels import level_of
+from tlaverify.systems.opened import opened
+
+
+def is_divisible(obligation: Obligation) -> bool:
+    """Whether a goal about states or steps is a conjunction, or is about several actions."""
+    definitions = obligation.definitions
+    sequent = peeled(obligation.goal, definitions, lambda _: False)
+    premises = [t for t in sequent.context if isinstance(t, Term)]
+    stated = (sequent.goal, *premises, *terms_assumed(obligation))
+    if all(level_of(t, definitions) is Level.CONSTANT for t in stated):
+        return False
+    if is_builtin(exposed(sequent.goal, definitions), "/\\") or next(ways_of(obligation), None):
+        return True
+    cases = (h.statement for h in cases_around(obligation))
+    in_case = any(isinstance(t, Term) and level_of(t, definitions) is Level.ACTION for t in cases)
+    return not in_case and any(is_builtin(t, "[]_") for t in stated[1:])
+
+
+def ways_of(obligation: Obligation) -> Iterator[tuple[Term, ...]]:
+    """The disjuncts of each disjunction in an assumed action, unless one of them is assumed, too."""
+    definitions = obligation.definitions
+    steps = (h.statement for h in obligation.hidden if h.name.startswith("<"))
+    given = dict.fromkeys((*terms_assumed(obligation), *steps))
+    for t in given:
+        if isinstance(t, Term) and not is_builtin(t, "[]_") and level_of(t, definitions) is Level.ACTION:
+            for part in conjuncts(opened(t, definitions)):
+                way = opened(part, definitions)
+                if is_builtin(way, "\\/") and not any(a in given for a in way.args):
+                    yield way.args

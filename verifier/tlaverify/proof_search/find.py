@@ -1,0 +1,339 @@
+"""Search for a proof: prove each open leaf by citations, or reduce it to other leaves, until none is open."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence, Set
+from contextlib import AbstractContextManager, nullcontext
+from dataclasses import dataclass, field, replace
+from typing import Final
+
+from tlaverify.explain.refute import Refutation
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.sequent import Obligation, Place
+from tlaverify.kernel.term import Level, builtin, is_builtin
+from tlaverify.obligations.generate import ProofContext
+from tlaverify.proof_search.citations import PRAGMAS, Found, Sufficient, cite
+from tlaverify.proof_search.facts import Citable, citable_facts
+from tlaverify.proof_search.inferred import Inferred
+from tlaverify.proof_search.minimisation import Minimiser
+from tlaverify.proof_search.premise_selection import worth_expanding
+from tlaverify.proof_search.problem import Problem, Strategy
+from tlaverify.proof_search.prover import LONG, OutOfBudget, Prover
+from tlaverify.proof_search.shapes import is_recursive, terms_assumed
+from tlaverify.proof_search.strategies.abduction import from_failing_case
+from tlaverify.proof_search.strategies.bridges import bridges
+from tlaverify.proof_search.strategies.cases import cases, ways
+from tlaverify.proof_search.strategies.constructions import constructions, picks
+from tlaverify.proof_search.strategies.extension import extension, positions
+from tlaverify.proof_search.strategies.fair_simulation import fair_simulation
+from tlaverify.proof_search.strategies.finiteness import finiteness
+from tlaverify.proof_search.strategies.frames import frames
+from tlaverify.proof_search.strategies.helpful_process import by_helpful_action, by_helpful_process
+from tlaverify.proof_search.strategies.induction import induction, over_sequences
+from tlaverify.proof_search.strategies.inferred_types import with_types
+from tlaverify.proof_search.strategies.inner_recursion import by_inner_recursion
+from tlaverify.proof_search.strategies.instances import instances
+from tlaverify.proof_search.strategies.invariance import invariance
+from tlaverify.proof_search.strategies.leads_to_chain import by_leads_to_chain
+from tlaverify.proof_search.strategies.lemmas import by_premises, in_next_state, lemmas
+from tlaverify.proof_search.strategies.liveness import liveness
+from tlaverify.proof_search.strategies.parts import conjuncts_of_step, parts, properties
+from tlaverify.proof_search.strategies.ranking_function import by_ranking_function
+from tlaverify.proof_search.strategies.rounds import in_rounds
+from tlaverify.proof_search.strategies.simulation import namesake, simulation, thorough_simulation
+from tlaverify.proof_search.strategies.smallest import smallest
+from tlaverify.proof_search.strategies.step_lemma import by_step_lemma
+from tlaverify.proof_search.strategies.witnesses import witnesses
+from tlaverify.proof_search.unused_steps import without_unused_steps
+from tlaverify.proofs.draft import By, Draft, Open, Step, Steps, leaves, level_below, replaced, steps_at
+from tlaverify.proofs.elaborate import obligations_of_draft
+from tlaverify.semantics.levels import level_of
+from tlaverify.semantics.printing import called
+
+STRATEGIES: Final[tuple[Strategy, ...]] = (
+    by_step_lemma, invariance, properties, bridges, with_types(by_helpful_action), with_types(liveness),
+    with_types(fair_simulation), with_types(by_leads_to_chain), with_types(by_ranking_function), in_rounds,
+    with_types(by_helpful_process), by_premises, cases, namesake, frames, ways, conjuncts_of_step,
+    simulation, in_next_state, instances, thorough_simulation, finiteness, witnesses, constructions, smallest,
+    lemmas, by_inner_recursion, induction, parts, extension, positions, over_sequences, picks,
+    from_failing_case,
+)
+"""The strategies, in the order in which they are tried."""
+_ADDING: Final[tuple[Strategy, ...]] = (instances,)
+"""Those that only add facts.  They are tried below the greatest depth, too."""
+
+_GUESSING: Final[tuple[Strategy, ...]] = (induction, over_sequences, from_failing_case)
+_GUESS: Final = 0.3
+"""These strategies may make false steps of a true goal, so that each attempt gets this share of the rest."""
+
+_BEFORE_STEPS: Final = 0.15
+"""Share of the budget for citations that prove a constant formula, before it is proved in steps."""
+
+_BEFORE_CASES: Final = 0.2
+"""The same for a state predicate or an action."""
+_AGAIN: Final = 0.03
+"""Share of the budget for citations that prove a goal after SUFFICES."""
+
+_MINIMISING: Final = 0.15
+"""Share of the budget that is kept for removing unused citations after the search."""
+
+_AT_A_TIME: Final = 3
+"""Each leaf gets 1/3 of what remains of that share: the results for the first leaves help with the others."""
+
+_LEADING: Final = 6
+"""The largest number of unnamed steps (SUFFICES, PICK, instances of lemmas) before a goal."""
+
+
+@dataclass(frozen=True, slots=True)
+class Attempt:
+    """The result of a search.
+
+    draft        the proof; steps that could not be proved are open in it.
+    interrupted  whether Ctrl-C ended the search.
+    """
+
+    draft: Draft
+    interrupted: bool = False
+
+    def open(self, step: str) -> dict[str, Refutation | None]:
+        """The steps without a proof, with any counterexample; ``step`` is the id of what the draft proves."""
+        return {name: leaf.refuted for name, leaf in leaves(self.draft, step) if isinstance(leaf, Open)}
+
+
+def find_proof(
+    theorem: ProofContext, prover: Prover, depth: int = 4, without: Set[Place] = frozenset(),
+    step: str = "", watch: Callable[[str], None] = lambda _: None,
+) -> Attempt:
+    """Search for a proof of the theorem. Its present proof is ignored, unless ``step`` is given.
+
+    depth    how deep steps may nest; 0 for citations only.
+    without  the places of facts that the proof must not cite.
+    step     the id of a step in the theorem's present proof: search for a proof of that step instead.
+    watch    called with the id of each step before the search for its citations starts.
+    """
+    facts = [f for f in citable_facts(theorem.context) if f.hypothesis.place not in without]
+    at = step or theorem.id
+    inferred = Inferred(theorem)
+    search = _Search(theorem, prover, depth + level_below(at) - 1, facts, at, watch, inferred)
+    obligation = next(o for o in obligations_of_draft(theorem, Open(), at) if o.omitted)
+    prover.kept = _MINIMISING * prover.budget
+    try:
+        search.solve(obligation, level_below(at))
+        prover.kept = 0.0
+        search.minimise()
+    except KeyboardInterrupt:
+        return Attempt(search.best, interrupted=True)
+    return Attempt(without_unused_steps(search.draft, level_below(at)))
+
+
+def _before_steps(obligation: Obligation) -> float:
+    """The share of the budget for citations, before strategies are tried."""
+    goal, definitions = obligation.goal, obligation.definitions
+    level = level_of(goal, definitions)
+    if level is Level.CONSTANT:
+        return _BEFORE_STEPS
+    whole = builtin("/\\", goal, *terms_assumed(obligation))
+    used = worth_expanding(s for s in symbols_in(whole, definitions) if s in definitions)
+    if level is Level.TEMPORAL:
+        return 1.0
+    recursive = any(is_recursive(definitions[s]) for s in used)
+    # if the strategies fail, the theorem itself gets the rest of the budget
+    return _AGAIN if recursive and "<" not in obligation.step.removesuffix("!<1>QED") else _BEFORE_CASES
+
+
+@dataclass(slots=True)
+class _Search:
+    """``root`` is the id of the proved theorem or step; ``best`` is the draft with the most proved leaves."""
+
+    theorem: ProofContext
+    prover: Prover
+    depth: int
+    facts: Sequence[Citable]
+    root: str
+    watch: Callable[[str], None]
+    inferred: Inferred
+    draft: Draft = field(default_factory=Open)
+    best: Draft = field(default_factory=Open)
+
+    def minimise(self) -> None:
+        """Remove unused citations from each leaf while the budget lasts.
+
+        Citations that one leaf does not need are mostly unused in the next, too. So the first leaves get more
+        of it.
+        """
+        todo = [(name, leaf) for name, leaf in leaves(self.draft, self.root) if isinstance(leaf, By)]
+        todo = [(name, leaf) for name, leaf in todo if not leaf.minimal]
+        minimiser = Minimiser(self.prover)
+        schemas = {f.name for f in self.facts if f.schema}
+        for done, (name, leaf) in enumerate(todo):
+            self.best = self.draft
+            if not schemas.isdisjoint(leaf.facts):
+                continue  # it cites the steps that prove the premises of an induction rule
+            share = (1 - self.prover.spent / self.prover.budget) / min(_AT_A_TIME, len(todo) - done)
+            enough = self._sufficient(name, leaf) if share > 0 else None
+            if enough is not None:
+                self._put(name, self._by(enough.bare, minimiser.minimal(enough, share)))
+
+    def _sufficient(self, name: str, leaf: By) -> Sufficient | None:
+        """What a leaf cites, as premises of its obligation; None if this is ambiguous or proves nothing."""
+        opened = replaced(self.draft, {name: Open()}, self.root)
+        now, then = (
+            [o for o in obligations_of_draft(self.theorem, d, self.root) if o.step == name]
+            for d in (self.draft, opened)
+        )
+        if len(now) != 1 or len(then) != 1:
+            return None
+        (cited,), (bare,) = now, then
+        facts = {f.name: f.hypothesis for f in self.facts} | {h.name: h for h in bare.hidden}
+        seen = {called(d, bare.names): d for d in bare.definitions if d in cited.visible}
+        pragmas = tuple(f for f in leaf.facts if f in PRAGMAS)
+        named = [facts.get(f) for f in leaf.facts if f not in PRAGMAS]
+        selection = [a for a in (*named, *map(seen.get, leaf.definitions)) if a is not None]
+        if len(selection) + len(pragmas) < len(leaf.facts) + len(leaf.definitions):
+            return None
+        try:
+            effort = self.prover.prove(cited, LONG)
+        except OutOfBudget:
+            return None
+        if effort is None:
+            return None
+        bare = replace(bare, omitted=False, hidden=(), around=(), backends=cited.backends)
+        return Sufficient(bare, tuple(selection), effort, pragmas)
+
+    def _by(self, obligation: Obligation, found: Found) -> By:
+        return Problem(self.theorem, obligation, self.facts, self.prover).by(found)
+
+    def solve(self, obligation: Obligation, level: int) -> bool:
+        """Search for a proof of an open leaf and put it into the draft; returns whether it is complete."""
+        part = _before_steps(obligation) if level <= self.depth else 1.0
+        proved = self._cite(obligation, part=part, thorough=level > self.depth)
+        if proved is not None:
+            return proved
+        if level > self.depth:
+            deepest = level == level_below(obligation.step) and is_builtin(obligation.goal, "'")
+            if deepest and self._reduce(obligation.step, obligation, level) == 0:
+                return True
+            return self._leave(obligation, "no citations were found that prove it")
+        if self._reduce(obligation.step, obligation, level) == 0:
+            return True
+        if part < 1 and obligation.step == self.root:
+            before, self.draft = self.draft, Open()
+            if self._cite(obligation, thorough=True):
+                return True
+            self.draft = before
+        return self._leave(obligation, "no proof was found")
+
+    def _cite(
+        self, obligation: Obligation, share: float = 1.0, part: float = 1.0, thorough: bool = False
+    ) -> bool | None:
+        """Whether citations prove an open leaf; None if they do not, but a strategy may still prove it.
+
+        share, part, thorough  how much of the budget to spend; see ``cite``.
+        """
+        self.watch(obligation.step)
+        leaf = dict(leaves(self.draft, self.root))[obligation.step]
+        if isinstance(leaf, Open) and leaf.tried:
+            return None
+        try:
+            found = cite(obligation, self.facts, self.prover, (), share, part, thorough)
+        except OutOfBudget:
+            return self._leave(obligation, "the budget was used up")
+        if isinstance(found, Refutation):
+            return self._leave(obligation, "there is a counterexample", found)
+        if found is None:
+            return None
+        self._put(obligation.step, self._by(obligation, found.whole))
+        return True
+
+    def _reduce(
+        self, at: str, obligation: Obligation, level: int, before: tuple[Step, ...] = ()
+    ) -> int | None:
+        """Try the strategies until one proves the goal; otherwise keep the one with the fewest open leaves.
+
+        Returns the number of open leaves, or None if no strategy applies.  The new steps are put into the
+        proof of the step ``at``, after the steps ``before``, which have already reduced the goal to
+        ``obligation``.
+        """
+        start, best = self.draft, self.draft
+        fewest: int | None = None
+        tried: list[Steps] = []
+        problem = Problem(self.theorem, obligation, self.facts, self.prover, level, self.inferred)
+        for strategy in STRATEGIES if level <= self.depth else _ADDING:
+            try:
+                for steps in strategy(problem):
+                    if steps in tried:
+                        continue
+                    tried.append(steps)
+                    self.draft = start
+                    with self._part_of_budget(strategy):
+                        left = self._try(at, Steps((*before, *steps.steps)), level, len(before))
+                    if left == 0:
+                        return 0
+                    if left is not None and (fewest is None or left < fewest):
+                        best, fewest = self.draft, left
+            except DiagnosticError:  # the goal cannot be expressed in first-order logic
+                continue
+            except OutOfBudget:
+                break
+        self.draft = best
+        return fewest
+
+    def _part_of_budget(self, strategy: Strategy) -> AbstractContextManager[None]:
+        """Limit what one attempt of a strategy may spend if others may have to be tried after it."""
+        if strategy not in _GUESSING:
+            return nullcontext()
+        left = self.prover.budget - self.prover.kept - self.prover.spent
+        return self.prover.at_most(max(0.0, _GUESS * left / self.prover.budget))
+
+    def _try(self, at: str, steps: Steps, level: int, since: int) -> int | None:
+        """Prove the steps of a reduction.
+
+        Returns the number of open leaves, or None if the steps do not imply the goal.
+
+        since  the number of leading steps that are already proved.
+        """
+        self._put(at, steps)
+        try:
+            made = obligations_of_draft(self.theorem, self.draft, self.root)
+        except DiagnosticError:  # a name that is not in scope there, for example
+            return None
+        inside = [o for o in made if o.omitted and o.step.startswith(f"{at}!")]
+        goal = next(o for o in inside if o.step == f"{at}!<{level}>QED")
+        leading = all(not s.label for s in steps.steps)  # they only change the goal or add facts
+        essential = [o for o in inside if o.kind in ("suffices", "pick") or (o is goal and not leading)]
+        if not all(self.solve(o, self.depth + 1) for o in essential):
+            return None  # the steps do not imply the goal
+        if leading:
+            done = tuple(s for s in steps_at(self.draft, self.root, at) if s.statement != "QED")
+            if len(done) > _LEADING:
+                return None
+            picked = all(s.statement.startswith("PICK") for s in done[since:])  # solvers skolemise, too
+            # for a constant formula, the same has just been tried for the goal before SUFFICES
+            again = level_of(goal.goal, goal.definitions) is Level.CONSTANT
+            proved = None if picked else self._cite(goal, _AGAIN if again else 1.0, _before_steps(goal))
+            if proved is None:
+                return self._reduce(at, goal, level, done)
+            return 0 if proved else 1
+        left = 0
+        for obligation in inside:
+            if obligation not in essential:
+                self._keep()
+                left += not self.solve(obligation, level_below(obligation.step))
+        return left
+
+    def _leave(self, obligation: Obligation, why: str, refuted: Refutation | None = None) -> bool:
+        """Mark a leaf as open, with the reason; a leaf that was replaced by steps keeps them."""
+        if dict(leaves(self.draft, self.root)).get(obligation.step) is not None:
+            self._put(obligation.step, Open(why, refuted=refuted))
+        return False
+
+    def _put(self, step: str, proof: Draft) -> None:
+        self.draft = replaced(self.draft, {step: proof}, self.root)
+
+    def _keep(self) -> None:
+        """Remember the draft if more of its leaves are proved than in the best one so far."""
+        self.best = max(self.best, self.draft, key=lambda d: self._proved(d))
+
+    def _proved(self, draft: Draft) -> int:
+        return sum(-1 if isinstance(leaf, Open) else 1 for _, leaf in leaves(draft, self.root))

@@ -1,0 +1,124 @@
+"""Proof minimisation: remove the citations that a proof does not need."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Final
+
+from tlaverify.explain.citations.missing import Addition, definitions_around, fewest, with_additions
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.sequent import Hypothesis, Obligation
+from tlaverify.kernel.term import Level, Symbol, is_builtin
+from tlaverify.obligations.replace import terms_of
+from tlaverify.proof_search.citations import Found, Sufficient
+from tlaverify.proof_search.prover import LEAST, Effort, OutOfBudget, Prover
+from tlaverify.proof_search.shapes import terms_assumed
+from tlaverify.semantics.levels import level_of
+
+SHARE: Final = 0.05
+"""Default share of the budget for minimising the citations of one leaf."""
+_AT_ONCE: Final = 4
+"""How many queries are sent at once, before their cost is checked."""
+_LESS: Final = 0.5
+"""A query with fewer definitions is easier: it gets this fraction of the effort that the full proof took."""
+
+
+class Minimiser:
+    """Minimises the citations of one leaf after the other, and uses what it learnt about each citation.
+
+    needed  the citations that an earlier leaf needed.
+    unused  the citations that earlier leaves did not need.
+    """
+
+    def __init__(self, prover: Prover) -> None:
+        self._prover: Final = prover
+        self.needed: Final[set[Addition]] = set()
+        self.unused: Final[set[Addition]] = set()
+
+    def minimal(self, enough: Sufficient, share: float = SHARE) -> Found:
+        """The citations that are needed, as far as this can be decided with a ``share`` of the budget."""
+        less = replace(enough.effort, factor=max(LEAST, _LESS * enough.effort.factor))
+        proved = _WithinBudget(self._prover, less, share * self._prover.budget)
+        selection = list(enough.selection)
+        for spare in (_other_actions(enough.bare, selection), self.unused):
+            sure = [a for a in selection if a not in spare]
+            if len(sure) < len(selection) and proved([with_additions(enough.bare, sure)])[0]:
+                selection = sure
+        needed = self.needed | _assumed_actions(enough.bare, selection)
+        known = [a for a in selection if a in needed]
+        new = [a for a in selection if a not in needed]
+        kept = [*known, *_minimal(with_additions(enough.bare, known), new, proved)]
+        kept = _in_use(enough.bare, kept)
+        if not proved.ended:  # a proof step that this leaf needs is of no use to the next one
+            self.needed.update(a for a in kept if isinstance(a, Symbol) or not a.name.startswith("<"))
+        self.unused.update(set(enough.selection).difference(kept))
+        self.unused.difference_update(kept)
+        if "ExpandENABLED" in enough.pragmas:  # TLAPS expands only the definitions that are cited
+            actions = (a for a in enough.selection if isinstance(a, Symbol) and a.level is Level.ACTION)
+            kept = list(dict.fromkeys((*kept, *actions)))
+        return replace(enough.found([a for a in enough.selection if a in kept]), minimal=not proved.ended)
+
+
+def _other_actions(bare: Obligation, selection: Sequence[Addition]) -> set[Addition]:
+    """The actions that neither the goal nor a cited step mentions, if such a step is an action: a CASE."""
+    steps = [a.statement for a in selection if isinstance(a, Hypothesis) and a.name.startswith("<")]
+    cases = [t for t in terms_of(steps) if level_of(t, bare.definitions) is Level.ACTION]
+    own = {s for t in (bare.goal, *cases) for s in symbols_in(t, bare.definitions)}
+    actions = (a for a in selection if cases and isinstance(a, Symbol) and a.level is Level.ACTION)
+    return {a for a in actions if a not in own}
+
+
+def _assumed_actions(bare: Obligation, selection: Sequence[Addition]) -> set[Addition]:
+    """The actions that ``[Next]_vars`` consists of, if it is assumed and no fact says what they do.
+
+    A step of an action that is not expanded may change everything, so none of them is worth a query.
+    """
+    facts = [a.statement for a in selection if isinstance(a, Hypothesis)]
+    if any(level_of(t, bare.definitions) is Level.ACTION for t in terms_of(facts)):
+        return set()
+    premises = conjuncts(bare.goal.args[0]) if is_builtin(bare.goal, "=>") else ()
+    steps = [t.args[0] for t in (*premises, *terms_assumed(bare)) if is_builtin(t, "[]_")]
+    return {s for t in steps for s in symbols_in(t, bare.definitions) if s.level is Level.ACTION}
+
+
+class _WithinBudget:
+    """Tells which obligations are proved; answers False for all that remain once ``work`` has been spent."""
+
+    def __init__(self, prover: Prover, effort: Effort, work: float) -> None:
+        self._prover: Final = prover
+        self._effort: Final = effort
+        self._end: Final = prover.spent + work
+        self.ended = False
+
+    def __call__(self, obligations: Sequence[Obligation]) -> list[bool]:
+        out: list[bool] = []
+        while len(out) < len(obligations) and not self.ended:
+            try:
+                out += self._prover(obligations[len(out) : len(out) + _AT_ONCE], self._effort)
+            except OutOfBudget:
+                self.ended = True
+            self.ended = self.ended or self._prover.spent >= self._end
+        return [*out, *(False for _ in obligations[len(out) :])]
+
+
+def _minimal(bare: Obligation, selection: Sequence[Addition], proved: _WithinBudget) -> list[Addition]:
+    """A minimal selection that still proves the obligation: first fewer facts, then fewer definitions."""
+    facts: list[Addition] = [a for a in selection if isinstance(a, Hypothesis)]
+    definitions: list[Addition] = [a for a in selection if isinstance(a, Symbol)]
+    facts = _fewest(with_additions(bare, definitions), facts, proved)
+    definitions = [a for a in _in_use(bare, [*facts, *definitions]) if isinstance(a, Symbol)]
+    return [*facts, *_fewest(with_additions(bare, facts), definitions, proved)]
+
+
+def _in_use(bare: Obligation, selection: Sequence[Addition]) -> list[Addition]:
+    """The premises without definitions that neither the obligation nor the selected facts use."""
+    facts = [a for a in selection if isinstance(a, Hypothesis)]
+    near, far, _ = definitions_around(with_additions(bare, facts))
+    return [a for a in selection if isinstance(a, Hypothesis) or a in near or a in far]
+
+
+def _fewest(bare: Obligation, pool: list[Addition], proved: _WithinBudget) -> list[Addition]:
+    kept = fewest(bare, pool, proved)
+    return [] if len(kept) == 1 and proved([bare])[0] else kept

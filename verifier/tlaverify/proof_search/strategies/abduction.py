@@ -1,0 +1,97 @@
+r"""A lemma from a failing case: the condition that separates it from the cases that are proved.
+
+Before: a goal about ``IF Fee(n) > n THEN a ELSE b`` that is only proved for the first branch.
+After:  the step ``Fee(n) > n``, which any strategy may prove, and a QED that cites it.
+Source: I. Dillig, T. Dillig, B. Li and K. McMillan, "Inductive invariant generation via abductive
+inference", OOPSLA 2013.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import islice
+from typing import Final
+
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.operators import NUMBERS
+from tlaverify.kernel.rewrite import children, expand_call, replace_terms
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+    negation,
+    ref,
+)
+from tlaverify.proof_search.premise_selection import helpful_steps
+from tlaverify.proof_search.problem import Problem, closed
+from tlaverify.proof_search.shapes import Definitions, exposed, is_recursive
+from tlaverify.proofs.draft import Steps
+from tlaverify.semantics.levels import level_of
+
+_MOST: Final = 12
+"""The number of conditions that are tried."""
+_LEMMAS: Final = 2
+_TERMS: Final = 2_000
+
+
+def from_failing_case(problem: Problem) -> Iterator[Steps]:
+    """Try as a lemma each condition under which the goal is proved, unless the facts contradict it."""
+    goal, definitions = problem.obligation.goal, problem.obligation.definitions
+    if level_of(goal, definitions) is Level.TEMPORAL:
+        return
+    other_cases = {h.statement for h in problem.obligation.hidden if h.name.startswith("<")}
+    other_cases -= {h.statement for h in helpful_steps(problem.obligation)}
+    known = [t for t in problem.known if level_of(t, definitions) < Level.TEMPORAL and t not in other_cases]
+    terms = islice(_expanded([goal, *known], definitions), _TERMS)
+    found = dict.fromkeys(c for t in terms for c in _conditions(t, definitions) if not c.free)
+    conditions = [c for c in found if c not in (goal, exposed(goal, definitions), *known)][:_MOST]
+    helpful = (c for c in conditions if all(problem.follow([builtin("=>", c, goal)])))
+    possible = (c for c in helpful if not any(problem.follow([negation(c)])))
+    for condition in islice(possible, _LEMMAS):
+        yield closed(problem.step(1, _for_all_values(condition, problem)))
+
+
+def _expanded(terms: list[Term], definitions: Definitions) -> Iterator[Term]:
+    """The subterms, breadth first, also of the definitions that are not recursive."""
+    for term in terms:  # grows during the iteration
+        yield term
+        known = definitions.get(term.op) if isinstance(term, Apply) else None
+        if isinstance(term, Apply) and known and len(term.args) == term.op.arity and not is_recursive(known):
+            terms += [] if term.op.scope == "FiniteSets" else [expand_call(known, term.args)]
+        elif not is_builtin_of(term, ("'", "ENABLED", "[]_")):
+            terms.extend(children(term))
+
+
+def _conditions(term: Term, definitions: Definitions) -> Iterator[Term]:
+    """The conditions on which the meaning of the term depends."""
+    if is_builtin(term, "IF"):
+        yield from (term.args[0], negation(term.args[0]))
+    elif is_builtin(term, "=>"):
+        yield term.args[0]
+    elif isinstance(term, Bind) and term.binder is Binder.CHOOSE:
+        yield Bind(Binder.EXISTS, term.bounds, term.body)
+    elif is_builtin_of(term, (*NUMBERS, "<", "<=")):
+        for part in term.args:
+            called = part.args[0] if is_builtin(part, "APPLY") else part
+            known = definitions.get(called.op) if isinstance(called, Apply) else None
+            if known is not None and is_recursive(known):
+                yield builtin("\\in", part, builtin("Nat"))
+
+
+def _for_all_values(condition: Term, problem: Problem) -> Term:
+    r"""``\A k \in Nat : C(k)`` for a condition on one variable x with ``x \in Nat``: induction needs it."""
+    definitions = problem.obligation.definitions
+    variables = variables_in(condition, definitions)
+    if len(variables) != 1 or not all(problem.follow([builtin("\\in", ref(variables[0]), builtin("Nat"))])):
+        return condition
+    value = Symbol(problem.free("k"), Kind.BOUND)
+    body = replace_terms(condition, {ref(variables[0]): ref(value)})
+    return Bind(Binder.FORALL, (Bound(value, builtin("Nat")),), body)

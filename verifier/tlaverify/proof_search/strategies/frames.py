@@ -1,0 +1,66 @@
+r"""State that an action leaves an operator as it is, so that the theorems about it apply to the next state.
+
+Before: a goal about ``Count(v, i)'``, theorems about ``Count``, and an action with ``UNCHANGED seq``.
+After:  a new step says ``\A v, j : Count(v, j)' = Count(v, j)``.
+
+Expanding the operator would say that, too, but its theorems only help while it is not expanded.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.kernel.operators import is_formula
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    ref,
+)
+from tlaverify.proof_search.problem import Problem, closed
+from tlaverify.proof_search.shapes import assumed_action
+from tlaverify.proofs.draft import Steps
+from tlaverify.systems.opened import all_conjuncts
+
+
+def frames(problem: Problem) -> Iterator[Steps]:
+    """Add an unnamed step for each such operator that gives a value and is used in the goal."""
+    goal, definitions = problem.obligation.goal, problem.obligation.definitions
+    action = assumed_action(problem.obligation)
+    if action is None or not is_builtin(goal, "'"):
+        return
+    kept = {v for part in all_conjuncts(action, definitions) for v in variables_in(_kept(part), definitions)}
+    described = {s for f in problem.facts if f.level is Level.STATE for s in f.symbols}
+    bodies = {
+        op: definitions[op].body for op in symbols_in(goal, definitions)
+        if op in described and op in definitions and op.arity and op.level is Level.STATE
+    }
+    same = [op for op, e in bodies.items() if not is_formula(e) and {*variables_in(e, definitions)} <= kept]
+    inner = {s for op in same for s in symbols_in(bodies[op], definitions) if s != op}
+    stated = {s for t in problem.known if isinstance(t, Bind) for s in symbols_in(_kept(t.body))}
+    steps = [problem.step("", _frame(problem, op)) for op in same if op not in inner and op not in stated]
+    if steps:
+        yield closed(*steps)
+
+
+def _kept(formula: Term) -> Term:
+    """e if the formula is ``UNCHANGED e`` or ``e' = e``, and otherwise a constant."""
+    if is_builtin(formula, "UNCHANGED"):
+        return formula.args[0]
+    if is_builtin(formula, "=") and formula.args[0] == builtin("'", formula.args[1]):
+        return formula.args[1]
+    return builtin("TRUE")
+
+
+def _frame(problem: Problem, op: Symbol) -> Term:
+    names = [Symbol(problem.free(p.name), Kind.BOUND) for p in problem.obligation.definitions[op].params]
+    call = Apply(op, tuple(map(ref, names)))
+    return Bind(Binder.FORALL, tuple(Bound(s, None) for s in names), builtin("=", builtin("'", call), call))

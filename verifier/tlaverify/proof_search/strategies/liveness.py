@@ -1,0 +1,233 @@
+"""Prove ``P ~> Q`` from the fairness of an action that leads from P to Q.
+
+Source: L. Lamport, "The Temporal Logic of Actions", rules WF1 and SF1.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from tlaverify.kernel.rewrite import conjuncts, substitute, with_constants
+from tlaverify.kernel.sequent import New, Sequent
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    is_builtin_of,
+    negation,
+    ref,
+)
+from tlaverify.obligations.temporal.distribute import unbounded
+from tlaverify.proof_search.problem import Problem, closed, numbered
+from tlaverify.proof_search.shapes import Claim, claim_of, implication, terms_assumed
+from tlaverify.proof_search.strategies.invariance import known_invariants
+from tlaverify.proof_search.strategies.strengthen import twice
+from tlaverify.proofs.draft import Step, Steps
+from tlaverify.semantics.levels import level_of
+from tlaverify.systems.opened import opened
+
+
+@dataclass(frozen=True, slots=True)
+class LeadsTo:
+    """The goal ``given => (before ~> after)``; ``known`` are state predicates that always hold."""
+
+    claim: Claim
+    known: tuple[Term, ...]
+    before: Term
+    after: Term
+
+    @property
+    def not_yet(self) -> tuple[Term, ...]:
+        """``~Q`` as an additional assumption, unless P is ``~Q``: where Q holds there is nothing to prove."""
+        return () if self.before == negation(self.after) else (negation(self.after),)
+
+
+@dataclass(frozen=True, slots=True)
+class Fair:
+    """``WF_v(A)`` or ``SF_v(A)``.
+
+    follows  the step that derives it, if fairness is assumed for all processes and A is an action of one.
+    """
+
+    formula: Apply
+    follows: Step | None = None
+
+
+def liveness(problem: Problem) -> Iterator[Steps]:
+    """Prove ``P ~> Q`` by rule WF1 or SF1.
+
+    The premises are: every step keeps P or reaches Q, a fair step reaches Q, and P enables this step.  For
+    strong fairness it suffices that the step is enabled at some time while P holds.
+
+    A property of all processes is proved for an arbitrary one.  For ``[](P => []Q)``, prove that every step
+    keeps P, and that P implies Q.
+    """
+    claim = liveness_claim(problem)
+    if claim is None:
+        return
+    every = _outside(opened(claim.other[0], problem.obligation.definitions))
+    if isinstance(every, Bind) and every.binder is Binder.FORALL:
+        yield closed(problem.step("", of_one(problem, claim, every), keyword="SUFFICES"))
+        return
+    goal = leads_to(problem)
+    if goal is not None:
+        yield from _by_fairness(problem, goal)
+    stays = ends_of(claim.other[0], "[]")
+    if goal is None and stays is not None and _are_states(problem, stays):
+        before, after = stays
+        known = invariants_at(problem, claim)
+        steps = [problem.implied((before, *claim.steps), twice(known), builtin("'", before))]
+        if before != after:
+            steps.append(problem.implied((before,), known, after))
+        yield closed(*numbered(steps))
+
+
+def leads_to(problem: Problem) -> LeadsTo | None:
+    """The goal as a leads-to between state predicates; None if it neither is one nor follows from one."""
+    claim = liveness_claim(problem)
+    ends = None if claim is None else ends_of(claim.other[0], "<>")
+    if claim is None or ends is None or not _are_states(problem, ends):
+        return None
+    return LeadsTo(claim, invariants_at(problem, claim), *ends)
+
+
+def liveness_claim(problem: Problem) -> Claim | None:
+    """The goal taken apart, if it is one property of a specification and no invariant."""
+    obligation = problem.obligation
+    if level_of(obligation.goal, obligation.definitions) is not Level.TEMPORAL:
+        return None
+    claim = claim_of(obligation.goal, terms_assumed(obligation), obligation.definitions)
+    return claim if not claim.always and len(claim.other) == 1 and claim.steps else None
+
+
+def invariants_at(problem: Problem, claim: Claim) -> tuple[Term, ...]:
+    """The state predicates that always hold, by theorems, steps or assumption; else the inferred types."""
+    definitions = problem.obligation.definitions
+    boxed = (t.args[0] for t in claim.given if is_builtin(t, "[]"))
+    given = (t for t in boxed if level_of(t, definitions) <= Level.STATE)
+    steps = (h.statement for h in problem.obligation.hidden if h.name.startswith("<"))
+    claims = (claim_of(s, (), definitions) for s in steps if isinstance(s, Term))
+    earlier = (p for c in claims if {*c.given} <= {*claim.given} for p in c.always)
+    earlier = (p for p in earlier if _are_states(problem, [p]))
+    known = tuple(dict.fromkeys((*known_invariants(claim, problem.facts, definitions), *given, *earlier)))
+    return known or problem.inferred.types
+
+
+def _are_states(problem: Problem, terms: Sequence[Term]) -> bool:
+    return all(level_of(t, problem.obligation.definitions) <= Level.STATE for t in terms)
+
+
+def _by_fairness(problem: Problem, goal: LeadsTo) -> Iterator[Steps]:
+    """The premises of rules WF1 and SF1, for each fair action whose steps lead from P to Q."""
+    claim, known, before, after = goal.claim, goal.known, goal.before, goal.after
+    now = builtin("'", after)
+    not_yet = goal.not_yet
+    stays = problem.implied(
+        (before, *claim.steps), (*not_yet, *twice(known)), builtin("\\/", builtin("'", before), now)
+    )
+    for fair in fairness(problem, claim) if stays.is_proved else ():
+        subscript, action = fair.formula.args
+        step = builtin("<<>>_", action, subscript)
+        taken = problem.implied((before, *claim.steps, step), (*not_yet, *twice(known)), now)
+        if taken.is_proved:
+            strong = is_builtin(fair.formula, "SF_")
+            again = _recurrent(problem, claim) if strong else ()
+            enabled = problem.implied((before,), (*not_yet, *known, *again), builtin("ENABLED", step))
+            if strong and not enabled.is_proved:
+                stay = builtin("[]", conjunction((before, *not_yet)))
+                later = builtin("<>", builtin("ENABLED", step))
+                enabled = problem.step("", implication((*claim.assumed, stay), later))
+            first = [fair.follows] if fair.follows is not None else []
+            yield closed(*numbered([*first, *([stays] if not_yet else []), taken, enabled]))
+
+
+def of_one(problem: Problem, claim: Claim, every: Bind) -> Sequent:
+    """The body of a universally quantified conclusion, with new constants for its variables."""
+    new, body = with_constants(
+        every, lambda s: Symbol(problem.free(s.name.split("$")[0]), Kind.CONSTANT, scope="draft")
+    )
+    return Sequent(tuple(New(b.symbol, b.domain) for b in new), implication(claim.assumed, body))
+
+
+def _outside(term: Term) -> Term:
+    """``\\A i : [](i \\in S => P)`` for ``[](\\A i \\in S : P)``; other terms stay as they are."""
+    inner = term.args[0] if is_builtin(term, "[]") else None
+    if not isinstance(inner, Bind) or inner.binder is not Binder.FORALL:
+        return term
+    found = unbounded(inner)
+    return term if found is None else Bind(found.binder, found.bounds, builtin("[]", found.body))
+
+
+def _recurrent(problem: Problem, claim: Claim) -> tuple[Term, ...]:
+    """The state predicates Q with ``[]<>Q``, by assumption or by theorems."""
+    definitions = problem.obligation.definitions
+    found = [*claim.given]
+    for fact in problem.facts:
+        statement = fact.hypothesis.statement
+        if fact.level is Level.TEMPORAL and isinstance(statement, Term):
+            other = claim_of(statement, (), definitions)
+            found += other.other if set(claim.given).issuperset(other.given) else ()
+    ends = (ends_of(t, "<>") for t in found if is_builtin(t, "[]"))
+    recurrent = (e[1] for e in ends if e is not None and e[0] == negation(e[1]))
+    return tuple(t for t in recurrent if level_of(t, definitions) <= Level.STATE)
+
+
+def fairness(problem: Problem, claim: Claim) -> Iterator[Fair]:
+    """The fairness assumptions; those for all processes are instantiated with each constant of the proof."""
+    definitions = problem.obligation.definitions
+    own = (s for s in problem.obligation.declared if "!" in s.scope and not s.arity)
+    constants = [s for s in own if s.kind is Kind.CONSTANT]
+    for given in claim.given:
+        if isinstance(given, Apply) and _is_fair(given):
+            yield Fair(given)
+        if not isinstance(given, Bind) or given.binder is not Binder.FORALL or len(given.bounds) > 1:
+            continue
+        (bound,) = given.bounds
+        for constant in constants:
+            value = ref(constant)
+            if bound.domain is not None and not all(problem.follow([builtin("\\in", value, bound.domain)])):
+                continue
+            instance = opened(substitute(given.body, {bound.symbol: value}), definitions)
+            for part in fair_parts(instance, problem):
+                yield Fair(part, problem.step("", builtin("=>", given, part)))
+
+
+def fair_parts(term: Term, problem: Problem) -> Sequence[Apply]:
+    """The conjuncts of the form ``WF_v(A)`` or ``SF_v(A)``."""
+    shown = (opened(t, problem.obligation.definitions) for t in conjuncts(term))
+    return [t for t in shown if isinstance(t, Apply) and _is_fair(t)]
+
+
+def _is_fair(term: Term) -> bool:
+    return is_builtin_of(term, ("WF_", "SF_"))
+
+
+def ends_of(goal: Term, later: str) -> tuple[Term, Term] | None:
+    """P and Q if the goal is ``[](P => <>Q)`` or, for ``later = "[]"``, ``[](P => []Q)``.
+
+    ``<>Q`` and ``[]<>Q`` count as ``~Q ~> Q``, from which they follow.
+    """
+    if not isinstance(goal, Apply):
+        return None
+    if is_builtin(goal, "~>") and later == "<>":
+        return goal.args[0], goal.args[1]
+    if is_builtin(goal, "<>") and later == "<>":
+        return negation(goal.args[0]), goal.args[0]
+    inner = goal.args[0] if is_builtin(goal, "[]") else None
+    if is_builtin(inner, "<>"):
+        return ends_of(inner, later)
+    if is_builtin(inner, "=>"):
+        before, then = inner.args
+        while is_builtin(then, "=>"):
+            before, then = conjunction((before, then.args[0])), then.args[1]
+        if is_builtin(then, later):
+            return before, then.args[0]
+    return None

@@ -1,0 +1,63 @@
+"""Split a goal by its outermost operator: move assumptions into SUFFICES, then prove each conjunct."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from tlaverify.kernel.term import Apply, Bind, Binder, Level, builtin, is_builtin
+from tlaverify.proof_search.divide import is_divisible
+from tlaverify.proof_search.problem import Problem, closed
+from tlaverify.proof_search.shapes import claim_of, exposed, implication, peeled, terms_assumed
+from tlaverify.proofs.draft import Steps
+from tlaverify.semantics.levels import level_of
+from tlaverify.systems.opened import opened
+
+
+def conjuncts_of_step(problem: Problem) -> Iterator[Steps]:
+    """``parts`` for a conjunction about the next state: it comes before all that adds facts to the goal."""
+    goal, definitions = problem.obligation.goal, problem.obligation.definitions
+    if level_of(goal, definitions) is Level.ACTION and is_divisible(problem.obligation):
+        yield from parts(problem)
+
+
+def properties(problem: Problem) -> Iterator[Steps]:
+    """A step for each liveness property, if the goal says that a specification has several."""
+    obligation, definitions = problem.obligation, problem.obligation.definitions
+    if level_of(obligation.goal, definitions) is Level.TEMPORAL:
+        claim = claim_of(obligation.goal, terms_assumed(obligation), definitions)
+        if not claim.always and len(claim.other) > 1:
+            goals = (implication(claim.assumed, later) for later in claim.other)
+            yield closed(*(problem.step(n, goal) for n, goal in enumerate(goals, 1)))
+
+
+def parts(problem: Problem) -> Iterator[Steps]:
+    """SUFFICES for an implication or universal formula; otherwise a step for each conjunct or direction.
+
+    ``A \\cup B \\subseteq C`` counts as a conjunction, and ``{F(x) : x \\in S} \\subseteq C`` as universal.
+    """
+    obligation = problem.obligation
+    goal, definitions = obligation.goal, obligation.definitions
+    if level_of(goal, definitions) is Level.TEMPORAL:
+        return
+    sequent = peeled(goal, definitions, problem.taken)
+    if sequent.context:
+        yield closed(problem.step("", sequent, keyword="SUFFICES"))
+        return
+    shown = exposed(goal, definitions)
+    if not isinstance(shown, Apply):
+        return
+    goals = shown.args if is_builtin(shown, "/\\") else ()
+    if is_builtin(shown, "\\subseteq"):
+        part, whole = opened(shown.args[0], definitions), shown.args[1]
+        if isinstance(part, Bind) and part.binder is Binder.MAP:
+            each = Bind(Binder.FORALL, part.bounds, builtin("\\in", part.body, whole))
+            element = peeled(each, definitions, problem.taken)
+            yield closed(problem.step("", element, keyword="SUFFICES"))
+            return
+        if is_builtin(part, "\\cup"):
+            goals = tuple(builtin("\\subseteq", one, whole) for one in part.args)
+    if is_builtin(shown, "<=>"):
+        a, b = shown.args
+        goals = (builtin("=>", a, b), builtin("=>", b, a))
+    if len(goals) > 1:
+        yield closed(*(problem.step(n, g) for n, g in enumerate(goals, 1)))

@@ -1,0 +1,89 @@
+"""Step simulation: each step ``Send(p)`` is a step ``High!Send(p)``, or leaves High unchanged.
+
+Source: L. Lamport, "Specifying Systems", section 5.8, "Proving Implementation".
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence, Set
+from dataclasses import replace
+from itertools import islice, permutations
+from typing import Final
+
+from tlaverify.kernel.rewrite import substitute
+from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin
+from tlaverify.proof_search.problem import Problem, closed
+from tlaverify.proof_search.shapes import assumed_action, terms_assumed
+from tlaverify.proofs.draft import Steps
+from tlaverify.systems.actions import actions_of, disjuncts
+from tlaverify.systems.system import Action
+
+_MOST: Final = 8
+"""The largest number of actions of High, with values for their parameters, that are tried."""
+_GLANCE: Final = 0.001
+_LOOK: Final = 0.02
+"""Shares of the budget for trying one action of High: in the first pass and in the thorough one."""
+
+
+def namesake(problem: Problem) -> Iterator[Steps]:
+    """For the goal ``[High]_w`` under an assumed action: try the action of High with the same name."""
+    yield from _simulated(problem, {0}, _LOOK)
+
+
+def simulation(problem: Problem) -> Iterator[Steps]:
+    """For the goal ``[High]_w`` if High has no such action: try "no change", then all actions of High."""
+    yield from _simulated(problem, {1, 2}, _GLANCE)
+
+
+def thorough_simulation(problem: Problem) -> Iterator[Steps]:
+    """Like ``simulation``, with a larger budget for each action."""
+    yield from _simulated(problem, {1, 2}, _LOOK)
+
+
+def _simulated(problem: Problem, ranks: Set[int], share: float) -> Iterator[Steps]:
+    goal = problem.obligation.goal
+    if not is_builtin(goal, "[]_"):
+        return
+    relation, subscript = goal.args
+    taken = assumed_action(problem.obligation)
+    if taken is None:
+        return
+    values = [a for a in taken.args if isinstance(a, Apply) and a.op.kind is Kind.CONSTANT and not a.args]
+    if 0 not in ranks and any(_candidates(problem, relation, taken.op.name, values, {0})):
+        return
+    candidates = list(islice(_candidates(problem, relation, taken.op.name, values, ranks), _MOST))
+    none = () if 0 in ranks else (builtin("UNCHANGED", subscript),)
+    steps = (*none, *candidates, *(builtin("[]_", formula, subscript) for formula in candidates))
+    for step in steps:
+        found = problem.suffices(replace(problem.obligation, goal=step), share=share)
+        if found is not None:
+            yield closed(problem.step(1, step, problem.by(found)))
+            return
+
+
+def _candidates(
+    problem: Problem, relation: Term, name: str, values: Sequence[Term], ranks: Set[int]
+) -> Iterator[Term]:
+    """The actions of ``relation``, with their parameters replaced by some of the values.
+
+    ranks  which actions: 0 for the same name, 1 for names that no assumed action has, 2 for all others.
+    """
+    obligation = problem.obligation
+    steps = (t.args[0] for t in terms_assumed(obligation) if is_builtin(t, "[]_"))
+    module = problem.theorem.module
+    own = {_short(a.name) for t in steps for a in actions_of(module, t, obligation.place)}
+
+    def rank(action: Action) -> int:
+        short = _short(action.name)
+        return 0 if short == _short(name) else 1 if short not in own else 2
+
+    actions = disjuncts(relation, obligation.definitions, obligation.place)
+    for action in sorted((a for a in actions if rank(a) in ranks), key=rank):
+        variables = [b.symbol for b in action.parameters]
+        for chosen in permutations(values, len(variables)):
+            yield substitute(action.formula, dict(zip(variables, chosen, strict=True)))
+
+
+def _short(name: str) -> str:
+    """The name without the prefix of an instance: ``Send`` for ``High!Send``."""
+    return name.rpartition("!")[2]

@@ -1,0 +1,59 @@
+r"""Take the smallest element of a set of natural numbers, by the library's theorem SmallestNatural.
+
+Before: ``S \subseteq Nat``, ``S # {}`` |- ``\E m \in S : \A n \in S : m <= n``.
+After:  ``P(k) == k \in S``; ``\E n \in Nat : P(n)``; some n has P, and no smaller number has it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Level,
+    Num,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    ref,
+)
+from tlaverify.proof_search.problem import Problem, closed
+from tlaverify.proof_search.shapes import exposed
+from tlaverify.proofs.draft import By, Steps
+from tlaverify.semantics.levels import level_of
+
+
+def smallest(problem: Problem) -> Iterator[Steps]:
+    """For an existential goal over a set of natural numbers that is not empty."""
+    obligation = problem.obligation
+    if level_of(obligation.goal, obligation.definitions) is not Level.CONSTANT:
+        return
+    shown = exposed(obligation.goal, obligation.definitions)
+    rule = next((f for f in problem.facts if f.name == "SmallestNatural"), None)
+    if rule is None or not isinstance(shown, Bind) or shown.binder is not Binder.EXISTS:
+        return
+    domain = shown.bounds[0].domain
+    if domain is None or len(shown.bounds) > 1:
+        return
+    predicate = Symbol(problem.free("P"), Kind.CONSTANT, 1, scope="draft")
+    k, m = (Symbol(problem.free(name), Kind.BOUND) for name in ("k", "m"))
+
+    def some(holds: Term) -> Term:
+        return Bind(Binder.EXISTS, (Bound(m, builtin("Nat")),), holds)
+
+    number = some(builtin("\\in", ref(m), domain))
+    if not all(problem.follow([number])):
+        return
+    smaller = builtin("..", Num(0), builtin("-", ref(m), Num(1)))
+    none = Bind(Binder.FORALL, (Bound(k, smaller),), builtin("~", Apply(predicate, (ref(k),))))
+    define = problem.define(f"{predicate.name}({k.name})", builtin("\\in", ref(k), domain))
+    first = problem.step(1, some(Apply(predicate, (ref(m),))))
+    least = problem.step(
+        2, some(conjunction((Apply(predicate, (ref(m),)), none))), By((f"<{problem.level}>1", rule.name))
+    )
+    yield closed(define, first, least)
