@@ -130,7 +130,7 @@ def look(file: Path, name: str, arguments: argparse.Namespace) -> dict[str, Any]
     from tlaverify.kernel.deep import more_recursion
     from tlaverify.obligations.generate import proof_contexts
     from tlaverify.proof_search.find import find_proof
-    from tlaverify.proof_search.prover import Prover
+    from tlaverify.proof_search.prover import BudgetedProver
     from tlaverify.proofs.draft import lines
     from tlaverify.proofs.elaborate import obligations_of_draft
     from tlaverify.schedule.options import Options
@@ -143,7 +143,7 @@ def look(file: Path, name: str, arguments: argparse.Namespace) -> dict[str, Any]
     theorem = next(t for t in proof_contexts(module) if t.id == f"{module.name}!{name}")
     options = Options(jobs=arguments.jobs)
     with WorkerPool(options) as pool:
-        attempt = find_proof(theorem, Prover(options, pool, arguments.budget))
+        attempt = find_proof(theorem, BudgetedProver(options, pool, arguments.budget))
         made = obligations_of_draft(theorem, attempt.draft)
         found = not attempt.open(theorem.id) and all(r.proved for r in asked(made, options, pool=pool))
     used = [resource.getrusage(who) for who in (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN)]

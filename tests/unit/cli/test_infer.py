@@ -16,8 +16,8 @@ import pytest
 
 from tlaverify.cli.start import run
 from tlaverify.infer.ask import Asker, Question
-from tlaverify.infer.certify.check import Desk
-from tlaverify.infer.outcome import Found, Outcome, Stuck
+from tlaverify.infer.certify.check import ProofChecker
+from tlaverify.infer.outcome import Inconclusive, Inference, Synthesised
 from tlaverify.infer.output.answer_text import answer_lines
 from tlaverify.infer.output.text import outcome_lines
 from tlaverify.infer.problem.additions import open_module
@@ -239,9 +239,11 @@ def test_ctrl_c_keeps_what_was_found(folder: Path, moment: str, expected: str) -
     module, additions = open_module(workspace, folder / "Lock.tla", (), (), ())
     problem = read_problem(module, "Safe", additions=additions)
     with Prover(Options(jobs=1)) as prover:
-        desk = Desk(folder / "LockInductive.tla", (folder,), workspace, prover, told)
-        outcome: Outcome = infer(problem, desk, told)
-    assert isinstance(outcome, Stuck) or (isinstance(outcome, Found) and outcome.checked.interrupted)
+        checker = ProofChecker(folder / "LockInductive.tla", (folder,), workspace, prover, told)
+        outcome: Inference = infer(problem, checker, told)
+    assert isinstance(outcome, Inconclusive) or (
+        isinstance(outcome, Synthesised) and outcome.checked.interrupted
+    )
     said = "\n".join(outcome_lines(problem, outcome, "verify infer Lock.tla", 96))
     assert expected in said
     assert ("FreeNeedsIdle ==" in said) == (moment != "more predicates")
@@ -252,8 +254,8 @@ def test_ctrl_c_during_the_proof_says_in_which_states_the_property_holds(folder:
         raise KeyboardInterrupt
 
     with Prover(Options(jobs=1)) as prover:
-        desk = Desk(folder / "LockInductive.tla", (folder,), Workspace(), prover, interrupt)
-        answer = Asker(Question(folder / "Lock.tla", "Safe"), desk, print, print, 1.0).answer("Safe")
+        checker = ProofChecker(folder / "LockInductive.tla", (folder,), Workspace(), prover, interrupt)
+        answer = Asker(Question(folder / "Lock.tla", "Safe"), checker, print, print, 1.0).answer("Safe")
     *_, cut, holds = answer_lines(answer, "verify infer Lock.tla", 96)
     assert cut.endswith("were not checked to the end") and holds.startswith("Safe is true in ")
 

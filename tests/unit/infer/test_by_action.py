@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from tlaverify.cli.start import run
-from tlaverify.infer.certify.proof import Claim, Named, proof_module
+from tlaverify.infer.certify.proof import Claim, Conjunct, proof_module
 from tlaverify.infer.question import read_problem
 from tlaverify.semantics.load import load_module
 
@@ -38,7 +38,7 @@ def test_a_step_for_each_action(
     monkeypatch.chdir(tmp_path)
     Path("Counters.tla").write_text(MODULE.replace("NIGHT", night), encoding="utf-8")
     problem = read_problem(load_module(Path("Counters.tla")).main, "Counted")
-    parts = (Named("Types", problem.typing.formula), Named("Counted", problem.goal, (), True))
+    parts = (Conjunct("Types", problem.typing.formula), Conjunct("Counted", problem.goal, (), True))
     text = proof_module(Claim(problem.system, parts, by_action=frozenset({"Types", "Counted"})), "Proof")
     assert "<2>2. Types /\\ (\\E d \\in Desk : \\E n \\in {1, 2} : Serve(d, n)) => Types'" in text
     Path("Proof.tla").write_text(text, encoding="utf-8")

@@ -13,13 +13,13 @@ from tlaverify.infer.clauses.lemma import Lemma, Literal
 from tlaverify.infer.cti.symmetry import representatives, symmetric_values
 from tlaverify.infer.grammar.conjuncts import formulas_of_conjuncts
 from tlaverify.infer.grammar.from_types import formulas_of_types
-from tlaverify.infer.grammar.units import Units
+from tlaverify.infer.grammar.units import AbstractTypes
 from tlaverify.infer.learn.directed import violating_state
 from tlaverify.infer.problem.atoms import Atom
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.problem.types import INDICES
 from tlaverify.infer.question import read_goal, read_problem
-from tlaverify.infer.samples.bounds import Bounds
+from tlaverify.infer.samples.bounds import StateBounds
 from tlaverify.infer.samples.sample import Sample
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import show
@@ -65,7 +65,7 @@ def test_each_step_is_symmetric_to_exactly_one_representative(problem: Problem) 
 
 
 def test_an_index_is_no_term(problem: Problem) -> None:
-    units = Units(problem)
+    units = AbstractTypes(problem)
     every = list(formulas_of_types(problem.system, problem.typing.types, ()))
     mixed = [show(f.term) for f in every if not units.agree(f)]
     assert mixed and all("term" in text and ("sent" in text or "done" in text) for text in mixed)
@@ -80,7 +80,7 @@ def test_each_conjunct_under_a_quantifier_is_an_atom(problem: Problem) -> None:
 
 
 def test_a_lemma_that_is_true_by_chance_is_refuted(problem: Problem) -> None:
-    instance, bounds = small_instances(problem.system, 2)[0], Bounds((0, 1, 2), 3, 1)
+    instance, bounds = small_instances(problem.system, 2)[0], StateBounds((0, 1, 2), 3, 1)
     states = [s for s in instance.explore(100, bounds).states if not s[3]]
     sample = Sample(instance, states, False, bounds)
     terms = (read_goal(problem.system.module, name).term for name in ("Sent", "Done", "Early"))

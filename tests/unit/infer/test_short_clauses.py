@@ -8,7 +8,7 @@ import pytest
 
 from tlaverify.cli.start import run
 from tlaverify.infer import stages
-from tlaverify.infer.learn.proof_graph import Argument
+from tlaverify.infer.learn.proof_graph import ProofGraph
 from tlaverify.infer.learn.sorcar import ShortFinder
 from tlaverify.infer.question import read_problem
 from tlaverify.semantics.load import load_module
@@ -70,7 +70,7 @@ def test_false_twins(old: str, new: str, tmp_path: Path, monkeypatch: pytest.Mon
 def test_short_clauses_that_are_inductive_are_found() -> None:
     finder = ShortFinder(read_problem(load_module(PROTOCOLS / "TicketLock.tla").main, "MutualExclusion"))
     found = finder.run()
-    assert isinstance(found, Argument)
+    assert isinstance(found, ProofGraph)
     assert all(len(lemma.literals) <= 3 for lemma in found.lemmas)
     assert all(i.preserves(found.lemmas, x) for i in finder.inductions for x in (None, *found.lemmas))
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.infer.premises.missing_assumptions import unsaid
+from tlaverify.infer.premises.missing_assumptions import likely_assumptions
 from tlaverify.infer.question import read_problem
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import show
@@ -41,7 +41,7 @@ Spec == Init /\ [][Next]_water
 def test_a_constant_that_a_variable_begins_with(assumed: str, expected: list[str], tmp_path: Path) -> None:
     (tmp_path / "Tank.tla").write_text(TANK.replace("{more}", assumed), encoding="utf-8")
     problem = read_problem(load_module(tmp_path / "Tank.tla").main, "TypeOK")
-    assert [show(formula) for formula in unsaid(problem)] == expected
+    assert [show(formula) for formula in likely_assumptions(problem)] == expected
 
 
 @pytest.mark.parametrize(
@@ -51,10 +51,10 @@ def test_a_constant_that_a_variable_begins_with(assumed: str, expected: list[str
 def test_a_value_beside_a_declared_set(assumed: str, expected: list[str], tmp_path: Path) -> None:
     (tmp_path / "M.tla").write_text(MODULE.replace("{more}", assumed), encoding="utf-8")
     problem = read_problem(load_module(tmp_path / "M.tla").main, "Taken")
-    assert [show(formula) for formula in unsaid(problem)] == expected
+    assert [show(formula) for formula in likely_assumptions(problem)] == expected
 
 
 def test_nothing_is_assumed_of_a_numeral(tmp_path: Path) -> None:
     module = TANK.replace("Naturals", "Integers").replace("water \\in Nat", "water \\in Nat \\cup {-1}")
     (tmp_path / "Tank.tla").write_text(module.replace("{more}", "\nASSUME Start \\in Nat"), encoding="utf-8")
-    assert unsaid(read_problem(load_module(tmp_path / "Tank.tla").main, "TypeOK")) == []
+    assert likely_assumptions(read_problem(load_module(tmp_path / "Tank.tla").main, "TypeOK")) == []

@@ -10,13 +10,13 @@ import pytest
 from tlaverify.obligations.generate import proof_contexts
 from tlaverify.proof_search.facts import citable_facts, heads_of, relevant, symbols_in
 from tlaverify.proof_search.find import find_proof
-from tlaverify.proof_search.problem import Problem, Strategy
-from tlaverify.proof_search.prover import Prover
+from tlaverify.proof_search.problem import Strategy, Subgoal
+from tlaverify.proof_search.prover import BudgetedProver
 from tlaverify.proof_search.strategies.cases import ways
 from tlaverify.proof_search.strategies.extension import extension, positions
 from tlaverify.proof_search.strategies.instances import instances
 from tlaverify.proof_search.strategies.simulation import namesake, simulation, thorough_simulation
-from tlaverify.proofs.draft import Open, Step, Steps, lines
+from tlaverify.proofs.draft import OpenLeaf, Step, Steps, lines
 from tlaverify.proofs.elaborate import obligations_of_draft
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.run import asked
@@ -114,7 +114,7 @@ def found(path: Path, name: str, answers: SqliteCache) -> tuple[str, bool]:
     theorem = next(t for t in proof_contexts(load_module(path).main) if t.id == f"{path.stem}!{name}")
     options = Options(jobs=1)
     with WorkerPool(options) as pool:
-        attempt = find_proof(theorem, Prover(options, pool, BUDGET, answers))
+        attempt = find_proof(theorem, BudgetedProver(options, pool, BUDGET, answers))
         made = obligations_of_draft(theorem, attempt.draft)
         proved = all(r.proved for r in asked(made, options, answers, pool))
     assert proved == (not attempt.open(theorem.id))
@@ -162,7 +162,7 @@ def test_ctrl_c_leaves_what_is_proved(gate: Path) -> None:
 
     options = Options(jobs=1)
     with WorkerPool(options) as pool:
-        attempt = find_proof(theorem, Prover(options, pool, budget=20.0), watch=watch)
+        attempt = find_proof(theorem, BudgetedProver(options, pool, budget=20.0), watch=watch)
     assert attempt.interrupted
     assert list(attempt.open(theorem.id)) == ["Gate!Wrong!<1>2"]
     assert "Init => Even" in "\n".join(lines(attempt.draft))
@@ -330,8 +330,8 @@ def test_equal_by_their_elements(
     theorem = next(t for t in proof_contexts(load_module(path).main) if t.id == f"Equal!{name}")
     options = Options(jobs=1)
     with WorkerPool(options) as pool:
-        (obligation,) = obligations_of_draft(theorem, Open())
-        problem = Problem(theorem, obligation, (), Prover(options, pool, budget=5.0))
+        (obligation,) = obligations_of_draft(theorem, OpenLeaf())
+        problem = Subgoal(theorem, obligation, (), BudgetedProver(options, pool, budget=5.0))
         assert [s.statement for steps in strategy(problem) for s in steps.steps] == expected
 
 
@@ -368,13 +368,13 @@ def test_lemmas_are_used_for_the_terms_of_an_action(tmp_path: Path, action: str,
     path = tmp_path / "Queues.tla"
     path.write_text(QUEUES, encoding="utf-8")
     theorem = next(t for t in proof_contexts(load_module(path).main) if t.id == "Queues!Kept")
-    case = Step("1", f"ASSUME NEW p \\in P, NEW e \\in D, {action} PROVE Good'", Open())
+    case = Step("1", f"ASSUME NEW p \\in P, NEW e \\in D, {action} PROVE Good'", OpenLeaf())
     options = Options(jobs=1)
     with WorkerPool(options) as pool:
-        made = obligations_of_draft(theorem, Steps((case, Step("", "QED", Open()))))
+        made = obligations_of_draft(theorem, Steps((case, Step("", "QED", OpenLeaf()))))
         obligation = next(o for o in made if o.step == "Queues!Kept!<1>1")
         facts = citable_facts(theorem.context)
-        problem = Problem(theorem, obligation, facts, Prover(options, pool, budget=20.0), level=2)
+        problem = Subgoal(theorem, obligation, facts, BudgetedProver(options, pool, budget=20.0), level=2)
         assert [s.statement for steps in instances(problem) for s in steps.steps] == expected
 
 
@@ -429,12 +429,12 @@ def test_a_step_is_one_of_another_specification(
     path.write_text(TABLE, encoding="utf-8")
     theorem = next(t for t in proof_contexts(load_module(path).main) if t.id == "Table!Map")
     goal = r"[H!Next]_({r[1] : r \in rows})"
-    case = Step("1", f"ASSUME NEW x \\in D, {action}(x) PROVE {goal}", Open())
+    case = Step("1", f"ASSUME NEW x \\in D, {action}(x) PROVE {goal}", OpenLeaf())
     options = Options(jobs=1)
     with WorkerPool(options) as pool:
-        made = obligations_of_draft(theorem, Steps((case, Step("", "QED", Open()))))
+        made = obligations_of_draft(theorem, Steps((case, Step("", "QED", OpenLeaf()))))
         obligation = next(o for o in made if o.step == "Table!Map!<1>1")
-        problem = Problem(theorem, obligation, (), Prover(options, pool, budget=20.0), level=2)
+        problem = Subgoal(theorem, obligation, (), BudgetedProver(options, pool, budget=20.0), level=2)
         assert [s.statement for steps in strategy(problem) for s in steps.steps] == expected
 
 

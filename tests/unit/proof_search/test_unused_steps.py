@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from tlaverify.proof_search.unused_steps import without_unused_steps
-from tlaverify.proofs.draft import OBVIOUS, By, Draft, Open, Step, Steps, lines
+from tlaverify.proofs.draft import OBVIOUS, By, Draft, OpenLeaf, Step, Steps, lines
 
 
 def proof(last: Draft) -> Steps:
@@ -23,7 +23,7 @@ def test_the_others_are_numbered_anew() -> None:
 
 
 def test_an_open_step_may_need_any_of_them() -> None:
-    assert without_unused_steps(proof(Open()), 1) == proof(Open())
+    assert without_unused_steps(proof(OpenLeaf()), 1) == proof(OpenLeaf())
 
 
 def test_a_lone_qed_becomes_the_proof() -> None:

@@ -18,7 +18,7 @@ from selenium.webdriver.support.select import Select
 from tlaverify.report.html.markup import tag, text
 from tlaverify.report.html.page import to_html
 from tlaverify.report.html.timeline import lanes_of
-from tlaverify.report.proof_graph import Need, Part, ProofGraph
+from tlaverify.report.proof_graph import LemmaDiagram, Need, Part
 from tlaverify.report.transcript import Transcript
 
 CHROMIUM, DRIVER = shutil.which("chromium"), shutil.which("chromedriver")
@@ -32,7 +32,7 @@ needs_browser = pytest.mark.skipif(
 
 Driver = webdriver.Chrome
 
-GRAPH = ProofGraph(
+GRAPH = LemmaDiagram(
     (Part("Mutex", "<b>"), Part("OneTokenOfEachServerInTheRing", "x < y"), Part("NoReaderWithWriter", "1")),
     (
         Need("Mutex", "OneTokenOfEachServerInTheRing", "Enter"), Need("Mutex", "NoReaderWithWriter", ""),

@@ -8,8 +8,9 @@ from collections.abc import Callable
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.schedule.cancel import Cancellation
+from tlaverify.schedule.job import CANCELLED, Goal
 from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import CANCELLED, Goal, results
+from tlaverify.schedule.run import results
 from tlaverify.schedule.worker_pool import WorkerPool
 from tlaverify.session.prove import Prover
 

@@ -19,7 +19,7 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Proved, Unknown
 from tlaverify.schedule.cluster import ClusterProblem
 from tlaverify.schedule.identity import versions
-from tlaverify.schedule.node import Refused, prove_here
+from tlaverify.schedule.node import VersionMismatch, prove_here
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.result import Result
 from tlaverify.schedule.run import run
@@ -158,7 +158,7 @@ def test_a_worker_with_another_program_is_refused(
 
 def test_a_refusal_runs_nothing() -> None:
     refused = prove_here(b"", b"", (("tlaverify", "another"), *versions()[1:]))
-    assert isinstance(refused, Refused)
+    assert isinstance(refused, VersionMismatch)
     assert refused.versions == versions()
 
 

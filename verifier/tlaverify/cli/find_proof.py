@@ -19,8 +19,8 @@ if TYPE_CHECKING:
     from tlaverify.kernel.diagnostic import Diagnostic
     from tlaverify.kernel.sequent import Place
     from tlaverify.obligations.generate import ProofContext
-    from tlaverify.proof_search.find import Attempt
-    from tlaverify.proof_search.prover import Prover
+    from tlaverify.proof_search.find import SearchResult
+    from tlaverify.proof_search.prover import BudgetedProver
     from tlaverify.schedule.options import Options
     from tlaverify.schedule.worker_pool import WorkerPool
     from tlaverify.session.project import SelectedModule, SelectedTheorem
@@ -57,7 +57,7 @@ class _Sought:
 
     theorem: ProofContext
     step: str
-    attempt: Attempt
+    attempt: SearchResult
     confirmed: bool
     unproved: tuple[tuple[str, str], ...] = ()
     written: bool = False
@@ -71,7 +71,7 @@ def verify_find(selectors: Sequence[str], flags: FindFlags) -> int:
     from tlaverify.cli.config import UsageProblem
     from tlaverify.cli.prove import caches_of, options_of
     from tlaverify.cli.selected import open_selected
-    from tlaverify.proof_search.prover import Prover
+    from tlaverify.proof_search.prover import BudgetedProver
     from tlaverify.proof_search.put import put_proof
     from tlaverify.schedule.run import asked
     from tlaverify.schedule.worker_pool import WorkerPool
@@ -89,9 +89,9 @@ def verify_find(selectors: Sequence[str], flags: FindFlags) -> int:
         standing = Standing(project, options, pool)
         for module in project.modules:
             for theorem, step in _theorems(module):
-                prover = Prover(options, pool, _SECONDS * options.budget, outcomes)
+                prover = BudgetedProver(options, pool, _SECONDS * options.budget, outcomes)
                 watch = partial(_watch, console, prover)
-                search = _Search(module, step, options, pool, standing, watch, prover)
+                search = _Request(module, step, options, pool, standing, watch, prover)
                 try:
                     one = search.with_rules(theorem, flags.depth)
                 finally:
@@ -145,14 +145,14 @@ def _selected(theorem: SelectedTheorem) -> str:
     return "!".join(names[0] for names in takewhile(lambda names: len(set(names)) == 1, common))
 
 
-def _watch(console: Console, prover: Prover, step: str) -> None:
+def _watch(console: Console, prover: BudgetedProver, step: str) -> None:
     """Show which step is being searched."""
     left = max(0.0, 1 - prover.spent / prover.budget)
     console.status(f"looking for a proof of {step}, {left:.0%} of the budget left")
 
 
 @dataclass(frozen=True, slots=True)
-class _Search:
+class _Request:
     """What a search for a proof needs.
 
     step   the id of the theorem or step.
@@ -165,7 +165,7 @@ class _Search:
     pool: WorkerPool
     standing: Standing
     watch: Callable[[str], None]
-    prover: Prover
+    prover: BudgetedProver
 
     def with_rules(self, theorem: ProofContext, depth: int) -> _Sought:
         """Search for a proof, also with induction rules from modules that this one does not extend."""
@@ -190,7 +190,7 @@ class _Search:
         """
         from tlaverify.cli.config import UsageProblem
         from tlaverify.proof_search.find import find_proof
-        from tlaverify.proofs.draft import Open
+        from tlaverify.proofs.draft import OpenLeaf
         from tlaverify.proofs.elaborate import obligations_of_draft
         from tlaverify.schedule.run import asked
         from tlaverify.semantics.program import TheoremUnit
@@ -198,7 +198,7 @@ class _Search:
 
         step = self.step
         _demand_ptl(theorem)
-        if not any(o.omitted for o in obligations_of_draft(theorem, Open(), step)):
+        if not any(o.omitted for o in obligations_of_draft(theorem, OpenLeaf(), step)):
             raise UsageProblem(f"{step} takes no proof", "name a step that states something")
         assert isinstance(theorem.unit, TheoremUnit)
         refuted: frozenset[Place] = frozenset()

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from tlaverify.cli.console import Console
     from tlaverify.infer.ask import Answer
     from tlaverify.infer.certify.check import Checked
-    from tlaverify.infer.outcome import Outcome
+    from tlaverify.infer.outcome import Inference
     from tlaverify.kernel.diagnostic import Diagnostic
 
 _WIDTH: Final = 96
@@ -167,7 +167,7 @@ def _answers(
     from tlaverify.cli.config import UsageProblem
     from tlaverify.cli.prove import options_of
     from tlaverify.infer.ask import Asker, Question
-    from tlaverify.infer.certify.check import Desk
+    from tlaverify.infer.certify.check import ProofChecker
     from tlaverify.session.prove import Prover
     from tlaverify.session.workspace import Workspace
 
@@ -184,11 +184,11 @@ def _answers(
 
             return completed(checked, prover)
 
-        desk = Desk(
+        checker = ProofChecker(
             target, (file.parent, *settings.folders.roots), Workspace(), prover,
             lambda _: console.status(f"obligations checked: {next(numbers)}"), complete,
         )
-        asker = Asker(question, desk, console.progress, console.status, settings.budget)
+        asker = Asker(question, checker, console.progress, console.status, settings.budget)
         several = len(asker.properties)
         if several > 1 and (flags.write or flags.reports or flags.itf or flags.tla):
             names = ", ".join(asker.properties)
@@ -209,7 +209,7 @@ def _tell(
     """Print the answer and write the requested files; returns the exit code and the path of the written
     module."""
     from tlaverify.cli.reports import ENDINGS, PICTURE, formats_of
-    from tlaverify.infer.outcome import False_, Found
+    from tlaverify.infer.outcome import Falsified, Synthesised
     from tlaverify.infer.output.answer_text import answer_lines
 
     console.status()
@@ -225,9 +225,9 @@ def _tell(
     from tlaverify.cli.infer_report import write_behaviour_reports, write_infer_reports
 
     wanted = [(name, report) for name, report in every if name not in PICTURE.values()]
-    if isinstance(answer.outcome, False_):
+    if isinstance(answer.outcome, Falsified):
         write_behaviour_reports(every, answer.outcome.trace, answer.seconds, settings, code, console, command)
-    elif wanted and answer.problem is not None and isinstance(answer.outcome, Found):
+    elif wanted and answer.problem is not None and isinstance(answer.outcome, Synthesised):
         write_infer_reports(
             wanted, answer.problem, answer.outcome, answer.seconds, settings, code, console, _odd(answer)
         )
@@ -239,11 +239,11 @@ def _tell(
 def _odd(answer: Answer) -> list[Diagnostic]:
     """Warnings that a proof may say less than it seems to."""
     from tlaverify.explain.vacuity.dead_actions import idle_actions
-    from tlaverify.infer.outcome import Found
+    from tlaverify.infer.outcome import Synthesised
     from tlaverify.semantics.readings import guesses
     from tlaverify.session.grounds import nothing_satisfies
 
-    if answer.problem is None or not isinstance(answer.outcome, Found):
+    if answer.problem is None or not isinstance(answer.outcome, Synthesised):
         return []
     unmet = answer.outcome.unmet
     out = [nothing_satisfies(None, unmet)] if unmet else []
@@ -264,33 +264,33 @@ def _repeated(flags: InferFlags) -> Iterator[str]:
             yield from (f"--{name}", value)
 
 
-def _exit(outcome: Outcome | None) -> Exit:
-    from tlaverify.infer.outcome import False_, Found, Stuck
+def _exit(outcome: Inference | None) -> Exit:
+    from tlaverify.infer.outcome import Falsified, Inconclusive, Synthesised
 
-    if isinstance(outcome, False_) and outcome.trace.given:
+    if isinstance(outcome, Falsified) and outcome.trace.given:
         return Exit.INCOMPLETE
-    if isinstance(outcome, Found):
+    if isinstance(outcome, Synthesised):
         if outcome.checked.interrupted or outcome.interrupted:
             return Exit.INTERRUPTED
         return Exit.FAILED if outcome.checked.unproved else Exit.PROVED
-    return Exit.INTERRUPTED if isinstance(outcome, Stuck) and outcome.interrupted else Exit.FAILED
+    return Exit.INTERRUPTED if isinstance(outcome, Inconclusive) and outcome.interrupted else Exit.FAILED
 
 
 def _write(flags: InferFlags, answer: Answer, console: Console) -> str | None:
     """Write the requested files; the module only if it is proved.  Returns the path of the module if it
     was written."""
-    from tlaverify.infer.outcome import False_, Found
+    from tlaverify.infer.outcome import Falsified, Synthesised
 
     outcome = answer.outcome
     if flags.itf is not None or flags.tla is not None:
-        if isinstance(outcome, False_):
+        if isinstance(outcome, Falsified):
             extended = answer.problem.additions.module if answer.problem else ""
             write_trace(outcome.trace, flags.itf, flags.tla, console, extended)
         else:
             console.text("the property is not refuted: no trace was written")
     if flags.write is None:
         return None
-    if not isinstance(outcome, Found) or outcome.checked.unproved:
+    if not isinstance(outcome, Synthesised) or outcome.checked.unproved:
         console.text(f"{flags.write} is not written, because the property is not proved")
         return None
     write_own(flags.write, outcome.checked.text)

@@ -15,11 +15,11 @@ from tlaverify.cli.reports import write_report
 from tlaverify.explain.render.picture import picture_of
 from tlaverify.explain.traces.trace import Trace
 from tlaverify.infer.clauses.sentence import sentence
-from tlaverify.infer.outcome import Found
+from tlaverify.infer.outcome import Synthesised
 from tlaverify.infer.output.text import goal_name
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
-from tlaverify.report.proof_graph import Need, Part, ProofGraph
+from tlaverify.report.proof_graph import LemmaDiagram, Need, Part
 from tlaverify.report.sequent import sequent_lines
 from tlaverify.report.transcribe import transcribe
 from tlaverify.semantics.printing import show
@@ -28,7 +28,8 @@ from tlaverify.systems.opened import opened
 
 
 def write_infer_reports(
-    wanted: Sequence[tuple[str, Path]], problem: Problem, found: Found, seconds: float, settings: Settings,
+    wanted: Sequence[tuple[str, Path]], problem: Problem, found: Synthesised, seconds: float,
+    settings: Settings,
     code: Exit, console: Console, odd: Sequence[Diagnostic] = (),
 ) -> None:
     """Write the reports.
@@ -79,7 +80,7 @@ def write_behaviour_reports(
         write_report(name, file, transcript, dict, console.document, picture=picture)
 
 
-def graph_of(problem: Problem, found: Found) -> ProofGraph:
+def graph_of(problem: Problem, found: Synthesised) -> LemmaDiagram:
     """The graph of the goal and the lemmas, with an edge for each dependency."""
     goal = goal_name(problem)
     names = {lemma: named.name for lemma, named in found.lemmas.items()}
@@ -88,4 +89,4 @@ def graph_of(problem: Problem, found: Found) -> ProofGraph:
     needs = [
         Need(goal if r.target is None else names[r.target], names[r.lemma], r.action) for r in found.reasons
     ]
-    return ProofGraph(tuple(parts), tuple(needs))
+    return LemmaDiagram(tuple(parts), tuple(needs))

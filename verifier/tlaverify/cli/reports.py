@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from tlaverify.cli.config import Settings, UsageProblem
 from tlaverify.report.files import write_whole
-from tlaverify.report.proof_graph import ProofGraph
+from tlaverify.report.proof_graph import LemmaDiagram
 from tlaverify.report.transcript import Transcript
 from tlaverify.session.project import Project, open_project
 
@@ -56,7 +56,7 @@ def write_report(
     run: Transcript,
     sequents: Callable[[], Mapping[str, str]],
     write: Callable[[str], None],
-    graph: ProofGraph | None = None,
+    graph: LemmaDiagram | None = None,
     picture: Picture | None = None,
 ) -> None:
     """Write a report; for ``-``, ``write`` prints it on standard output.

@@ -18,7 +18,7 @@ from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.explain.render.text import WIDTH
 from tlaverify.explain.render.trace_text import doubtful_headline, trace_lines, trace_object
 from tlaverify.explain.traces.inductive import read_invariant
-from tlaverify.explain.traces.trace import LIMIT, Search, find_trace, search_instance
+from tlaverify.explain.traces.trace import LIMIT, TraceSearch, find_trace, search_instance
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.term import Symbol
 from tlaverify.semantics.naming import NamesAt
@@ -44,7 +44,7 @@ class ClaimSearch:
     """
 
     claim: Claim
-    search: Search
+    search: TraceSearch
     reached: bool | None = None
 
     def lines(self, width: int = WIDTH) -> list[str]:
@@ -120,7 +120,7 @@ def search_claim(
         except (DiagnosticError, RecursionError) as error:
             refused = refused or str(error)
     if not instances:
-        return ClaimSearch(claim, Search(None, refused=refused))
+        return ClaimSearch(claim, TraceSearch(None, refused=refused))
     first = search_instance(claim.invariant, instances[0], limit)
     if first.trace is not None:
         return ClaimSearch(claim, first)
@@ -140,7 +140,7 @@ def _configured(system: TransitionSystem) -> Sequence[Instance]:
     return (instance_of(system, *known, Reach(range(SIZES[0]), SIZES[0])).specified(),)
 
 
-def _is_reached(found: Counterexample, instance: Instance, search: Search) -> bool | None:
+def _is_reached(found: Counterexample, instance: Instance, search: TraceSearch) -> bool | None:
     """Whether a reachable state agrees with the counterexample's first state; None if not all states were
     listed."""
     reached = search.reached

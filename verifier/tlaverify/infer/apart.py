@@ -16,7 +16,7 @@ from tlaverify.states.constants import small_instances
 from tlaverify.states.problems import NotListed
 from tlaverify.systems.system import TransitionSystem
 
-_MOST: Final = 3
+_MAX_VARIABLES: Final = 3
 _STATES: Final = 2_000
 _NUMBERS: Final = (1, 2, 3)
 _KINDS: Final = (
@@ -56,7 +56,7 @@ def apart(state: Mapping[Symbol, Value], known: Iterable[Mapping[Symbol, Value]]
     """The values that distinguish ``state`` from the states ``known``."""
     rows = [tuple(row[v] for v in state) for row in known]
     own = tuple(explicit(value) for value in state.values())
-    for size in range(1, min(len(own), _MOST) + 1):
+    for size in range(1, min(len(own), _MAX_VARIABLES) + 1):
         for places in combinations(range(len(own)), size):
             if not any(all(row[i] == own[i] for i in places) for row in rows):
                 variables = list(state)

@@ -9,17 +9,17 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
 
-from tlaverify.infer.certify.check import Desk
+from tlaverify.infer.certify.check import ProofChecker
 from tlaverify.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.infer.listed import Listed, list_small
 from tlaverify.infer.model_states import FalseInModel, ModelStates
-from tlaverify.infer.outcome import False_, Found, Outcome, Stuck, is_open
-from tlaverify.infer.premises.missing_assumptions import unsaid
+from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
+from tlaverify.infer.premises.missing_assumptions import likely_assumptions
 from tlaverify.infer.premises.model_assumptions import choices, holds_in_model, model_assumptions
 from tlaverify.infer.problem.additions import Additions, open_module
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.problem.types import Typing
-from tlaverify.infer.question import Goal, problem_of, read_goal, typed
+from tlaverify.infer.question import SafetyGoal, problem_of, read_goal, typed
 from tlaverify.infer.stages import infer
 from tlaverify.infer.tlc_model import TlcModel, find_model
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
@@ -66,9 +66,9 @@ class Answer:
     interrupted  whether Ctrl-C came while states were listed.
     """
 
-    goal: Goal
+    goal: SafetyGoal
     problem: Problem | None
-    outcome: Outcome | None
+    outcome: Inference | None
     listed: Listed | None = None
     refused: tuple[Diagnostic, ...] = ()
     seconds: float = 0.0
@@ -85,7 +85,7 @@ class Asker:
     """
 
     question: Question
-    desk: Desk
+    checker: ProofChecker
     told: Callable[[str], None]
     status: Callable[[str], None]
     budget: float
@@ -93,7 +93,7 @@ class Asker:
     _states: ModelStates | None = None
 
     def __post_init__(self) -> None:
-        question, workspace, roots = self.question, self.desk.workspace, self.desk.roots
+        question, workspace, roots = self.question, self.checker.workspace, self.checker.roots
         snapshot = workspace.snapshot(question.file, roots)
         self.model: TlcModel | None = None
         if snapshot.program is not None:  # otherwise ``open_module`` reports the errors
@@ -120,7 +120,7 @@ class Asker:
         if self._states is None:
             goals = [read_goal(module, other).term for other in self.properties]
             self._states = ModelStates(self.model, goals, self.budget, self.status)
-        states, answer = self._states, Answer(goal, None, Stuck((), None, interrupted=True))
+        states, answer = self._states, Answer(goal, None, Inconclusive((), None, interrupted=True))
         try:
             listed = states.check(goal.term, briefly=True)
             if listed is not None and listed.states:
@@ -129,20 +129,24 @@ class Asker:
             if answer.outcome is None or is_open(answer.outcome):
                 states.check(goal.term)
         except FalseInModel as false:
-            return Answer(goal, None, False_(false.trace), states.known(goal.term))
+            return Answer(goal, None, Falsified(false.trace), states.known(goal.term))
         except KeyboardInterrupt:
             answer = replace(answer, interrupted=True)  # what was found is still reported
         outcome, listed = answer.outcome, states.known(goal.term)
         if outcome is None:
             listed = _with_small(listed, lambda: list_small(system, goal.term, self.budget))
-        elif _is_interrupted(outcome) or (isinstance(outcome, Stuck) and listed is not None):
+        elif _is_interrupted(outcome) or (isinstance(outcome, Inconclusive) and listed is not None):
             listed = _with_small(listed, lambda: list_small(system, goal.term, briefly=True))
         if listed is not None and listed.trace is not None and (outcome is None or is_open(outcome)):
-            return Answer(goal, None, False_(listed.trace), listed, answer.refused)
+            return Answer(goal, None, Falsified(listed.trace), listed, answer.refused)
         return replace(answer, listed=listed)
 
     def _searched(
-        self, goal: Goal, system: TransitionSystem, additions: Additions, check: Callable[[], Listed | None]
+        self,
+        goal: SafetyGoal,
+        system: TransitionSystem,
+        additions: Additions,
+        check: Callable[[], Listed | None],
     ) -> Answer:
         """The answer of the search; ``check`` lists the states of the TLC model."""
         try:
@@ -152,15 +156,15 @@ class Asker:
             problem = problem_of(system, goal, self._typed(system, additions), additions)
             problem = self._with_unsaid(problem, goal)
             small = self._assuming(problem, goal, choices(system))
-            outcome = infer(problem, self.desk, self.told, self.status, self.budget, small, check)
-            if small is not None and isinstance(outcome, Found) and outcome.states:
+            outcome = infer(problem, self.checker, self.told, self.status, self.budget, small, check)
+            if small is not None and isinstance(outcome, Synthesised) and outcome.states:
                 problem = small
-            if isinstance(outcome, False_):
+            if isinstance(outcome, Falsified):
                 listed, chosen = check(), choices(system, outcome.trace)
                 if chosen and listed is not None and listed.states and listed.trace is None:
                     self.told(_OTHER_CHOICES)
                     problem = self._assuming(problem, goal, chosen) or problem
-                    outcome = infer(problem, self.desk, self.told, self.status, self.budget)
+                    outcome = infer(problem, self.checker, self.told, self.status, self.budget)
         except (NotListed, NotSearched, *TOO_LARGE) as error:
             return Answer(goal, None, None, refused=_told(error))
         return Answer(goal, problem, outcome)
@@ -170,12 +174,12 @@ class Asker:
         question = self.question
         formulas = [show(formula, _ONE_LINE) for formula in told]
         teller = "" if self.model is None else self.model.name
-        roots = tuple(r for r in self.desk.roots if r != self.file.parent)
+        roots = tuple(r for r in self.checker.roots if r != self.file.parent)
         return open_module(
-            self.desk.workspace, self.file, roots, question.assumed, question.hints, formulas, teller
+            self.checker.workspace, self.file, roots, question.assumed, question.hints, formulas, teller
         )
 
-    def _system(self, module: ModuleInfo, goal: Goal) -> TransitionSystem:
+    def _system(self, module: ModuleInfo, goal: SafetyGoal) -> TransitionSystem:
         """The transition system to search, with the constants of the TLC model as examples."""
         named = self.question.specification or goal.claimed
         known = read_system(module, named) if named else None
@@ -204,15 +208,15 @@ class Asker:
             self._typing = typed(system, self.question.typing, additions, partial=True)
         return self._typing
 
-    def _with_unsaid(self, problem: Problem, goal: Goal) -> Problem:
+    def _with_unsaid(self, problem: Problem, goal: SafetyGoal) -> Problem:
         r"""Add assumptions that the module lacks but the TLC model satisfies: ``"none" \notin Node``."""
         system = problem.system
         if not isinstance(system, Modelled):
             return problem
-        more = [f for f in unsaid(problem) if holds_in_model(system, f)]
+        more = [f for f in likely_assumptions(problem) if holds_in_model(system, f)]
         return self._assuming(problem, goal, more) or problem
 
-    def _assuming(self, problem: Problem, goal: Goal, more: list[Term]) -> Problem | None:
+    def _assuming(self, problem: Problem, goal: SafetyGoal, more: list[Term]) -> Problem | None:
         """The problem with more assumptions from the TLC model; None if there are none."""
         if not more:
             return None
@@ -220,11 +224,11 @@ class Asker:
         return problem_of(self._system(module, goal), goal, problem.typing, additions)
 
 
-def _is_interrupted(outcome: Outcome) -> bool:
+def _is_interrupted(outcome: Inference) -> bool:
     """Whether Ctrl-C ended the search, or the check of its proof."""
-    if isinstance(outcome, Found):
+    if isinstance(outcome, Synthesised):
         return outcome.checked.interrupted and bool(outcome.checked.unproved)
-    return isinstance(outcome, Stuck) and outcome.interrupted
+    return isinstance(outcome, Inconclusive) and outcome.interrupted
 
 
 def _with_small(listed: Listed | None, small: Callable[[], Listed]) -> Listed:

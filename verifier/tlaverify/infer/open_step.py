@@ -10,7 +10,7 @@ from tlaverify.explain.traces.trace import Trace, breaking_step
 from tlaverify.infer.apart import Apart, apart
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.clauses.statement import statement
-from tlaverify.infer.cti.oracle import Induction
+from tlaverify.infer.cti.oracle import CtiOracle
 from tlaverify.kernel.term import Term
 from tlaverify.states.explore import State
 
@@ -31,7 +31,7 @@ class OpenStep:
     apart: Apart
 
 
-def open_step(where: Induction, state: State, lemmas: Sequence[Lemma], goal: Term) -> OpenStep | None:
+def open_step(where: CtiOracle, state: State, lemmas: Sequence[Lemma], goal: Term) -> OpenStep | None:
     """The step from the state that makes the goal or a lemma false.
 
     None if there is none, if it cannot be listed, or if a lemma excludes the state.

@@ -10,7 +10,7 @@ from tlaverify.infer.apart import Apart
 from tlaverify.infer.certify.check import (
     Checked,
 )
-from tlaverify.infer.certify.proof import Named
+from tlaverify.infer.certify.proof import Conjunct
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.learn.reasons import Reason
 from tlaverify.infer.open_step import OpenStep
@@ -19,7 +19,7 @@ from tlaverify.kernel.term import Symbol, Term
 
 
 @dataclass(frozen=True, slots=True)
-class Found:
+class Synthesised:
     """An invariant that is inductive in all instances searched; ``checked`` says whether it is proved.
 
     parts    the type invariant, the goal and the lemmas, named.
@@ -32,8 +32,8 @@ class Found:
     interrupted  whether Ctrl-C came after the proof was checked.
     """
 
-    parts: tuple[Named, ...]
-    lemmas: dict[Lemma, Named]
+    parts: tuple[Conjunct, ...]
+    lemmas: dict[Lemma, Conjunct]
     reasons: tuple[Reason, ...]
     checked: Checked
     apart: Apart | None = None
@@ -43,44 +43,44 @@ class Found:
     interrupted: bool = False
 
     @property
-    def spare(self) -> frozenset[Term]:
+    def unused_assumptions(self) -> frozenset[Term]:
         """The assumptions from a TLC configuration that the proof does not need."""
         return self.checked.claim.left_out
 
 
 @dataclass(frozen=True, slots=True)
-class Stuck:
+class Inconclusive:
     """The search ended without an invariant; ``open`` is a step that the lemmas do not exclude.
 
     interrupted  whether Ctrl-C ended the search.
     spent        the budget if it was used up; else 0.
     """
 
-    lemmas: tuple[Named, ...]
+    lemmas: tuple[Conjunct, ...]
     open: OpenStep | None
     interrupted: bool = False
     spent: float = 0.0
 
 
 @dataclass(frozen=True, slots=True)
-class False_:
+class Falsified:
     """The goal is false in a reachable state; ``trace`` is a behaviour that leads to it, if ``trace.given``
     holds.
 
-    unsaid  missing assumptions that would exclude the behaviour.
+    missing_assumptions  missing assumptions that would exclude the behaviour.
     """
 
     trace: Trace
-    unsaid: tuple[Term, ...] = ()
+    missing_assumptions: tuple[Term, ...] = ()
 
 
-Outcome: TypeAlias = Found | Stuck | False_
+Inference: TypeAlias = Synthesised | Inconclusive | Falsified
 
 
-def is_open(outcome: Outcome) -> bool:
+def is_open(outcome: Inference) -> bool:
     """Whether the property is neither proved nor refuted, although the search was not interrupted."""
-    if isinstance(outcome, False_):
+    if isinstance(outcome, Falsified):
         return False
-    if isinstance(outcome, Stuck):
+    if isinstance(outcome, Inconclusive):
         return not outcome.interrupted
     return bool(outcome.checked.unproved) and not (outcome.checked.interrupted or outcome.interrupted)

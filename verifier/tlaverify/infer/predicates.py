@@ -9,10 +9,10 @@ from typing import Final
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.clauses.statement import statement
 from tlaverify.infer.learn.finder import Finder
-from tlaverify.infer.learn.proof_graph import Argument
+from tlaverify.infer.learn.proof_graph import ProofGraph
 from tlaverify.infer.learn.written import true_definitions
 from tlaverify.infer.problem.problem import Problem
-from tlaverify.infer.question import Goal, problem_of, typed
+from tlaverify.infer.question import SafetyGoal, problem_of, typed
 from tlaverify.infer.samples.instances import Instances, Violated
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import mentions_next, symbols_in
@@ -45,7 +45,7 @@ def lemmas_for(system: TransitionSystem, always: Sequence[Term]) -> Iterator[Ter
         found = None if problem is None else Finder(problem, budget=_BUDGET).run()
     except (DiagnosticError, Violated):
         return
-    if isinstance(found, Argument):
+    if isinstance(found, ProofGraph):
         yield from (statement(lemma, system.module.scope.names) for lemma in found.lemmas)
 
 
@@ -57,7 +57,7 @@ def definitions_for(system: TransitionSystem, always: Sequence[Term]) -> tuple[T
         few = Instances(problem, _FEW)
         defined, finder = true_definitions(few), Finder(problem, written_in=few)
         inductive = {_stated(x): x for x in finder.search.lemmas}
-        if not isinstance(found := finder.run(lambda _: True), Argument):
+        if not isinstance(found := finder.run(lambda _: True), ProofGraph):
             return ()
     except (DiagnosticError, Violated):
         return ()
@@ -84,5 +84,5 @@ def _problem(system: TransitionSystem, always: Sequence[Term]) -> Problem | None
     if mentioned - {*system.constants, *system.variables, *system.definitions}:
         return None
     actions = [a for a in always if mentions_next(a, system.definitions)]
-    goal = Goal(conjunction([p for p in always if p not in actions]), "")
+    goal = SafetyGoal(conjunction([p for p in always if p not in actions]), "")
     return replace(problem_of(system, goal, typed(system)), steps=tuple(actions))

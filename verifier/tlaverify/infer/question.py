@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from tlaverify.infer.cti.refusal import NotSearched
-from tlaverify.infer.premises.assumptions import demand_instance
+from tlaverify.infer.premises.assumptions import require_instance
 from tlaverify.infer.premises.types_from_states import read_typing, speaks_of_strings
 from tlaverify.infer.problem.additions import Additions
 from tlaverify.infer.problem.counting import without_counting
@@ -28,7 +28,7 @@ from tlaverify.systems.system import TransitionSystem
 
 
 @dataclass(frozen=True, slots=True)
-class Goal:
+class SafetyGoal:
     """A state predicate to prove.
 
     name     its name in the module; empty if it has none.
@@ -59,7 +59,7 @@ def read_problem(
 
 
 def problem_of(
-    system: TransitionSystem, goal: Goal, typing: Typing, additions: Additions | None = None
+    system: TransitionSystem, goal: SafetyGoal, typing: Typing, additions: Additions | None = None
 ) -> Problem:
     plain = without_counting(goal.term, system.definitions)
     return Problem(system, goal.term, goal.name, typing, additions or Additions(system.module.name), plain)
@@ -81,7 +81,7 @@ def typed(
         found = read_typing(system, found.types if found else None) or found
     untyped = [v.name for v in system.variables if found is None or v not in found.types]
     if found is None or untyped:
-        demand_instance(system, () if additions is None else tuple(additions.assumed))
+        require_instance(system, () if additions is None else tuple(additions.assumed))
         said = f"{name} gives no types" if name else "no definition gives the types of the variables"
         if found is not None:
             said = f"no set is found for the values of {' and '.join(untyped)}"
@@ -93,7 +93,7 @@ def typed(
     return found.with_frozen(frozen_facts(system))
 
 
-def read_goal(module: ModuleInfo, wanted: str) -> Goal:
+def read_goal(module: ModuleInfo, wanted: str) -> SafetyGoal:
     """The state predicate that the user means; for ``wanted`` see ``read_problem``.  Raises
     DiagnosticError."""
     entry = module.scope.lookup(wanted) if wanted else None
@@ -101,16 +101,16 @@ def read_goal(module: ModuleInfo, wanted: str) -> Goal:
         term: Term = ref(entry.definition.symbol)
         inner = opened(term, module.definitions)
         if is_builtin(inner, "[]"):
-            return Goal(inner.args[0], _name(inner.args[0]))
+            return SafetyGoal(inner.args[0], _name(inner.args[0]))
         if level_of(term, module.definitions) <= Level.STATE:
-            return Goal(term, wanted)
+            return SafetyGoal(term, wanted)
         raise _refused(module, f"{wanted} is neither a state predicate P nor []P")
     theorem = next((t for t in module.theorems if wanted and wanted in (t.id, t.name)), None)
     if theorem is not None:
         claim = read_claim(module, theorem)
         if claim is None:
             raise _refused(module, f"{wanted} does not claim an invariant", ("Spec => []P does",))
-        return Goal(claim.invariant, _name(claim.invariant), theorem.id)
+        return SafetyGoal(claim.invariant, _name(claim.invariant), theorem.id)
     if wanted:
         known = [n for n, e in module.exports.items() if isinstance(e, Defined)]
         raise _refused(
@@ -118,7 +118,7 @@ def read_goal(module: ModuleInfo, wanted: str) -> Goal:
         )
     for claim in claims(module):
         if claim.theorem.node.proof is None or isinstance(claim.theorem.node.proof, ast.Omitted):
-            return Goal(claim.invariant, _name(claim.invariant), claim.theorem.id)
+            return SafetyGoal(claim.invariant, _name(claim.invariant), claim.theorem.id)
     names = ", ".join(state_predicates(module)) or "P"
     raise _refused(module, "no property is named", (f"name a state predicate with --property: {names}",))
 

@@ -10,7 +10,7 @@ from typing import Final
 from tlaverify.infer.certify.check import (
     QUICK,
     Checked,
-    Desk,
+    ProofChecker,
     check_at_once,
     check_once,
     check_proof,
@@ -25,18 +25,18 @@ from tlaverify.infer.certify.claims import (
     with_needed_types,
 )
 from tlaverify.infer.certify.of_elements import of_elements
-from tlaverify.infer.certify.proof import Named
-from tlaverify.infer.certify.unused_assumptions import without_spare
+from tlaverify.infer.certify.proof import Conjunct
+from tlaverify.infer.certify.unused_assumptions import drop_unused_assumptions
 from tlaverify.infer.certify.without_numbers import without_numbers
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.grammar.families import facts_of_families, facts_of_operators
 from tlaverify.infer.learn.finder import Finder
 from tlaverify.infer.learn.labels import join_labels
-from tlaverify.infer.learn.proof_graph import Argument, argue_by_action
+from tlaverify.infer.learn.proof_graph import ProofGraph, argue_by_action
 from tlaverify.infer.learn.reasons import reasons
 from tlaverify.infer.learn.synthesis import Gap
 from tlaverify.infer.open_step import open_step
-from tlaverify.infer.outcome import Found, Stuck
+from tlaverify.infer.outcome import Inconclusive, Synthesised
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Refuted
@@ -46,8 +46,12 @@ _AT_ONCE: Final = 0.95
 
 
 def search_and_prove(
-    problem: Problem, desk: Desk, finder: Finder, told: Callable[[str], None], slow: Callable[[], object]
-) -> Found | Stuck:
+    problem: Problem,
+    checker: ProofChecker,
+    finder: Finder,
+    told: Callable[[str], None],
+    slow: Callable[[], object],
+) -> Synthesised | Inconclusive:
     """Search for lemmas and prove the invariant; for ``told`` and ``slow`` see ``stages.infer``.
 
     Raises Violated if the goal is false in a larger instance.
@@ -57,10 +61,10 @@ def search_and_prove(
     families = facts_of_operators(samples, problem.typing.types)
     families |= facts_of_families(samples) if finder.instances.logs else {}
 
-    def proved(argument: Argument) -> bool:
+    def proved(argument: ProofGraph) -> bool:
         if finder.instances.logs or families:
             return False
-        tried[argument.lemmas] = _at_once(problem, desk, named_parts(problem, argument))
+        tried[argument.lemmas] = _at_once(problem, checker, named_parts(problem, argument))
         return not tried[argument.lemmas].unproved
 
     try:
@@ -68,14 +72,14 @@ def search_and_prove(
     except KeyboardInterrupt:
         lemmas, last = finder.search.lemmas, finder.search.last
         left = None if last is None else open_step(last.where, last.state, lemmas, problem.goal)
-        return Stuck(named_parts(problem, Argument(tuple(lemmas), {}))[2:], left, interrupted=True)
+        return Inconclusive(named_parts(problem, ProofGraph(tuple(lemmas), {}))[2:], left, interrupted=True)
     if isinstance(argument, Gap) and finder.only_written:
-        return Stuck((), None)
+        return Inconclusive((), None)
     if isinstance(argument, Gap):
         lemmas = finder.search.lemmas
         left = open_step(argument.where, argument.state, lemmas, problem.goal)
         spent = finder.search.budget if argument.spent else 0.0
-        return Stuck(named_parts(problem, Argument(tuple(lemmas), {}))[2:], left, spent=spent)
+        return Inconclusive(named_parts(problem, ProofGraph(tuple(lemmas), {}))[2:], left, spent=spent)
     if finder.instances.logs or families:  # each action alone is hard enough
         argument = argue_by_action(finder.inductions, argument)
     first = tried.get(argument.lemmas)
@@ -89,11 +93,13 @@ def search_and_prove(
             slow()
         told("proving it for constants of every size")
     except KeyboardInterrupt:
-        return Stuck(parts[2:], None, interrupted=True)
+        return Inconclusive(parts[2:], None, interrupted=True)
     claim = replace(claim_of(problem, parts), families=families)
-    checked = check_once(quick, desk) if quick else check_proof(resumed(first) if first else claim, desk)
-    for fewer in with_fewer_types(problem, parts, checked, desk):
-        again = check_proof(replace(claim, parts=fewer), desk)
+    checked = (
+        check_once(quick, checker) if quick else check_proof(resumed(first) if first else claim, checker)
+    )
+    for fewer in with_fewer_types(problem, parts, checked, checker):
+        again = check_proof(replace(claim, parts=fewer), checker)
         if again.interrupted:
             checked = replace(checked, interrupted=True)
             break
@@ -103,23 +109,23 @@ def search_and_prove(
             break
     if _may_be_said_otherwise(checked):
         others = _restated(finder, parts, partial(of_elements, taken=problem.system.module.scope.names))
-        again = check_proof(replace(claim, parts=others), desk) if others != parts else checked
+        again = check_proof(replace(claim, parts=others), checker) if others != parts else checked
         if again.interrupted:
             checked = replace(checked, interrupted=True)
         elif len(again.unproved) < len(checked.unproved):
             parts, checked = others, again
-    checked = without_spare(checked, desk, problem.from_model)
+    checked = drop_unused_assumptions(checked, checker, problem.from_model)
     named = dict(zip(argument.lemmas, parts[2:], strict=True))
-    found = Found(parts, named, why, checked, largest=finder.instances.extent)
+    found = Synthesised(parts, named, why, checked, largest=finder.instances.extent)
     if checked.interrupted or checked.unproved:
         return found
-    return _with_joined_labels(problem, desk, argument, found)
+    return _with_joined_labels(problem, checker, argument, found)
 
 
-def _at_once(problem: Problem, desk: Desk, parts: tuple[Named, ...]) -> Checked:
+def _at_once(problem: Problem, checker: ProofChecker, parts: tuple[Conjunct, ...]) -> Checked:
     """The first pass on the proof; without the types that are not needed, if only these fail."""
     claim = replace(claim_of(problem, parts), optional=frozenset(problem.from_model))
-    first = replace(desk, effort=_AT_ONCE)
+    first = replace(checker, effort=_AT_ONCE)
     checked = check_at_once(claim, first)
     if loses_types(checked) and (needed := with_needed_types(problem, parts)) != parts:
         again = check_at_once(replace(claim, parts=needed), first)
@@ -127,14 +133,16 @@ def _at_once(problem: Problem, desk: Desk, parts: tuple[Named, ...]) -> Checked:
     return checked
 
 
-def _with_joined_labels(problem: Problem, desk: Desk, argument: Argument, found: Found) -> Found:
+def _with_joined_labels(
+    problem: Problem, checker: ProofChecker, argument: ProofGraph, found: Synthesised
+) -> Synthesised:
     """The same proof with one lemma for several labels, if that is a proof, too."""
     shorter, why = join_labels(argument, found.reasons)
     if len(shorter.lemmas) == len(argument.lemmas):
         return found
     parts = (found.parts[0], *named_parts(problem, shorter)[1:])
-    claim = replace(claim_of(problem, parts), left_out=frozenset(found.spare))
-    checked = check_proof(claim, replace(desk, effort=QUICK))
+    claim = replace(claim_of(problem, parts), left_out=frozenset(found.unused_assumptions))
+    checked = check_proof(claim, replace(checker, effort=QUICK))
     if checked.interrupted or checked.unproved:
         return found
     lemmas = dict(zip(shorter.lemmas, parts[2:], strict=True))
@@ -150,8 +158,8 @@ def _may_be_said_otherwise(checked: Checked) -> bool:
 
 
 def _restated(
-    finder: Finder, parts: tuple[Named, ...], restate: Callable[[Term, Callable[[Term], bool]], Term]
-) -> tuple[Named, ...]:
+    finder: Finder, parts: tuple[Conjunct, ...], restate: Callable[[Term, Callable[[Term], bool]], Term]
+) -> tuple[Conjunct, ...]:
     """The parts with other formulas for the lemmas; ``restate`` may ask what holds in all listed states."""
 
     def holds(predicate: Term) -> bool:

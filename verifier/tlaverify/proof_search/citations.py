@@ -28,13 +28,13 @@ from tlaverify.proof_search.premise_selection import (
     without_any_step,
     without_other_conjuncts,
 )
-from tlaverify.proof_search.prover import BRIEF, LONG, QUICK, TYPED, WHOLE, Effort, Prover
+from tlaverify.proof_search.prover import BRIEF, LONG, QUICK, TYPED, WHOLE, BudgetedProver, Effort
 from tlaverify.proof_search.shapes import needs_induction, terms_assumed
 from tlaverify.semantics.levels import level_of
 
 _WHOLE: Final = 1
 """The position of the selection with all assumptions: a counterexample to it refutes the goal itself."""
-_MOST: Final = 4
+_MAX_EXPENSIVE_SELECTIONS: Final = 4
 """Selections before this position, and the largest one, are also tried with a large budget."""
 
 _FOR_ANY_STEP: Final = 0.1
@@ -60,7 +60,7 @@ PRAGMAS: Final = ("PTL", "ExpandENABLED")
 
 
 @dataclass(frozen=True, slots=True)
-class Found:
+class Premises:
     """The premises of a proof: facts to cite and definitions to expand."""
 
     facts: tuple[Hypothesis, ...]
@@ -84,18 +84,19 @@ class Sufficient:
     pragmas: tuple[str, ...] = ()
 
     @property
-    def whole(self) -> Found:
+    def whole(self) -> Premises:
         """All selected premises."""
         return self.found(self.selection)
 
-    def found(self, additions: Sequence[Addition]) -> Found:
+    def found(self, additions: Sequence[Addition]) -> Premises:
         """The given subset of the premises, sorted into facts and definitions."""
         facts = tuple(a for a in additions if isinstance(a, Hypothesis))
-        return Found(facts, tuple(a for a in additions if isinstance(a, Symbol)), self.pragmas)
+        return Premises(facts, tuple(a for a in additions if isinstance(a, Symbol)), self.pragmas)
 
 
 def cite(
-    obligation: Obligation, facts: Sequence[Citable], prover: Prover, offered: Sequence[Hypothesis] = (),
+    obligation: Obligation, facts: Sequence[Citable], prover: BudgetedProver,
+    offered: Sequence[Hypothesis] = (),
     share: float = 1.0, part: float = 1.0, thorough: bool = False,
 ) -> Sufficient | Refutation | None:
     """Search for premises that prove the obligation of an open leaf.
@@ -163,7 +164,7 @@ def _is_about_a_step(obligation: Obligation) -> bool:
 
 
 def _alone(
-    obligation: Obligation, facts: Sequence[Citable], own: Sequence[Hypothesis], prover: Prover
+    obligation: Obligation, facts: Sequence[Citable], own: Sequence[Hypothesis], prover: BudgetedProver
 ) -> Sufficient | None:
     """One query with all definitions and assumptions, and with the steps ``own`` only."""
     bare = replace(obligation, omitted=False, hidden=(), around=())
@@ -173,7 +174,7 @@ def _alone(
 
 
 def _briefly(
-    obligation: Obligation, facts: Sequence[Citable], own: Sequence[Hypothesis], prover: Prover,
+    obligation: Obligation, facts: Sequence[Citable], own: Sequence[Hypothesis], prover: BudgetedProver,
     nothing: Sufficient,
 ) -> Sufficient | Refutation | None:
     """Try the likeliest selections for a goal that can be divided; all passes only for small queries."""
@@ -205,7 +206,7 @@ def _passes(
     alone = [every[0]] if deserved == 1 and frozenset(every[0]) == frozenset(every[_WHOLE]) else []
     if share < 1:
         return [(TYPED, distinct(likely)), (QUICK, tries)]
-    promising = distinct((*likely, *tries[_WHOLE + 1 : _MOST], max(tries, key=len)))
+    promising = distinct((*likely, *tries[_WHOLE + 1 : _MAX_EXPENSIVE_SELECTIONS], max(tries, key=len)))
     first = [(TYPED, distinct((*tries[_WHOLE : _WHOLE + 1], *likely)))] if deserved < 1 else []
     return [*first, (LONG, alone), (QUICK, tries), (LONG, promising)]
 
@@ -224,7 +225,7 @@ def _share_of(obligation: Obligation, own: Sequence[Hypothesis]) -> float:
 
 
 def _first_order(
-    obligation: Obligation, own: Sequence[Hypothesis], prover: Prover
+    obligation: Obligation, own: Sequence[Hypothesis], prover: BudgetedProver
 ) -> Sufficient | None:
     """Prove a quantified temporal formula by first-order reasoning: PTL does not instantiate quantifiers."""
     near, far, _ = definitions_around(replace(obligation, hypotheses=(*own, *obligation.hypotheses)))

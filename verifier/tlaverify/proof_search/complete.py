@@ -8,7 +8,7 @@ from tlaverify.infer.certify.check import Checked
 from tlaverify.obligations.generate import proof_contexts
 from tlaverify.proof_search.facts import citable_facts
 from tlaverify.proof_search.find import find_proof
-from tlaverify.proof_search.prover import Prover
+from tlaverify.proof_search.prover import BudgetedProver
 from tlaverify.proofs.draft import Steps, level_below, lines
 from tlaverify.proofs.write import node_of
 from tlaverify.semantics.program import TheoremUnit
@@ -34,7 +34,7 @@ def completed(checked: Checked, prover: prove.Prover) -> str | None:
         theorem = theorems[f"{module}!{name}"]
         places = (f.hypothesis.place for f in citable_facts(theorem.context) if not f.assumed)
         without = {p for p in places if p is not None and p.path not in trusted}
-        within = Prover(prover.options, prover.pool, _BUDGET * prover.options.budget)
+        within = BudgetedProver(prover.options, prover.pool, _BUDGET * prover.options.budget)
         attempt = find_proof(theorem, within, _DEPTH, without, step)
         if attempt.interrupted:
             raise KeyboardInterrupt

@@ -31,7 +31,7 @@ from tlaverify.kernel.work import OutOfWork
 from tlaverify.obligations.prepare import prepare
 from tlaverify.systems.opened import opened
 
-_FEW: Final = 3
+_MAX_PARTS: Final = 3
 """The largest number of functions, images and existence facts that are used."""
 
 _X: Final = Symbol("x", Kind.BOUND)
@@ -39,7 +39,7 @@ _Y: Final = Symbol("y", Kind.BOUND)
 
 
 @dataclass(frozen=True, slots=True)
-class Space:
+class SearchSpace:
     """The set ``SUBSET over``, or ``[over -> to]`` if ``to`` is given, or ``Seq(over)``."""
 
     over: Term
@@ -64,7 +64,7 @@ class Material:
     sequences: tuple[Term, ...] = ()
     elements: tuple[Term, ...] = ()
 
-    def members(self, space: Space) -> Iterator[Term]:
+    def members(self, space: SearchSpace) -> Iterator[Term]:
         """Constructed elements of the space, the likeliest first."""
         if space.sequences:
             yield from self._sequences()
@@ -137,11 +137,13 @@ def material_of(obligation: Obligation) -> Material:
     )
     closed = [t for t in dict.fromkeys(parts) if isinstance(t, Bind) and not t.free]
     return Material(
-        tuple(islice((f for f in named if f.op.kind is not Kind.BUILTIN), _FEW)),
-        tuple(islice((t for t in closed if t.binder is Binder.MAP), _FEW)),
-        tuple(islice((t for t in closed if _states_existence(t)), _FEW)),
-        tuple(islice((t for t in dict.fromkeys(sequences) if isinstance(t, Apply) and not t.free), _FEW)),
-        tuple(h.args[0] for h in reversed(whole.hypotheses) if is_builtin(h, "\\in"))[:_FEW],
+        tuple(islice((f for f in named if f.op.kind is not Kind.BUILTIN), _MAX_PARTS)),
+        tuple(islice((t for t in closed if t.binder is Binder.MAP), _MAX_PARTS)),
+        tuple(islice((t for t in closed if _states_existence(t)), _MAX_PARTS)),
+        tuple(
+            islice((t for t in dict.fromkeys(sequences) if isinstance(t, Apply) and not t.free), _MAX_PARTS)
+        ),
+        tuple(h.args[0] for h in reversed(whole.hypotheses) if is_builtin(h, "\\in"))[:_MAX_PARTS],
     )
 
 
@@ -154,7 +156,7 @@ def _states_existence(t: Bind) -> bool:
     return t.binder is Binder.FORALL and isinstance(t.body, Bind) and t.body.binder is Binder.EXISTS
 
 
-def space_of(domain: Term | None, definitions: Mapping[Symbol, Definition]) -> Space | None:
+def space_of(domain: Term | None, definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:
     """The powerset or function space that ``domain`` is a subset of, after expanding definitions.
 
     >>> # {f \\in [S -> T] : P(f)}   gives   Space(S, T)
@@ -165,15 +167,15 @@ def space_of(domain: Term | None, definitions: Mapping[Symbol, Definition]) -> S
     if isinstance(shown, Bind) and shown.binder is Binder.FILTER:
         return space_of(shown.bounds[0].domain, definitions)
     if is_builtin(shown, "SUBSET"):
-        return Space(shown.args[0])
+        return SearchSpace(shown.args[0])
     if is_builtin(shown, "Seq"):
-        return Space(shown.args[0], sequences=True)
+        return SearchSpace(shown.args[0], sequences=True)
     if is_builtin(shown, "[->]"):
-        return Space(shown.args[0], shown.args[1])
+        return SearchSpace(shown.args[0], shown.args[1])
     if is_builtin(shown, "\\cap"):
         return _first(shown.args, definitions)
     return None
 
 
-def _first(sets: Sequence[Term], definitions: Mapping[Symbol, Definition]) -> Space | None:
+def _first(sets: Sequence[Term], definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:
     return next((s for s in (space_of(t, definitions) for t in sets) if s is not None), None)

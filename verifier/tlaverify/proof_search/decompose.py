@@ -15,13 +15,13 @@ from typing import Final
 from tlaverify.kernel.rewrite import conjuncts, substitute
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
 from tlaverify.kernel.term import Bind, Binder, Level, Term, builtin, is_builtin
-from tlaverify.proof_search.problem import Problem, closed
+from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import exposed, peeled
 from tlaverify.proofs.draft import Steps
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.printing import show
 
-_MOST: Final = 6
+_MAX_FACTS: Final = 6
 """The largest number of facts that are offered, the most recent first."""
 _LONG: Final = 40
 
@@ -31,7 +31,7 @@ class Decomposition:
     """A way to split a goal: its title for the user, and the function that makes the steps."""
 
     title: str
-    steps: Callable[[Problem], Steps]
+    steps: Callable[[Subgoal], Steps]
 
 
 def decompositions(obligation: Obligation) -> Iterator[Decomposition]:
@@ -41,7 +41,7 @@ def decompositions(obligation: Obligation) -> Iterator[Decomposition]:
     """
     if level_of(obligation.goal, obligation.definitions) is not Level.TEMPORAL:
         yield from _of_goal(obligation)
-        yield from islice(_of_facts(obligation), _MOST)
+        yield from islice(_of_facts(obligation), _MAX_FACTS)
 
 
 def _of_goal(obligation: Obligation) -> Iterator[Decomposition]:
@@ -104,24 +104,24 @@ def _members(obligation: Obligation, domain: Term | None) -> Iterator[Term]:
             yield fact.statement.args[0]
 
 
-def _assumed(problem: Problem) -> Steps:
+def _assumed(problem: Subgoal) -> Steps:
     sequent = peeled(problem.obligation.goal, problem.obligation.definitions, problem.taken)
     return closed(problem.step("", sequent, keyword="SUFFICES"))
 
 
-def _each(goals: tuple[Term, ...], problem: Problem) -> Steps:
+def _each(goals: tuple[Term, ...], problem: Subgoal) -> Steps:
     return closed(*(problem.step(n, goal) for n, goal in enumerate(goals, 1)))
 
 
-def _cases(disjuncts: tuple[Term, ...], problem: Problem) -> Steps:
+def _cases(disjuncts: tuple[Term, ...], problem: Subgoal) -> Steps:
     return closed(*(problem.step(n, part, keyword="CASE") for n, part in enumerate(disjuncts, 1)))
 
 
-def _one_of(disjuncts: tuple[Term, ...], part: Term, problem: Problem) -> Steps:
+def _one_of(disjuncts: tuple[Term, ...], part: Term, problem: Subgoal) -> Steps:
     others = tuple(builtin("~", other) for other in disjuncts if other is not part)
     return closed(problem.step("", Sequent(others, part), keyword="SUFFICES"))
 
 
-def _picked(formula: Term, problem: Problem) -> Steps:
+def _picked(formula: Term, problem: Subgoal) -> Steps:
     assert isinstance(formula, Bind)
     return closed(problem.pick(formula, [problem.free(b.symbol.name.split("$")[0]) for b in formula.bounds]))

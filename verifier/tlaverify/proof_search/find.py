@@ -13,13 +13,13 @@ from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Obligation, Place
 from tlaverify.kernel.term import Level, builtin, is_builtin
 from tlaverify.obligations.generate import ProofContext
-from tlaverify.proof_search.citations import PRAGMAS, Found, Sufficient, cite
+from tlaverify.proof_search.citations import PRAGMAS, Premises, Sufficient, cite
 from tlaverify.proof_search.facts import Citable, citable_facts
 from tlaverify.proof_search.inferred import Inferred
 from tlaverify.proof_search.minimisation import Minimiser
 from tlaverify.proof_search.premise_selection import worth_expanding
-from tlaverify.proof_search.problem import Problem, Strategy
-from tlaverify.proof_search.prover import LONG, OutOfBudget, Prover
+from tlaverify.proof_search.problem import Strategy, Subgoal
+from tlaverify.proof_search.prover import LONG, BudgetedProver, OutOfBudget
 from tlaverify.proof_search.shapes import is_recursive, terms_assumed
 from tlaverify.proof_search.strategies.abduction import from_failing_case
 from tlaverify.proof_search.strategies.bridges import bridges
@@ -46,7 +46,7 @@ from tlaverify.proof_search.strategies.smallest import smallest
 from tlaverify.proof_search.strategies.step_lemma import by_step_lemma
 from tlaverify.proof_search.strategies.witnesses import witnesses
 from tlaverify.proof_search.unused_steps import without_unused_steps
-from tlaverify.proofs.draft import By, Draft, Open, Step, Steps, leaves, level_below, replaced, steps_at
+from tlaverify.proofs.draft import By, Draft, OpenLeaf, Step, Steps, leaves, level_below, replaced, steps_at
 from tlaverify.proofs.elaborate import obligations_of_draft
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.printing import called
@@ -86,7 +86,7 @@ _LEADING: Final = 6
 
 
 @dataclass(frozen=True, slots=True)
-class Attempt:
+class SearchResult:
     """The result of a search.
 
     draft        the proof; steps that could not be proved are open in it.
@@ -98,13 +98,13 @@ class Attempt:
 
     def open(self, step: str) -> dict[str, Refutation | None]:
         """The steps without a proof, with any counterexample; ``step`` is the id of what the draft proves."""
-        return {name: leaf.refuted for name, leaf in leaves(self.draft, step) if isinstance(leaf, Open)}
+        return {name: leaf.refuted for name, leaf in leaves(self.draft, step) if isinstance(leaf, OpenLeaf)}
 
 
 def find_proof(
-    theorem: ProofContext, prover: Prover, depth: int = 4, without: Set[Place] = frozenset(),
+    theorem: ProofContext, prover: BudgetedProver, depth: int = 4, without: Set[Place] = frozenset(),
     step: str = "", watch: Callable[[str], None] = lambda _: None,
-) -> Attempt:
+) -> SearchResult:
     """Search for a proof of the theorem. Its present proof is ignored, unless ``step`` is given.
 
     depth    how deep steps may nest; 0 for citations only.
@@ -115,16 +115,16 @@ def find_proof(
     facts = [f for f in citable_facts(theorem.context) if f.hypothesis.place not in without]
     at = step or theorem.id
     inferred = Inferred(theorem)
-    search = _Search(theorem, prover, depth + level_below(at) - 1, facts, at, watch, inferred)
-    obligation = next(o for o in obligations_of_draft(theorem, Open(), at) if o.omitted)
+    search = _ProofSearch(theorem, prover, depth + level_below(at) - 1, facts, at, watch, inferred)
+    obligation = next(o for o in obligations_of_draft(theorem, OpenLeaf(), at) if o.omitted)
     prover.kept = _MINIMISING * prover.budget
     try:
         search.solve(obligation, level_below(at))
         prover.kept = 0.0
         search.minimise()
     except KeyboardInterrupt:
-        return Attempt(search.best, interrupted=True)
-    return Attempt(without_unused_steps(search.draft, level_below(at)))
+        return SearchResult(search.best, interrupted=True)
+    return SearchResult(without_unused_steps(search.draft, level_below(at)))
 
 
 def _before_steps(obligation: Obligation) -> float:
@@ -143,18 +143,18 @@ def _before_steps(obligation: Obligation) -> float:
 
 
 @dataclass(slots=True)
-class _Search:
+class _ProofSearch:
     """``root`` is the id of the proved theorem or step; ``best`` is the draft with the most proved leaves."""
 
     theorem: ProofContext
-    prover: Prover
+    prover: BudgetedProver
     depth: int
     facts: Sequence[Citable]
     root: str
     watch: Callable[[str], None]
     inferred: Inferred
-    draft: Draft = field(default_factory=Open)
-    best: Draft = field(default_factory=Open)
+    draft: Draft = field(default_factory=OpenLeaf)
+    best: Draft = field(default_factory=OpenLeaf)
 
     def minimise(self) -> None:
         """Remove unused citations from each leaf while the budget lasts.
@@ -177,7 +177,7 @@ class _Search:
 
     def _sufficient(self, name: str, leaf: By) -> Sufficient | None:
         """What a leaf cites, as premises of its obligation; None if this is ambiguous or proves nothing."""
-        opened = replaced(self.draft, {name: Open()}, self.root)
+        opened = replaced(self.draft, {name: OpenLeaf()}, self.root)
         now, then = (
             [o for o in obligations_of_draft(self.theorem, d, self.root) if o.step == name]
             for d in (self.draft, opened)
@@ -201,8 +201,8 @@ class _Search:
         bare = replace(bare, omitted=False, hidden=(), around=(), backends=cited.backends)
         return Sufficient(bare, tuple(selection), effort, pragmas)
 
-    def _by(self, obligation: Obligation, found: Found) -> By:
-        return Problem(self.theorem, obligation, self.facts, self.prover).by(found)
+    def _by(self, obligation: Obligation, found: Premises) -> By:
+        return Subgoal(self.theorem, obligation, self.facts, self.prover).by(found)
 
     def solve(self, obligation: Obligation, level: int) -> bool:
         """Search for a proof of an open leaf and put it into the draft; returns whether it is complete."""
@@ -218,7 +218,7 @@ class _Search:
         if self._reduce(obligation.step, obligation, level) == 0:
             return True
         if part < 1 and obligation.step == self.root:
-            before, self.draft = self.draft, Open()
+            before, self.draft = self.draft, OpenLeaf()
             if self._cite(obligation, thorough=True):
                 return True
             self.draft = before
@@ -233,7 +233,7 @@ class _Search:
         """
         self.watch(obligation.step)
         leaf = dict(leaves(self.draft, self.root))[obligation.step]
-        if isinstance(leaf, Open) and leaf.tried:
+        if isinstance(leaf, OpenLeaf) and leaf.tried:
             return None
         try:
             found = cite(obligation, self.facts, self.prover, (), share, part, thorough)
@@ -258,7 +258,7 @@ class _Search:
         start, best = self.draft, self.draft
         fewest: int | None = None
         tried: list[Steps] = []
-        problem = Problem(self.theorem, obligation, self.facts, self.prover, level, self.inferred)
+        problem = Subgoal(self.theorem, obligation, self.facts, self.prover, level, self.inferred)
         for strategy in STRATEGIES if level <= self.depth else _ADDING:
             try:
                 for steps in strategy(problem):
@@ -325,7 +325,7 @@ class _Search:
     def _leave(self, obligation: Obligation, why: str, refuted: Refutation | None = None) -> bool:
         """Mark a leaf as open, with the reason; a leaf that was replaced by steps keeps them."""
         if dict(leaves(self.draft, self.root)).get(obligation.step) is not None:
-            self._put(obligation.step, Open(why, refuted=refuted))
+            self._put(obligation.step, OpenLeaf(why, refuted=refuted))
         return False
 
     def _put(self, step: str, proof: Draft) -> None:
@@ -336,4 +336,4 @@ class _Search:
         self.best = max(self.best, self.draft, key=lambda d: self._proved(d))
 
     def _proved(self, draft: Draft) -> int:
-        return sum(-1 if isinstance(leaf, Open) else 1 for _, leaf in leaves(draft, self.root))
+        return sum(-1 if isinstance(leaf, OpenLeaf) else 1 for _, leaf in leaves(draft, self.root))

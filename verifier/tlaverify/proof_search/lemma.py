@@ -11,7 +11,7 @@ from tlaverify.obligations.replace import replace_symbols
 
 
 @dataclass(frozen=True, slots=True)
-class Lemma:
+class HornClause:
     """A lemma: for all values of ``variables``, ``premises`` give ``conclusions``."""
 
     variables: frozenset[Symbol]
@@ -19,7 +19,7 @@ class Lemma:
     conclusions: tuple[Term, ...]
 
 
-def lemma_of(statement: Term | Sequent) -> Lemma | None:
+def lemma_of(statement: Term | Sequent) -> HornClause | None:
     """The theorem as a lemma; None if it declares operators or has a nested ASSUME/PROVE as an assumption."""
     variables: dict[Symbol, Term] = {}
     premises: list[Term] = []
@@ -51,4 +51,4 @@ def lemma_of(statement: Term | Sequent) -> Lemma | None:
                     premises.append(builtin("\\in", ref(b.symbol), b.domain))
             goal = goal.body
         else:
-            return Lemma(frozenset(bound), tuple(premises), tuple(conjuncts(goal)))
+            return HornClause(frozenset(bound), tuple(premises), tuple(conjuncts(goal)))

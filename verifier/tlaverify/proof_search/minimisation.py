@@ -12,8 +12,8 @@ from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, Obligation
 from tlaverify.kernel.term import Level, Symbol, is_builtin
 from tlaverify.obligations.replace import terms_of
-from tlaverify.proof_search.citations import Found, Sufficient
-from tlaverify.proof_search.prover import LEAST, Effort, OutOfBudget, Prover
+from tlaverify.proof_search.citations import Premises, Sufficient
+from tlaverify.proof_search.prover import LEAST, BudgetedProver, Effort, OutOfBudget
 from tlaverify.proof_search.shapes import terms_assumed
 from tlaverify.semantics.levels import level_of
 
@@ -32,12 +32,12 @@ class Minimiser:
     unused  the citations that earlier leaves did not need.
     """
 
-    def __init__(self, prover: Prover) -> None:
+    def __init__(self, prover: BudgetedProver) -> None:
         self._prover: Final = prover
         self.needed: Final[set[Addition]] = set()
         self.unused: Final[set[Addition]] = set()
 
-    def minimal(self, enough: Sufficient, share: float = SHARE) -> Found:
+    def minimal(self, enough: Sufficient, share: float = SHARE) -> Premises:
         """The citations that are needed, as far as this can be decided with a ``share`` of the budget."""
         less = replace(enough.effort, factor=max(LEAST, _LESS * enough.effort.factor))
         proved = _WithinBudget(self._prover, less, share * self._prover.budget)
@@ -86,7 +86,7 @@ def _assumed_actions(bare: Obligation, selection: Sequence[Addition]) -> set[Add
 class _WithinBudget:
     """Tells which obligations are proved; answers False for all that remain once ``work`` has been spent."""
 
-    def __init__(self, prover: Prover, effort: Effort, work: float) -> None:
+    def __init__(self, prover: BudgetedProver, effort: Effort, work: float) -> None:
         self._prover: Final = prover
         self._effort: Final = effort
         self._end: Final = prover.spent + work

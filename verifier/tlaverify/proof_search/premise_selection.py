@@ -32,7 +32,7 @@ from tlaverify.semantics.load import library_modules
 
 Selection: TypeAlias = tuple[Addition, ...]
 
-_FEW: Final = 4
+_SMALL_SELECTION: Final = 4
 _MANY: Final = 12
 """How many facts the small and the large selections cite."""
 
@@ -166,7 +166,7 @@ def selections(
     mentioned = _mentioned(close, obligation)
     if any(d.scope in library and d in mentioned for d in every):  # the encoding has axioms for some of them
         yield (*own, *(d for d in every if d.scope not in library or d not in mentioned), *assumed)
-    for chosen in (close[:_FEW], wide[:_FEW], wide, close):
+    for chosen in (close[:_SMALL_SELECTION], wide[:_SMALL_SELECTION], wide, close):
         cited = [f.hypothesis for f in chosen]
         mentioned = _mentioned(chosen, obligation)
         # theorems about a library operator only help while the operator itself is not expanded
@@ -176,7 +176,7 @@ def selections(
         whole: Selection = (*own, *own_or_new, *assumed, *cited)
         yield whole
         yield apart
-        if len(chosen) <= _FEW:
+        if len(chosen) <= _SMALL_SELECTION:
             closed = {*domains, *(d for d in mentioned if d.arity)}
             usual: Selection = (*own, *(d for d in every if d not in closed), *assumed, *cited)
             likely[:0] = (usual if domains else apart, whole)
@@ -185,7 +185,7 @@ def selections(
     if chosen_by:
         yield (*own, *plain, *assumed)
     if len(near) > 1:  # expanding an unused definition can hide that a fact equals the goal
-        for definition in near[:_FEW]:
+        for definition in near[:_SMALL_SELECTION]:
             yield (*own, definition)
     yield tuple(own)
 

@@ -12,22 +12,22 @@ from tlaverify.kernel.rewrite import conjuncts, substitute
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
 from tlaverify.kernel.term import Bind, Binder, Bound, Kind, Level, Symbol, Term, free_name, is_builtin, ref
 from tlaverify.obligations.generate import ProofContext
-from tlaverify.proof_search.citations import Found, Sufficient, cite
+from tlaverify.proof_search.citations import Premises, Sufficient, cite
 from tlaverify.proof_search.facts import Citable
 from tlaverify.proof_search.inferred import Inferred
 from tlaverify.proof_search.minimisation import SHARE, Minimiser
 from tlaverify.proof_search.premise_selection import helpful_steps, worth_expanding
-from tlaverify.proof_search.prover import BRIEF, QUICK, Effort, Prover
+from tlaverify.proof_search.prover import BRIEF, QUICK, BudgetedProver, Effort
 from tlaverify.proof_search.shapes import implication
-from tlaverify.proofs.draft import By, Draft, Open, Step, Steps
+from tlaverify.proofs.draft import By, Draft, OpenLeaf, Step, Steps
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.printing import Writer, called, show
 
-OPEN: Final = Open()
+OPEN: Final = OpenLeaf()
 
 
 @dataclass(frozen=True, slots=True)
-class Problem:
+class Subgoal:
     """An open leaf; ``obligation`` is marked as omitted.
 
     level     the level of the steps in its proof.
@@ -38,13 +38,13 @@ class Problem:
     theorem: ProofContext
     obligation: Obligation
     facts: Sequence[Citable]
-    prover: Prover
+    prover: BudgetedProver
     level: int = 1
     inferred: Inferred = field(default_factory=Inferred)
 
     def suffices(
         self, obligation: Obligation, offered: Sequence[Hypothesis] = (), share: float = 1.0
-    ) -> Found | None:
+    ) -> Premises | None:
         """Search for premises that prove an obligation that a strategy made; see ``cite``.
 
         If the share is small, unused premises are not removed here, but at the end of the whole search.
@@ -54,14 +54,14 @@ class Problem:
             return None
         return found.whole if share < SHARE and not offered else Minimiser(self.prover).minimal(found)
 
-    def by_theorem(self, goal: Term, theorem: Citable) -> Found | None:
+    def by_theorem(self, goal: Term, theorem: Citable) -> Premises | None:
         """Try to prove the goal from one theorem, in one query.  The theorem's operators are not expanded."""
         bare = replace(self.obligation, goal=goal, omitted=False, hidden=(), around=())
         near, far, _ = definitions_around(replace(bare, hypotheses=()))
         facts = (*(f.hypothesis for f in self.facts if f.assumed), theorem.hypothesis)
         definitions = tuple(d for d in worth_expanding((*near, *far)) if d not in theorem.symbols)
         proved = self.prover.prove(with_additions(bare, (*facts, *definitions)), BRIEF)
-        return None if proved is None else Found(facts, definitions)
+        return None if proved is None else Premises(facts, definitions)
 
     def needed(
         self, given: Sequence[Term], offered: Sequence[Term], goal: Term
@@ -78,7 +78,7 @@ class Problem:
     def implied(self, given: Sequence[Term], offered: Sequence[Term], goal: Term) -> Step:
         """The step ``given /\\ more => goal``; ``more`` is the needed part of ``offered``, or all of it."""
         found = self.needed(given, offered, goal)
-        more, proof = (tuple(offered), Open(tried=True)) if found is None else found
+        more, proof = (tuple(offered), OpenLeaf(tried=True)) if found is None else found
         formula = implication((*more, *given), goal)
         return replace(self.step("", formula, proof), given=more, formula=formula)
 
@@ -132,7 +132,7 @@ class Problem:
             obligation, goal=goal, hypotheses=(*rigid, *facts), level=Level.ACTION, hidden=(), around=(),
         )
 
-    def by(self, found: Found) -> By:
+    def by(self, found: Premises) -> By:
         """The BY with these premises: steps first, then theorems in the order of the module."""
         names = {f.hypothesis: f.name for f in self.facts}
         order = {f.name: n for n, f in enumerate(self.facts, 1)}
@@ -173,7 +173,7 @@ class Problem:
         return declared or (names is not None and names.means(name))
 
 
-Strategy: TypeAlias = Callable[[Problem], Iterator[Steps]]
+Strategy: TypeAlias = Callable[[Subgoal], Iterator[Steps]]
 """Yields proofs that reduce the goal to open leaves, the most promising first."""
 
 
@@ -185,4 +185,4 @@ def numbered(steps: Sequence[Step]) -> list[Step]:
 
 def closed(*steps: Step) -> Steps:
     """The steps followed by an open QED."""
-    return Steps((*steps, Step("", "QED", Open())))
+    return Steps((*steps, Step("", "QED", OpenLeaf())))

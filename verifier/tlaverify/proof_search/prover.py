@@ -62,7 +62,7 @@ _TEMPORAL: Final = Effort("probe", LEAST, ("uninterpreted",))
 """For what the temporal decision procedure proves: solvers would not help."""
 
 
-class Prover:
+class BudgetedProver:
     """Proves obligations within one budget.
 
     budget  nominal seconds of solver work for all queries together; ``spent`` is what they have used.

@@ -31,7 +31,7 @@ Definitions = Mapping[Symbol, Definition]
 
 
 @dataclass(frozen=True, slots=True)
-class Claim:
+class TemporalGoal:
     """A goal such as ``Spec => []P``, taken apart.
 
     assumed  the premises as they are written in the goal.
@@ -56,7 +56,7 @@ class Claim:
         return tuple(t for t in inner if is_builtin(t, "[]_"))
 
 
-def claim_of(goal: Term, hypotheses: Sequence[Term], definitions: Definitions) -> Claim:
+def claim_of(goal: Term, hypotheses: Sequence[Term], definitions: Definitions) -> TemporalGoal:
     """Take the goal of ``hypotheses |- goal`` apart."""
     given, conclusion = _premises(goal, definitions)
     always: list[Term] = []
@@ -68,7 +68,7 @@ def claim_of(goal: Term, hypotheses: Sequence[Term], definitions: Definitions) -
         else:
             other.append(part)
     parts = dict.fromkeys(p for g in (*hypotheses, *given) for p in temporal_parts(g, definitions))
-    return Claim(given, tuple(parts), tuple(always), tuple(other))
+    return TemporalGoal(given, tuple(parts), tuple(always), tuple(other))
 
 
 def _premises(goal: Term, definitions: Definitions) -> tuple[tuple[Term, ...], Term]:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from tlaverify.proofs.draft import By, Draft, Open, Step, Steps, leaves
+from tlaverify.proofs.draft import By, Draft, OpenLeaf, Step, Steps, leaves
 
 
 def without_unused_steps(draft: Draft, level: int) -> Draft:
@@ -16,7 +16,7 @@ def without_unused_steps(draft: Draft, level: int) -> Draft:
     if not isinstance(draft, Steps):
         return draft
     steps = [replace(s, proof=s.proof and without_unused_steps(s.proof, level + 1)) for s in draft.steps]
-    if any(isinstance(leaf, Open) for _, leaf in leaves(draft, "")):
+    if any(isinstance(leaf, OpenLeaf) for _, leaf in leaves(draft, "")):
         return Steps(tuple(steps))
     kept: list[Step] = []
     cited: set[str] = set()

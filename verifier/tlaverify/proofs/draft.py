@@ -22,7 +22,7 @@ class By:
 
 
 @dataclass(frozen=True, slots=True)
-class Open:
+class OpenLeaf:
     """A leaf without a proof; ``why`` is printed as a comment beside it.
 
     tried    a search for citations has already failed.
@@ -63,14 +63,14 @@ class Steps:
     steps: tuple[Step, ...]
 
 
-Draft: TypeAlias = By | Open | Steps
+Draft: TypeAlias = By | OpenLeaf | Steps
 OBVIOUS: Final = By()
 
 
 def lines(draft: Draft, level: int = 1, indent: int = 0) -> list[str]:
     """The proof as lines of TLA+, with steps at ``level``; ``indent`` is the column of what it proves."""
     pad = " " * indent
-    if isinstance(draft, Open):
+    if isinstance(draft, OpenLeaf):
         return [f"{pad}  OMITTED" + (f" \\* {draft.why}" if draft.why else "")]
     if isinstance(draft, By):
         return [f"{pad}  {line}" for line in _by(draft, _WIDTH - indent - 2)]
@@ -119,7 +119,7 @@ def level_below(step: str) -> int:
     return 1 + int(last[1 : last.index(">")]) if last.startswith("<") else 1
 
 
-def leaves(draft: Draft, step: str) -> Iterator[tuple[str, By | Open]]:
+def leaves(draft: Draft, step: str) -> Iterator[tuple[str, By | OpenLeaf]]:
     """Each leaf proof with the id of the step that it proves; ``step`` is the id of what ``draft`` proves."""
     if not isinstance(draft, Steps):
         yield step, draft
@@ -159,7 +159,7 @@ def size(draft: Draft) -> int:
     """The number of steps and citations, as a measure of how long the proof is to read."""
     if isinstance(draft, By):
         return 1 + len(draft.facts) + len(draft.definitions)
-    if isinstance(draft, Open):
+    if isinstance(draft, OpenLeaf):
         return 1
     return sum(1 + (0 if s.proof is None else size(s.proof)) for s in draft.steps)
 

@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING
 
 from tlaverify.report.failures import failures
-from tlaverify.report.proof_graph import ProofGraph
+from tlaverify.report.proof_graph import LemmaDiagram
 from tlaverify.report.transcript import Transcript
 
 if TYPE_CHECKING:
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 def document(
     name: str, run: Transcript, sequents: Callable[[], Mapping[str, str]] = dict,
-    graph: ProofGraph | None = None, picture: Picture | None = None,
+    graph: LemmaDiagram | None = None, picture: Picture | None = None,
 ) -> str:
     """The run as one document, without a final newline.
 

@@ -27,7 +27,7 @@ class Need:
 
 
 @dataclass(frozen=True, slots=True)
-class ProofGraph:
+class LemmaDiagram:
     """parts  first the property; each lemma comes after the first part that needs it."""
 
     parts: tuple[Part, ...]

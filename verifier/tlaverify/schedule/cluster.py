@@ -19,7 +19,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from tlaverify.schedule.identity import versions
-from tlaverify.schedule.node import Refused, prove_here, versions_here
+from tlaverify.schedule.node import VersionMismatch, prove_here, versions_here
 from tlaverify.schedule.tools import Plan
 from tlaverify.solvers.pool import Death, Job
 
@@ -31,7 +31,7 @@ _LOOK: Final = 0.5
 _IN_FLIGHT: Final = 2
 """Tasks queued for each thread of the cluster, so that no thread is idle."""
 
-_MOST_REFUSALS: Final = 3
+_MAX_REFUSALS: Final = 3
 
 
 class ClusterProblem(ValueError):
@@ -158,10 +158,10 @@ class ClusterPool:
             self.restarts += 1
             return not (job.died(Death.CRASH, "was lost with its machine") and self._send(job))
         reply = future.result()
-        if not isinstance(reply, Refused):
+        if not isinstance(reply, VersionMismatch):
             job.finished(pickle.loads(reply))
             return True
-        if flight.refusals >= _MOST_REFUSALS:
+        if flight.refusals >= _MAX_REFUSALS:
             job.failed(f"the cluster's workers have other versions: {_difference(reply.versions)}", "")
             return True
         fit = self._matching_workers(strict=False)

@@ -28,7 +28,7 @@ HINT: Final = "hint"
 """The name of the attempts."""
 
 _ENCODING: Final = "typed-def"
-_MOST: Final = 0.1
+_HINT_BUDGET_S: Final = 0.1
 """Nominal seconds for a query with a hint."""
 
 
@@ -117,7 +117,7 @@ class Hinting:
         except NotApplicable:
             return None
         seconds = time.process_time() - started
-        return self._concluded(step, queries, min(step.budget, _MOST), seconds)
+        return self._concluded(step, queries, min(step.budget, _HINT_BUDGET_S), seconds)
 
     def _learned(self, step: Pass) -> Hinted | None:
         """A proof from all hypotheses that tells which of them it needs.

@@ -36,7 +36,7 @@ from tlaverify.schedule.result import Attempt, Result, result_for
 from tlaverify.schedule.sqlite_cache import SqliteCache
 from tlaverify.semantics.files import Files, state_of
 
-_MOST_FIGURES: Final = 20_000
+_MAX_FIGURES: Final = 20_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -130,7 +130,7 @@ class ModuleCache:
     def keep_seconds(self, path: Path, took: Mapping[str, float]) -> None:
         """Store the times of these obligations; the stored times of the module's other obligations stay."""
         known = {name: seconds for name, seconds in self.seconds(path).items() if name not in took}
-        text = json.dumps(dict([*known.items(), *took.items()][-_MOST_FIGURES:]))
+        text = json.dumps(dict([*known.items(), *took.items()][-_MAX_FIGURES:]))
         self._cache.put_document(_seconds_key(path), text)
 
     def keep_verdicts(
@@ -151,7 +151,7 @@ class ModuleCache:
             if plain is not None:
                 stored[obligation.id] = plain
         self._read.pop(key, None)
-        self._cache.put_document(key, json.dumps(dict([*stored.items()][-_MOST_FIGURES:])))
+        self._cache.put_document(key, json.dumps(dict([*stored.items()][-_MAX_FIGURES:])))
 
     def verdicts(self, path: Path, obligations: Iterable[Obligation]) -> dict[str, Verdict]:
         """The stored verdicts of those obligations whose statement has not changed since, by id.
@@ -223,7 +223,7 @@ class ModuleCache:
         key = _memory_key(identity, what, path)
         stored = self._verdicts(key) | {obligation_digest(o): value for o, value in values}
         self._read.pop(key, None)
-        self._cache.put_document(key, json.dumps(dict([*stored.items()][-_MOST_FIGURES:])))
+        self._cache.put_document(key, json.dumps(dict([*stored.items()][-_MAX_FIGURES:])))
 
     def results(self, path: Path, obligations: Iterable[Obligation]) -> dict[str, Result]:
         """The results, by id, of the obligations that an earlier run proved or failed to prove."""

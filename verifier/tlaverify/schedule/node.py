@@ -10,18 +10,18 @@ from dataclasses import dataclass
 from typing import Final, cast
 
 from tlaverify.schedule.identity import versions
-from tlaverify.schedule.run import run_one
+from tlaverify.schedule.job import run_one
 from tlaverify.schedule.task import Task
 from tlaverify.schedule.tools import Plan
 from tlaverify.schedule.wire import Receiver, pickled
-from tlaverify.schedule.worker_pool import RUNNER
+from tlaverify.schedule.workers import RUNNER
 from tlaverify.solvers.pool import Pool
 
 Versions = tuple[tuple[str, str], ...]
 
 
 @dataclass(frozen=True, slots=True)
-class Refused:
+class VersionMismatch:
     """The reply of a machine that has other versions and therefore did not run the task."""
 
     versions: Versions
@@ -37,14 +37,14 @@ def versions_here() -> Versions:
     return versions()
 
 
-def prove_here(settings: bytes, message: bytes, expected: Versions) -> bytes | Refused:
+def prove_here(settings: bytes, message: bytes, expected: Versions) -> bytes | VersionMismatch:
     """Prove the obligation of a Task as a local worker would.  Returns a pickled Report, or Refused.
 
     settings  the pickled Plan.
     message   the pickled Task, with all definitions.
     """
     if versions() != expected:
-        return Refused(versions())
+        return VersionMismatch(versions())
     task = cast(Task, pickle.loads(message))
     obligation = Receiver().unpack(task.message)
     pool = _pool_for(settings)

@@ -19,7 +19,7 @@ from tlaverify.semantics.printing import show
 from tlaverify.systems.actions import disjuncts
 from tlaverify.systems.opened import opened
 
-_MOST: Final = 16
+_MAX_CASES: Final = 16
 """The largest number of cases that are tried."""
 _LONGEST: Final = 40
 _STUTTERING: Final = "stuttering"
@@ -58,7 +58,7 @@ def _uncited(
 
 def _try_cases(cases: _Cases, proved: Callable[[Obligation], bool]) -> Parts:
     """Try each case.  Of several cases with one name, all must hold."""
-    if not 1 < len(cases) <= _MOST:
+    if not 1 < len(cases) <= _MAX_CASES:
         return Parts((), ())
     holds: dict[str, bool] = {}
     for name, case in cases:

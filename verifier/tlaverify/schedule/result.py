@@ -35,7 +35,7 @@ class Attempt:
 
 
 @dataclass(frozen=True, slots=True)
-class Span:
+class WorkerSpan:
     """Which worker handled an obligation, and when, in wall seconds from the start of the run.
 
     For reports only; no verdict depends on it.
@@ -106,7 +106,7 @@ class Result:
     rests_on: tuple[Cited, ...] = ()
     encode_seconds: float = 0.0
     solver_seconds: float = 0.0
-    span: Span | None = None
+    span: WorkerSpan | None = None
     confirmation: Confirmation | None = None
     parts: tuple[Parts, ...] = ()
     work: float = 0.0
@@ -123,7 +123,7 @@ class Result:
 
 def result_for(
     obligation: Obligation, verdict: Verdict, attempts: tuple[Attempt, ...] = (),
-    encode_seconds: float = 0.0, solver_seconds: float = 0.0, span: Span | None = None,
+    encode_seconds: float = 0.0, solver_seconds: float = 0.0, span: WorkerSpan | None = None,
     parts: tuple[Parts, ...] = (), work: float = 0.0, hint: str = "",
 ) -> Result:
     """The result of ``obligation``; an Error if the verdict proves another obligation."""

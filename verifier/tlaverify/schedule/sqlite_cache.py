@@ -27,8 +27,8 @@ FORMAT: Final = 1
 
 _APPLICATION: Final = 0x544C4156  # "TLAV", where file(1) looks for it
 _BUSY_SECONDS: Final = 5.0
-_MOST_ROWS: Final = {"outcome": 300_000, "document": 2_000, "hint": 100_000}
-_MOST_TROUBLES: Final = 20
+_MAX_ROWS: Final = {"outcome": 300_000, "document": 2_000, "hint": 100_000}
+_MAX_TROUBLES: Final = 20
 _LEAST_BYTES: Final = 512
 _TRIES: Final = 10
 _PAUSE: Final = 0.05
@@ -145,12 +145,12 @@ class SqliteCache:
         if self._troubles == 1:
             self.warnings.append(f"cache: {problem}")
         if isinstance(problem, sqlite3.DatabaseError) and not isinstance(problem, sqlite3.OperationalError):
-            self._troubles = _MOST_TROUBLES  # damaged: the next run's open() starts a new generation
-        if self._troubles >= _MOST_TROUBLES:
+            self._troubles = _MAX_TROUBLES  # damaged: the next run's open() starts a new generation
+        if self._troubles >= _MAX_TROUBLES:
             self.close()
 
     def _opened(self) -> sqlite3.Connection | None:
-        if self._connection is None and self._troubles < _MOST_TROUBLES:
+        if self._connection is None and self._troubles < _MAX_TROUBLES:
             self._connect(thorough=False)
         return self._connection
 
@@ -159,7 +159,7 @@ class SqliteCache:
             self.folder.mkdir(parents=True, exist_ok=True)
             newest = max(self._generations(), default=0) or 1
         except OSError as problem:
-            self._troubles = _MOST_TROUBLES
+            self._troubles = _MAX_TROUBLES
             self.warnings.append(f"cache: not used: {problem}")
             return
         for generation in (newest, newest + 1):
@@ -170,12 +170,12 @@ class SqliteCache:
                 if thorough or generation == newest:
                     self.warnings.append(f"cache: {path.name} is {problem}: starting afresh")
             except (sqlite3.Error, OSError) as problem:
-                self._troubles = _MOST_TROUBLES
+                self._troubles = _MAX_TROUBLES
                 self.warnings.append(f"cache: not used: {problem}")
                 return
             else:
                 return
-        self._troubles = _MOST_TROUBLES
+        self._troubles = _MAX_TROUBLES
 
     def _path(self, generation: int) -> Path:
         return self.folder / f"outcomes-{generation}.sqlite"
@@ -190,7 +190,7 @@ class SqliteCache:
             connection = self._opened()
             if connection is None:
                 return
-            for table, most in _MOST_ROWS.items():
+            for table, most in _MAX_ROWS.items():
                 (newest,) = connection.execute(f"SELECT max(rowid) FROM {table}").fetchone()
                 if newest is not None and newest > most:
                     connection.execute(f"DELETE FROM {table} WHERE rowid <= ?", (newest - most,))

@@ -38,7 +38,7 @@ from tlaverify.schedule.hinted import HINT, Hinted, Hinting
 from tlaverify.schedule.portfolio import Pass
 from tlaverify.schedule.result import Attempt, Parts
 from tlaverify.schedule.tools import Plan, Tools
-from tlaverify.schedule.wire import Message, Receiver
+from tlaverify.schedule.wire import PackedObligation, Receiver
 from tlaverify.schedule.words import only_now, summary, taken_for_fairness
 from tlaverify.solvers.driver import Driver, OptionValue
 from tlaverify.solvers.remote import Contexts, Line
@@ -65,7 +65,7 @@ class Task:
     plan    the settings for this obligation; None: the worker's own.
     """
 
-    message: Message
+    message: PackedObligation
     prior: tuple[Attempt, ...] = ()
     plan: Plan | None = None
 

@@ -33,7 +33,7 @@ _Layers = tuple[tuple[int, tuple[int, ...] | None], ...]
 
 
 @dataclass(frozen=True, slots=True)
-class Message:
+class PackedObligation:
     """An obligation without its definitions, and the data from which the worker restores them.
 
     restart    the worker must first forget everything it has received.
@@ -96,7 +96,7 @@ class Sender:
         self._next = 0
         self._sent: dict[int, _Sent] = {}
 
-    def pack(self, obligation: Obligation, worker: int) -> Message:
+    def pack(self, obligation: Obligation, worker: int) -> PackedObligation:
         """``obligation`` as a message for a worker.  The message must be sent, or ``forget`` called."""
         entry = self._scope(obligation.definitions)
         scope = entry.number
@@ -117,15 +117,15 @@ class Sender:
             if len(sent.scopes) > KEPT:
                 dropped = sent.scopes.popitem(last=False)[0]
         bare, visible, others = _split(obligation, entry.layers)
-        return Message(bare, restart, fresh, scope, layers, dropped, visible, others)
+        return PackedObligation(bare, restart, fresh, scope, layers, dropped, visible, others)
 
-    def pack_alone(self, obligation: Obligation) -> Message:
+    def pack_alone(self, obligation: Obligation) -> PackedObligation:
         """``obligation`` as a message for an unknown worker: it contains all definitions."""
         definitions = obligation.definitions
         whole = _Layer(0, definitions, tuple(range(len(definitions))), _places(definitions))
         bare, visible, others = _split(obligation, (whole,))
         entries = tuple(definitions.items())
-        return Message(bare, True, entries, 0, ((0, whole.members),), -1, visible, others)
+        return PackedObligation(bare, True, entries, 0, ((0, whole.members),), -1, visible, others)
 
     def forget(self, worker: int) -> None:
         """Forget what worker number ``worker`` has: it has died, or did not receive the last message."""
@@ -206,7 +206,7 @@ class Receiver:
         self._entries: list[tuple[Symbol, Definition]] = []
         self._scopes: dict[int, _Received] = {}
 
-    def unpack(self, message: Message) -> Obligation:
+    def unpack(self, message: PackedObligation) -> Obligation:
         """Restore the obligation.  The theorems and steps among its ``unused`` facts are missing."""
         if message.restart:
             self._entries.clear()

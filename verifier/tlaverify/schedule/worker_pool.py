@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterable, Iterator
 from functools import cached_property
 from importlib import import_module
-from typing import TYPE_CHECKING, Final, Protocol
+from typing import TYPE_CHECKING, Final
+
+from tlaverify.schedule.workers import RUNNER, Workers
 
 if TYPE_CHECKING:  # not imported at run time: not needed if the cache has all results
     from tlaverify.schedule.cache import Cache
@@ -14,10 +15,8 @@ if TYPE_CHECKING:  # not imported at run time: not needed if the cache has all r
     from tlaverify.schedule.options import Options
     from tlaverify.schedule.tools import Plan
     from tlaverify.solvers.dialogue import Context
-    from tlaverify.solvers.pool import Job, Pool
+    from tlaverify.solvers.pool import Pool
     from tlaverify.solvers.remote import Remote
-
-RUNNER: Final = "tlaverify.schedule.task:make_runner"
 
 _SHARED: Final = (
     "tlaverify.schedule.task", "tlaverify.encodings.encode", "tlaverify.obligations.generate",
@@ -26,16 +25,6 @@ _SHARED: Final = (
 
 _AHEAD: Final = 8
 """The largest number of workers to start before the number of obligations is known."""
-
-
-class Workers(Protocol):
-    """Something that runs jobs: processes on this machine (``solvers.pool.Pool``) or a cluster."""
-
-    restarts: int
-
-    def run(self, jobs: Iterable[Job]) -> Iterator[Job]: ...
-
-    def close(self) -> None: ...
 
 
 class WorkerPool:

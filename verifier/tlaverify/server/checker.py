@@ -16,15 +16,15 @@ from typing import Final
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.obligations.step_outline import StepOutline
+from tlaverify.schedule.job import CANCELLED
 from tlaverify.schedule.module_cache import LastVerdict, ModuleCache
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.result import Result
-from tlaverify.schedule.run import CANCELLED
 from tlaverify.schedule.sqlite_cache import SqliteCache
 from tlaverify.server.checks import Run, hints_for
 from tlaverify.server.glance import first_state
 from tlaverify.server.grounds import Contradictions, find_contradictions
-from tlaverify.server.reading import Reader, Reading, keep_whole, whole_module
+from tlaverify.server.reading import Reader, ReadText, keep_whole, whole_module
 from tlaverify.server.results import RememberingProver, Results
 from tlaverify.server.state import Known, ModuleState, States
 from tlaverify.session.prove import Cancellation, Prover
@@ -46,7 +46,7 @@ class _Document:
     text: str
     version: int
     due: bool = True
-    reading: Reading | None = None
+    reading: ReadText | None = None
     first: ModuleState | None = None
     states: States = field(default_factory=States)
 
@@ -200,7 +200,7 @@ class Checker:
             document = self._documents.get(path)
             return None if document is None else document.first
 
-    def _state(self, states: States, reading: Reading) -> ModuleState:
+    def _state(self, states: States, reading: ReadText) -> ModuleState:
         running = {} if self._run is None or self._run.token.cancelled else self._run.tokens
         results = self._known
         known = Known(results.results, running, results.missing, results.lemmas, results.absurd)
@@ -339,7 +339,7 @@ class Checker:
         self._next = run, task
         self._changed.notify_all()
 
-    def _is_known(self, digest: str, obligation: Obligation, reading: Reading) -> bool:
+    def _is_known(self, digest: str, obligation: Obligation, reading: ReadText) -> bool:
         """Whether the obligation needs no check."""
         first, _ = reading.renamed.get(digest, (digest, obligation))
         known = self._known.results.get(digest) or self._known.results.get(first)
@@ -395,7 +395,7 @@ class Checker:
 
     def _end(
         self, prover: Prover, path: Path, token: Cancellation, results: Sequence[Result]
-    ) -> tuple[Reading | None, tuple[Path, ...]]:
+    ) -> tuple[ReadText | None, tuple[Path, ...]]:
         """Check whether the theorems' presuppositions are consistent, and save the module's state.
 
         results  the new results.

@@ -10,10 +10,10 @@ from typing import Final
 from tlaverify.explain.citations.missing import Missing, first_hints
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.obligations.generate import ProofContext
+from tlaverify.schedule.job import Goal
 from tlaverify.schedule.portfolio import probing
-from tlaverify.schedule.run import Goal
 from tlaverify.server.fixes import with_citations
-from tlaverify.server.reading import Reading, whole_module
+from tlaverify.server.reading import ReadText, whole_module
 from tlaverify.session.project import Project
 from tlaverify.session.prove import Cancellation, Prover
 from tlaverify.session.standing import Standing
@@ -41,7 +41,7 @@ class Run:
 
 
 def hints_for(
-    failed: Sequence[tuple[str, Obligation]], reading: Reading, roots: Sequence[Path], prover: Prover
+    failed: Sequence[tuple[str, Obligation]], reading: ReadText, roots: Sequence[Path], prover: Prover
 ) -> dict[str, Missing]:
     """The missing citations of failed obligations, by digest; empty if many have failed.
 

@@ -31,7 +31,7 @@ _LOOK: Final = 0.1
 
 
 @dataclass(frozen=True, slots=True)
-class Question:
+class InvariantRequest:
     """What to find an invariant for.
 
     name     a theorem ``Spec => []P`` if ``claimed`` is set; else a state predicate that some step does not
@@ -61,7 +61,7 @@ class Surroundings:
     lemmas: Callable[[Sequence[str], Sequence[str]], None] = field(default=lambda digests, lemmas: None)
 
 
-def question_at(state: ModuleState, theorem: ProofContext, step: StepState) -> Question | None:
+def question_at(state: ModuleState, theorem: ProofContext, step: StepState) -> InvariantRequest | None:
     """The question for an unproved theorem ``Spec => []P``, or for a step that fails to prove that an
     invariant is preserved."""
     unit = theorem.unit
@@ -76,13 +76,13 @@ def question_at(state: ModuleState, theorem: ProofContext, step: StepState) -> Q
     if read_claim(theorem.module, unit) is not None:
         missing = whole.status in (Status.MISSING, Status.OMITTED) and not whole.children
         if missing or kept:
-            return Question(unit, unit.id, True, tuple(digest for _, digest in kept))
+            return InvariantRequest(unit, unit.id, True, tuple(digest for _, digest in kept))
         return None
     here = [*_kept(step)]
     if not here:
         return None
     name = here[0][0]
-    return Question(unit, name, False, tuple(digest for n, digest in kept if n == name))
+    return InvariantRequest(unit, name, False, tuple(digest for n, digest in kept if n == name))
 
 
 def _kept(step: StepState) -> Iterator[tuple[str, str]]:
@@ -105,7 +105,7 @@ def _invariant(goal: Term) -> str:
     return inner.op.name if isinstance(inner, Apply) and named else ""
 
 
-def found_invariant(state: ModuleState, question: Question, around: Surroundings) -> Proposal:
+def found_invariant(state: ModuleState, question: InvariantRequest, around: Surroundings) -> Proposal:
     """A proposal that adds an inductive invariant and its checked proof to the module."""
 
     def work(prover: Prover, token: Cancellation, told: Callable[[str], None]) -> str:

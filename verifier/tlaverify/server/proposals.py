@@ -12,13 +12,12 @@ from tlaverify.proof_search.decompose import decompositions
 from tlaverify.proof_search.facts import citable_facts
 from tlaverify.proof_search.find import find_proof
 from tlaverify.proof_search.minimisation import Minimiser
-from tlaverify.proof_search.problem import Problem
-from tlaverify.proof_search.prover import OutOfBudget
-from tlaverify.proof_search.prover import Prover as Searcher
-from tlaverify.proofs.draft import Draft, Open, level_below, replaced
+from tlaverify.proof_search.problem import Subgoal
+from tlaverify.proof_search.prover import BudgetedProver, OutOfBudget
+from tlaverify.proofs.draft import Draft, OpenLeaf, level_below, replaced
 from tlaverify.proofs.elaborate import obligations_of_draft
 from tlaverify.proofs.write import node_of, with_proof
-from tlaverify.schedule.run import Goal
+from tlaverify.schedule.job import Goal
 from tlaverify.semantics.program import TheoremUnit
 from tlaverify.server.state import ModuleState
 from tlaverify.session.contexts import grounds_of_proof
@@ -83,11 +82,11 @@ def decomposed(state: ModuleState, theorem: ProofContext, step: str, title: str)
 
     def work(prover: Prover, token: Cancellation, told: Callable[[str], None]) -> str:
         searcher, facts = _searcher(prover), citable_facts(theorem.context)
-        obligation = next(o for o in obligations_of_draft(theorem, Open(), step) if o.omitted)
+        obligation = next(o for o in obligations_of_draft(theorem, OpenLeaf(), step) if o.omitted)
         way = next((d for d in decompositions(obligation) if d.title == title), None)
         if way is None:
             raise NothingFound("the step has changed in the meantime")
-        problem = Problem(theorem, obligation, facts, searcher, level_below(step))
+        problem = Subgoal(theorem, obligation, facts, searcher, level_below(step))
         draft: Draft = way.steps(problem)
         try:
             for part in obligations_of_draft(theorem, draft, step):
@@ -103,8 +102,8 @@ def decomposed(state: ModuleState, theorem: ProofContext, step: str, title: str)
     return Proposal(title, work)
 
 
-def _searcher(prover: Prover) -> Searcher:
-    return Searcher(prover.options, prover.pool, _SECONDS * prover.options.budget, prover.cache)
+def _searcher(prover: Prover) -> BudgetedProver:
+    return BudgetedProver(prover.options, prover.pool, _SECONDS * prover.options.budget, prover.cache)
 
 
 def _prove_leaves(prover: Prover, theorem: ProofContext, step: str, draft: Draft) -> bool:

@@ -33,7 +33,7 @@ _OFTEN: Final = (
 
 
 @dataclass(frozen=True, slots=True)
-class Reading:
+class ReadText:
     """A text that was read.
 
     cited    the state of the other modules' theorems on which its own theorems depend.
@@ -58,7 +58,7 @@ class Reader:
         self._cache: Final = cache
         self._workspace: Final = Workspace()
         self._ahead = list(_OFTEN)
-        self._last: Final[dict[Path, Reading]] = {}
+        self._last: Final[dict[Path, ReadText]] = {}
         self._stale = False
 
     def prepare(self) -> bool:
@@ -96,7 +96,7 @@ class Reader:
         """The theorems of a module from its text alone."""
         return self._workspace.outline(path, text)
 
-    def read(self, texts: Mapping[Path, tuple[str, int]], roots: tuple[Path, ...]) -> dict[Path, Reading]:
+    def read(self, texts: Mapping[Path, tuple[str, int]], roots: tuple[Path, ...]) -> dict[Path, ReadText]:
         """Read all open modules; ``texts`` has their texts with the editor's version numbers.
 
         This also generates their obligations, so that later requests need not wait for them.
@@ -109,12 +109,12 @@ class Reader:
                 _ = theorem.digests
             last = self._last.get(path)
             if last is None:
-                self._last[path] = Reading(text, version, snapshot, self._cited(snapshot, roots), {})
+                self._last[path] = ReadText(text, version, snapshot, self._cited(snapshot, roots), {})
                 continue
             same = last.snapshot is snapshot
             cited = last.cited if same and not self._stale else self._cited(snapshot, roots)
             others = last.renamed if same else renamed(last.snapshot, last.renamed, snapshot)
-            self._last[path] = Reading(text, version, snapshot, cited, others)
+            self._last[path] = ReadText(text, version, snapshot, cited, others)
         self._stale = False
         return dict(self._last)
 

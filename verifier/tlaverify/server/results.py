@@ -10,9 +10,9 @@ from tlaverify.explain.citations.missing import Missing
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Proved
 from tlaverify.schedule.cache import Cache
+from tlaverify.schedule.job import Goal
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.result import Result
-from tlaverify.schedule.run import Goal
 from tlaverify.server.grounds import Contradictions
 from tlaverify.session.prove import Prover
 from tlaverify.session.snapshot import Snapshot

@@ -21,8 +21,8 @@ from tlaverify.schedule.worker_pool import WorkerPool
 if TYPE_CHECKING:
     from tlaverify.kernel.sequent import Obligation
     from tlaverify.schedule.cache import Cache
+    from tlaverify.schedule.job import Goal
     from tlaverify.schedule.result import Result
-    from tlaverify.schedule.run import Goal
 
 __all__ = ["Cancellation", "Prover"]
 
@@ -63,7 +63,7 @@ class Prover:
 
     def proved(self, obligations: Iterable[Obligation], options: Options | None = None) -> list[bool]:
         """Whether each obligation is proved, in the order given."""
-        from tlaverify.schedule.run import Goal
+        from tlaverify.schedule.job import Goal
 
         results = dict(self.results((Goal(o) for o in obligations), options))
         return [results[number].proved for number in range(len(results))]

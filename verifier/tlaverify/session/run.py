@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Final
 from tlaverify.audit.dependencies import DependencyGraph
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.schedule.options import Options
-from tlaverify.schedule.result import Result, Span, result_for
+from tlaverify.schedule.result import Result, WorkerSpan, result_for
 from tlaverify.schedule.worker_pool import WorkerPool
 from tlaverify.session.caching import Caches, disagreements, recheck_modules
 from tlaverify.session.contexts import CODES, with_grounds
@@ -165,7 +165,7 @@ def _later(result: Result, seconds: float) -> Result:
     span = result.span
     if span is None:
         return result
-    return replace(result, span=Span(span.worker, span.began + seconds, span.ended + seconds))
+    return replace(result, span=WorkerSpan(span.worker, span.began + seconds, span.ended + seconds))
 
 
 def _with_results(

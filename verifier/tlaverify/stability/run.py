@@ -9,9 +9,10 @@ from typing import Final, cast
 
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Error, Omitted, Unknown, Verdict
+from tlaverify.schedule.job import MAX_DEATHS
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.result import Attempt
-from tlaverify.schedule.run import MOST_DEATHS, at_once
+from tlaverify.schedule.run import at_once
 from tlaverify.schedule.task import Finished, Report, Started
 from tlaverify.schedule.tools import Plan, plan_of
 from tlaverify.schedule.wire import Sender, pickled
@@ -180,7 +181,7 @@ class _TrialJob:
         if self._current is not None:
             self._prior.append(ended(self._current, how, detail))
             self._current = None
-        if self._deaths >= MOST_DEATHS:
+        if self._deaths >= MAX_DEATHS:
             verdict = Unknown(f"the worker did not survive it: {death(how, detail)[1]}")
             self._settle(trial_of(self._left[0], Report(verdict, tuple(self._prior), 0.0)))
         return bool(self._left)

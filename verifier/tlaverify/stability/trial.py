@@ -19,7 +19,7 @@ from tlaverify.kernel.verdict import Answer, Error, Outcome, Proved, Query, Unkn
 from tlaverify.schedule.result import Attempt
 from tlaverify.schedule.task import ENCODER_GUARD, PortfolioRun, Report
 from tlaverify.schedule.tools import Plan, Tools
-from tlaverify.schedule.wire import Message, Receiver
+from tlaverify.schedule.wire import PackedObligation, Receiver
 from tlaverify.solvers.worker import Progress
 from tlaverify.stability.mutants import rename_symbols, shuffle_assertions
 
@@ -84,7 +84,7 @@ class Trial:
 class TrialTask:
     """An obligation and its variants; ``prior`` are the completed attempts at the first variant."""
 
-    message: Message
+    message: PackedObligation
     variants: tuple[Variant, ...]
     prior: tuple[Attempt, ...] = ()
 

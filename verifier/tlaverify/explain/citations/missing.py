@@ -34,7 +34,7 @@ _ROUNDS: Final = 4
 QUICK: Final = Options(portfolio="probe")
 """The options for one query.  Most additions that help are found at once, and most others fail at once."""
 
-_MOST: Final = 60
+_MAX_CANDIDATES: Final = 60
 _CHUNK: Final = 12
 
 
@@ -92,8 +92,10 @@ def missing_citations(obligation: Obligation, proved: Prover, judge: Judge | Non
     for _ in range(_ROUNDS):
         near, far, reached = definitions_around(with_additions(obligation, obligation.unused_assumptions))
         facts = _facts(obligation, reached)
-        pool: list[Addition] = [*near, *facts[: _MOST - len(near)], *far]
-        found = _single(obligation, pool[:_MOST], proved) or _several(obligation, near, far, facts, proved)
+        pool: list[Addition] = [*near, *facts[: _MAX_CANDIDATES - len(near)], *far]
+        found = _single(obligation, pool[:_MAX_CANDIDATES], proved) or _several(
+            obligation, near, far, facts, proved
+        )
         if found is None:
             return None
         amiss = _amiss(obligation, found, judge)

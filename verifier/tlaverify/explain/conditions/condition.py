@@ -17,11 +17,11 @@ from itertools import combinations, product
 from typing import Any, Final
 
 from tlaverify.encodings.finite.scope import Scope
-from tlaverify.explain.conditions.condition_theorem import Theorem, theorems_of
+from tlaverify.explain.conditions.condition_theorem import ConditionTheorem, theorems_of
 from tlaverify.explain.conditions.predicates import predicates_of
-from tlaverify.explain.conditions.samples import Sample, Sampler, make_sampler
+from tlaverify.explain.conditions.samples import CaseSample, Sampler, make_sampler
 from tlaverify.explain.counterexample.finite_search import Counterexample
-from tlaverify.explain.counterexample.focus import Case, focus
+from tlaverify.explain.counterexample.focus import FailingCase, focus
 from tlaverify.explain.counterexample.names import reached_in
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Hypothesis, Obligation
@@ -32,10 +32,10 @@ Proved = Callable[[Sequence[Obligation]], Sequence[bool]]
 """Which of the given obligations are proved."""
 
 _SCOPES: Final = (Scope(2, 2, steps=60_000), Scope(2, 3, steps=120_000), Scope(3, 3, steps=120_000))
-_MOST_ROUNDS: Final = 40
-_MOST_OFFERS: Final = 4
+_MAX_ROUNDS: Final = 40
+_MAX_OFFERS: Final = 4
 _LARGEST: Final = 4
-_MOST_SETS: Final = 150_000
+_MAX_SETS: Final = 150_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,10 +54,10 @@ class Condition:
     theorem  the theorem that the prover has confirmed.
     """
 
-    case: Case
+    case: FailingCase
     formula: Term
     negated: Term
-    theorem: Theorem
+    theorem: ConditionTheorem
 
     @property
     def exact(self) -> bool:
@@ -81,7 +81,7 @@ def find_condition(
         return None
     predicates = predicates_of(case, first)
     learner = _Learner(case, predicates, first, found.scope, where)
-    for _ in range(_MOST_OFFERS):
+    for _ in range(_MAX_OFFERS):
         offer = learner.offer()
         if offer is None:
             break
@@ -89,14 +89,14 @@ def find_condition(
         if condition is not None:
             return condition
         learner.reject()
-    for formula, negated in learner.necessary()[:_MOST_OFFERS]:
+    for formula, negated in learner.necessary()[:_MAX_OFFERS]:
         condition = _confirmed(case, formula, negated, "=>", prover)
         if condition is not None:
             return condition
     return None
 
 
-def _first_samples(case: Case, scope: Scope, where: Open) -> list[Sample] | None:
+def _first_samples(case: FailingCase, scope: Scope, where: Open) -> list[CaseSample] | None:
     """A sample in which the case fails and one in which it holds; None if one of them does not exist."""
     for s in dict.fromkeys((scope, *_SCOPES)):
         sampler = make_sampler(case, s, (), where)
@@ -112,7 +112,12 @@ class _Learner:
     """Learns a condition from samples.  Each sample is a row with the truth values of the predicates."""
 
     def __init__(
-        self, case: Case, predicates: Sequence[Term], samples: Sequence[Sample], scope: Scope, where: Open
+        self,
+        case: FailingCase,
+        predicates: Sequence[Term],
+        samples: Sequence[CaseSample],
+        scope: Scope,
+        where: Open,
     ) -> None:
         self._where = where
         self._case = case
@@ -126,7 +131,7 @@ class _Learner:
         for s in samples:
             self._add(s)
 
-    def _add(self, sample: Sample) -> None:
+    def _add(self, sample: CaseSample) -> None:
         row: dict[Term, bool] = {}
         for p in list(self._predicates):
             value = sample.truth(p)
@@ -142,7 +147,7 @@ class _Learner:
 
     def offer(self) -> tuple[Term, Term] | None:
         """A condition that no sample in the scopes contradicts, with its negation."""
-        for _ in range(_MOST_ROUNDS):
+        for _ in range(_MAX_ROUNDS):
             chosen = self._separating()
             if chosen is None:
                 return None
@@ -167,7 +172,7 @@ class _Learner:
         for size in range(1, _LARGEST + 1):
             for chosen in combinations(useful, size):
                 tried += 1
-                if tried > _MOST_SETS:
+                if tried > _MAX_SETS:
                     return None
                 found = 0
                 for p in chosen:
@@ -205,7 +210,7 @@ class _Learner:
                 return True
         return False
 
-    def _contradicting(self, chosen: Sequence[Term], formula: Any) -> Sample | None:
+    def _contradicting(self, chosen: Sequence[Term], formula: Any) -> CaseSample | None:
         """A sample that fails although the formula is false, or that holds although the formula is true."""
         for sampler in self._each_sampler():
             for fails in (True, False):
@@ -278,7 +283,9 @@ def _denied(predicate: Term) -> Term:
     return builtin("~", predicate)
 
 
-def _confirmed(case: Case, formula: Term, negated: Term, said: str, prover: Provers) -> Condition | None:
+def _confirmed(
+    case: FailingCase, formula: Term, negated: Term, said: str, prover: Provers
+) -> Condition | None:
     """The condition if the prover confirms it and if it is not merely equivalent to the goal.
 
     said  the relation between the negated goal and the condition: ``<=>`` or ``=>``.  It must not follow from
@@ -305,7 +312,7 @@ def _confirmed(case: Case, formula: Term, negated: Term, said: str, prover: Prov
     return Condition(case, formula, negated, _shortened(theorem, case, prover))
 
 
-def _all_opened(case: Case) -> Case:
+def _all_opened(case: FailingCase) -> FailingCase:
     """The case with all definitions that it uses visible; the same object if they are already."""
     base = case.obligation
     seen = {s for whole in reached_in(base) for s in symbols_in(whole)}
@@ -313,7 +320,7 @@ def _all_opened(case: Case) -> Case:
     return case if visible == base.visible else replace(case, obligation=replace(base, visible=visible))
 
 
-def _shortened(theorem: Theorem, case: Case, prover: Provers) -> Theorem:
+def _shortened(theorem: ConditionTheorem, case: FailingCase, prover: Provers) -> ConditionTheorem:
     """The theorem without the assumptions that the prover does not need."""
     facts = list(theorem.given)
     size = len(facts)

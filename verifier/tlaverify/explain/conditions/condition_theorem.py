@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
-from tlaverify.explain.counterexample.focus import Case
+from tlaverify.explain.counterexample.focus import FailingCase
 from tlaverify.kernel.rewrite import conjuncts, subterms, with_symbols
 from tlaverify.kernel.sequent import Definition, Hypothesis, Naming, New, Obligation, Path, Sequent
 from tlaverify.kernel.term import (
@@ -34,7 +34,7 @@ from tlaverify.semantics.printing import Writer
 
 
 @dataclass(frozen=True, slots=True)
-class Theorem:
+class ConditionTheorem:
     """A theorem about the failure of a case.
 
     given  its assumptions.
@@ -48,14 +48,14 @@ class Theorem:
     about: Term
     exact: bool
 
-    def obligation(self, case: Case) -> Obligation:
+    def obligation(self, case: FailingCase) -> Obligation:
         """The theorem as an obligation, with the case's definitions."""
         base = case.obligation
         facts = tuple(map(Hypothesis, self.given))
         name = f"{base.id}/{'exactly' if self.exact else 'only'}"
         return replace(base, id=name, hypotheses=facts, goal=self.says)
 
-    def sequent(self, case: Case) -> Sequent:
+    def sequent(self, case: FailingCase) -> Sequent:
         """The theorem as a sequent, with a NEW declaration for each constant that the module does not
         declare."""
         facts = list(self.given)
@@ -71,7 +71,7 @@ class Theorem:
         return Sequent((*news, *facts), self.says)
 
 
-def theorems_of(case: Case, formula: Term) -> tuple[Theorem, ...]:
+def theorems_of(case: FailingCase, formula: Term) -> tuple[ConditionTheorem, ...]:
     """The theorems that ``formula`` may give, the strongest first.
 
     The formula is equivalent to the failure of the definition that contains the false part, or of the part
@@ -80,16 +80,18 @@ def theorems_of(case: Case, formula: Term) -> tuple[Theorem, ...]:
     part = case.obligation.goal
     given = (*case.given, *case.inside)
     found = [
-        Theorem(given, builtin("<=>", negation(part), formula), part, True),
-        Theorem(given, builtin("=>", negation(part), formula), part, False),
+        ConditionTheorem(given, builtin("<=>", negation(part), formula), part, True),
+        ConditionTheorem(given, builtin("=>", negation(part), formula), part, False),
     ]
     if case.home is not None:
         some = _some(case.own, [*case.inside, *conjuncts(formula)])
-        found.insert(0, Theorem(case.given, builtin("<=>", negation(case.home), some), case.home, True))
+        found.insert(
+            0, ConditionTheorem(case.given, builtin("<=>", negation(case.home), some), case.home, True)
+        )
     return tuple(found)
 
 
-def theorem_text(theorem: Theorem, case: Case, width: int) -> str:
+def theorem_text(theorem: ConditionTheorem, case: FailingCase, width: int) -> str:
     """The theorem in TLA+, such that it can be copied into the module."""
     names = case.obligation.names
     here = None if names is None else _InModule(names, case.obligation)

@@ -22,8 +22,8 @@ from tlaverify.evaluate.values import (
     Value,
     pairs,
 )
-from tlaverify.explain.conditions.samples import Sample
-from tlaverify.explain.counterexample.focus import Case
+from tlaverify.explain.conditions.samples import CaseSample
+from tlaverify.explain.counterexample.focus import FailingCase
 from tlaverify.explain.counterexample.names import reached_in
 from tlaverify.kernel.operators import NUMBERS
 from tlaverify.kernel.rewrite import map_children, substitute, subterms
@@ -43,17 +43,17 @@ from tlaverify.kernel.term import (
     ref,
 )
 
-_MOST_TERMS: Final = 28
-_MOST_PREDICATES: Final = 140
-_MOST_TRIED: Final = 1_000
-_MOST_FREE: Final = 3
-_FEW: Final = 6
+_MAX_TERMS: Final = 28
+_MAX_PREDICATES: Final = 140
+_MAX_TRIED: Final = 1_000
+_MAX_FREE: Final = 3
+_MAX_INSTANCES_PER_TERM: Final = 6
 _FEWEST: Final = 3
-_MOST_INSTANCES: Final = 24
-_MOST_STRINGS: Final = 6
+_MAX_INSTANCES: Final = 24
+_MAX_STRINGS: Final = 6
 
 
-def terms_in_play(case: Case) -> list[Term]:
+def terms_in_play(case: FailingCase) -> list[Term]:
     """The terms of the action and the goal, evaluated in the state before the step."""
     out: dict[Term, None] = {}
     for symbol, _ in (*case.of_action, *case.of_goal):
@@ -73,7 +73,7 @@ def terms_in_play(case: Case) -> list[Term]:
     return list(out)
 
 
-def _subjects(case: Case) -> list[Symbol]:
+def _subjects(case: FailingCase) -> list[Symbol]:
     """The constants that the case is about: those for quantified variables, and those that the proof
     declares."""
     own = [s for s, _ in (*case.of_action, *case.of_goal)]
@@ -88,12 +88,12 @@ def _instances_of(term: Term, values: Sequence[Term], loosely: bool = False) -> 
     loosely  whether to take any values if a variable has no value with a similar name.
     """
     free = sorted(term.free, key=lambda s: s.name)
-    if len(free) > _MOST_FREE or any(s.arity for s in free):
+    if len(free) > _MAX_FREE or any(s.arity for s in free):
         return
     columns = [[v for v in values if _alike(_called(v), s.name)] for s in free]
     if loosely and not all(columns):
         columns = [list(values) for _ in free]
-    for row in islice(product(*columns), _MOST_INSTANCES):
+    for row in islice(product(*columns), _MAX_INSTANCES):
         yield substitute(term, dict(zip(free, row, strict=True)))
 
 
@@ -112,7 +112,7 @@ def _alike(one: str, other: str) -> bool:
     return bool(one and other) and (one.startswith(other) or other.startswith(one))
 
 
-def _own_facts(case: Case) -> Iterator[Term]:
+def _own_facts(case: FailingCase) -> Iterator[Term]:
     r"""The facts ``x \in S`` among the hypotheses."""
     for h in case.obligation.hypotheses:
         if isinstance(h.statement, Term) and is_builtin(h.statement, "\\in"):
@@ -132,7 +132,7 @@ def _unprimed(term: Term) -> Term:
     return map_children(term, _unprimed)
 
 
-def predicates_of(case: Case, samples: Sequence[Sample]) -> list[Term]:
+def predicates_of(case: FailingCase, samples: Sequence[CaseSample]) -> list[Term]:
     """The predicates that have a truth value in all samples, the shortest first; without subformulas of
     the goal."""
     values = {}
@@ -141,14 +141,14 @@ def predicates_of(case: Case, samples: Sequence[Sample]) -> list[Term]:
         known = [v for v in worth if not isinstance(v, Undefined)]
         if len(known) == len(worth):
             values[t] = known
-        if len(values) >= _MOST_TERMS:
+        if len(values) >= _MAX_TERMS:
             break
     goal = set(_unprimed_parts(case.obligation.goal))
     out: dict[Term, None] = {}
     kinds = (_equalities(values), _comparisons(case, values), _memberships(values), _instances(case, values))
-    found = dict.fromkeys(islice(chain(*kinds), _MOST_TRIED))
+    found = dict.fromkeys(islice(chain(*kinds), _MAX_TRIED))
     for p in sorted(found, key=_size):
-        if p in goal or len(out) >= _MOST_PREDICATES:
+        if p in goal or len(out) >= _MAX_PREDICATES:
             continue
         if all(s.truth(p) is not None for s in samples):
             out[p] = None
@@ -194,7 +194,7 @@ def _equalities(values: Values) -> Iterator[Term]:
             yield builtin("=", a, b)
     for t, found in values.items():
         if kinds[t] is str:
-            for v in list(dict.fromkeys(found))[:_MOST_STRINGS]:
+            for v in list(dict.fromkeys(found))[:_MAX_STRINGS]:
                 assert isinstance(v, str)
                 yield builtin("=", t, Str(v))
 
@@ -204,7 +204,7 @@ def _whole(t: Term) -> bool:
     return isinstance(t, Apply) and t.op.kind is Kind.VARIABLE
 
 
-def _comparisons(case: Case, values: Values) -> Iterator[Term]:
+def _comparisons(case: FailingCase, values: Values) -> Iterator[Term]:
     numbers = [t for t, v in values.items() if _kind(v) is int]
     for a, b in combinations(numbers, 2):
         yield builtin("<", a, b)
@@ -215,7 +215,7 @@ def _comparisons(case: Case, values: Values) -> Iterator[Term]:
             yield builtin("<", t, n)
 
 
-def _numerals(case: Case) -> list[Num]:
+def _numerals(case: FailingCase) -> list[Num]:
     wholes = (case.obligation.goal, *case.steps)
     found = (t for whole in wholes for t in subterms(whole) if isinstance(t, Num))
     return list(dict.fromkeys((Num(0), *found)))[:_FEWEST]
@@ -244,7 +244,7 @@ def _sort(value: Value) -> object:
     return type(value)
 
 
-def _instances(case: Case, values: Values) -> Iterator[Term]:
+def _instances(case: FailingCase, values: Values) -> Iterator[Term]:
     """The module's state predicates: first as they occur in the goal and the action, then with other
     arguments."""
     for whole in (case.obligation.goal, *case.steps):
@@ -263,12 +263,12 @@ def _instances(case: Case, values: Values) -> Iterator[Term]:
     scalars = [t for t, v in values.items() if _kind(v) in kinds and not _whole(t)]
     for op in sorted(used, key=lambda s: (s.arity, s.name)):
         definition = case.obligation.definitions.get(op)
-        if definition is not None and 0 < op.arity <= _MOST_FREE:
+        if definition is not None and 0 < op.arity <= _MAX_FREE:
             whole = Apply(op, tuple(ref(p) for p in definition.params))
             yield from _instances_of(whole, scalars, loosely=op.arity <= _FEWEST - 1)
     for t in quantified:
         if not any(is_builtin(s, "'") for s in subterms(t)):
-            yield from islice(_instances_of(t, [ref(s) for s in _subjects(case)]), _FEW)
+            yield from islice(_instances_of(t, [ref(s) for s in _subjects(case)]), _MAX_INSTANCES_PER_TERM)
 
 
 def _is_state_predicate(op: Symbol) -> bool:

@@ -12,7 +12,7 @@ from tlaverify.encodings.finite.scope import Candidate, Scope, Unknowns, formula
 from tlaverify.evaluate.evaluate import Interpretation, evaluate, truth
 from tlaverify.evaluate.values import Undefined, Value
 from tlaverify.explain.counterexample.finite_search import interpretation_of, statements
-from tlaverify.explain.counterexample.focus import Case
+from tlaverify.explain.counterexample.focus import FailingCase
 from tlaverify.explain.counterexample.solve import Solver
 from tlaverify.kernel.term import Term, builtin, ref
 from tlaverify.solvers.dialogue import Open
@@ -23,7 +23,7 @@ _BUDGET: Final = 8_000_000
 
 
 @dataclass(frozen=True, slots=True)
-class Sample:
+class CaseSample:
     """An interpretation in which the case's assumptions are TRUE; ``fails`` says whether its goal is
     FALSE."""
 
@@ -43,7 +43,7 @@ class Sampler:
     """Finds samples of a case in one scope; the conditions are literals over predicates."""
 
     def __init__(
-        self, case: Case, stated: Sequence[Term], scope: Scope, predicates: Sequence[Term], where: Open
+        self, case: FailingCase, stated: Sequence[Term], scope: Scope, predicates: Sequence[Term], where: Open
     ) -> None:
         obligation = case.obligation
         shapes = [builtin("\\in", ref(s), d) for s, d in case.of_goal if d is not None]
@@ -67,7 +67,7 @@ class Sampler:
         self.possible = FALSE not in asserted
         self._solver = Solver(circuit, asserted, _BUDGET, where)
 
-    def find(self, fails: bool, literals: Sequence[tuple[Term, bool]] = ()) -> Sample | None:
+    def find(self, fails: bool, literals: Sequence[tuple[Term, bool]] = ()) -> CaseSample | None:
         """A sample in which the case fails or holds, and in which the predicates have the given truth
         values."""
         if not self.possible or any(p not in self._marks for p, _ in literals):
@@ -87,14 +87,14 @@ class Sampler:
             self._solver.exclude(model)
         return None
 
-    def _confirmed(self, candidate: Candidate, fails: bool) -> Sample | None:
+    def _confirmed(self, candidate: Candidate, fails: bool) -> CaseSample | None:
         meaning = interpretation_of(candidate, self._case.obligation)
         if truth(self._case.obligation.goal, meaning) is not (not fails):
             return None
-        return Sample(meaning, fails) if all(truth(s, meaning) is True for s in self._stated) else None
+        return CaseSample(meaning, fails) if all(truth(s, meaning) is True for s in self._stated) else None
 
 
-def make_sampler(case: Case, scope: Scope, predicates: Sequence[Term], where: Open) -> Sampler | None:
+def make_sampler(case: FailingCase, scope: Scope, predicates: Sequence[Term], where: Open) -> Sampler | None:
     """A sampler; None if the finite encoding cannot express the case.  ``where`` opens contexts of Z3."""
     stated = statements(case.obligation)
     if stated is None:

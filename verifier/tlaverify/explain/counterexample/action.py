@@ -17,7 +17,7 @@ STUTTERING: Final = "a stuttering step"
 
 
 @dataclass(frozen=True, slots=True)
-class Action:
+class ActionTaken:
     """An action with its arguments, such as ``Phase2b(a2)``, and witnesses for its existential
     quantifiers."""
 
@@ -26,7 +26,7 @@ class Action:
     witnesses: tuple[tuple[str, Value], ...] = ()
 
 
-def action_taken(machine: Machine, facts: Sequence[Term], frame: Frame) -> Action | None:
+def action_taken(machine: Machine, facts: Sequence[Term], frame: Frame) -> ActionTaken | None:
     """The innermost named action that is TRUE of the step; None if there is none."""
     for fact in facts:
         found = _taken(machine, fact, {}, frame, None, 0)
@@ -36,8 +36,8 @@ def action_taken(machine: Machine, facts: Sequence[Term], frame: Frame) -> Actio
 
 
 def _taken(
-    machine: Machine, term: Term, env: Env, frame: Frame, best: Action | None, depth: int
-) -> Action | None:
+    machine: Machine, term: Term, env: Env, frame: Frame, best: ActionTaken | None, depth: int
+) -> ActionTaken | None:
     """Follow the disjuncts, witnesses and definitions that are TRUE."""
     if depth > 30 or machine.truth(term, env, frame) is not True:
         return None
@@ -63,13 +63,13 @@ def _taken(
     if is_builtin(term, "/\\") and term.args:
         return _conjunction(machine, term, env, frame, best, depth)
     if is_builtin(term, "[]_"):
-        return _taken(machine, term.args[0], env, frame, None, depth + 1) or Action(STUTTERING)
+        return _taken(machine, term.args[0], env, frame, None, depth + 1) or ActionTaken(STUTTERING)
     return best
 
 
 def _conjunction(
-    machine: Machine, term: Apply, env: Env, frame: Frame, best: Action | None, depth: int
-) -> Action | None:
+    machine: Machine, term: Apply, env: Env, frame: Frame, best: ActionTaken | None, depth: int
+) -> ActionTaken | None:
     """Inside a named action, conjuncts only add witnesses.  Otherwise one of them may be a named action."""
     for part in term.args:
         if best is None:
@@ -82,18 +82,18 @@ def _conjunction(
 
 
 def _instance(
-    machine: Machine, term: Bind, env: Env, frame: Frame, best: Action | None, depth: int
-) -> Action | None:
+    machine: Machine, term: Bind, env: Env, frame: Frame, best: ActionTaken | None, depth: int
+) -> ActionTaken | None:
     for inner in rows(machine, term, env, frame):
         if machine.truth(term.body, inner, frame) is not True:
             continue
         if best is not None and mentions_next(term, machine.definitions):
             chosen = tuple((b.symbol.name, v) for b in term.bounds if isinstance(v := inner[b.symbol], Value))
-            best = Action(best.name, best.arguments, (*best.witnesses, *chosen))
+            best = ActionTaken(best.name, best.arguments, (*best.witnesses, *chosen))
         return _taken(machine, term.body, inner, frame, best, depth + 1)
     return best
 
 
-def _named(machine: Machine, term: Apply, env: Env, frame: Frame) -> Action:
+def _named(machine: Machine, term: Apply, env: Env, frame: Frame) -> ActionTaken:
     found = [machine.value(a, env, frame) for a in term.args]
-    return Action(term.op.name, tuple(None if isinstance(v, Undefined) else v for v in found))
+    return ActionTaken(term.op.name, tuple(None if isinstance(v, Undefined) else v for v in found))

@@ -17,13 +17,13 @@ from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Term, is_builtin, is_builtin_of
 
 _DEEPEST: Final = 40
-_MOST_PARTS: Final = 6
-_MOST_ROWS: Final = 50_000
+_MAX_PARTS: Final = 6
+_MAX_ROWS: Final = 50_000
 _FURTHEST: Final = 1_000
 
 
 @dataclass(frozen=True, slots=True)
-class Reason:
+class Blame:
     """A formula on the path from the goal to its smallest false part.
 
     values    the values of its bound variables.
@@ -44,10 +44,10 @@ class Reason:
     culprit: Value | None = None
     parts: tuple[tuple[Term, Value], ...] = ()
     conjunct: bool = False
-    each: tuple[tuple[Term, Reason], ...] = ()
+    each: tuple[tuple[Term, Blame], ...] = ()
 
 
-def why_false(machine: Machine, goal: Term, frame: Frame) -> list[Reason]:
+def why_false(machine: Machine, goal: Term, frame: Frame) -> list[Blame]:
     """The path from the goal to its smallest false part, one reason for each level."""
     return list(_Trace(machine).follow(goal, {}, frame, False, False, 0))
 
@@ -59,9 +59,9 @@ class _Trace:
     def follow(
         self, term: Term, env: Env, frame: Frame, primed: bool, holds: bool, depth: int,
         conjunct: bool = False,
-    ) -> Iterator[Reason]:
+    ) -> Iterator[Blame]:
         """The path from a formula that is FALSE, or TRUE if ``holds`` is set."""
-        here = Reason(term, bound_values(self.machine, term, env, frame), primed, holds, conjunct=conjunct)
+        here = Blame(term, bound_values(self.machine, term, env, frame), primed, holds, conjunct=conjunct)
         step = None if depth > _DEEPEST else self._below(term, env, frame, primed, holds)
         if step is None:
             yield self._last(here, term, env, frame, depth)
@@ -121,10 +121,10 @@ class _Trace:
                 return True, term.body, few[0], frame, primed, False
         return None
 
-    def _last(self, here: Reason, term: Term, env: Env, frame: Frame, depth: int) -> Reason:
+    def _last(self, here: Blame, term: Term, env: Env, frame: Frame, depth: int) -> Blame:
         culprit, note = (None, "") if here.holds else self._note(term, env, frame)
         parts = () if isinstance(term, Bind) else tuple(self._parts(term, env, frame))
-        each: tuple[tuple[Term, Reason], ...] = ()
+        each: tuple[tuple[Term, Blame], ...] = ()
         if is_builtin(term, "\\/") and not here.holds and depth <= _DEEPEST:
             each = tuple(
                 (t, list(self.follow(t, env, frame, here.primed, False, depth + 1))[-1]) for t in term.args
@@ -150,7 +150,7 @@ class _Trace:
         """The values of the largest subexpressions that do not depend on variables bound in the formula."""
         seen: dict[Term, None] = {}
         todo = [term]
-        while todo and len(seen) < _MOST_PARTS:
+        while todo and len(seen) < _MAX_PARTS:
             t = todo.pop()
             if not isinstance(t, Apply) or t in seen or is_builtin(t, "ENABLED"):
                 continue
@@ -195,7 +195,7 @@ def rows(machine: Machine, term: Bind, env: Env, frame: Frame) -> Iterator[Env]:
             columns.append(tuple(_some(domain, machine.work)))
     symbols = [b.symbol for b in term.bounds]
     found_rows = ((x,) for x in columns[0]) if len(columns) == 1 else product(*columns)
-    for row in islice(found_rows, _MOST_ROWS):
+    for row in islice(found_rows, _MAX_ROWS):
         yield {**env, **dict(zip(symbols, row, strict=True))}
 
 

@@ -35,11 +35,11 @@ SCOPES: Final = (
 _WORK: Final = 600_000
 """The limit on conjunctions in the circuit of one scope, about four seconds of work; the test suite needs
 130,000."""
-_MOST_STEPS: Final = 2_000_000
+_MAX_STEPS: Final = 2_000_000
 """The limit on steps for an obligation's terms, because their number is unbounded; the test suite needs
 2,048."""
 _TRIES: Final = 10
-_MOST_ASSUMPTIONS: Final = 12
+_MAX_ASSUMPTIONS: Final = 12
 _LARGEST_NUMERAL: Final = 24
 
 
@@ -83,7 +83,7 @@ def find_counterexample(
     if obligation.omitted or obligation.refused or obligation.level is Level.TEMPORAL:
         return None
     try:
-        with at_most(_MOST_STEPS, "look for a counterexample"):
+        with at_most(_MAX_STEPS, "look for a counterexample"):
             found = _search(obligation, scopes, budget, candidates, where, work)
             own = obligation.unused_assumptions
             if found is None or not own:
@@ -109,14 +109,16 @@ def _search(
     stated = statements(obligation)
     if stated is None:
         return None
-    return _Search(obligation, stated, _assumptions(obligation), budget, where, work).run(scopes, candidates)
+    return _FiniteSearch(obligation, stated, _assumptions(obligation), budget, where, work).run(
+        scopes, candidates
+    )
 
 
 _TOO_LARGE: Final = (TooLarge, OverflowError, RecursionError)
 
 
 @dataclass(frozen=True, slots=True)
-class _Search:
+class _FiniteSearch:
     """The search for a counterexample, whether or not it satisfies uncited assumptions of enclosing steps.
 
     stated               the hypotheses as formulas.
@@ -181,7 +183,7 @@ class _Search:
         if not unknowns.free_sets and (scope.loose or scope.models == 0):
             return None
         asserted = [formula_of(unknowns, f).holds for f in stated]
-        for _, t in self.extra[:_MOST_ASSUMPTIONS]:
+        for _, t in self.extra[:_MAX_ASSUMPTIONS]:
             truth_of = formula_of(unknowns, t)
             asserted.append(-truth_of.fails if truth_of.holds == FALSE else truth_of.holds)
         asserted.append(formula_of(unknowns, opened.goal).fails)

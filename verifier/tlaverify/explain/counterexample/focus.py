@@ -38,7 +38,7 @@ from tlaverify.kernel.term import (
 
 
 @dataclass(frozen=True, slots=True)
-class Case:
+class FailingCase:
     r"""A case of an obligation, as an obligation of its own.
 
     action     the innermost named action that was expanded, applied to the new constants; None if there is
@@ -65,7 +65,7 @@ class Case:
     own: tuple[Symbol, ...]
 
 
-def focus(obligation: Obligation, found: Counterexample) -> Case:
+def focus(obligation: Obligation, found: Counterexample) -> FailingCase:
     """The case of the obligation that the counterexample violates."""
     return _Opening(obligation, found).case()
 
@@ -88,7 +88,7 @@ class _Opening:
         self.named: tuple[int, int] | None = None  # the range of facts that ``action`` consists of
         self.outside: tuple[int, int] | None = None  # the numbers of facts and constants outside ``home``
 
-    def case(self) -> Case:
+    def case(self) -> FailingCase:
         # a hypothesis about a single action comes before one about the disjunction of all actions
         for hypothesis in sorted(self.obligation.hypotheses, key=self._breadth):
             if not isinstance(hypothesis.statement, Term) or self.action is not None:
@@ -102,7 +102,7 @@ class _Opening:
             goal=goal, visible=self.obligation.visible | self.opened,
         )
         facts, constants = self.outside or (len(self.facts), len(self.values))
-        return Case(
+        return FailingCase(
             opened, self.action, tuple(self.steps), tuple(self.of_action), tuple(self.of_goal),
             tuple(self.values), self.home, self._given(facts),
             tuple(h.statement for h in self.facts[facts:] if isinstance(h.statement, Term)),

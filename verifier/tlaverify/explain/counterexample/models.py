@@ -30,14 +30,14 @@ cost."""
 _BUDGET: Final = 200_000
 """Z3's resource units for each query."""
 
-_MOST_PARTS: Final = 8
+_MAX_PARTS: Final = 8
 _LONGEST_TEXT: Final = 400_000
 """The largest number of characters in a query.  For longer ones, a model takes seconds and is rarely
 found."""
 
-_MOST_TERMS: Final = 4_000
-_MOST_NUMBERS: Final = 12
-_MOST_ELEMENTS: Final = 7
+_MAX_TERMS: Final = 4_000
+_MAX_NUMBERS: Final = 12
+_MAX_ELEMENTS: Final = 7
 _LONGEST: Final = 8
 _LISTED: Final = 2
 _LARGEST_INTERVAL: Final = 64
@@ -59,7 +59,7 @@ def scopes_of_models(
             queries = encode(obligation, encoding)
         except (NotApplicable, RecursionError):
             continue
-        for query in queries[:_MOST_PARTS]:
+        for query in queries[:_MAX_PARTS]:
             if len(query.text) > _LONGEST_TEXT:
                 continue
             found = _reading(query.text, instantiate, where)
@@ -89,14 +89,14 @@ def _scope(found: _Reading, constants: dict[str, Symbol], numerals: list[int], b
     """``base`` extended by the values in the model; ``base`` itself if it contains them already."""
     usual = set(base.integers())
     numbers = [n for n in dict.fromkeys((*found.numbers, *numerals)) if n not in usual]
-    sizes = {constants[s]: min(len(e), _MOST_ELEMENTS) for s, e in found.elements.items() if s in constants}
+    sizes = {constants[s]: min(len(e), _MAX_ELEMENTS) for s, e in found.elements.items() if s in constants}
     for name, value in found.values.items():
         if name in constants and 1 <= value <= _LARGEST_INTERVAL:
             sizes[constants[name]] = value
     if not numbers and found.longest <= _LISTED and all(n == base.models for n in sizes.values()):
         return base
     return replace(
-        base, numbers=tuple(sorted(numbers[:_MOST_NUMBERS])), sizes=tuple(sizes.items()),
+        base, numbers=tuple(sorted(numbers[:_MAX_NUMBERS])), sizes=tuple(sizes.items()),
         longest=min(max(found.longest, _LISTED), _LONGEST),
     )
 
@@ -168,7 +168,7 @@ class _Terms:
         parts = [self.add(part, bound) for part in term[1:]]
         ground = all(parts)
         told = head == _MEMBER or head in _ARITHMETIC or self._sorts.get(str(head)) == "Int"
-        if ground and told and len(self.found) < _MOST_TERMS:
+        if ground and told and len(self.found) < _MAX_TERMS:
             self.found[written(term)] = term
         return ground
 

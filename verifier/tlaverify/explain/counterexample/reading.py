@@ -7,8 +7,8 @@ from dataclasses import dataclass, replace
 
 from tlaverify.evaluate.values import Value, to_text
 from tlaverify.evaluate.work import OutOfWork
-from tlaverify.explain.counterexample.action import Action, action_taken
-from tlaverify.explain.counterexample.blame import Reason, why_false
+from tlaverify.explain.counterexample.action import ActionTaken, action_taken
+from tlaverify.explain.counterexample.blame import Blame, why_false
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of
 from tlaverify.explain.counterexample.focus import focus
 from tlaverify.explain.counterexample.forgotten import Forgotten, forgotten
@@ -46,12 +46,12 @@ class Reading:
 
     assumed: tuple[str, ...]
     stepwise: bool
-    action: Action | None
+    action: ActionTaken | None
     constants: Values
     table: Values
     before: Values
     after: Values
-    reasons: tuple[Reason, ...]
+    reasons: tuple[Blame, ...]
     undecided: tuple[str, ...]
     fields: Mapping[str, int]
     names: Naming | None = None
@@ -105,7 +105,7 @@ def read_counterexample(obligation: Obligation, found: Counterexample) -> Readin
     )
 
 
-def _violated(reasons: Sequence[Reason]) -> Iterator[tuple[Symbol, Term]]:
+def _violated(reasons: Sequence[Blame]) -> Iterator[tuple[Symbol, Term]]:
     """Each definition on the path, with the last conjunct before the next definition."""
     asserted = [r for r in reasons if not r.holds]
     names = [(i, t.op) for i, t in enumerate(r.term for r in asserted) if isinstance(t, Apply)]
@@ -157,15 +157,15 @@ def _table(found: Counterexample, names: Mapping[str, str]) -> Iterable[tuple[st
             yield f"{symbol.name}({shown})", renamed(value, names)
 
 
-def _named_action(action: Action, names: Mapping[str, str]) -> Action:
-    return Action(
+def _named_action(action: ActionTaken, names: Mapping[str, str]) -> ActionTaken:
+    return ActionTaken(
         action.name,
         tuple(v if v is None else renamed(v, names) for v in action.arguments),
         tuple((n, renamed(v, names)) for n, v in action.witnesses),
     )
 
 
-def _apart(reason: Reason, declared: set[str]) -> Reason:
+def _apart(reason: Blame, declared: set[str]) -> Blame:
     """Rename bound variables that have the name of a constant or of an action's variable."""
     clashing = [s for s in reason.term.free if s.name in declared]
     other = {s: Symbol(f"{s.name}_1", Kind.BOUND, s.arity, s.level) for s in clashing}
@@ -184,7 +184,7 @@ def _with_names(term: Term, other: Mapping[Symbol, Symbol]) -> Term:
     return substitute(term, {s: Apply(o) for s, o in other.items()})
 
 
-def _named(reason: Reason, names: Mapping[str, str]) -> Reason:
+def _named(reason: Blame, names: Mapping[str, str]) -> Blame:
     note = reason.note
     for old, new in names.items():
         note = note.replace(old, new)

@@ -6,19 +6,19 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from tlaverify.evaluate.values import Value
-from tlaverify.explain.counterexample.blame import Reason
+from tlaverify.explain.counterexample.blame import Blame
 from tlaverify.explain.layout import Layout, enumerated, wrapped, wrapped_formula
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Term, builtin, is_builtin
 
-_MOST_LINES: Final = 4
+_MAX_LINES: Final = 4
 _LONGEST_PART: Final = 60
 _LONGEST_UNBROKEN: Final = 40
 _HARD_SPACE: Final = "\N{NO-BREAK SPACE}"
-_MOST_ALTERNATIVES: Final = 4
+_MAX_ALTERNATIVES: Final = 4
 
 
-def why_lines(reasons: Sequence[Reason], layout: Layout, brief: bool = False) -> Iterator[str]:
+def why_lines(reasons: Sequence[Blame], layout: Layout, brief: bool = False) -> Iterator[str]:
     """The lines from the goal to its smallest false part; with ``brief`` set, only the last formula."""
     if not reasons:
         return
@@ -56,7 +56,7 @@ def _name(term: Term, layout: Layout) -> str:
     return ""
 
 
-def _home(reasons: Sequence[Reason], home: int, layout: Layout) -> str:
+def _home(reasons: Sequence[Blame], home: int, layout: Layout) -> str:
     """The definition and the one that contains it: ``MsgInv, a part of Inv``."""
     name = _name(reasons[home].term, layout)
     outer = next((n for r in reasons[:home] if (n := _name(r.term, layout)) and n != name), "")
@@ -67,7 +67,7 @@ def _quantified(term: Term) -> bool:
     return isinstance(term, Bind) and term.binder is Binder.FORALL
 
 
-def _new_values(reasons: Sequence[Reason]) -> list[tuple[str, Value]]:
+def _new_values(reasons: Sequence[Blame]) -> list[tuple[str, Value]]:
     """The values of the bound variables, without repetitions."""
     return list(dict.fromkeys(pair for r in reasons for pair in r.values))
 
@@ -80,12 +80,12 @@ def _values(values: Sequence[tuple[str, Value]], layout: Layout) -> Iterator[str
 def _formula(term: Term, layout: Layout) -> Iterator[str]:
     """The formula; a long one is cut off."""
     lines = wrapped_formula(layout.formula(term, max(30, layout.width - 7)), layout.width)
-    if len(lines) > _MOST_LINES + 1:
-        lines = [*lines[:_MOST_LINES], "       ..."]
+    if len(lines) > _MAX_LINES + 1:
+        lines = [*lines[:_MAX_LINES], "       ..."]
     yield from lines
 
 
-def _but(flipped: Sequence[Reason], last: Reason, asserted: Reason, layout: Layout) -> Iterator[str]:
+def _but(flipped: Sequence[Blame], last: Blame, asserted: Blame, layout: Layout) -> Iterator[str]:
     """The lines that contradict the formula."""
     if flipped:
         known = set(asserted.values)
@@ -103,9 +103,9 @@ def _but(flipped: Sequence[Reason], last: Reason, asserted: Reason, layout: Layo
     known = set(last.values)
     if last.each:
         yield "    but every alternative is false"
-        for term, reason in last.each[:_MOST_ALTERNATIVES]:
+        for term, reason in last.each[:_MAX_ALTERNATIVES]:
             yield from _alternative(term, reason, known, layout)
-        if len(last.each) > _MOST_ALTERNATIVES:
+        if len(last.each) > _MAX_ALTERNATIVES:
             yield "       ..."
         return
     words = _note(last, layout) or _facts(last, layout, known)
@@ -113,7 +113,7 @@ def _but(flipped: Sequence[Reason], last: Reason, asserted: Reason, layout: Layo
         yield from _wrapped(f"but {words}", layout)
 
 
-def _note(reason: Reason, layout: Layout) -> str:
+def _note(reason: Blame, layout: Layout) -> str:
     """The note of the reason, with the element that it is about."""
     if reason.culprit is None:
         return reason.note
@@ -121,7 +121,7 @@ def _note(reason: Reason, layout: Layout) -> str:
     return f"{head}: {reason.note}" if reason.note else head
 
 
-def _alternative(term: Term, reason: Reason, known: set[tuple[str, Value]], layout: Layout) -> Iterator[str]:
+def _alternative(term: Term, reason: Blame, known: set[tuple[str, Value]], layout: Layout) -> Iterator[str]:
     """A disjunct and why it is false: ``Before(i, j): number[i] > 0, but number[i] = 0``."""
     both = map(layout.formula, (term, reason.term))
     texts = dict.fromkeys(t for t in both if len(t) <= _LONGEST_PART)
@@ -134,7 +134,7 @@ def _alternative(term: Term, reason: Reason, known: set[tuple[str, Value]], layo
     yield from _wrapped(f"{said}, but {', '.join(facts)}" if facts else said, layout, 7)
 
 
-def _facts(last: Reason, layout: Layout, known: set[tuple[str, Value]]) -> str:
+def _facts(last: Blame, layout: Layout, known: set[tuple[str, Value]]) -> str:
     """The values of the formula's subexpressions: ``m.bal = 1 and b = 0``."""
     out = []
     whole = layout.formula(last.term, 10_000)

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from tlaverify.explain.counterexample.action import Action
-from tlaverify.explain.counterexample.blame import Reason
+from tlaverify.explain.counterexample.action import ActionTaken
+from tlaverify.explain.counterexample.blame import Blame
 from tlaverify.explain.counterexample.reading import Reading, Values
 from tlaverify.explain.render.text import headline
 
@@ -19,14 +19,14 @@ def counterexample_object(reading: Reading) -> dict[str, Any]:
     def values(pairs: Values) -> dict[str, str]:
         return {name: layout.flat(value) for name, value in pairs}
 
-    def action(found: Action) -> dict[str, Any]:
+    def action(found: ActionTaken) -> dict[str, Any]:
         return {
             "name": found.name,
             "arguments": [None if v is None else layout.flat(v) for v in found.arguments],
             "witnesses": values(found.witnesses),
         }
 
-    def reason(found: Reason) -> dict[str, Any]:
+    def reason(found: Blame) -> dict[str, Any]:
         return {
             "formula": layout.formula(found.term, _ONE_LINE),
             "holds": found.holds,

@@ -12,17 +12,23 @@ from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.evaluate.values import ORDER, FiniteFunction, Value, domain, pairs, to_text
-from tlaverify.explain.counterexample.action import Action
+from tlaverify.explain.counterexample.action import ActionTaken
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.text import called
-from tlaverify.explain.render.trace_text import Named, doubtful_headline, fields_of, trace_headline, way_lines
+from tlaverify.explain.render.trace_text import (
+    ValueNames,
+    doubtful_headline,
+    fields_of,
+    trace_headline,
+    way_lines,
+)
 from tlaverify.explain.traces.trace import Trace
 from tlaverify.semantics.printing import show
 from tlaverify.systems.opened import opened
 
 Values = Mapping[str, Value]
 
-_MOST_COLUMNS: Final = 8
+_MAX_COLUMNS: Final = 8
 _WIDTH: Final = 72
 
 
@@ -73,7 +79,7 @@ class Picture:
 
 
 def picture_of(trace: Trace) -> Picture:
-    named, layout = Named(trace), Layout(1_000_000, fields_of(trace))
+    named, layout = ValueNames(trace), Layout(1_000_000, fields_of(trace))
     states = [dict(named(state)) for state in trace.states]
     processes = _processes(states, trace.actions)
     own = [name for name in states[0] if _by_process(states, name, processes)]
@@ -87,7 +93,7 @@ def picture_of(trace: Trace) -> Picture:
     return Picture(headline, goal, painter.headings, tuple(rows), tuple(text[1:]))
 
 
-def _processes(states: Sequence[Values], actions: Sequence[Action]) -> tuple[Value, ...]:
+def _processes(states: Sequence[Values], actions: Sequence[ActionTaken]) -> tuple[Value, ...]:
     """The processes, in order; empty if none are found."""
     arguments = {v for action in actions for v in action.arguments if v is not None}
     domains = Counter(
@@ -96,7 +102,7 @@ def _processes(states: Sequence[Values], actions: Sequence[Action]) -> tuple[Val
     )
     found = [
         (len(d & arguments), count, d) for d, count in domains.items()
-        if 0 < len(d) <= _MOST_COLUMNS and d & arguments
+        if 0 < len(d) <= _MAX_COLUMNS and d & arguments
     ]
     if not found:
         return ()
@@ -135,7 +141,7 @@ class _Painter:
     def _column(self, process: Value) -> int:
         return self.processes.index(process) + self.shared
 
-    def row(self, title: str, action: Action | None, before: Values, after: Values) -> Row:
+    def row(self, title: str, action: ActionTaken | None, before: Values, after: Values) -> Row:
         """The row for a state; ``before`` is empty for the first one."""
         arguments = () if action is None else action.arguments
         actor = next((self._column(a) for a in arguments if a in self.processes), None)

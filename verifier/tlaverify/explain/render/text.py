@@ -8,7 +8,7 @@ from typing import Final
 
 from tlaverify.evaluate.values import ORDER, FiniteFunction, Function, Value, domain, pairs, to_text
 from tlaverify.explain.citations.missing import said_unused
-from tlaverify.explain.counterexample.action import STUTTERING, Action
+from tlaverify.explain.counterexample.action import STUTTERING, ActionTaken
 from tlaverify.explain.counterexample.forgotten import Forgotten
 from tlaverify.explain.counterexample.reading import Reading, Values
 from tlaverify.explain.counterexample.why import why_lines
@@ -17,7 +17,7 @@ from tlaverify.kernel.term import Apply, Kind
 
 WIDTH: Final = 80
 _LONGEST_NAME: Final = 40
-_MOST_SHORT: Final = 14
+_MAX_SHORT: Final = 14
 
 
 def reading_lines(reading: Reading, width: int = WIDTH) -> list[str]:
@@ -47,8 +47,8 @@ def short_lines(reading: Reading, width: int = WIDTH) -> list[str]:
         wide = reading.layout(width + 2)
         body += [line[2:] for line in changes(wide, reading.before, reading.after)]
     why = [line[2:] for line in why_lines(reading.reasons, reading.layout(width + 2), brief=True)]
-    if len(body) > _MOST_SHORT:
-        body = [*body[: _MOST_SHORT - 1], "  ..."]
+    if len(body) > _MAX_SHORT:
+        body = [*body[: _MAX_SHORT - 1], "  ..."]
     return [*textwrap.wrap(headline(reading), width), *body, *why, *undecided_lines(reading, width)]
 
 
@@ -99,7 +99,7 @@ def broken(reading: Reading) -> str:
     return f"{step} breaks {reading.layout().formula(named[-1])}"
 
 
-def called(action: Action) -> str:
+def called(action: ActionTaken) -> str:
     """The action with its arguments, such as ``Phase2b(a2)``; long arguments are omitted."""
     if action.name == STUTTERING or not action.arguments:
         return action.name

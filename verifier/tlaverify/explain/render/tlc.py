@@ -22,7 +22,7 @@ from tlaverify.explain.counterexample.machine import machine_of
 from tlaverify.explain.counterexample.names import chosen_names, field_order, models_of, renamed
 from tlaverify.explain.counterexample.reading import read_counterexample
 from tlaverify.explain.layout import Layout
-from tlaverify.explain.render.tlc_names import Names, is_infix
+from tlaverify.explain.render.tlc_names import TlcNames, is_infix
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.operators import PARTIAL
 from tlaverify.kernel.rewrite import map_children, substitute, subterms, with_symbols
@@ -92,7 +92,7 @@ class _Writer:
         self.facts = [f for f in facts if self.evaluable(f)]
         self.left_out = [f for f in facts if f not in self.facts]
         self.definitions = self._used([*self.facts, obligation.goal])
-        self.names = Names({*_RESERVED, name})
+        self.names = TlcNames({*_RESERVED, name})
         values = (self._value(d, self.machine, self.frame) for d in self.definitions)
         models = list(dict.fromkeys([*models_of(found), *(v for v in values if isinstance(v, Model))]))
         chosen = chosen_names(obligation, self.machine, self.frame)

@@ -15,7 +15,7 @@ def is_infix(symbol: Symbol) -> bool:
     return not _WORD.match(symbol.name.rsplit("!", 1)[-1]) and symbol.arity == 2
 
 
-class Names:
+class TlcNames:
     """Assigns unique names; ``I!Op`` becomes ``I_Op``."""
 
     def __init__(self, reserved: Iterable[str]) -> None:

@@ -43,7 +43,7 @@ def trace_lines(trace: Trace, width: int = WIDTH) -> list[str]:
 
 def way_lines(trace: Trace, first: str, width: int = WIDTH) -> list[str]:
     """The trace without the summary; ``first`` is the heading of the first state."""
-    layout, named = Layout(width, fields_of(trace)), Named(trace)
+    layout, named = Layout(width, fields_of(trace)), ValueNames(trace)
     out = [*section(layout, "constants", named(trace.instance.constants))]
     out += section(layout, first, named(trace.states[0]))
     pairs = zip(trace.actions, trace.states, trace.states[1:], strict=False)
@@ -54,7 +54,7 @@ def way_lines(trace: Trace, first: str, width: int = WIDTH) -> list[str]:
 
 def trace_object(trace: Trace) -> dict[str, Any]:
     """The trace as plain values for JSON; values are TLA+ text."""
-    layout, named = Layout(_ONE_LINE, fields_of(trace)), Named(trace)
+    layout, named = Layout(_ONE_LINE, fields_of(trace)), ValueNames(trace)
 
     def values(of: Mapping[Symbol, Value]) -> dict[str, str]:
         return {name: layout.flat(v) for name, v in named(of)}
@@ -74,7 +74,7 @@ def trace_object(trace: Trace) -> dict[str, Any]:
 
 def trace_itf(trace: Trace) -> dict[str, Any]:
     """The trace in Apalache's Informal Trace Format."""
-    named = Named(trace)
+    named = ValueNames(trace)
     constants = dict(named(trace.instance.constants))
     states = [dict(named(s)) for s in trace.states]
     return itf_states(trace_headline(trace), constants, list(states[0]), states)
@@ -86,7 +86,7 @@ def fields_of(trace: Trace) -> dict[str, int]:
     return fields_in(d.body for d in definitions if d.symbol.scope not in library)
 
 
-class Named:
+class ValueNames:
     """Replaces values by the names that the module defines for them."""
 
     def __init__(self, trace: Trace) -> None:

@@ -13,7 +13,7 @@ from tlaverify.evaluate.values import Model, Value
 from tlaverify.explain.counterexample.names import renamed
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.tlc import TlcModule, atoms_of
-from tlaverify.explain.render.tlc_names import Names
+from tlaverify.explain.render.tlc_names import TlcNames
 from tlaverify.explain.traces.trace import Trace, chosen_values
 from tlaverify.kernel.term import Symbol
 from tlaverify.semantics.naming import NamesAt
@@ -36,7 +36,7 @@ class _Writer:
     def __init__(self, trace: Trace, name: str, extended: str) -> None:
         self.trace, self.name, self.extended = trace, name, extended
         self.system = trace.instance.system
-        self.names = Names({name, *self.system.module.scope.names})
+        self.names = TlcNames({name, *self.system.module.scope.names})
         self.layout = Layout(_WIDTH)
         values = [*trace.instance.constants.values(), *(v for s in trace.states for v in s.values())]
         models = dict.fromkeys(m for v in values for m in atoms_of(v) if isinstance(m, Model))

@@ -12,7 +12,7 @@ from itertools import pairwise
 from typing import Final
 
 from tlaverify.evaluate.values import Model, Value
-from tlaverify.explain.counterexample.action import Action
+from tlaverify.explain.counterexample.action import ActionTaken
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, ref
 from tlaverify.semantics.load import library_modules
@@ -38,12 +38,12 @@ class Trace:
     instance: Instance
     goal: Term
     states: tuple[dict[Symbol, Value], ...]
-    actions: tuple[Action, ...]
+    actions: tuple[ActionTaken, ...]
     given: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, eq=False)
-class Search:
+class TraceSearch:
     """The result of listing an instance's states.
 
     trace     a behaviour that violates the goal; None if the goal holds in all listed states.
@@ -66,13 +66,13 @@ class Search:
         return self.reached is not None and self.reached.complete and not self.reached.cut
 
 
-def find_trace(goal: Term, instances: Iterable[Instance], limit: int = LIMIT) -> Search:
+def find_trace(goal: Term, instances: Iterable[Instance], limit: int = LIMIT) -> TraceSearch:
     """The first violation of the state predicate ``goal`` in these instances; else the result for the last
     instance.
 
     limit  the largest number of states listed for each instance.
     """
-    last = Search(None, refused="there is no small instance")
+    last = TraceSearch(None, refused="there is no small instance")
     doubtful = None
     for instance in instances:
         last = search_instance(goal, instance, limit)
@@ -85,7 +85,7 @@ def find_trace(goal: Term, instances: Iterable[Instance], limit: int = LIMIT) ->
 def search_instance(
     goal: Term, instance: Instance, limit: int = LIMIT, keep: Callable[[State], bool] | None = None,
     allow: Callable[[State, State], bool] | None = None,
-) -> Search:
+) -> TraceSearch:
     """Search a single instance.
 
     keep   states for which it is False are left out.
@@ -96,7 +96,7 @@ def search_instance(
         reached = instance.explore(limit, keep, lambda s: not instance.call(holds, s), allow)
         states = reached.states
         if not states or instance.call(holds, states[-1]):
-            return Search(instance, None, reached)
+            return TraceSearch(instance, None, reached)
         way = reached.way_to(len(states) - 1)
         actions = tuple(
             _action(instance, reached.actions[n], states[m], states[n])
@@ -104,12 +104,16 @@ def search_instance(
         )
         given = (*conditions(instance), *_only_in_tlc(instance, [states[n] for n in way], goal))
     except NotListed as error:
-        return Search(instance, refused=error.reason, error=error)
+        return TraceSearch(instance, refused=error.reason, error=error)
     except RecursionError:
         deep = NotListed("the specification is nested too deeply", instance.system.place)
-        return Search(instance, refused=deep.reason, error=deep)
+        return TraceSearch(instance, refused=deep.reason, error=deep)
     trace = Trace(instance, goal, tuple(_values(instance, states[n]) for n in way), actions, given)
-    return Search(instance, None, reached, doubtful=trace) if given else Search(instance, trace, reached)
+    return (
+        TraceSearch(instance, None, reached, doubtful=trace)
+        if given
+        else TraceSearch(instance, trace, reached)
+    )
 
 
 def _only_in_tlc(instance: Instance, way: Sequence[State], goal: Term) -> tuple[str, ...]:
@@ -148,7 +152,7 @@ def _values(instance: Instance, state: State) -> dict[Symbol, Value]:
     return dict(zip(instance.system.variables, state, strict=True))
 
 
-def _action(instance: Instance, number: int, before: State, after: State) -> Action:
+def _action(instance: Instance, number: int, before: State, after: State) -> ActionTaken:
     """The action with its arguments, such as ``Receive(s2, k1)``, even if quantifiers in the specification
     bind them."""
     action = instance.system.actions[number]
@@ -158,7 +162,7 @@ def _action(instance: Instance, number: int, before: State, after: State) -> Act
         parameters = [b.symbol for b in action.parameters]
         functions = [instance.function(argument, parameters) for argument in call.args]
         found = tuple(instance.call(function, before, *found) for function in functions)
-    return Action(action.name, tuple(v for v in found))
+    return ActionTaken(action.name, tuple(v for v in found))
 
 
 def chosen_values(instance: Instance) -> dict[str, str]:

@@ -23,7 +23,7 @@ from tlaverify.systems.system import Action, TransitionSystem
 
 IDLE: Final = "idle-action"
 
-_FEW: Final = 300
+_FIRST_STATES: Final = 300
 """The number of states in which nearly all actions of a correct specification have occurred."""
 _MORE: Final = 2_000
 """The number of states to list if some actions have not occurred."""
@@ -38,7 +38,7 @@ def idle_actions(system: TransitionSystem) -> Iterator[Diagnostic]:
     """
     try:
         instance = first = small_instances(system, 2)[0]
-        idle, complete = _idle(instance, _FEW)
+        idle, complete = _idle(instance, _FIRST_STATES)
         if idle and not complete:
             idle, complete = _idle(instance, _MORE)
         if idle and not complete:
@@ -98,7 +98,7 @@ def _walk(instance: Instance, idle: dict[int, bool]) -> None:
     each run."""
     chance = Random(0)
     count, length = _WALKS
-    first = [*dict.fromkeys(islice(instance.initial(), _FEW))]
+    first = [*dict.fromkeys(islice(instance.initial(), _FIRST_STATES))]
     for _ in range(count):
         state = chance.choice(first)
         for _ in range(length):

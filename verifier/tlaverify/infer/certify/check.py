@@ -18,9 +18,9 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
 from tlaverify.kernel.term import Num, Term, builtin, is_builtin
 from tlaverify.kernel.verdict import Cause, Unknown
+from tlaverify.schedule.job import Goal
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.result import Result, result_for
-from tlaverify.schedule.run import Goal
 from tlaverify.session.prove import Prover
 from tlaverify.session.snapshot import Snapshot
 from tlaverify.session.workspace import Workspace
@@ -70,7 +70,7 @@ class Checked:
 
 
 @dataclass(frozen=True, slots=True)
-class Desk:
+class ProofChecker:
     """Everything that is needed to write and check proofs.
 
     path   the path of the module with the proof; the file is not written.
@@ -96,23 +96,23 @@ class Desk:
     known: dict[str | tuple[str, Options], Result] = field(default_factory=dict)
 
 
-def check_proof(claim: Claim, desk: Desk) -> Checked:
+def check_proof(claim: Claim, checker: ProofChecker) -> Checked:
     """Write the proof and check it.
 
     If steps fail, it is tried again: first for each action by itself, then with the whole invariant as their
     premise, then with other facts about finite sets.
     """
     if claim.families:
-        quick = _check_families(claim, replace(desk, effort=min(desk.effort, _FOR_FAMILIES)))
-        return quick if quick.interrupted else _check_families(quick.claim, desk)
+        quick = _check_families(claim, replace(checker, effort=min(checker.effort, _FOR_FAMILIES)))
+        return quick if quick.interrupted else _check_families(quick.claim, checker)
     claim = replace(claim, facts=_first_facts(claim))
     counts = _is_about_sizes(claim)
     if counts and not claim.states:
-        claim = _with_quick_facts(claim, replace(desk, effort=QUICK, first_pass=True))
-    checked = check_once(claim, desk)
+        claim = _with_quick_facts(claim, replace(checker, effort=QUICK, first_pass=True))
+    checked = check_once(claim, checker)
     if claim.states:
         return checked
-    claim, checked = _by_action(claim, checked, desk)
+    claim, checked = _by_action(claim, checked, checker)
     kept = f"{THEOREMS[2]}!<1>"
     steps = [_step(r) for r in checked.unproved]
     failed = {int(n) for s in steps if s.startswith(kept) and (n := s.removeprefix(kept)).isdigit()}
@@ -122,29 +122,29 @@ def check_proof(claim: Claim, desk: Desk) -> Checked:
         again = replace(claim, parts=tuple(parts))
         again = replace(again, facts={**_first_facts(again), **claim.facts})
         if again != claim:
-            claim, checked = again, check_once(again, desk)
-    if not counts or desk.effort < 1:
+            claim, checked = again, check_once(again, checker)
+    if not counts or checker.effort < 1:
         return checked
     for facts in _FACTS[1:]:
         if not checked.unproved or checked.interrupted:
             break
         claim = replace(claim, facts={**claim.facts, **{_step(r): facts for r in checked.unproved}})
-        checked = check_once(claim, desk)
+        checked = check_once(claim, checker)
     return checked
 
 
-def _with_quick_facts(claim: Claim, desk: Desk) -> Claim:
+def _with_quick_facts(claim: Claim, checker: ProofChecker) -> Claim:
     """The claim with the facts about finite sets with which quick queries prove its steps.
 
     With facts that do not help, the solvers would use up their whole budget.
     """
     tried: set[str] = set()
-    while open_ := _failed(check_once(claim, desk)) - tried:  # a brief check shows few at a time
+    while open_ := _failed(check_once(claim, checker)) - tried:  # a brief check shows few at a time
         tried |= open_
         for facts in _FACTS[1:]:
             if open_:
                 trial = replace(claim, facts={**claim.facts, **dict.fromkeys(open_, facts)})
-                left = {_step(r) for r in check_once(trial, desk).unproved}
+                left = {_step(r) for r in check_once(trial, checker).unproved}
                 claim = replace(claim, facts={**claim.facts, **dict.fromkeys(open_ - left, facts)})
                 open_ &= left
     return claim
@@ -155,12 +155,12 @@ def _failed(checked: Checked) -> set[str]:
     return {_step(r) for r in checked.unproved if r.verdict != _NOT_TRIED}
 
 
-def check_at_once(claim: Claim, desk: Desk) -> Checked:
+def check_at_once(claim: Claim, checker: ProofChecker) -> Checked:
     """Check the proof with the first pass of the portfolio, and give up early.  Raises KeyboardInterrupt.
 
     Only the steps that fail without them cite the ``optional`` assumptions.
     """
-    claim, first = replace(claim, facts=_first_facts(claim)), replace(desk, brief=True, first_pass=True)
+    claim, first = replace(claim, facts=_first_facts(claim)), replace(checker, brief=True, first_pass=True)
     may_help = [a for a in claim.optional if not _counts(claim, [a]) or _is_about_sizes(claim)]
     while True:
         checked = check_once(claim, first)
@@ -175,28 +175,28 @@ def resumed(checked: Checked) -> Claim:
     return replace(checked.claim, assuming=checked.claim.assuming.union(map(_step, checked.unproved)))
 
 
-def _check_families(claim: Claim, desk: Desk) -> Checked:
+def _check_families(claim: Claim, checker: ProofChecker) -> Checked:
     """Check a proof whose steps cite facts about families of sets.
 
     Facts that a step does not need may mislead the solvers.  So unproved steps try each fact alone, and none.
     """
-    checked = check_once(claim, desk)
+    checked = check_once(claim, checker)
     for choice in range(max(map(len, claim.families.values())) + 1):
         if not checked.unproved or checked.interrupted:
             break
         open_ = {_full_step(r) for r in checked.unproved}
         trial = replace(claim, only={**claim.only, **dict.fromkeys(open_, choice)})
-        again = check_once(trial, desk)
+        again = check_once(trial, checker)
         left = {_full_step(r) for r in again.unproved}
         if left < open_:
             claim = replace(claim, only={**claim.only, **dict.fromkeys(open_ - left, choice)})
-            checked = check_once(claim, desk)
+            checked = check_once(claim, checker)
         if again.interrupted:
             return replace(checked, interrupted=True)
     return checked
 
 
-def _by_action(claim: Claim, checked: Checked, desk: Desk) -> tuple[Claim, Checked]:
+def _by_action(claim: Claim, checked: Checked, checker: ProofChecker) -> tuple[Claim, Checked]:
     """Prove steps for each action by itself if their queries were too long for the solvers."""
     kept = [f"{THEOREMS[2]}!<1>{i}" for i, _ in enumerate(claim.parts, 1)]
     long = {_step(r) for r in checked.unproved if _is_cut_short(r)}
@@ -204,9 +204,9 @@ def _by_action(claim: Claim, checked: Checked, desk: Desk) -> tuple[Claim, Check
         return claim, checked
     names = (p.name for step, p in zip(kept, claim.parts, strict=True) if step in long)
     split = replace(claim, by_action=frozenset(names))
-    again = check_once(split, desk)
-    if desk.effort < _LONG and not again.interrupted:
-        again = _check_again(again, replace(desk, effort=_LONG))
+    again = check_once(split, checker)
+    if checker.effort < _LONG and not again.interrupted:
+        again = _check_again(again, replace(checker, effort=_LONG))
     if again.interrupted:
         return claim, replace(checked, interrupted=True)
     return (split, again) if len(again.unproved) <= len(checked.unproved) else (claim, checked)
@@ -239,10 +239,10 @@ def is_hopeless(results: Iterable[Result]) -> bool:
     return not all(r.proved or is_about_types(r) for r in results)
 
 
-def _ends(claim: Claim, results: Iterable[Result], desk: Desk) -> bool:
+def _ends(claim: Claim, results: Iterable[Result], checker: ProofChecker) -> bool:
     """Whether a brief check ends with these results.  Long queries about single actions are tried again with
     more effort."""
-    if desk.first_pass:
+    if checker.first_pass:
         return not all(r.proved for r in results)
     return is_hopeless(r for r in results if not (claim.by_action and _is_cut_short(r)))
 
@@ -258,35 +258,35 @@ def is_about_types(result: Result) -> bool:
     return _HAS_TYPES.search(result.step) is not None
 
 
-def _check_again(checked: Checked, desk: Desk) -> Checked:
+def _check_again(checked: Checked, checker: ProofChecker) -> Checked:
     """Try those unproved obligations once more whose queries are long."""
     places = [i for i, r in enumerate(checked.results) if not r.proved and _is_cut_short(r)]
     obligations = [o for t in checked.module.theorems.values() for o in t.obligations]
     results = list(checked.results)
     try:
-        for group in _in_turn(places) if desk.brief else [places]:
+        for group in _in_turn(places) if checker.brief else [places]:
             goals = [Goal(obligations[i]) for i in group]
-            for number, result in desk.prover.results(goals, options_of(desk)):
+            for number, result in checker.prover.results(goals, options_of(checker)):
                 results[group[number]] = result
-            if desk.brief and is_hopeless(results[i] for i in group):
+            if checker.brief and is_hopeless(results[i] for i in group):
                 break
     except KeyboardInterrupt:
         return replace(checked, interrupted=True)
     return replace(checked, results=tuple(results))
 
 
-def options_of(desk: Desk, sizes: bool = True) -> Options:
+def options_of(checker: ProofChecker, sizes: bool = True) -> Options:
     """The prover's options for the desk's effort; ``sizes`` says whether cardinalities may matter."""
-    options = desk.prover.options
-    if desk.effort == 1:
+    options = checker.prover.options
+    if checker.effort == 1:
         return options
     options = replace(options, refuter="")
-    if not desk.first_pass or "z3" not in options.solvers or options.encodings is not None:
-        return replace(options, budget=desk.effort * options.budget)
+    if not checker.first_pass or "z3" not in options.solvers or options.encodings is not None:
+        return replace(options, budget=checker.effort * options.budget)
     first = replace(options, portfolio="first")
     if sizes:  # the pass for cardinalities needs its whole budget, which is small
         return first
-    return replace(first, budget=desk.effort * options.budget / _OF_TYPED, encodings=("typed-def",))
+    return replace(first, budget=checker.effort * options.budget / _OF_TYPED, encodings=("typed-def",))
 
 
 def _first_facts(claim: Claim) -> dict[str, tuple[str, ...]]:
@@ -338,22 +338,22 @@ def _full_step(result: Result) -> str:
     return result.id.split("!", 1)[1].rpartition("/")[0]
 
 
-def _known(obligation: Obligation, digest: str, desk: Desk, options: Options) -> Result | None:
+def _known(obligation: Obligation, digest: str, checker: ProofChecker, options: Options) -> Result | None:
     """The earlier result for the same statement; None if there is none, or only one with another effort."""
-    found = desk.known.get(digest) or desk.known.get((digest, options))
+    found = checker.known.get(digest) or checker.known.get((digest, options))
     if found is None:
         return None
     return result_for(obligation, found.verdict, found.attempts, work=found.work)
 
 
-def check_once(claim: Claim, desk: Desk) -> Checked:
+def check_once(claim: Claim, checker: ProofChecker) -> Checked:
     """Write the proof and check it as it is.  Raises NotSearched if its text cannot be read."""
-    return check_text(proof_module(claim, desk.path.stem), claim, desk)
+    return check_text(proof_module(claim, checker.path.stem), claim, checker)
 
 
-def check_text(text: str, claim: Claim, desk: Desk) -> Checked:
+def check_text(text: str, claim: Claim, checker: ProofChecker) -> Checked:
     """Like ``check_once``, for the text of a proof of the claim."""
-    snapshot = desk.workspace.change(desk.path, text, desk.roots)
+    snapshot = checker.workspace.change(checker.path, text, checker.roots)
     obligations = [o for t in snapshot.theorems.values() for o in t.obligations]
     wrong = [*snapshot.diagnostics, *(d for t in snapshot.theorems.values() for d in t.diagnostics)]
     if wrong:
@@ -361,18 +361,18 @@ def check_text(text: str, claim: Claim, desk: Desk) -> Checked:
         raise NotSearched([Diagnostic("not-searched", message)])
     if not obligations:
         raise AssertionError("the proof has no obligations")
-    options = options_of(desk, bool(claim.counted or claim.facts) or _is_about_sizes(claim))
+    options = options_of(checker, bool(claim.counted or claim.facts) or _is_about_sizes(claim))
     digests = [obligation_digest(o) for o in obligations]
-    told = desk.told if desk.effort == 1 else lambda _: None
-    results = {i: r for i, o in enumerate(obligations) if (r := _known(o, digests[i], desk, options))}
+    told = checker.told if checker.effort == 1 else lambda _: None
+    results = {i: r for i, o in enumerate(obligations) if (r := _known(o, digests[i], checker, options))}
     todo = [i for i, _ in enumerate(obligations) if i not in results]
     groups, left = [todo], _NOT_TRIED
     if claim.states:
         groups = _in_turn(todo)
-    elif desk.brief:  # that each action preserves the property is what fails most often
+    elif checker.brief:  # that each action preserves the property is what fails most often
         first = [i for i in todo if _KEPT.search(obligations[i].step)]
         groups = [*_in_turn(first), [i for i in todo if i not in first]]
-        groups = [] if _ends(claim, results.values(), desk) else groups
+        groups = [] if _ends(claim, results.values(), checker) else groups
     try:
         for number in list(results):
             known = results.pop(number)  # after Ctrl-C, it counts as not checked
@@ -380,18 +380,18 @@ def check_text(text: str, claim: Claim, desk: Desk) -> Checked:
             results[number] = known
         for group in groups:
             goals = [Goal(obligations[i]) for i in group]
-            for number, result in desk.prover.results(goals, options):
+            for number, result in checker.prover.results(goals, options):
                 results[group[number]] = result
                 if result.verdict != Unknown("interrupted"):
                     digest = digests[group[number]]
-                    desk.known[digest if result.proved else (digest, options)] = result
+                    checker.known[digest if result.proved else (digest, options)] = result
                 told(result)
             if claim.states and not all(results[i].proved for i in group):
                 break
-            if desk.brief and _ends(claim, (results[i] for i in group), desk):
+            if checker.brief and _ends(claim, (results[i] for i in group), checker):
                 break
     except KeyboardInterrupt:
-        if desk.first_pass:  # it is only a trial, of which nothing is reported
+        if checker.first_pass:  # it is only a trial, of which nothing is reported
             raise
         left = Unknown("interrupted")
     found = tuple(results.get(i) or result_for(o, left) for i, o in enumerate(obligations))

@@ -9,14 +9,14 @@ from typing import Final
 
 from tlaverify.infer.certify.check import (
     Checked,
-    Desk,
+    ProofChecker,
     is_about_types,
 )
-from tlaverify.infer.certify.proof import THEOREMS, Claim, Named
+from tlaverify.infer.certify.proof import THEOREMS, Claim, Conjunct
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.clauses.names import name_lemmas
 from tlaverify.infer.clauses.statement import statement
-from tlaverify.infer.learn.proof_graph import Argument
+from tlaverify.infer.learn.proof_graph import ProofGraph
 from tlaverify.infer.learn.written import definition_of
 from tlaverify.infer.premises.kept_types import kept_types
 from tlaverify.infer.problem.fresh_names import unused_name
@@ -28,7 +28,7 @@ from tlaverify.kernel.term import builtin
 _KEEPS_TYPES: Final = re.compile(rf"!{THEOREMS[2]}\d*!<1>1(!<2>\d+)?\Z")
 
 
-def named_parts(problem: Problem, argument: Argument) -> tuple[Named, ...]:
+def named_parts(problem: Problem, argument: ProofGraph) -> tuple[Conjunct, ...]:
     """The type invariant, the goal and the lemmas, with names that are free in the module."""
     taken = {*problem.system.module.scope.names, name_of_goal(problem)}
     known = problem.typing.name if problem.typing.name != problem.name else ""
@@ -50,10 +50,12 @@ def named_parts(problem: Problem, argument: Argument) -> tuple[Named, ...]:
 
     alone = tuple(() for _ in steps(None))
     return (
-        Named(types, problem.typing.formula, (), bool(known), alone),
-        Named(goal, problem.searched, needs(None), bool(problem.name) and problem.plain is None, steps(None)),
+        Conjunct(types, problem.typing.formula, (), bool(known), alone),
+        Conjunct(
+            goal, problem.searched, needs(None), bool(problem.name) and problem.plain is None, steps(None)
+        ),
         *(
-            Named(names[x], statement(x, taken), (goal, *needs(x)), x in known_lemmas, steps(x))
+            Conjunct(names[x], statement(x, taken), (goal, *needs(x)), x in known_lemmas, steps(x))
             for x in argument.lemmas
         ),
     )
@@ -63,9 +65,9 @@ def name_of_goal(problem: Problem) -> str:
     return problem.name or unused_name("Property", problem.system.module.scope.names)
 
 
-def claim_of(problem: Problem, parts: tuple[Named, ...]) -> Claim:
+def claim_of(problem: Problem, parts: tuple[Conjunct, ...]) -> Claim:
     """What to prove of these parts."""
-    said = Named(name_of_goal(problem), problem.goal, (), bool(problem.name))
+    said = Conjunct(name_of_goal(problem), problem.goal, (), bool(problem.name))
     return Claim(problem.system, parts, additions=problem.additions, counted=said if problem.plain else None)
 
 
@@ -75,8 +77,8 @@ def loses_types(checked: Checked) -> bool:
 
 
 def with_fewer_types(
-    problem: Problem, parts: tuple[Named, ...], checked: Checked, desk: Desk
-) -> Iterator[tuple[Named, ...]]:
+    problem: Problem, parts: tuple[Conjunct, ...], checked: Checked, checker: ProofChecker
+) -> Iterator[tuple[Conjunct, ...]]:
     """Weaker type invariants to try if that of ``parts`` is not proved."""
     if checked.interrupted or not any(map(is_about_types, checked.unproved)):
         return
@@ -86,10 +88,10 @@ def with_fewer_types(
     if needed != parts:
         yield needed
     if all(map(is_about_types, checked.unproved)):
-        yield _with_types(problem, parts, kept_types(problem, desk.prover))
+        yield _with_types(problem, parts, kept_types(problem, checker.prover))
 
 
-def with_needed_types(problem: Problem, parts: tuple[Named, ...]) -> tuple[Named, ...]:
+def with_needed_types(problem: Problem, parts: tuple[Conjunct, ...]) -> tuple[Conjunct, ...]:
     """The parts with a type invariant for only those variables that the property and the lemmas mention."""
     whole = builtin("/\\", *(p.formula for p in parts[1:]))
     typing = problem.typing.only(variables_in(whole, problem.system.definitions))
@@ -98,7 +100,7 @@ def with_needed_types(problem: Problem, parts: tuple[Named, ...]) -> tuple[Named
     return _with_types(problem, parts, typing)
 
 
-def _with_types(problem: Problem, parts: tuple[Named, ...], typing: Typing) -> tuple[Named, ...]:
+def _with_types(problem: Problem, parts: tuple[Conjunct, ...], typing: Typing) -> tuple[Conjunct, ...]:
     """The parts with another type invariant."""
     name = unused_name("Types", problem.system.module.scope.names)
     own = replace(parts[0], name=name, formula=typing.formula, defined=False)

@@ -26,7 +26,7 @@ from tlaverify.states.constants import small_instances
 from tlaverify.states.explore import State
 from tlaverify.states.problems import NotListed
 
-_MOST: Final = 64
+_MAX_STATES: Final = 64
 """The largest number of states.  Each of them takes about half a second."""
 
 
@@ -46,8 +46,8 @@ def few_states(problem: Problem) -> dict[Term, Term]:
         return {}
     try:
         instance = small_instances(system, 2)[0]
-        reached = instance.explore(_MOST + 1)
-        if not reached.complete or reached.cut or len(reached.states) > _MOST:
+        reached = instance.explore(_MAX_STATES + 1)
+        if not reached.complete or reached.cut or len(reached.states) > _MAX_STATES:
             return {}
         formulas = {s: _formula(system.variables, s) for s in reached.states}
         after = {s: dict.fromkeys(instance.successors(s)) for s in formulas}

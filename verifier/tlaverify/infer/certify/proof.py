@@ -41,7 +41,7 @@ _IDENTIFIER: Final = re.compile(r"[A-Za-z0-9_!]*[A-Za-z][A-Za-z0-9_!]*\Z")
 
 
 @dataclass(frozen=True, slots=True)
-class Named:
+class Conjunct:
     """A part of the invariant.
 
     name     its name in the proof.
@@ -75,11 +75,11 @@ class Claim:
     """
 
     system: TransitionSystem
-    parts: tuple[Named, ...]
+    parts: tuple[Conjunct, ...]
     facts: Mapping[str, Sequence[str]] = field(default_factory=dict)
     """Additional facts for steps, by theorem and step: ``Inductive!<1>3``."""
     additions: Additions = field(default_factory=Additions)
-    counted: Named | None = None
+    counted: Conjunct | None = None
     implied: bool = False
     left_out: frozenset[Term] = frozenset()
     optional: frozenset[Term] = frozenset()
@@ -224,12 +224,12 @@ class _Writer:
         named = isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED
         return shown if named else f"({shown})"
 
-    def _needed(self, part: Named, names: Iterable[str]) -> list[Named]:
+    def _needed(self, part: Conjunct, names: Iterable[str]) -> list[Conjunct]:
         """What must hold before a step so that the part holds after it: the types, these parts and itself."""
         found = [self._claim.parts[0], *(self._parts[n] for n in names), part]
         return list({p.name: p for p in found}.values())
 
-    def _by_action(self, part: Named, needs: Sequence[Named], steps: list[str], key: str) -> list[str]:
+    def _by_action(self, part: Conjunct, needs: Sequence[Conjunct], steps: list[str], key: str) -> list[str]:
         """The steps of a proof that each action preserves the part."""
         out, actions = [], [a.closed for a in self._system.actions]
         for i, action in enumerate(actions, 1):
@@ -316,7 +316,7 @@ class _Writer:
         one = () if self._claim.counted is None else (_ONE,)
         return frozenset((*one, *(f for facts in self._claim.facts.values() for f in facts)))
 
-    def _counted(self) -> tuple[Named, ...]:
+    def _counted(self) -> tuple[Conjunct, ...]:
         return () if self._claim.counted is None else (self._claim.counted,)
 
     def _by(self, steps: list[str], definitions: Iterable[str], key: str, assumed: bool = True) -> list[str]:
@@ -327,7 +327,7 @@ class _Writer:
         head = "  BY " + ", ".join(facts) + (" " if facts else "")
         return [head + "DEF " + ", ".join(dict.fromkeys(definitions))]
 
-    def _opened(self, parts: Sequence[Named]) -> list[str]:
+    def _opened(self, parts: Sequence[Conjunct]) -> list[str]:
         """The names to expand: the parts themselves, and the definitions that they use."""
         own = [p.name for p in parts]
         return [*own, *self._definitions([p.formula for p in parts])]

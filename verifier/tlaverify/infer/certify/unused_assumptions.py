@@ -9,7 +9,7 @@ from typing import Final
 from tlaverify.infer.certify.check import (
     QUICK,
     Checked,
-    Desk,
+    ProofChecker,
     check_once,
     options_of,
 )
@@ -19,11 +19,11 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Kind, Term, builtin
 from tlaverify.schedule.result import Result
 
-_MOST: Final = 0.3
+_MAX_EFFORT: Final = 0.3
 """The largest effort for a query.  An assumption counts as needed if the query exceeds it."""
 
 
-def without_spare(checked: Checked, desk: Desk, formulas: Sequence[Term]) -> Checked:
+def drop_unused_assumptions(checked: Checked, checker: ProofChecker, formulas: Sequence[Term]) -> Checked:
     """The proof without the assumptions in ``formulas`` that it does not need (``Claim.left_out``).
 
 
@@ -39,13 +39,13 @@ def without_spare(checked: Checked, desk: Desk, formulas: Sequence[Term]) -> Che
     ]
     try:
         out = list(_of_nothing_else(checked.claim, formulas))
-        needing = [pair for pair in using if len(using) == 1 or not _is_proved(*pair, formulas, desk)]
+        needing = [pair for pair in using if len(using) == 1 or not _is_proved(*pair, formulas, checker)]
         for formula in (f for f in formulas if f not in out):
-            if all(_is_proved(*pair, (*out, formula), desk) for pair in needing):
+            if all(_is_proved(*pair, (*out, formula), checker) for pair in needing):
                 out.append(formula)
         if not out:
             return checked
-        shorter = check_once(replace(checked.claim, left_out=frozenset(out)), desk)
+        shorter = check_once(replace(checked.claim, left_out=frozenset(out)), checker)
     except KeyboardInterrupt:
         return checked
     return checked if shorter.unproved else shorter
@@ -61,10 +61,12 @@ def _of_nothing_else(claim: Claim, formulas: Sequence[Term]) -> Iterator[Term]:
             yield formula
 
 
-def _is_proved(obligation: Obligation, before: Result, without: Sequence[Term], desk: Desk) -> bool:
+def _is_proved(
+    obligation: Obligation, before: Result, without: Sequence[Term], checker: ProofChecker
+) -> bool:
     """Whether the obligation, whose result is ``before``, is proved quickly without these hypotheses."""
     fewer = tuple(h for h in obligation.hypotheses if h.statement not in without)
     easy = len({a.name for a in before.attempts}) <= 1
-    effort = max(QUICK, min(_MOST, 2 * before.work))
-    options = options_of(replace(desk, effort=effort, first_pass=easy), sizes=False)
-    return desk.prover.proved([replace(obligation, hypotheses=fewer)], options)[0]
+    effort = max(QUICK, min(_MAX_EFFORT, 2 * before.work))
+    options = options_of(replace(checker, effort=effort, first_pass=easy), sizes=False)
+    return checker.prover.proved([replace(obligation, hypotheses=fewer)], options)[0]

@@ -28,7 +28,7 @@ _RANDOM: Final = 1_500
 """The number of random states in which literals are compared."""
 
 
-class Induction:
+class CtiOracle:
     """A circuit for the steps between any two states that satisfy the type invariant.
 
     Each lemma has two inputs: one assumes the lemma before the step, the other denies it after the step.

@@ -11,8 +11,8 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from tlaverify.infer.grammar.variants import with_parameters
-from tlaverify.infer.problem.atoms import Formula, read_off
-from tlaverify.infer.problem.type_structure import Shapes
+from tlaverify.infer.problem.atoms import Template, read_off
+from tlaverify.infer.problem.type_structure import TypeStructure
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Bind, Binder, Symbol, Term, is_builtin, ref
@@ -20,9 +20,9 @@ from tlaverify.systems.opened import opened
 from tlaverify.systems.system import TransitionSystem
 
 
-def formulas_of_conjuncts(system: TransitionSystem, types: Mapping[Symbol, Term]) -> Iterator[Formula]:
+def formulas_of_conjuncts(system: TransitionSystem, types: Mapping[Symbol, Term]) -> Iterator[Template]:
     """The quantified conjuncts of the actions' conditions, also with a parameter for a part of the state."""
-    definitions, shapes = system.own, Shapes(system.definitions)
+    definitions, shapes = system.own, TypeStructure(system.definitions)
     for action in system.actions:
         sorts = {b.symbol: b.domain for b in action.parameters if b.domain and shapes.constant(b.domain)}
         inner = replace(action, parameters=tuple(b for b in action.parameters if b.symbol not in sorts))

@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
-from tlaverify.infer.problem.atoms import Formula, read_off
-from tlaverify.infer.problem.type_structure import Shapes
+from tlaverify.infer.problem.atoms import Template, read_off
+from tlaverify.infer.problem.type_structure import TypeStructure
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.operators import RELATIONS
 from tlaverify.kernel.term import (
@@ -32,10 +32,10 @@ from tlaverify.semantics.unfold import without_let
 from tlaverify.systems.opened import opened
 from tlaverify.systems.system import TransitionSystem
 
-_MOST_CHOSEN: Final = 2
+_MAX_CHOSEN: Final = 2
 
 
-def formulas_of_elements(system: TransitionSystem, texts: Sequence[Term]) -> Iterator[Formula]:
+def formulas_of_elements(system: TransitionSystem, texts: Sequence[Term]) -> Iterator[Template]:
     """The comparisons in the formulas, also inside terms.
 
     A variable that ranges over a set in the state is bound by an existential quantifier.  Others become
@@ -46,7 +46,7 @@ def formulas_of_elements(system: TransitionSystem, texts: Sequence[Term]) -> Ite
         yield from reader.read(text, {}, ())
 
 
-def has_sets_of_functions(shapes: Shapes, types: Mapping[Symbol, Term]) -> bool:
+def has_sets_of_functions(shapes: TypeStructure, types: Mapping[Symbol, Term]) -> bool:
     """Whether the state has sets of functions.  Atoms cannot name their elements, because there are too
     many functions."""
     sets = (shapes.opened(t) for v, own in types.items() for _, t in shapes.parts(ref(v), own))
@@ -62,7 +62,7 @@ class _Reader:
         self._library = frozenset(library_modules())
         self._seen: set[tuple[Term, tuple[Bound, ...]]] = set()
 
-    def read(self, term: Term, sorts: dict[Symbol, Term], chosen: tuple[Bound, ...]) -> Iterator[Formula]:
+    def read(self, term: Term, sorts: dict[Symbol, Term], chosen: tuple[Bound, ...]) -> Iterator[Template]:
         """Read a term.
 
         sorts   the domains of bound variables, if they are constant.
@@ -87,7 +87,7 @@ class _Reader:
         elif isinstance(term, Apply):
             yield from self._read(term, sorts, chosen)
 
-    def _read(self, term: Apply, sorts: dict[Symbol, Term], chosen: tuple[Bound, ...]) -> Iterator[Formula]:
+    def _read(self, term: Apply, sorts: dict[Symbol, Term], chosen: tuple[Bound, ...]) -> Iterator[Template]:
         if term.op.kind is Kind.DEFINED:
             told = term.free or variables_in(term, self._definitions)
             body = opened(term, self._definitions) if told and term.op.scope not in self._library else term
@@ -97,7 +97,7 @@ class _Reader:
         if is_builtin_of(term, RELATIONS) and not mentions_next(term, self._definitions):
             for said in _both_ways(term):
                 used = _used(said, chosen)
-                if len(used) <= _MOST_CHOSEN:
+                if len(used) <= _MAX_CHOSEN:
                     whole = Bind(Binder.EXISTS, used, said) if used else said
                     yield from read_off(whole, sorts, self._definitions)
         for part in term.args:

@@ -15,9 +15,9 @@ from math import lcm
 from typing import Any, Final
 
 from tlaverify.infer.grammar.from_types import formulas_of_types
-from tlaverify.infer.problem.atoms import Formula
+from tlaverify.infer.problem.atoms import Template
 from tlaverify.infer.problem.counting import counts_state
-from tlaverify.infer.problem.type_structure import Shapes
+from tlaverify.infer.problem.type_structure import TypeStructure
 from tlaverify.infer.samples.sample import Sample
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import substitute, subterms
@@ -46,7 +46,7 @@ _LARGE: Final = ("Nat", "Int", "Seq", "SUBSET", "\\")
 _STATES: Final = 400
 """The number of states of each sample that are used."""
 _ROWS: Final = 40
-_MOST_TERMS: Final = 40
+_MAX_TERMS: Final = 40
 _LONGEST: Final = 6
 _LARGEST: Final = 6
 """The largest number of terms in an equation, and the largest coefficient."""
@@ -54,7 +54,7 @@ _LARGEST: Final = 6
 
 def formulas_of_equations(
     system: TransitionSystem, types: Mapping[Symbol, Term], goal: Term, given: Callable[[], Sequence[Sample]]
-) -> Iterator[Formula]:
+) -> Iterator[Template]:
     """The equations that hold in all states of the samples and that mention a number in the state.
 
     Cardinalities are only used for sets that are known to be finite, because nothing else can be proved.  If
@@ -62,29 +62,29 @@ def formulas_of_equations(
 
     given  makes the samples.
     """
-    shapes = Shapes(system.definitions)
+    shapes = TypeStructure(system.definitions)
     parts = [p for v, t in types.items() for p in shapes.parts(ref(v), t)]
     numbers = [p for p, t in parts if shapes.is_number(t) and len(p.parameters) < 2]
     lengths = [
-        Formula(builtin("Len", p.term), p.parameters) for p, t in parts
+        Template(builtin("Len", p.term), p.parameters) for p, t in parts
         if is_builtin(shapes.opened(t), "Seq") and len(p.parameters) < 2
     ]
     if not numbers:
         return
     samples = given()
-    fixed = [Formula(ref(c)) for c in system.constants if not c.arity]
+    fixed = [Template(ref(c)) for c in system.constants if not c.arity]
     count = _cardinality(system)
-    sets: list[Formula] = []
+    sets: list[Template] = []
     if count is not None:
         finite = None if counts_state(goal, system.definitions) else _finite(system)
         sets += _counted(count, formulas_of_types(system, types, ()), shapes, finite)
     for sort in dict.fromkeys([None, *(b.domain for p in numbers for b in p.parameters)]):
         own = _Parameter(sort)
-        terms = [Num(1), *(own.terms((*fixed, *numbers, *lengths, *sets)))][:_MOST_TERMS]
+        terms = [Num(1), *(own.terms((*fixed, *numbers, *lengths, *sets)))][:_MAX_TERMS]
         state = set(own.terms(numbers))
         for sides in _equations(terms, own, samples):
             if any(t in state and (sort is None or own.symbol in t.free) for t, _ in sides):
-                yield Formula(_equation(sides), own.bounds)
+                yield Template(_equation(sides), own.bounds)
 
 
 class _Parameter:
@@ -95,7 +95,7 @@ class _Parameter:
         self.sort: Final = sort
         self.bounds: Final = () if sort is None else (Bound(self.symbol, sort),)
 
-    def terms(self, formulas: Sequence[Formula]) -> Iterator[Term]:
+    def terms(self, formulas: Sequence[Template]) -> Iterator[Term]:
         """The terms without parameters, and those whose only parameter has this sort, applied to this
         parameter."""
         for formula in formulas:
@@ -122,8 +122,8 @@ def _finite(system: TransitionSystem) -> frozenset[Term]:
 
 
 def _counted(
-    count: Symbol, formulas: Iterable[Formula], shapes: Shapes, finite: frozenset[Term] | None
-) -> Iterator[Formula]:
+    count: Symbol, formulas: Iterable[Template], shapes: TypeStructure, finite: frozenset[Term] | None
+) -> Iterator[Template]:
     """The cardinality of the set of elements that satisfy a formula.
 
     A formula with two parameters gives one cardinality for each value of the other parameter.
@@ -143,7 +143,7 @@ def _counted(
             if finite is None or sort in finite or is_builtin_of(whole, ("..", "{}")):
                 these = Bind(Binder.FILTER, (element,), formula.term)
                 others = tuple(b for b in formula.parameters if b is not element)
-                yield Formula(Apply(count, (these,)), others)
+                yield Template(Apply(count, (these,)), others)
 
 
 def _equations(

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import islice
 
 from tlaverify.infer.clauses.nouns import noun
-from tlaverify.infer.problem.atoms import Formula
+from tlaverify.infer.problem.atoms import Template
 from tlaverify.infer.samples.sample import Sample
 from tlaverify.kernel.mentions import reached, symbols_in, variables_in
 from tlaverify.kernel.rewrite import subterms
@@ -63,8 +63,8 @@ def families_in(instance: Instance) -> dict[Term, frozenset[object]]:
 
 
 def formulas_of_families(
-    formulas: Iterable[Formula], families: Mapping[Term, frozenset[object]], instance: Instance
-) -> Iterator[Formula]:
+    formulas: Iterable[Template], families: Mapping[Term, frozenset[object]], instance: Instance
+) -> Iterator[Template]:
     """The formulas, or their negations, for all members of a set in a family."""
     for formula in formulas:
         for bound in formula.parameters:
@@ -75,7 +75,7 @@ def formulas_of_families(
                 if _is(instance, bound.domain, members):
                     for body in (formula.term, builtin("~", formula.term)):
                         inside = Bind(Binder.FORALL, (Bound(bound.symbol, ref(_MEMBER_SET)),), body)
-                        yield Formula(inside, (*rest, Bound(_MEMBER_SET, family)))
+                        yield Template(inside, (*rest, Bound(_MEMBER_SET, family)))
 
 
 def _is(instance: Instance, domain: Term, members: frozenset[object]) -> bool:

@@ -8,8 +8,8 @@ from itertools import combinations_with_replacement
 
 from tlaverify.infer.grammar.members import Members
 from tlaverify.infer.grammar.variants import with_parameters, with_parts
-from tlaverify.infer.problem.atoms import Formula, read_off
-from tlaverify.infer.problem.type_structure import Shapes
+from tlaverify.infer.problem.atoms import Template, read_off
+from tlaverify.infer.problem.type_structure import TypeStructure
 from tlaverify.kernel.mentions import mentions_next, reached, symbols_in, variables_in
 from tlaverify.kernel.operators import RELATIONS
 from tlaverify.kernel.rewrite import expand_call, map_children, subterms
@@ -34,13 +34,13 @@ from tlaverify.systems.system import TransitionSystem
 
 def formulas_of_types(
     system: TransitionSystem, types: Mapping[Symbol, Term], families: Sequence[Symbol]
-) -> Iterator[Formula]:
+) -> Iterator[Template]:
     r"""Atoms such as ``<<a, b>> \in votes``, ``owner[a] = b`` and ``ticket[a] <= ticket[b]``.
 
     families  the constants that are sets of sets, such as Quorum.
     """
-    shapes = Shapes(system.definitions)
-    numbers: list[Formula] = []
+    shapes = TypeStructure(system.definitions)
+    numbers: list[Template] = []
     for variable, type_ in types.items():
         for part, own in shapes.parts(ref(variable), type_):
             if shapes.is_number(shapes.opened(own)):
@@ -50,23 +50,23 @@ def formulas_of_types(
         for j, two in enumerate(numbers):
             if i != j or one.parameters:
                 other, bounds = shapes.apart(two.term, two.parameters)
-                yield Formula(builtin("<=", one.term, other), (*one.parameters, *bounds))
+                yield Template(builtin("<=", one.term, other), (*one.parameters, *bounds))
                 if i <= j:
-                    yield Formula(builtin("=", one.term, other), (*one.parameters, *bounds))
+                    yield Template(builtin("=", one.term, other), (*one.parameters, *bounds))
 
 
-def formulas_of_sets(system: TransitionSystem, types: Mapping[Symbol, Term]) -> Iterator[Formula]:
+def formulas_of_sets(system: TransitionSystem, types: Mapping[Symbol, Term]) -> Iterator[Template]:
     """Equations between parts of the state that are sets of one type: ``config[a] = config[b]``."""
-    shapes = Shapes(system.definitions)
+    shapes = TypeStructure(system.definitions)
     parts = [p for v, t in types.items() for p in shapes.parts(ref(v), t)]
     sets = [(part, own) for part, own in parts if is_builtin(shapes.opened(own), "SUBSET")]
     for (one, own), (two, other) in combinations_with_replacement(sets, 2):
         if own == other:
             term, bounds = shapes.apart(two.term, two.parameters)
-            yield Formula(builtin("=", one.term, term), (*one.parameters, *bounds))
+            yield Template(builtin("=", one.term, term), (*one.parameters, *bounds))
 
 
-def _about(shapes: Shapes, part: Formula, type_: Term) -> Iterator[Formula]:
+def _about(shapes: TypeStructure, part: Template, type_: Term) -> Iterator[Template]:
     r"""Atoms about a part of the state.
 
     For a function whose domain differs between states, they are ``m \in DOMAIN bag`` and
@@ -77,30 +77,30 @@ def _about(shapes: Shapes, part: Formula, type_: Term) -> Iterator[Formula]:
         yield part
     elif is_builtin(found, "SUBSET"):
         for member, bounds in shapes.members(found.args[0]):
-            yield Formula(builtin("\\in", member, part.term), (*part.parameters, *bounds))
+            yield Template(builtin("\\in", member, part.term), (*part.parameters, *bounds))
     elif (partial := shapes.partial(found)) is not None:
         keys, values = partial
         for argument, bounds in shapes.members(keys):
             inside = builtin("\\in", argument, builtin("DOMAIN", part.term))
             given = (*part.parameters, *bounds)
-            yield Formula(inside, given)
+            yield Template(inside, given)
             for inner, own in shapes.parts(builtin("APPLY", part.term, argument), values, given):
                 for formula in _about(shapes, inner, own):
-                    yield Formula(builtin("/\\", inside, formula.term), formula.parameters)
+                    yield Template(builtin("/\\", inside, formula.term), formula.parameters)
     else:
         for member, bounds in shapes.members(type_):
-            yield Formula(builtin("=", part.term, member), (*part.parameters, *bounds))
+            yield Template(builtin("=", part.term, member), (*part.parameters, *bounds))
             if bounds and shapes.is_number(found):
-                yield Formula(builtin("<=", part.term, member), (*part.parameters, *bounds))
-                yield Formula(builtin("<=", member, part.term), (*part.parameters, *bounds))
+                yield Template(builtin("<=", part.term, member), (*part.parameters, *bounds))
+                yield Template(builtin("<=", member, part.term), (*part.parameters, *bounds))
 
 
 def formulas_of_text(
     system: TransitionSystem, texts: Sequence[Term], types: Mapping[Symbol, Term],
     variants: bool = False,
-) -> Iterator[Formula]:
+) -> Iterator[Template]:
     """The state predicates in the texts whose free variables have constant domains, or variants of them."""
-    shapes = Shapes(system.definitions)
+    shapes = TypeStructure(system.definitions)
     parts = [p for v, t in types.items() for p in shapes.parts(ref(v), t)]
     members = Members(shapes, types)
     found = [f for text in texts for f in _Reader(system, members).read(text, {})]
@@ -108,19 +108,19 @@ def formulas_of_text(
         yield from (f for f in found if variables_in(f.term, system.definitions))
         return
     for formula in found:
-        opened_ = Formula(_without_names(formula.term, system), formula.parameters)
+        opened_ = Template(_without_names(formula.term, system), formula.parameters)
         yield from with_parameters(opened_, shapes, types)
         yield from with_parts(formula, shapes, parts)
 
 
 def constant_relations(
     system: TransitionSystem, texts: Sequence[Term], types: Mapping[Symbol, Term]
-) -> Iterator[Formula]:
+) -> Iterator[Template]:
     r"""The formulas about constants and elements only: ``<<a, b>> \in Link``, ``Mode = "fast"``."""
-    reader = _Reader(system, Members(Shapes(system.definitions), types))
+    reader = _Reader(system, Members(TypeStructure(system.definitions), types))
     found = [f for text in texts for f in reader.read(text, {})]
     found += [
-        Formula(t) for whole in reached(texts, system.definitions) for t in subterms(whole)
+        Template(t) for whole in reached(texts, system.definitions) for t in subterms(whole)
         if is_builtin_of(t, RELATIONS) and not t.free
     ]
     for formula in dict.fromkeys(found):
@@ -146,7 +146,7 @@ class _Reader:
         self._definitions = system.definitions
         self._members = members
 
-    def read(self, term: Term, sorts: dict[Symbol, Term]) -> Iterator[Formula]:
+    def read(self, term: Term, sorts: dict[Symbol, Term]) -> Iterator[Template]:
         """Read a term; ``sorts`` has the domains of the bound variables."""
         if isinstance(term, Let):
             yield from self.read(without_let(term), sorts)
@@ -172,16 +172,16 @@ class _Reader:
             for part in term.args:
                 yield from self.read(part, sorts)
 
-    def _given(self, term: Term, sorts: dict[Symbol, Term]) -> Iterator[Formula]:
+    def _given(self, term: Term, sorts: dict[Symbol, Term]) -> Iterator[Template]:
         yield from read_off(term, sorts, self._definitions)
         if not mentions_next(term, self._definitions):
             yield from self._members.free_of(term, sorts)
 
 
-def relations_of_subsets(formulas: Iterable[Formula]) -> Iterator[Formula]:
+def relations_of_subsets(formulas: Iterable[Template]) -> Iterator[Template]:
     r"""``A \cap B = {}`` for the subsets that the formulas have as parameters, as in messages."""
     one, two = (Symbol(name, Kind.BOUND) for name in "AB")
     for sort in dict.fromkeys(b.domain for f in formulas for b in f.parameters):
         if is_builtin(sort, "SUBSET"):
             disjoint = builtin("=", builtin("\\cap", ref(one), ref(two)), builtin("{}"))
-            yield Formula(disjoint, (Bound(one, sort), Bound(two, sort)))
+            yield Template(disjoint, (Bound(one, sort), Bound(two, sort)))

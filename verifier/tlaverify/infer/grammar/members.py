@@ -9,8 +9,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from tlaverify.infer.problem.atoms import Formula, read_off
-from tlaverify.infer.problem.type_structure import Shapes
+from tlaverify.infer.problem.atoms import Template, read_off
+from tlaverify.infer.problem.type_structure import TypeStructure
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import replace_terms, subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Num, Str, Symbol, Term, is_builtin
@@ -22,10 +22,10 @@ class Members:
     types  the type of each variable.
     """
 
-    def __init__(self, shapes: Shapes, types: Mapping[Symbol, Term]) -> None:
+    def __init__(self, shapes: TypeStructure, types: Mapping[Symbol, Term]) -> None:
         self._shapes, self._types = shapes, types
 
-    def free_of(self, term: Term, sorts: Mapping[Symbol, Term]) -> Iterator[Formula]:
+    def free_of(self, term: Term, sorts: Mapping[Symbol, Term]) -> Iterator[Template]:
         """The formula with a parameter for each field of an element that is bound around it.
 
         sorts  the domains of the variables bound around the formula.

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
-from tlaverify.infer.problem.atoms import Formula, read_off
-from tlaverify.infer.problem.type_structure import Shapes
+from tlaverify.infer.problem.atoms import Template, read_off
+from tlaverify.infer.problem.type_structure import TypeStructure
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.operators import NUMBERS
 from tlaverify.kernel.term import (
@@ -30,24 +30,24 @@ _ORDERS: Final = ("<", "<=")
 
 def formulas_of_numbers(
     system: TransitionSystem, texts: Sequence[Term], types: Mapping[Symbol, Term]
-) -> Iterator[Formula]:
+) -> Iterator[Template]:
     """The formulas ``a <= b`` where a is computed in the specification, and b is computed or in the state."""
-    shapes = Shapes(system.definitions)
+    shapes = TypeStructure(system.definitions)
     parts = [part for v, t in types.items() for part in shapes.parts(ref(v), t)]
     stored = [part for part, own in parts if shapes.is_number(own)]
     computed = {f.term: f for f in _Reader(system).read_all(texts)}
     for part, own in parts:
         if is_builtin(shapes.opened(own), "Seq"):
             length = builtin("Len", part.term)
-            computed.setdefault(length, Formula(length, part.parameters))
+            computed.setdefault(length, Template(length, part.parameters))
     terms = list(computed.values())
     number, bounds = shapes.variable(builtin("Nat"))
     for i, one in enumerate(terms):
-        for two in (*stored, *terms[:i], Formula(number, bounds)):
+        for two in (*stored, *terms[:i], Template(number, bounds)):
             if variables_in(builtin("+", one.term, two.term), system.definitions):
                 other, more = shapes.apart(two.term, two.parameters)
-                yield Formula(builtin("<=", one.term, other), (*one.parameters, *more))
-                yield Formula(builtin("<=", other, one.term), (*one.parameters, *more))
+                yield Template(builtin("<=", one.term, other), (*one.parameters, *more))
+                yield Template(builtin("<=", other, one.term), (*one.parameters, *more))
 
 
 class _Reader:
@@ -57,11 +57,11 @@ class _Reader:
         self._definitions = system.own
         self._seen: set[Term] = set()
 
-    def read_all(self, texts: Sequence[Term]) -> Iterator[Formula]:
+    def read_all(self, texts: Sequence[Term]) -> Iterator[Template]:
         for text in texts:
             yield from self._read(text, {})
 
-    def _read(self, term: Term, sorts: dict[Symbol, Term]) -> Iterator[Formula]:
+    def _read(self, term: Term, sorts: dict[Symbol, Term]) -> Iterator[Template]:
         if term in self._seen:
             return
         self._seen.add(term)
@@ -79,5 +79,5 @@ class _Reader:
                 yield from read_off(term, sorts, self._definitions)
             for part in term.args:
                 if term.op.name in _ORDERS and isinstance(part, Apply) and part.op.kind is Kind.CONSTANT:
-                    yield Formula(part)
+                    yield Template(part)
                 yield from self._read(part, sorts)

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
-from tlaverify.infer.problem.atoms import Formula
-from tlaverify.infer.problem.type_structure import Shapes
+from tlaverify.infer.problem.atoms import Template
+from tlaverify.infer.problem.type_structure import TypeStructure
 from tlaverify.kernel.term import Num, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.systems.system import TransitionSystem
 
@@ -15,14 +15,14 @@ _NATURAL: Final = builtin("Nat")
 
 def formulas_of_sequences(
     system: TransitionSystem, types: Mapping[Symbol, Term], indices: Term = _NATURAL
-) -> Iterator[Formula]:
+) -> Iterator[Template]:
     """For each sequence in the state: formulas about its indices, and comparisons of its elements.
 
     indices  the set that parameters for indices range over.
 
     A formula about an element includes the condition that its index is valid.
     """
-    shapes = Shapes(system.definitions)
+    shapes = TypeStructure(system.definitions)
     parts = [p for v, t in types.items() for p in shapes.parts(ref(v), t)]
     for sequence, own in parts:
         found = shapes.opened(own)
@@ -31,19 +31,19 @@ def formulas_of_sequences(
         index, at = shapes.variable(indices)
         bounds = (*sequence.parameters, *at)
         given = builtin("\\in", index, builtin("..", Num(1), builtin("Len", sequence.term)))
-        yield Formula(given, bounds)
+        yield Template(given, bounds)
         element = builtin("APPLY", sequence.term, index)
         inside = list(shapes.parts(element, found.args[0], bounds))
-        for whole, type_ in dict.fromkeys((*inside, (Formula(element, bounds), found.args[0]))):
+        for whole, type_ in dict.fromkeys((*inside, (Template(element, bounds), found.args[0]))):
             for said in _said(shapes, whole, type_, parts):
-                yield Formula(builtin("/\\", given, said.term), said.parameters)
+                yield Template(builtin("/\\", given, said.term), said.parameters)
 
 
 def formulas_of_common_elements(
     system: TransitionSystem, types: Mapping[Symbol, Term], indices: Term
-) -> Iterator[Formula]:
+) -> Iterator[Template]:
     """For two sequences of the same type: whether they have the same element at an index."""
-    shapes = Shapes(system.definitions)
+    shapes = TypeStructure(system.definitions)
     parts = [p for v, t in types.items() for p in shapes.parts(ref(v), t)]
     sequences = [(part, own) for part, own in parts if is_builtin(shapes.opened(own), "Seq")]
     for i, (one, type_) in enumerate(sequences):
@@ -55,18 +55,18 @@ def formulas_of_common_elements(
             both = (one.term, other)
             given = (builtin("\\in", index, builtin("..", Num(1), builtin("Len", s))) for s in both)
             same = builtin("=", *(builtin("APPLY", s, index) for s in both))
-            yield Formula(builtin("/\\", *given, same), (*one.parameters, *bounds, *at))
+            yield Template(builtin("/\\", *given, same), (*one.parameters, *bounds, *at))
 
 
 def _said(
-    shapes: Shapes, value: Formula, type_: Term, parts: Sequence[tuple[Formula, Term]]
-) -> Iterator[Formula]:
+    shapes: TypeStructure, value: Template, type_: Term, parts: Sequence[tuple[Template, Term]]
+) -> Iterator[Template]:
     """Comparisons of a value with elements of its type, and with parts of the state that have the same
     type."""
     number = shapes.is_number(type_)
     others = [shapes.apart(p.term, p.parameters) for p, t in parts if t == type_]
     for other, bounds in (*shapes.members(type_), *others):
-        yield Formula(builtin("=", value.term, other), (*value.parameters, *bounds))
+        yield Template(builtin("=", value.term, other), (*value.parameters, *bounds))
         if number:
-            yield Formula(builtin("<=", value.term, other), (*value.parameters, *bounds))
-            yield Formula(builtin("<=", other, value.term), (*value.parameters, *bounds))
+            yield Template(builtin("<=", value.term, other), (*value.parameters, *bounds))
+            yield Template(builtin("<=", other, value.term), (*value.parameters, *bounds))

@@ -10,14 +10,14 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from itertools import combinations, product
 from typing import Final
 
-from tlaverify.infer.problem.atoms import Atom, Formula
+from tlaverify.infer.problem.atoms import Atom, Template
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
 
-Tier = Callable[[Sequence[Atom]], Iterable[Formula]]
+Tier = Callable[[Sequence[Atom]], Iterable[Template]]
 """Makes the formulas of a tier from the present atoms."""
 
-_MOST_PARAMETERS: Final = 3
+_MAX_PARAMETERS: Final = 3
 
 
 def tiers(families: Mapping[Term, Term], infinite: Callable[[Term], bool]) -> tuple[Tier, ...]:
@@ -29,7 +29,7 @@ def tiers(families: Mapping[Term, Term], infinite: Callable[[Term], bool]) -> tu
               the state.
     """
 
-    def finite(formulas: Iterable[Formula]) -> Iterator[Formula]:
+    def finite(formulas: Iterable[Template]) -> Iterator[Template]:
         return (f for f in formulas if _bounded(f.term, infinite))
 
     return (
@@ -56,7 +56,7 @@ def _bounded(term: Term, infinite: Callable[[Term], bool]) -> bool:
     return not wide and _bounded(term.body, infinite)
 
 
-def _quantified(atoms: Sequence[Atom]) -> Iterator[Formula]:
+def _quantified(atoms: Sequence[Atom]) -> Iterator[Template]:
     """Each atom with some of its parameters quantified."""
     for atom in atoms:
         bounds = _bounds(atom)
@@ -64,10 +64,10 @@ def _quantified(atoms: Sequence[Atom]) -> Iterator[Formula]:
             for chosen in combinations(bounds, count):
                 rest = tuple(b for b in bounds if b not in chosen)
                 for binder in (Binder.EXISTS, Binder.FORALL):
-                    yield Formula(Bind(binder, chosen, atom.term), rest)
+                    yield Template(Bind(binder, chosen, atom.term), rest)
 
 
-def _pairs(atoms: Sequence[Atom], families: Mapping[Term, Term], inside: bool) -> Iterator[Formula]:
+def _pairs(atoms: Sequence[Atom], families: Mapping[Term, Term], inside: bool) -> Iterator[Template]:
     r"""``\E x \in S : a(x) /\ b(x)``, where each atom may be negated.
 
     inside  whether S is a parameter that ranges over a family, such as Quorum.  Else S is the sort of x.
@@ -83,10 +83,10 @@ def _pairs(atoms: Sequence[Atom], families: Mapping[Term, Term], inside: bool) -
                     x = Bound(_X, sort)
                     if inside:
                         x, bounds = Bound(_X, ref(_SET)), (*bounds, Bound(_SET, families[sort]))
-                    if len(bounds) > _MOST_PARAMETERS:
+                    if len(bounds) > _MAX_PARAMETERS:
                         continue
                     for one, two in product((left, builtin("~", left)), (right, builtin("~", right))):
-                        yield Formula(Bind(Binder.EXISTS, (x,), builtin("/\\", one, two)), bounds)
+                        yield Template(Bind(Binder.EXISTS, (x,), builtin("/\\", one, two)), bounds)
 
 
 def _is_plain(term: Term) -> bool:

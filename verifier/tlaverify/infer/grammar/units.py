@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Final
 
-from tlaverify.infer.problem.atoms import Formula
+from tlaverify.infer.problem.atoms import Template
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.problem.types import INDICES
 from tlaverify.kernel.rewrite import substitute
@@ -37,14 +37,14 @@ class _Unifier(Sorts):
             self.index.unify(found.parts[0].parts[0])
         return self.index if name == "Len" else found
 
-    def parameters(self, formula: Formula) -> dict[Symbol, Sort]:
+    def parameters(self, formula: Template) -> dict[Symbol, Sort]:
         """Infer sorts from the formula, and return those of its parameters."""
         sorts = {b.symbol: Sort() for b in formula.parameters}
         self._sort(formula.term, sorts)
         return sorts
 
 
-class Units:
+class AbstractTypes:
     """The units of the numbers in the states of a problem."""
 
     def __init__(self, problem: Problem) -> None:
@@ -53,13 +53,13 @@ class Units:
         self._known.look_at(builtin("\\in", ref(v), t) for v, t in problem.typing.types.items())
         self._known.look_at((problem.system.next, problem.searched))
 
-    def agree(self, formula: Formula) -> bool:
+    def agree(self, formula: Template) -> bool:
         """Whether the formula relates only numbers of the same unit."""
         unifier, units = self._copy()
         unifier.parameters(formula)
         return len({unit.found for unit in units}) == len(units)
 
-    def with_indices(self, formulas: Iterable[Formula]) -> Iterator[Formula]:
+    def with_indices(self, formulas: Iterable[Template]) -> Iterator[Template]:
         """The formulas in which parameters that are indices range over INDICES; and the same for 0.
 
         One variable of a lemma can then be an index in several atoms, and is never a term in another one.
@@ -74,8 +74,8 @@ class Units:
                 and sorts[b.symbol].found is unifier.index.found
             ]
             bounds = tuple(Bound(b.symbol, INDICES) if b.symbol in indices else b for b in formula.parameters)
-            yield Formula(formula.term, bounds)
-            yield from (Formula(substitute(formula.term, {i: Num(0)}), bounds) for i in indices)
+            yield Template(formula.term, bounds)
+            yield from (Template(substitute(formula.term, {i: Num(0)}), bounds) for i in indices)
 
     def _copy(self) -> tuple[_Unifier, list[Sort]]:
         """A copy of what is known of the variables, which unification may change; and its units."""

@@ -11,13 +11,15 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
-from tlaverify.infer.problem.atoms import Formula
-from tlaverify.infer.problem.type_structure import Shapes
+from tlaverify.infer.problem.atoms import Template
+from tlaverify.infer.problem.type_structure import TypeStructure
 from tlaverify.kernel.rewrite import replace_terms, substitute, subterms
 from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, is_builtin
 
 
-def with_parameters(formula: Formula, shapes: Shapes, types: Mapping[Symbol, Term]) -> Iterator[Formula]:
+def with_parameters(
+    formula: Template, shapes: TypeStructure, types: Mapping[Symbol, Term]
+) -> Iterator[Template]:
     """The variants of the formula in which a new parameter replaces a part of the state."""
     for part in dict.fromkeys(subterms(formula.term)):
         if isinstance(part, Apply) and not part.free - {b.symbol for b in formula.parameters}:
@@ -26,29 +28,31 @@ def with_parameters(formula: Formula, shapes: Shapes, types: Mapping[Symbol, Ter
                 new, bounds = shapes.variable(type_)
                 term = replace_terms(formula.term, {part: new})
                 if not any(t == part for t in subterms(term)):
-                    yield Formula(term, (*formula.parameters, *bounds))
+                    yield Template(term, (*formula.parameters, *bounds))
 
 
-def with_parts(formula: Formula, shapes: Shapes, parts: Iterable[tuple[Formula, Term]]) -> Iterator[Formula]:
+def with_parts(
+    formula: Template, shapes: TypeStructure, parts: Iterable[tuple[Template, Term]]
+) -> Iterator[Template]:
     """The variants of the formula in which a part of the state replaces a parameter of the same type."""
     for parameter in formula.parameters:
         for part, type_ in parts:
             if type_ == parameter.domain:
                 value, bounds = shapes.apart(part.term, part.parameters)
                 rest = tuple(b for b in formula.parameters if b is not parameter)
-                yield Formula(substitute(formula.term, {parameter.symbol: value}), (*rest, *bounds))
+                yield Template(substitute(formula.term, {parameter.symbol: value}), (*rest, *bounds))
 
 
-def with_numerals(formula: Formula, shapes: Shapes, numerals: Iterable[Num]) -> Iterator[Formula]:
+def with_numerals(formula: Template, shapes: TypeStructure, numerals: Iterable[Num]) -> Iterator[Template]:
     """The variants of the formula in which a number replaces a parameter."""
     for parameter in formula.parameters:
         if parameter.domain is not None and shapes.is_number(parameter.domain):
             rest = tuple(b for b in formula.parameters if b is not parameter)
             for numeral in numerals:
-                yield Formula(substitute(formula.term, {parameter.symbol: numeral}), rest)
+                yield Template(substitute(formula.term, {parameter.symbol: numeral}), rest)
 
 
-def _type_of(term: Apply, shapes: Shapes, types: Mapping[Symbol, Term]) -> Term | None:
+def _type_of(term: Apply, shapes: TypeStructure, types: Mapping[Symbol, Term]) -> Term | None:
     """The type of a part of the state; None for other terms."""
     if term.op.kind is Kind.VARIABLE:
         return types.get(term.op)

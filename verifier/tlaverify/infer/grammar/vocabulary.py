@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import Any, Final
 
-from tlaverify.infer.problem.atoms import Atom, Formula, normal
+from tlaverify.infer.problem.atoms import Atom, Template, normal
 from tlaverify.infer.samples.columns import UNDEFINED, Columns
 from tlaverify.infer.samples.sample import Sample
 from tlaverify.kernel.term import Term
@@ -14,12 +14,12 @@ from tlaverify.states.problems import NotListed
 
 _ALONE: Final = 99
 """The tier of atoms that clauses do not combine with others."""
-_MOST_INSTANCES: Final = 200
-_MOST_GROUND: Final = (3_000, 3_000, 4_500, 4_500)
+_MAX_INSTANCES: Final = 200
+_MAX_GROUND: Final = (3_000, 3_000, 4_500, 4_500)
 """The largest number of ground instances in a sample, of all atoms up to each tier."""
 
 
-class Vocabulary:
+class AtomTable:
     """The atoms, which are the same for all samples.
 
     most    the largest number of ground instances of an atom.
@@ -28,7 +28,7 @@ class Vocabulary:
     """
 
     def __init__(
-        self, samples: Sequence[Sample], trials: Sequence[Sequence[State]], most: int = _MOST_INSTANCES
+        self, samples: Sequence[Sample], trials: Sequence[Sequence[State]], most: int = _MAX_INSTANCES
     ) -> None:
         self._most: Final = most
         self.atoms: Final[list[Atom]] = []
@@ -37,7 +37,7 @@ class Vocabulary:
         self._ground = [0] * len(samples)
         self._seen: Final[set[Any]] = set()
 
-    def add(self, formulas: Iterable[Formula], tier: int) -> list[Atom]:
+    def add(self, formulas: Iterable[Template], tier: int) -> list[Atom]:
         """Add those formulas to the atoms that are not redundant, and return the new atoms."""
         new: list[Atom] = []
         for formula in formulas:
@@ -66,7 +66,7 @@ class Vocabulary:
             sample.extend([atom])
         return atom
 
-    def relate(self, formulas: Iterable[Formula]) -> None:
+    def relate(self, formulas: Iterable[Template]) -> None:
         """Add atoms about constants and elements only.  Clauses have them only as conditions
         (``generalise``)."""
         for formula in dict.fromkeys(map(normal, formulas)):
@@ -100,7 +100,7 @@ class Vocabulary:
             counts = [s.count(atom.sorts) for s in self._samples]
         except NotListed:  # a parameter ranges over an infinite set, such as SUBSET Nat
             return False
-        most = _MOST_GROUND[min(atom.tier, len(_MOST_GROUND) - 1)] * self._most // _MOST_INSTANCES
+        most = _MAX_GROUND[min(atom.tier, len(_MAX_GROUND) - 1)] * self._most // _MAX_INSTANCES
         return all(
             n <= self._most and n + old <= most for n, old in zip(counts, self._ground, strict=True)
         )

@@ -37,12 +37,12 @@ def covers(
     limit     the largest number of sets.
     refute    finds more states that must be covered.
     """
-    search = _Search(sample, row, elements, limit, refute)
+    search = _SetCover(sample, row, elements, limit, refute)
     search.cover(sample.all, (), frozenset(), allowed, most)
     return list(search.found)
 
 
-class _Search:
+class _SetCover:
     def __init__(self, sample: Sample, row: int, elements: int, limit: int, refute: Refute) -> None:
         self.found: Final[dict[tuple[int, ...], None]] = {}
         self._rows, self._columns, self._named = sample.rows, sample.columns, sample.named

@@ -9,7 +9,7 @@ from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.infer.clauses.lemma import Lemma
-from tlaverify.infer.cti.oracle import Induction
+from tlaverify.infer.cti.oracle import CtiOracle
 from tlaverify.infer.cti.refusal import TOO_LARGE, refusal
 from tlaverify.infer.grammar.conjuncts import formulas_of_conjuncts
 from tlaverify.infer.grammar.elements import formulas_of_elements, has_sets_of_functions
@@ -24,14 +24,14 @@ from tlaverify.infer.grammar.from_types import (
 from tlaverify.infer.grammar.numbers import formulas_of_numbers
 from tlaverify.infer.grammar.sequences import formulas_of_common_elements, formulas_of_sequences
 from tlaverify.infer.grammar.tiers import Tier, tiers
-from tlaverify.infer.grammar.units import Units
+from tlaverify.infer.grammar.units import AbstractTypes
 from tlaverify.infer.grammar.variants import with_numerals
-from tlaverify.infer.grammar.vocabulary import Vocabulary
-from tlaverify.infer.learn.proof_graph import Argument, argue
+from tlaverify.infer.grammar.vocabulary import AtomTable
+from tlaverify.infer.learn.proof_graph import ProofGraph, argue
 from tlaverify.infer.learn.synthesis import Gap, Search
 from tlaverify.infer.learn.written import inductive_together, written_lemmas
 from tlaverify.infer.problem.problem import Problem
-from tlaverify.infer.problem.type_structure import Shapes
+from tlaverify.infer.problem.type_structure import TypeStructure
 from tlaverify.infer.problem.types import INDICES
 from tlaverify.infer.samples.instances import Instances
 from tlaverify.infer.samples.sample import Sample
@@ -45,7 +45,7 @@ from tlaverify.systems.opened import opened
 _TRIALS: Final = 200
 _LESS: Final = 1200
 """The number of states that are listed of instances that only test the result."""
-_MOST_INSTANCES: Final = 700
+_MAX_INSTANCES: Final = 700
 _STEPS: Final = 40_000
 _OTHERS: Final = 5
 """The first instances may take so many times ``_STEPS`` if there is one to search already."""
@@ -69,9 +69,9 @@ def needs_lemmas(instances: Instances) -> bool:
         return False
 
 
-def _induction(problem: Problem, sample: Sample, steps: int) -> Induction:
+def _induction(problem: Problem, sample: Sample, steps: int) -> CtiOracle:
     typing = problem.typing
-    return Induction(sample, typing.types, problem.searched, steps, typing.frozen, problem.steps)
+    return CtiOracle(sample, typing.types, problem.searched, steps, typing.frozen, problem.steps)
 
 
 class Finder:
@@ -103,10 +103,10 @@ class Finder:
         held = self.instances.larger() if logs else self.instances.smaller()
         trials += [[] for _ in held]
         if logs:
-            self.vocabulary = Vocabulary([*samples, *held], trials, _FOR_LOGS)
+            self.vocabulary = AtomTable([*samples, *held], trials, _FOR_LOGS)
             self._add_for_logs(samples[0].instance)
         else:
-            self.vocabulary = Vocabulary([*samples, *held], trials)
+            self.vocabulary = AtomTable([*samples, *held], trials)
             if not self.only_written:
                 self._add(samples)
         written = written_lemmas(self.problem, self.vocabulary, [*samples, *held])
@@ -118,7 +118,7 @@ class Finder:
         texts = (system.next, problem.searched, *problem.additions.hints, *problem.steps)
         types = problem.typing.types
         of_types = [*formulas_of_types(system, types, ()), *formulas_of_sequences(system, types)]
-        self.vocabulary.add(filter(Units(problem).agree, of_types), 0)
+        self.vocabulary.add(filter(AbstractTypes(problem).agree, of_types), 0)
         self.vocabulary.add(formulas_of_text(system, texts, types), 0)
         self.vocabulary.relate(constant_relations(system, texts, types))
         self.vocabulary.relate(relations_of_subsets(of_types))
@@ -126,7 +126,7 @@ class Finder:
         self.vocabulary.add(formulas_of_text(system, texts, types, variants=True), 1)
         self.vocabulary.add(formulas_of_conjuncts(system, types), 1)
         self.vocabulary.add(formulas_of_numbers(system, texts, types), 1)
-        shapes, numerals = Shapes(system.definitions), numerals_in(system, (system.init, *texts))
+        shapes, numerals = TypeStructure(system.definitions), numerals_in(system, (system.init, *texts))
         for formula in list(formulas_of_types(system, types, ())):
             self.vocabulary.add(with_numerals(formula, shapes, numerals), 1)
         equations = formulas_of_equations(
@@ -146,12 +146,12 @@ class Finder:
             *formulas_of_sequences(system, types, INDICES),
             *formulas_of_common_elements(system, types, INDICES),
         ]
-        units = Units(self.problem)
+        units = AbstractTypes(self.problem)
         formulas = list(units.with_indices(filter(units.agree, formulas)))
         self.vocabulary.add(formulas, 0)
         self.vocabulary.add(formulas_of_families(formulas, families_in(instance), instance), 0)
 
-    def run(self, proved: Callable[[Argument], bool] = lambda _: False) -> Argument | Gap:
+    def run(self, proved: Callable[[ProofGraph], bool] = lambda _: False) -> ProofGraph | Gap:
         """Lemmas that make the goal inductive in all instances searched; or a state that no lemma
         excludes.
 
@@ -166,7 +166,7 @@ class Finder:
             if proved(argument) or not self._refuted(argument):
                 return argument
 
-    def _refuted(self, argument: Argument) -> bool:
+    def _refuted(self, argument: ProofGraph) -> bool:
         """Whether the argument fails in another instance.  That instance is then added to the search."""
         if self.instances.logs:
             return self._fails_in_larger(argument)
@@ -175,7 +175,7 @@ class Finder:
             if sample is None or sample in self._passed:
                 continue
             atoms = {x.atom.index: x.atom for lemma in argument.lemmas for x in lemma.literals}
-            if any(sample.count(a.sorts) > _MOST_INSTANCES for a in atoms.values()):
+            if any(sample.count(a.sorts) > _MAX_INSTANCES for a in atoms.values()):
                 continue
             sample.extend([a for a in atoms.values() if not sample.knows(a)])
             false = [x for x in argument.lemmas if not x.holds_in(sample)]
@@ -209,7 +209,7 @@ class Finder:
         self._join(sample, induction, self.search.lemmas)
         return True
 
-    def _join(self, sample: Sample, induction: Induction, lemmas: Sequence[Lemma]) -> None:
+    def _join(self, sample: Sample, induction: CtiOracle, lemmas: Sequence[Lemma]) -> None:
         """Add an instance, and search on with those of the lemmas that are true in it."""
         self._passed.append(sample)
         self.vocabulary.join(sample, self._trials(induction))
@@ -217,7 +217,7 @@ class Finder:
         self.search.overfits = len(self._passed) > 1
         self.search.restart([x for x in lemmas if x.holds_in(sample)])
 
-    def _fails_in_larger(self, argument: Argument) -> bool:
+    def _fails_in_larger(self, argument: ProofGraph) -> bool:
         """Whether the lemmas are not inductive in a larger instance, which is then added to the search."""
         for sample in self.search.held:
             if sample in self._passed:
@@ -238,10 +238,10 @@ class Finder:
                 return True
         return False
 
-    def _first_inductions(self) -> list[Induction]:
+    def _first_inductions(self) -> list[CtiOracle]:
         """The instances whose steps can be searched.  Raises DiagnosticError if there is none."""
         samples = self._first_samples()
-        out: list[Induction] = []
+        out: list[CtiOracle] = []
         for sample in samples:
             try:
                 out.append(self._induction(sample, _STEPS * _OTHERS if out else self._steps))
@@ -266,10 +266,10 @@ class Finder:
                 sizes.append(largest.with_set(symbol, value + 1))
         return (s for size in sizes if (s := aside.sample(size, _LESS)) is not None)
 
-    def _induction(self, sample: Sample, steps: int = _GROUNDED) -> Induction:
+    def _induction(self, sample: Sample, steps: int = _GROUNDED) -> CtiOracle:
         return _induction(self.problem, sample, steps)
 
-    def _trials(self, induction: Induction) -> list[State]:
+    def _trials(self, induction: CtiOracle) -> list[State]:
         """States to compare formulas in: reachable ones, and random ones that are probably unreachable."""
         states = induction.sample.states
         return [*states[:: max(1, len(states) // (_TRIALS // 2))], *induction.random_states(_TRIALS)]

@@ -12,8 +12,8 @@ from tlaverify.infer.clauses.lemma import Guard, Lemma, Literal
 from tlaverify.infer.samples.sample import Sample
 from tlaverify.kernel.term import Term
 
-_MOST_VARIABLES: Final = 5
-_MOST_RELATED: Final = 12
+_MAX_VARIABLES: Final = 5
+_MAX_RELATED: Final = 12
 """The largest number of ways to relate the elements of a lemma by one constant."""
 
 
@@ -91,7 +91,7 @@ class Generaliser:
             wider = Lemma(lemma.sorts, [g for g in lemma.guards if g != guard], lemma.literals)
             if len(wider.sorts) == len(lemma.sorts) and self.holds(wider):
                 lemma = wider
-        while len(lemma.sorts) < _MOST_VARIABLES:
+        while len(lemma.sorts) < _MAX_VARIABLES:
             split = next((x for x in _splits(lemma) if self.holds(x)), None)
             if split is None:
                 break
@@ -116,7 +116,7 @@ def _opened(sample: Sample, row: int, cover: Iterable[int]) -> Lemma:
         literals.append(Literal(atom, places, bool(row >> bit & 1)))
     for atom in sample.relations:
         ways = permutations(range(len(elements)), len(atom.sorts))
-        for chosen in islice(ways, _MOST_RELATED):
+        for chosen in islice(ways, _MAX_RELATED):
             if all(elements[i][1] == sort for i, sort in zip(chosen, atom.sorts, strict=True)):
                 bit = sample.index[atom.index, tuple(elements[i][0] for i in chosen)]
                 literals.append(Literal(atom, chosen, bool(row >> bit & 1)))

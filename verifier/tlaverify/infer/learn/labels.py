@@ -8,12 +8,12 @@ from dataclasses import replace
 from typing import Any
 
 from tlaverify.infer.clauses.lemma import Lemma
-from tlaverify.infer.learn.proof_graph import Argument
+from tlaverify.infer.learn.proof_graph import ProofGraph
 from tlaverify.infer.learn.reasons import Reason
 from tlaverify.kernel.term import Str, Term, builtin, is_builtin
 
 
-def join_labels(argument: Argument, why: Sequence[Reason]) -> tuple[Argument, tuple[Reason, ...]]:
+def join_labels(argument: ProofGraph, why: Sequence[Reason]) -> tuple[ProofGraph, tuple[Reason, ...]]:
     """The same argument with fewer lemmas, and its reasons."""
     joined = _joined(argument.lemmas)
     new = {x: None if x is None else joined[x] for x in (None, *argument.lemmas)}
@@ -27,7 +27,7 @@ def join_labels(argument: Argument, why: Sequence[Reason]) -> tuple[Argument, tu
         lemma, target = new[reason.lemma], new[reason.target]
         if lemma is not None and lemma != target:
             told.setdefault((lemma, target), Reason(lemma, target, reason.action))
-    return Argument(lemmas, {t: tuple(own) for t, own in needs.items()}), tuple(told.values())
+    return ProofGraph(lemmas, {t: tuple(own) for t, own in needs.items()}), tuple(told.values())
 
 
 def _joined(lemmas: Sequence[Lemma]) -> dict[Lemma, Lemma]:

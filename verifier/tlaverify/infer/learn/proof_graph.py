@@ -6,12 +6,12 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from tlaverify.infer.clauses.lemma import Lemma
-from tlaverify.infer.cti.oracle import Induction
+from tlaverify.infer.cti.oracle import CtiOracle
 from tlaverify.kernel.term import Term
 
 
 @dataclass(frozen=True, slots=True)
-class Argument:
+class ProofGraph:
     """An inductive invariant as a graph of dependencies.
 
     lemmas  the needed lemmas, in breadth-first order from the goal.
@@ -25,7 +25,7 @@ class Argument:
     """What must hold before a step of each action, if the actions are to be proved separately."""
 
 
-def argue(instances: Sequence[Induction], lemmas: Sequence[Lemma]) -> Argument:
+def argue(instances: Sequence[CtiOracle], lemmas: Sequence[Lemma]) -> ProofGraph:
     """A small subset of the lemmas that is inductive together with the goal in all instances."""
     needs: dict[Lemma | None, tuple[Lemma, ...]] = {}
     todo: list[Lemma | None] = [None]
@@ -40,10 +40,10 @@ def argue(instances: Sequence[Induction], lemmas: Sequence[Lemma]) -> Argument:
             if lemma not in have:
                 have.append(lemma)
                 todo.append(lemma)
-    return Argument(tuple(have), needs)
+    return ProofGraph(tuple(have), needs)
 
 
-def argue_by_action(instances: Sequence[Induction], argument: Argument) -> Argument:
+def argue_by_action(instances: Sequence[CtiOracle], argument: ProofGraph) -> ProofGraph:
     """The argument with the lemmas that each action needs."""
     actions = [a.closed for a in instances[0].sample.instance.system.actions]
 
@@ -57,7 +57,7 @@ def argue_by_action(instances: Sequence[Induction], argument: Argument) -> Argum
 
 
 def needed_so_far(
-    instances: Sequence[Induction], lemmas: Sequence[Lemma], found_for: Mapping[Lemma, Lemma | None]
+    instances: Sequence[CtiOracle], lemmas: Sequence[Lemma], found_for: Mapping[Lemma, Lemma | None]
 ) -> list[Lemma]:
     """The lemmas on which the goal depends, while some lemmas are not yet inductive.
 
@@ -83,7 +83,7 @@ def needed_so_far(
 
 
 def _enough(
-    instances: Sequence[Induction], lemmas: Sequence[Lemma], target: Lemma | None, action: Term | None = None
+    instances: Sequence[CtiOracle], lemmas: Sequence[Lemma], target: Lemma | None, action: Term | None = None
 ) -> tuple[Lemma, ...]:
     """A minimal set of lemmas that makes ``target`` inductive; the first ones are removed first."""
     own = () if target is None else (target,)

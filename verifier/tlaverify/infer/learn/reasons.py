@@ -7,8 +7,8 @@ from dataclasses import dataclass
 
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.clauses.statement import statement
-from tlaverify.infer.cti.oracle import Induction
-from tlaverify.infer.learn.proof_graph import Argument
+from tlaverify.infer.cti.oracle import CtiOracle
+from tlaverify.infer.learn.proof_graph import ProofGraph
 from tlaverify.kernel.term import Term
 
 
@@ -21,7 +21,7 @@ class Reason:
     action: str
 
 
-def reasons(instances: Sequence[Induction], argument: Argument, goal: Term) -> list[Reason]:
+def reasons(instances: Sequence[CtiOracle], argument: ProofGraph, goal: Term) -> list[Reason]:
     """A reason for each dependency in the argument, if an instance has a step that shows it."""
     out = []
     for target, needs in argument.needs.items():

@@ -18,7 +18,7 @@ from itertools import chain
 from typing import Final
 
 from tlaverify.infer.clauses.lemma import Lemma
-from tlaverify.infer.cti.oracle import Induction
+from tlaverify.infer.cti.oracle import CtiOracle
 from tlaverify.infer.grammar.conjuncts import formulas_of_conjuncts
 from tlaverify.infer.grammar.from_types import (
     constant_relations,
@@ -27,24 +27,24 @@ from tlaverify.infer.grammar.from_types import (
     formulas_of_types,
 )
 from tlaverify.infer.grammar.sequences import formulas_of_sequences
-from tlaverify.infer.grammar.units import Units
-from tlaverify.infer.grammar.vocabulary import Vocabulary
+from tlaverify.infer.grammar.units import AbstractTypes
+from tlaverify.infer.grammar.vocabulary import AtomTable
 from tlaverify.infer.learn.cover import Refute, covers
 from tlaverify.infer.learn.finder import Finder
-from tlaverify.infer.learn.proof_graph import Argument
+from tlaverify.infer.learn.proof_graph import ProofGraph
 from tlaverify.infer.learn.synthesis import Search
 from tlaverify.infer.learn.written import written_lemmas
-from tlaverify.infer.problem.type_structure import Shapes
+from tlaverify.infer.problem.type_structure import TypeStructure
 from tlaverify.infer.samples.sample import Sample, ones
 from tlaverify.infer.samples.sampling import spread
 from tlaverify.kernel.term import is_builtin
 from tlaverify.states.explore import State
 from tlaverify.states.problems import NotListed
 
-_MOST_ATOMS: Final = 3
-_MOST_ELEMENTS: Final = 3
+_MAX_ATOMS: Final = 3
+_MAX_ELEMENTS: Final = 3
 _CANDIDATES: Final = 12
-_MOST_ROUNDS: Final = 300
+_MAX_ROUNDS: Final = 300
 """The largest number of counterexamples to induction."""
 _AFTER: Final = 200
 """The number of random walks from a state that counts as reachable from now on."""
@@ -63,14 +63,14 @@ class ShortFinder(Finder):
         problem, system, types = self.problem, self.problem.system, self.problem.typing.types
         texts = (system.next, problem.searched, *problem.additions.hints, *problem.steps)
         samples = [*samples, *self._held]
-        self.vocabulary = Vocabulary(samples, [self._trials(self.inductions[0]), *([] for _ in self._held)])
+        self.vocabulary = AtomTable(samples, [self._trials(self.inductions[0]), *([] for _ in self._held)])
         of_types = chain(formulas_of_types(system, types, ()), formulas_of_sequences(system, types))
         plain = chain(
-            filter(Units(problem).agree, of_types), formulas_of_sets(system, types),
+            filter(AbstractTypes(problem).agree, of_types), formulas_of_sets(system, types),
             formulas_of_text(system, texts, types),
         )
         variants = formulas_of_text(system, texts, types, variants=True)
-        numeric = Shapes(system.definitions).is_number
+        numeric = TypeStructure(system.definitions).is_number
         varied = chain(
             formulas_of_conjuncts(system, types),
             (f for f in variants if not any(b.domain and numeric(b.domain) for b in f.parameters)),
@@ -82,22 +82,22 @@ class ShortFinder(Finder):
         written = written_lemmas(problem, self.vocabulary, samples)
         return _ShortSearch(self.inductions, lambda: False, written=written, budget=budget, held=self._held)
 
-    def _refuted(self, argument: Argument) -> bool:
+    def _refuted(self, argument: ProofGraph) -> bool:
         return self._fails_in_larger(argument)
 
-    def _induction(self, sample: Sample, steps: int = _STEPS) -> Induction:
+    def _induction(self, sample: Sample, steps: int = _STEPS) -> CtiOracle:
         problem, typing = self.problem, self.problem.typing
-        return Induction(sample, typing.types, problem.searched, _STEPS, typing.frozen, problem.steps, True)
+        return CtiOracle(sample, typing.types, problem.searched, _STEPS, typing.frozen, problem.steps, True)
 
 
 class _ShortSearch(Search):
     def _spent(self) -> bool:
-        return self.rounds >= _MOST_ROUNDS * self.budget
+        return self.rounds >= _MAX_ROUNDS * self.budget
 
     def _turn_to_causes(self) -> bool:
         return False
 
-    def _candidates(self, where: Induction, state: State, target: Lemma | None) -> list[Lemma]:
+    def _candidates(self, where: CtiOracle, state: State, target: Lemma | None) -> list[Lemma]:
         """The shortest clauses that exclude the state; about the variables of its step, if there are any."""
         sample = where.sample
         row = sample.row(state)
@@ -110,8 +110,8 @@ class _ShortSearch(Search):
                 and (variables is None or sample.variables(atom) <= variables)
             )
             refute = self._refuter(sample, row, allowed)
-            for size in range(1, _MOST_ATOMS + 1):
-                found = covers(sample, row, allowed, size, _MOST_ELEMENTS, _CANDIDATES, refute)
+            for size in range(1, _MAX_ATOMS + 1):
+                found = covers(sample, row, allowed, size, _MAX_ELEMENTS, _CANDIDATES, refute)
                 lemmas = dict.fromkeys(self.generaliser.lemma(sample, row, cover) for cover in found)
                 if new := [x for x in lemmas if x and x not in self.banned and x.excludes(sample, row)]:
                     return sorted(new, key=lambda x: x.weight)
@@ -134,7 +134,7 @@ class _ShortSearch(Search):
 
         return refute
 
-    def _admit(self, where: Induction, state: State, target: Lemma | None) -> bool:
+    def _admit(self, where: CtiOracle, state: State, target: Lemma | None) -> bool:
         if target is None:
             return False
         sample, both = where.sample, (state, where.successor())

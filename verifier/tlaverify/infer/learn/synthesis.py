@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from tlaverify.infer.clauses.lemma import Lemma
-from tlaverify.infer.cti.oracle import Induction
+from tlaverify.infer.cti.oracle import CtiOracle
 from tlaverify.infer.learn.cover import covers
 from tlaverify.infer.learn.directed import violating_state
 from tlaverify.infer.learn.generalise import Generaliser
@@ -18,21 +18,21 @@ from tlaverify.infer.samples.sample import Sample
 from tlaverify.kernel.term import Symbol, is_builtin
 from tlaverify.states.explore import State
 
-_MOST_ATOMS: Final = (4, 5)
+_MAX_ATOMS: Final = (4, 5)
 """The largest number of atoms in a clause.  The second number is used after the first search has failed."""
-_MOST_ELEMENTS: Final = (4, 4, 5, 5)
+_MAX_ELEMENTS: Final = (4, 4, 5, 5)
 """The largest number of different elements in a clause, by the tier of its atoms."""
 _TIER_COSTS: Final = (0, 1, 4, 5)
-_MOST_COST: Final = (6, 9)
+_MAX_COST: Final = (6, 9)
 _MANY: Final = 6
 """The number of lemmas from which on unneeded ones are removed."""
-_MOST_WORK: Final = 25_000_000
+_MAX_WORK: Final = 25_000_000
 """The largest number of gates, added over all queries: some minutes of solving."""
 _FOR_CAUSES: Final = 4
 """How much more work there may be if causes are looked for, with many queries that are answered at once."""
 _BEFORE_CAUSES: Final = 0.4
 """The part of the work after which causes are looked for.  Most searches that succeed need a hundredth."""
-_MOST_GATES: Final = 1_500_000
+_MAX_GATES: Final = 1_500_000
 """The largest number of gates in the circuits of all instances together: half a gigabyte."""
 _TRIED: Final = 15
 """The number of candidates that are tested for being inductive."""
@@ -45,7 +45,7 @@ class Gap:
     spent  whether the search ended because its budget was used up.
     """
 
-    where: Induction
+    where: CtiOracle
     state: State
     spent: bool = False
 
@@ -69,7 +69,7 @@ class Search:
     pause    the number of rounds after which ``run`` returns; it can be called again with another one.
     """
 
-    instances: list[Induction]
+    instances: list[CtiOracle]
     wider: Callable[[], bool]
     told: Callable[[Lemma, int], None] = lambda lemma, count: None
     written: list[Lemma] = field(default_factory=list)
@@ -131,7 +131,7 @@ class Search:
             if len(self.lemmas) > most and not self._turn_to_causes():
                 return Gap(where, state)
 
-    def _admit(self, where: Induction, state: State, target: Lemma | None) -> bool:
+    def _admit(self, where: CtiOracle, state: State, target: Lemma | None) -> bool:
         """Go on although no clause excludes a counterexample to induction; False if that is impossible."""
         if target is not None:
             self.lemmas.remove(target)
@@ -173,7 +173,7 @@ class Search:
         self.lemmas.clear()
         self.banned.clear()
 
-    def _misread(self, where: Induction, state: State) -> bool:
+    def _misread(self, where: CtiOracle, state: State) -> bool:
         """Drop lemmas that are false in this state although they are true in the circuit; returns whether
         there are any."""
         row = where.sample.row(state)
@@ -190,20 +190,20 @@ class Search:
 
         It counts gates, not seconds and bytes, so that the search ends with the same lemmas on every machine.
         """
-        if not self.causes and self._work > _BEFORE_CAUSES * _MOST_WORK * self.budget:
+        if not self.causes and self._work > _BEFORE_CAUSES * _MAX_WORK * self.budget:
             return True
-        return not self.left or sum(i.size for i in self.instances) > _MOST_GATES
+        return not self.left or sum(i.size for i in self.instances) > _MAX_GATES
 
     @property
     def left(self) -> float:
         """The part of the budget that is left, from 1 to 0."""
-        return max(0.0, 1 - self._work / (_FOR_CAUSES * _MOST_WORK * self.budget))
+        return max(0.0, 1 - self._work / (_FOR_CAUSES * _MAX_WORK * self.budget))
 
     @property
     def _work(self) -> int:
         return sum(i.work for i in self.instances)
 
-    def _counterexample(self) -> tuple[Induction, Lemma | None, State] | None:
+    def _counterexample(self) -> tuple[CtiOracle, Lemma | None, State] | None:
         for where in self.instances:
             for target in (None, *self.lemmas):
                 state = where.counterexample(self.lemmas, target)
@@ -211,7 +211,7 @@ class Search:
                     return where, target, state
         return None
 
-    def _candidates(self, where: Induction, state: State, target: Lemma | None) -> list[Lemma]:
+    def _candidates(self, where: CtiOracle, state: State, target: Lemma | None) -> list[Lemma]:
         """Lemmas that exclude the state, the best ones first."""
         here = where.sample.row(state)
         known = [x for x in self.written if x not in self.banned and x.excludes(where.sample, here)]
@@ -225,15 +225,15 @@ class Search:
         near = [x for x in known if where.sample.variables(x.literals[0].atom) & relevant]
         return near or self._any(where, state, relevant) or known
 
-    def _any(self, where: Induction, state: State, relevant: frozenset[Symbol]) -> list[Lemma]:
+    def _any(self, where: CtiOracle, state: State, relevant: frozenset[Symbol]) -> list[Lemma]:
         """The lemmas of lowest cost that exclude the state.
 
         Each atom costs 1.  Atoms of higher tiers cost more, and so do variables that are not ``relevant``.
         """
         every, out = frozenset(where.sample.instance.system.variables), dict[Lemma, None]()
-        for cost in range(1, _MOST_COST[self.longer] + 2):
+        for cost in range(1, _MAX_COST[self.longer] + 2):
             enough = bool(out)
-            if cost <= _MOST_COST[self.longer]:
+            if cost <= _MAX_COST[self.longer]:
                 out.update(dict.fromkeys(self._of_cost(where, state, relevant, cost)))
             if not out and relevant != every:
                 out.update(dict.fromkeys(self._of_cost(where, state, every, cost - 1)))
@@ -244,11 +244,11 @@ class Search:
         return sorted(out, key=lambda x: x.weight)
 
     def _of_cost(
-        self, where: Induction, state: State, variables: frozenset[Symbol], cost: int
+        self, where: CtiOracle, state: State, variables: frozenset[Symbol], cost: int
     ) -> Iterator[Lemma]:
         sample = self._widest(where.sample)
         for tier, own in enumerate(_TIER_COSTS):
-            if not 0 < cost - own <= _MOST_ATOMS[self.longer]:
+            if not 0 < cost - own <= _MAX_ATOMS[self.longer]:
                 continue
             while self.tier < tier and self.wider():
                 self.tier += 1
@@ -261,7 +261,7 @@ class Search:
                 if atom.tier <= tier and atom.index not in self.misread
                 and sample.variables(atom) <= variables
             )
-            for cover in covers(sample, row, allowed, cost - own, _MOST_ELEMENTS[tier]):
+            for cover in covers(sample, row, allowed, cost - own, _MAX_ELEMENTS[tier]):
                 lemma = self.generaliser.lemma(sample, row, cover)
                 if lemma and lemma not in self.banned and lemma.excludes(where.sample, here):
                     yield lemma

@@ -13,7 +13,7 @@ from typing import Any, Final
 
 from tlaverify.encodings.finite.circuit import Lit
 from tlaverify.infer.clauses.lemma import Lemma
-from tlaverify.infer.cti.oracle import Induction
+from tlaverify.infer.cti.oracle import CtiOracle
 from tlaverify.infer.learn.generalise import Generaliser
 from tlaverify.infer.problem.atoms import Atom
 from tlaverify.infer.samples.sample import Sample, ones
@@ -23,21 +23,21 @@ from tlaverify.systems.opened import opened
 
 _TRIES: Final = 2
 """The number of causes that are looked for among the same atoms."""
-_MOST_NAMED: Final = 2
+_MAX_NAMED: Final = 2
 """The largest number of single members, such as servers, that a cause may mention."""
-_MOST_CAUSES: Final = 12
+_MAX_CORE_LITERALS: Final = 12
 """The largest number of literals in a cause."""
-_MOST_LITERALS: Final = 7
+_MAX_LITERALS: Final = 7
 """The largest number of literals in a clause."""
-_MOST_VARIABLES: Final = 5
+_MAX_VARIABLES: Final = 5
 _SHORT: Final = 2
 """The number of literals with which a clause is short enough to look for no other."""
-_MOST_CLAUSES: Final = 8
+_MAX_CLAUSES: Final = 8
 """The number of clauses from which lemmas are made."""
 
 
 def lemmas_from_causes(
-    where: Induction, state: State, target: Lemma | None, generaliser: Generaliser, misread: set[int]
+    where: CtiOracle, state: State, target: Lemma | None, generaliser: Generaliser, misread: set[int]
 ) -> list[Lemma]:
     """Lemmas that exclude the last state found, whose step breaks ``target``, because of what breaks it.
 
@@ -53,7 +53,7 @@ def lemmas_from_causes(
     usable &= ~_bits(sample, lambda atom: atom.quantified) | row
     clauses = _clauses(where, generaliser, fault, row, usable)
     found: dict[Lemma, None] = {}
-    for clause in sorted(clauses, key=len)[:_MOST_CLAUSES]:
+    for clause in sorted(clauses, key=len)[:_MAX_CLAUSES]:
         for chosen in (clause, _strongest(where, generaliser, row, clause, usable)):
             lemma = generaliser.lemma(sample, row, chosen)
             if lemma is not None and lemma.excludes(sample, row):
@@ -62,7 +62,7 @@ def lemmas_from_causes(
 
 
 def _clauses(
-    where: Induction, generaliser: Generaliser, fault: Lit, row: int, usable: int
+    where: CtiOracle, generaliser: Generaliser, fault: Lit, row: int, usable: int
 ) -> list[tuple[int, ...]]:
     """True clauses that deny literals of a cause.
 
@@ -73,7 +73,7 @@ def _clauses(
     unequal = _bits(sample, lambda atom: _compares(atom, "=")) & ~row  # x = 2 says more than x # 0
     members = _members(sample)
     found: dict[tuple[int, ...], None] = {}
-    for count in range(_MOST_NAMED + 1):
+    for count in range(_MAX_NAMED + 1):
         for named in combinations(members, count):
             allowed = usable
             for member, bits in members.items():
@@ -93,10 +93,10 @@ def _true_parts(generaliser: Generaliser, sample: Sample, row: int, cause: int) 
     number.  Other elements then refute it, and each such refutation also rules out other clauses.
     """
     literals = list(ones(cause))
-    if len(literals) > _MOST_CAUSES:
+    if len(literals) > _MAX_CORE_LITERALS:
         return []
     refuted: list[frozenset[int]] = []
-    for size in range(1, min(_MOST_LITERALS, len(literals)) + 1):
+    for size in range(1, min(_MAX_LITERALS, len(literals)) + 1):
         found = []
         for chosen in combinations(literals, size):
             if not _is_short(sample, chosen) or any(known.issuperset(chosen) for known in refuted):
@@ -112,7 +112,7 @@ def _true_parts(generaliser: Generaliser, sample: Sample, row: int, cause: int) 
 
 
 def _strongest(
-    where: Induction, generaliser: Generaliser, row: int, clause: tuple[int, ...], usable: int
+    where: CtiOracle, generaliser: Generaliser, row: int, clause: tuple[int, ...], usable: int
 ) -> tuple[int, ...]:
     """Replace literals by weaker ones as long as the clause that denies them stays true.
 
@@ -147,7 +147,7 @@ def _strongest(
 
 def _is_short(sample: Sample, clause: Iterable[int]) -> bool:
     """Whether the atoms mention few enough elements."""
-    return _elements(sample, clause) <= _MOST_VARIABLES
+    return _elements(sample, clause) <= _MAX_VARIABLES
 
 
 def _elements(sample: Sample, clause: Iterable[int]) -> int:

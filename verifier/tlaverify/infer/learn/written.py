@@ -7,8 +7,8 @@ from contextlib import suppress
 from typing import Final
 
 from tlaverify.infer.clauses.lemma import Lemma, Literal
-from tlaverify.infer.cti.oracle import Induction
-from tlaverify.infer.grammar.vocabulary import Vocabulary
+from tlaverify.infer.cti.oracle import CtiOracle
+from tlaverify.infer.grammar.vocabulary import AtomTable
 from tlaverify.infer.problem.atoms import Atom
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.samples.instances import Instances
@@ -29,17 +29,17 @@ from tlaverify.kernel.term import (
 from tlaverify.states.problems import NotListed, OutOfSteps
 from tlaverify.systems.opened import all_conjuncts, opened
 
-_MOST: Final = 60
+_MAX_PREDICATES: Final = 60
 """The largest number of predicates to try."""
 _ANSWERS: Final = 100
 """How often the evaluator may be asked about one predicate.  It can need 0.1 s for a state."""
 _FORMULAS: Final = ("/\\", "\\/", "~", "=>", "<=>", "=", "\\in", "\\subseteq", "<=", "<")
 
 
-def written_lemmas(problem: Problem, vocabulary: Vocabulary, samples: Sequence[Sample]) -> list[Lemma]:
+def written_lemmas(problem: Problem, vocabulary: AtomTable, samples: Sequence[Sample]) -> list[Lemma]:
     """A lemma for each state predicate, each of its conjuncts, and each hint that holds in all samples."""
     out = []
-    for term in list(dict.fromkeys(_predicates(problem)))[:_MOST]:
+    for term in list(dict.fromkeys(_predicates(problem)))[:_MAX_PREDICATES]:
         try:
             if all(_always(s, term) for s in samples):
                 out.append(Lemma((), (), (Literal(vocabulary.state_predicate(term), (), False),)))
@@ -108,7 +108,7 @@ def definition_of(lemma: Lemma) -> Symbol | None:
     return term.op if isinstance(term, Apply) and named else None
 
 
-def inductive_together(instances: Sequence[Induction], lemmas: Sequence[Lemma]) -> list[Lemma]:
+def inductive_together(instances: Sequence[CtiOracle], lemmas: Sequence[Lemma]) -> list[Lemma]:
     """The largest subset of the lemmas that is inductive together with the goal.
 
     Lemmas that a step can make false are removed until none are left.

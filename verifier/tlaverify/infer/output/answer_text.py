@@ -6,7 +6,7 @@ import textwrap
 from collections.abc import Iterator
 
 from tlaverify.infer.ask import Answer
-from tlaverify.infer.outcome import False_, Found, Stuck
+from tlaverify.infer.outcome import Falsified, Inconclusive, Synthesised
 from tlaverify.infer.output.text import false_lines, goal_name, outcome_lines
 
 
@@ -14,7 +14,7 @@ def answer_lines(answer: Answer, command: str, width: int, quiet: bool = False) 
     """The lines of the answer: the result, then what prevents a proof.  For ``command`` and ``quiet`` see
     ``outcome_lines``."""
     name, listed = goal_name(answer.goal), answer.listed
-    if isinstance(answer.outcome, False_):
+    if isinstance(answer.outcome, Falsified):
         if answer.problem and listed and listed.states and listed.model and not listed.trace:
             yield from textwrap.wrap(f"{name} is {listed.seen}; with other constants it is not:", width)
             yield ""
@@ -23,11 +23,11 @@ def answer_lines(answer: Answer, command: str, width: int, quiet: bool = False) 
             yield ""
             yield from textwrap.wrap(f"this is a behaviour of {listed.what}", width)
         return
-    if isinstance(answer.outcome, Stuck) and answer.problem is None:
+    if isinstance(answer.outcome, Inconclusive) and answer.problem is None:
         yield f"interrupted; {name} is neither proved nor refuted"
     elif answer.outcome is not None and answer.problem is not None:
         yield from outcome_lines(answer.problem, answer.outcome, command, width, quiet)
-        if isinstance(answer.outcome, Found) and not answer.outcome.checked.unproved:
+        if isinstance(answer.outcome, Synthesised) and not answer.outcome.checked.unproved:
             if listed is not None and listed.trace is not None:
                 yield from textwrap.wrap(f"but {name} is {listed.seen}", width)
             return

@@ -8,10 +8,10 @@ from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.json_object import counterexample_object
 from tlaverify.explain.render.trace_text import trace_object
 from tlaverify.infer.ask import Answer
-from tlaverify.infer.certify.proof import Named
+from tlaverify.infer.certify.proof import Conjunct
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.open_step import OpenStep
-from tlaverify.infer.outcome import False_, Found, Outcome, Stuck
+from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
 from tlaverify.infer.output.missing import missing_assumptions
 from tlaverify.infer.output.text import assumed, said
 from tlaverify.infer.problem.problem import Problem
@@ -35,7 +35,7 @@ def answer_object(answer: Answer) -> dict[str, Any]:
     }
     if answer.problem is not None and answer.outcome is not None:
         return {**outcome_object(answer.problem, answer.outcome), **known}
-    false = answer.outcome if isinstance(answer.outcome, False_) else None
+    false = answer.outcome if isinstance(answer.outcome, Falsified) else None
     stopped = "interrupted" if answer.outcome is not None else "not searched"
     return {
         "result": _result(false) if false else stopped,
@@ -45,27 +45,27 @@ def answer_object(answer: Answer) -> dict[str, Any]:
     }
 
 
-def outcome_object(problem: Problem, outcome: Outcome) -> dict[str, Any]:
+def outcome_object(problem: Problem, outcome: Inference) -> dict[str, Any]:
     """The result of a search, with the same contents as the text output."""
     missing: tuple[Term, ...] = ()
-    if isinstance(outcome, False_):
-        missing = outcome.unsaid
-    elif isinstance(outcome, Found) and outcome.checked.unproved:
+    if isinstance(outcome, Falsified):
+        missing = outcome.missing_assumptions
+    elif isinstance(outcome, Synthesised) and outcome.checked.unproved:
         missing = tuple(missing_assumptions(problem, outcome))
     definitions = problem.system.definitions
-    spare = outcome.spare if isinstance(outcome, Found) else ()
+    unused = outcome.unused_assumptions if isinstance(outcome, Synthesised) else ()
     return {
         "result": _result(outcome),
         "module": problem.additions.module or problem.system.module.name,
         "specification": problem.system.name,
         "property": {"name": problem.name, "formula": _flat(opened(problem.goal, definitions))},
         "types": {"name": problem.typing.name, "formula": _flat(opened(problem.typing.formula, definitions))},
-        "assumptions": [{"name": n, "formula": _flat(f)} for n, f in assumed(problem, spare)],
+        "assumptions": [{"name": n, "formula": _flat(f)} for n, f in assumed(problem, unused)],
         "unsaid": [_flat(formula) for formula in missing],
         "lemmas": _lemmas(problem, outcome),
-        "trace": trace_object(outcome.trace) if isinstance(outcome, False_) else None,
-        "open": _open(problem, outcome) if isinstance(outcome, Stuck) and outcome.open else None,
-        "proof": _proof(outcome) if isinstance(outcome, Found) else None,
+        "trace": trace_object(outcome.trace) if isinstance(outcome, Falsified) else None,
+        "open": _open(problem, outcome) if isinstance(outcome, Inconclusive) and outcome.open else None,
+        "proof": _proof(outcome) if isinstance(outcome, Synthesised) else None,
     }
 
 
@@ -73,21 +73,21 @@ def _flat(formula: Term) -> str:
     return show(formula, _ONE_LINE)
 
 
-def _result(outcome: Outcome) -> str:
+def _result(outcome: Inference) -> str:
     match outcome:
-        case False_():
+        case Falsified():
             return "not known" if outcome.trace.given else "false"
-        case Stuck():
+        case Inconclusive():
             return "interrupted" if outcome.interrupted else "no invariant"
     if outcome.checked.interrupted:
         return "interrupted"
     return "not proved" if outcome.checked.unproved else "proved"
 
 
-def _lemmas(problem: Problem, outcome: Outcome) -> list[dict[str, Any]]:
-    if isinstance(outcome, False_):
+def _lemmas(problem: Problem, outcome: Inference) -> list[dict[str, Any]]:
+    if isinstance(outcome, Falsified):
         return []
-    if isinstance(outcome, Stuck):
+    if isinstance(outcome, Inconclusive):
         return [_lemma(problem, named, []) for named in outcome.lemmas]
     names: dict[Lemma | None, str] = {None: problem.name}
     names.update((x, n.name) for x, n in outcome.lemmas.items())
@@ -99,11 +99,11 @@ def _lemmas(problem: Problem, outcome: Outcome) -> list[dict[str, Any]]:
     ]
 
 
-def _lemma(problem: Problem, named: Named, needed: list[dict[str, str]]) -> dict[str, Any]:
+def _lemma(problem: Problem, named: Conjunct, needed: list[dict[str, str]]) -> dict[str, Any]:
     return {"name": named.name, "formula": _flat(said(problem, named)), "needed": needed}
 
 
-def _open(problem: Problem, stuck: Stuck) -> dict[str, Any]:
+def _open(problem: Problem, stuck: Inconclusive) -> dict[str, Any]:
     found = stuck.open
     assert isinstance(found, OpenStep)
     way = trace_object(found.way)
@@ -117,7 +117,7 @@ def _open(problem: Problem, stuck: Stuck) -> dict[str, Any]:
     }
 
 
-def _proof(found: Found) -> dict[str, Any]:
+def _proof(found: Synthesised) -> dict[str, Any]:
     return {
         "text": found.checked.text,
         "obligations": len(found.checked.results),

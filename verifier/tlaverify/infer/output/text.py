@@ -9,30 +9,30 @@ from typing import Final
 
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.trace_text import way_lines
-from tlaverify.infer.certify.proof import Named
+from tlaverify.infer.certify.proof import Conjunct
 from tlaverify.infer.clauses.lemma import Lemma
-from tlaverify.infer.outcome import False_, Found, Outcome, Stuck
+from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
 from tlaverify.infer.output.missing import missing_assumptions
 from tlaverify.infer.premises.model_assumptions import instantiated
 from tlaverify.infer.problem.problem import Problem
-from tlaverify.infer.question import Goal
+from tlaverify.infer.question import SafetyGoal
 from tlaverify.kernel.term import Term, builtin, is_builtin
 from tlaverify.kernel.verdict import Cause, Refuted, Unknown
 from tlaverify.semantics.printing import show
 from tlaverify.session.grounds import called
 from tlaverify.systems.opened import opened
 
-_MOST_SHOWN: Final = 12
+_MAX_SHOWN: Final = 12
 """The number of lemmas to print after an unsuccessful search."""
 _PREDICATE: Final = "hint: name a predicate that holds in all reachable states and not in this one:"
 
 
-def goal_name(problem: Problem | Goal) -> str:
+def goal_name(problem: Problem | SafetyGoal) -> str:
     return problem.name or "the property"
 
 
 def outcome_lines(
-    problem: Problem, outcome: Outcome, command: str, width: int, quiet: bool = False
+    problem: Problem, outcome: Inference, command: str, width: int, quiet: bool = False
 ) -> Iterator[str]:
     """The lines of the result; the verdict comes last.
 
@@ -40,67 +40,67 @@ def outcome_lines(
     quiet    whether to leave out the lemmas of a proof.
     """
     match outcome:
-        case False_():
+        case Falsified():
             yield from false_lines(goal_name(problem), outcome, command, width)
-        case Stuck():
+        case Inconclusive():
             yield from _stuck(problem, outcome, command, width)
-        case Found():
+        case Synthesised():
             yield from _found(problem, outcome, command, width, quiet)
 
 
-def assumed(problem: Problem, spare: Container[Term] = ()) -> Iterator[tuple[str, Term]]:
+def assumed(problem: Problem, unused: Container[Term] = ()) -> Iterator[tuple[str, Term]]:
     """The assumptions that the proof may use, each with its name or origin.
 
     The origin is ``--assume`` or a file such as ``Queue.cfg``.  The name is empty for an unnamed ASSUME.
 
-    spare  assumptions that the proof does not need; they are left out.
+    unused  assumptions that the proof does not need; they are left out.
     """
     for fact in problem.system.assumptions:
         statement = fact.hypothesis.statement
-        if isinstance(statement, Term) and statement not in spare:
+        if isinstance(statement, Term) and statement not in unused:
             name = fact.hypothesis.name
             yield problem.additions.assumed.get(name, name), statement
 
 
-def false_lines(name: str, outcome: False_, command: str, width: int) -> Iterator[str]:
+def false_lines(name: str, outcome: Falsified, command: str, width: int) -> Iterator[str]:
     """The behaviour that makes the property false; ``name`` is the property's name.  For the rest see
     ``outcome_lines``."""
     steps = len(outcome.trace.actions)
     where = f"after {steps} step{'s' * (steps != 1)}" if steps else "an initial one"
-    missing = outcome.unsaid[0] if outcome.unsaid else None
+    missing = outcome.missing_assumptions[0] if outcome.missing_assumptions else None
     if is_builtin(missing, "\\notin"):
         where += ", where " + show(builtin("\\in", *missing.args))
     given = f"if {' and '.join(outcome.trace.given)}: " if outcome.trace.given else ""
     yield from textwrap.wrap(f"{given}{name} is false in a reachable state, {where}", width)
     yield from way_lines(outcome.trace, "initial state", width)
-    if outcome.unsaid:
+    if outcome.missing_assumptions:
         yield ""
         known = instantiated(outcome.trace.instance.system.module)
-        for fact in (known[f] for f in outcome.unsaid if f in known):
+        for fact in (known[f] for f in outcome.missing_assumptions if f in known):
             told = f"ASSUME {fact.name} of {fact.module} is no assumption of a module that instantiates it"
             yield from textwrap.wrap(told, width)
-        said = [show(formula) for formula in outcome.unsaid]
+        said = [show(formula) for formula in outcome.missing_assumptions]
         options = " ".join(f"--assume {quote(text)}" for text in said)
         yield f"hint: no assumption says that {' and '.join(said)}; if it is meant:"
         yield f"  {command} {options}"
 
 
-def _lemma(problem: Problem, named: Named, width: int) -> Iterator[str]:
+def _lemma(problem: Problem, named: Conjunct, width: int) -> Iterator[str]:
     yield ""
     yield f"{named.name} =="
     yield "  " + show(said(problem, named), width, 2)
 
 
-def said(problem: Problem, named: Named) -> Term:
+def said(problem: Problem, named: Conjunct) -> Term:
     """The formula of a part of the invariant; a name that the module defines for it is expanded."""
     return opened(named.formula, problem.system.definitions) if named.defined else named.formula
 
 
-def _stuck(problem: Problem, stuck: Stuck, command: str, width: int) -> Iterator[str]:
-    for named in stuck.lemmas[:_MOST_SHOWN]:
+def _stuck(problem: Problem, stuck: Inconclusive, command: str, width: int) -> Iterator[str]:
+    for named in stuck.lemmas[:_MAX_SHOWN]:
         yield from _lemma(problem, named, width)
-    if len(stuck.lemmas) > _MOST_SHOWN:
-        yield from ("", f"and {len(stuck.lemmas) - _MOST_SHOWN} more, which --json lists")
+    if len(stuck.lemmas) > _MAX_SHOWN:
+        yield from ("", f"and {len(stuck.lemmas) - _MAX_SHOWN} more, which --json lists")
     yield ""
     name = goal_name(problem)
     why = "the budget is spent" if stuck.spent else "no invariant was found"
@@ -127,7 +127,7 @@ def _stuck(problem: Problem, stuck: Stuck, command: str, width: int) -> Iterator
         yield f"  {command} --hint 'PREDICATE'"
 
 
-def _found(problem: Problem, found: Found, command: str, width: int, quiet: bool) -> Iterator[str]:
+def _found(problem: Problem, found: Synthesised, command: str, width: int, quiet: bool) -> Iterator[str]:
     names: dict[Lemma | None, str] = {None: goal_name(problem)}
     names.update((x, n.name) for x, n in found.lemmas.items())
     for lemma, named in () if quiet and not found.checked.unproved else found.lemmas.items():
@@ -178,10 +178,10 @@ def _found(problem: Problem, found: Found, command: str, width: int, quiet: bool
     yield from _hints(missing_assumptions(problem, found), command, refuted, spent)
 
 
-def _assumptions(problem: Problem, found: Found, width: int) -> Iterator[str]:
+def _assumptions(problem: Problem, found: Synthesised, width: int) -> Iterator[str]:
     """The assumptions of the proof.  Those that the module lacks are printed such that they can be copied
     into it."""
-    given = list(assumed(problem, found.spare))
+    given = list(assumed(problem, found.unused_assumptions))
     models = {n for n in problem.additions.assumed.values() if n != "--assume"}
     if own := [(name, formula) for name, formula in given if name not in models]:
         yield "assumed:"
@@ -194,13 +194,13 @@ def _assumptions(problem: Problem, found: Found, width: int) -> Iterator[str]:
         yield ""
 
 
-def _hints(unsaid: Sequence[Term], command: str, refuted: Sequence[bool], spent: bool) -> Iterator[str]:
+def _hints(assumptions: Sequence[Term], command: str, refuted: Sequence[bool], spent: bool) -> Iterator[str]:
     """Print the next step to try.
 
     refuted  for each proof step with a counterexample, whether this is a step of the system.
     spent    whether a solver gave up for lack of resources; only then more of them can help.
     """
-    missing = [show(formula) for formula in unsaid]
+    missing = [show(formula) for formula in assumptions]
     if missing:
         options = " ".join(f"--assume {quote(text)}" for text in missing)
         yield f"hint: no assumption says that {' and '.join(missing)}; if it is meant:"

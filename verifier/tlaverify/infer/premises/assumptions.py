@@ -11,10 +11,10 @@ from tlaverify.evaluate.evaluate import Interpretation, truth
 from tlaverify.evaluate.reach import Reach
 from tlaverify.evaluate.values import ORDER, Value
 from tlaverify.explain.traces.trace import Trace, search_instance
-from tlaverify.infer.premises.missing_assumptions import unsaid
+from tlaverify.infer.premises.missing_assumptions import likely_assumptions
 from tlaverify.infer.premises.model_assumptions import any_two_meet, instantiated
 from tlaverify.infer.problem.problem import Problem
-from tlaverify.infer.samples.bounds import Bounds
+from tlaverify.infer.samples.bounds import StateBounds
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Hypothesis
@@ -32,7 +32,7 @@ _NUMBERS: Final = 3
 _SIZES: Final = (2, 3)
 
 
-def demand_instance(system: TransitionSystem, added: Sequence[str] = ()) -> None:
+def require_instance(system: TransitionSystem, added: Sequence[str] = ()) -> None:
     """Raise DiagnosticError if no small constants satisfy the assumptions.  It names the assumptions
     responsible.
 
@@ -79,7 +79,7 @@ def false_without(problem: Problem) -> Iterator[tuple[Term, Trace]]:
 
     Yields each one with a behaviour that violates it and in which the goal becomes false.
     """
-    for formula in unsaid(problem):
+    for formula in likely_assumptions(problem):
         if not is_builtin(formula, "\\notin"):
             continue
         try:
@@ -135,7 +135,7 @@ def _holds(goal: Term, system: TransitionSystem) -> bool:
         found = [i for size in _SIZES for i in small_instances(system, size)]
     except NotListed:
         return False
-    listed = (search_instance(goal, i, _STATES, Bounds.of(_NUMBERS, i.constants)) for i in found)
+    listed = (search_instance(goal, i, _STATES, StateBounds.of(_NUMBERS, i.constants)) for i in found)
     return all(search.trace is None and search.reached is not None for search in listed)
 
 
@@ -153,7 +153,7 @@ def _trace(problem: Problem, element: Term, family: Term) -> Trace | None:
     constants = small_instances(system, 2, given)[0].constants
     if not _allowed(system, constants, family.op):
         return None
-    bounds = Bounds.of(_NUMBERS, constants)
+    bounds = StateBounds.of(_NUMBERS, constants)
     reach = Reach(bounds.wider or None, _NUMBERS)
     instance = Instance(system, constants, reach=reach, in_order=True)
     return search_instance(problem.goal, instance, _STATES, bounds).trace

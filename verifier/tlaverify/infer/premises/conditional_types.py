@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from contextlib import suppress
 
 from tlaverify.infer.clauses.statement import with_plain_names
-from tlaverify.infer.problem.atoms import Formula
-from tlaverify.infer.problem.type_structure import Shapes
+from tlaverify.infer.problem.atoms import Template
+from tlaverify.infer.problem.type_structure import TypeStructure
 from tlaverify.infer.problem.types import Typing
 from tlaverify.infer.samples.sample import Sample
 from tlaverify.kernel.rewrite import substitute
@@ -24,7 +24,7 @@ def conditional_types(typing: Typing, sample: Sample) -> Iterator[Term]:
     The formulas hold in all states of the sample.
     """
     system = sample.instance.system
-    shapes = Shapes(system.definitions)
+    shapes = TypeStructure(system.definitions)
     parts = [
         (part, [*_alternatives(own, shapes)])
         for variable, type_ in typing.types.items() for part, own in shapes.parts(ref(variable), type_)
@@ -39,7 +39,7 @@ def conditional_types(typing: Typing, sample: Sample) -> Iterator[Term]:
 
 
 def _facts(
-    control: Formula, labels: list[Term], part: Formula, sets: list[Term], sample: Sample
+    control: Template, labels: list[Term], part: Template, sets: list[Term], sample: Sample
 ) -> Iterator[Term]:
     pairs = zip(control.parameters, part.parameters, strict=False)
     same = {b.symbol: ref(a.symbol) for a, b in pairs if a.domain == b.domain}
@@ -66,7 +66,7 @@ def _member(value: Term, within: Term) -> Term:
     return builtin("=", value, within.args[0]) if is_builtin(within, "{}") else builtin("\\in", value, within)
 
 
-def _alternatives(type_: Term, shapes: Shapes) -> Iterator[Term]:
+def _alternatives(type_: Term, shapes: TypeStructure) -> Iterator[Term]:
     """The parts of a union; each element of an enumeration is a part of its own."""
     found = shapes.opened(type_)
     if is_builtin(found, "\\cup"):

@@ -21,7 +21,7 @@ from tlaverify.systems.questions import holds_initially
 from tlaverify.systems.system import TransitionSystem
 
 
-def demand_consistent(problem: Problem, prover: Prover, work: float = 0.0) -> tuple[Hypothesis, ...]:
+def require_consistent(problem: Problem, prover: Prover, work: float = 0.0) -> tuple[Hypothesis, ...]:
     """The assumptions if it is unknown whether they are consistent; empty if they are.
 
     work  the nominal seconds that the hardest proof step took; 0 if there is no proof yet.

@@ -17,7 +17,7 @@ _NUMBERS: Final = (builtin("Nat"), builtin("Int"))
 IS_FINITE: Final = Symbol("IsFiniteSet", Kind.DEFINED, 1, scope="FiniteSets")
 
 
-def unsaid(problem: Problem, lemmas: Iterable[Term] = ()) -> list[Term]:
+def likely_assumptions(problem: Problem, lemmas: Iterable[Term] = ()) -> list[Term]:
     r"""The formulas that no assumption states, but that the specification probably relies on.
 
     - ``e \notin S`` if a type is ``S \cup {e}``: such a value is usually meant to be different from all

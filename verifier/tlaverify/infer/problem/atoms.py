@@ -12,7 +12,7 @@ from tlaverify.kernel.term import Bind, Bound, Kind, Symbol, Term, ref
 
 
 @dataclass(frozen=True, slots=True)
-class Formula:
+class Template:
     r"""A state predicate whose parameters range over constant sets, called sorts.
 
     >>> # <<a, b>> \in votes     for a \in Node, b \in Node
@@ -46,17 +46,17 @@ class Atom:
         return isinstance(self.term, Bind)
 
 
-def normal(formula: Formula) -> Formula:
+def normal(formula: Template) -> Template:
     """Rename the parameters to ``a0``, ``a1`` ..., without those that do not occur."""
     used = [b for b in formula.parameters if b.symbol in formula.term.free]
     names = {b.symbol: Symbol(f"a{i}", Kind.BOUND) for i, b in enumerate(used)}
     term = substitute(formula.term, {old: ref(new) for old, new in names.items()})
-    return Formula(term, tuple(Bound(names[b.symbol], b.domain) for b in used))
+    return Template(term, tuple(Bound(names[b.symbol], b.domain) for b in used))
 
 
 def read_off(
     term: Term, sorts: Mapping[Symbol, Term], definitions: Mapping[Symbol, Definition]
-) -> Iterator[Formula]:
+) -> Iterator[Template]:
     """Make a subformula of the specification a formula: the variables bound around it become parameters.
 
     sorts  the domains of these variables.
@@ -71,4 +71,4 @@ def read_off(
         if sort is None or sort.free or variables_in(sort, definitions):
             return
         bounds.append(Bound(symbol, sort))
-    yield Formula(term, tuple(bounds))
+    yield Template(term, tuple(bounds))

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from itertools import count, product
 from typing import Final
 
-from tlaverify.infer.problem.atoms import Formula
+from tlaverify.infer.problem.atoms import Template
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.operators import BUILDERS
 from tlaverify.kernel.rewrite import substitute
@@ -30,7 +30,7 @@ from tlaverify.systems.opened import opened
 _BASIC: Final = ("..", "Nat", "Int", "SUBSET")
 
 
-class Shapes:
+class TypeStructure:
     """The structure of values in a constant set."""
 
     def __init__(self, definitions: Mapping[Symbol, Definition]) -> None:
@@ -99,7 +99,7 @@ class Shapes:
 
     def parts(
         self, value: Term, type_: Term, bounds: tuple[Bound, ...] = ()
-    ) -> Iterator[tuple[Formula, Term]]:
+    ) -> Iterator[tuple[Template, Term]]:
         """The components of a value down to those that are not functions, each with its type."""
         found = self.opened(type_)
         args = found.args if isinstance(found, Apply) else ()
@@ -113,7 +113,7 @@ class Shapes:
             for field, a in zip(args[::2], args[1::2], strict=True):
                 yield from self.parts(builtin("APPLY", value, field), a, bounds)
         else:
-            yield Formula(value, bounds), type_
+            yield Template(value, bounds), type_
 
     def partial(self, type_: Term) -> tuple[Term, Term] | None:
         r"""K and V if the set is ``UNION {[D -> V] : D \in SUBSET K}``."""

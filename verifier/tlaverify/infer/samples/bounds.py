@@ -13,7 +13,7 @@ _SMALL: Final = 10
 _WIDEST: Final = 1_000_000
 
 
-class Bounds:
+class StateBounds:
     """Accepts the states whose integers are all in ``numbers`` and whose sequences have at most
     ``longest`` elements.
 
@@ -31,7 +31,7 @@ class Bounds:
     def of(
         count: int, constants: Mapping[Symbol, Value], least: int = 0, written: Iterable[int] = (),
         longest: int = 0, width: int = _WIDEST,
-    ) -> Bounds:
+    ) -> StateBounds:
         """Bounds with ``count`` natural numbers, or more if the constants contain larger ones.
 
         least    the smallest number, 0 or negative.
@@ -40,7 +40,7 @@ class Bounds:
         most = max((n for v in constants.values() for n in numbers_in(v)), default=0)
         most = max((most, *(n for n in written if n < _SMALL)))
         near = range(least, max(count, most + 1))
-        return Bounds((*near, *sorted(n for n in written if n >= near.stop)), longest or count, width)
+        return StateBounds((*near, *sorted(n for n in written if n >= near.stop)), longest or count, width)
 
     @property
     def wider(self) -> tuple[int, ...]:

@@ -29,7 +29,7 @@ Bits = tuple[int, int]
 Column = Callable[[Elements], Bits]
 """The bit vectors of a formula as a function of the values of its free variables."""
 
-_FEW: Final = 32
+_MAX_SET_ELEMENTS: Final = 32
 """The largest number of elements for which a quantifier over a set in the state works on bit vectors."""
 UNDEFINED: Final = (
     TypeError, KeyError, IndexError, NotImplementedError, AttributeError, ValueError, ArithmeticError,
@@ -177,7 +177,7 @@ class Columns:
                 for state, bits in self._differing(domain):
                     for element in members(state, *values):
                         found[element] = found.get(element, 0) | bits
-                        if len(found) > _FEW:
+                        if len(found) > _MAX_SET_ELEMENTS:
                             return None
                 self._few[key] = found
         return self._few[key]

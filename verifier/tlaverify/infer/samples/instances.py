@@ -10,10 +10,10 @@ from typing import Final
 from tlaverify.evaluate.reach import Reach
 from tlaverify.evaluate.values import Boolean, Value
 from tlaverify.explain.counterexample.finite_search import Counterexample
-from tlaverify.explain.traces.trace import Search, Trace, search_instance
+from tlaverify.explain.traces.trace import Trace, TraceSearch, search_instance
 from tlaverify.infer.grammar.families import has_replicated_logs
 from tlaverify.infer.problem.problem import Problem
-from tlaverify.infer.samples.bounds import Bounds, numbers_in
+from tlaverify.infer.samples.bounds import StateBounds, numbers_in
 from tlaverify.infer.samples.sample import Sample
 from tlaverify.infer.samples.sampling import spread, walks
 from tlaverify.kernel.mentions import symbols_in
@@ -27,9 +27,9 @@ from tlaverify.states.problems import NotListed
 from tlaverify.systems.numerals import numerals_in
 from tlaverify.systems.opened import opened
 
-_MOST_ELEMENTS: Final = 3
-_MOST_NUMBERS: Final = 5
-_MOST_WRITTEN: Final = 1_000
+_MAX_ELEMENTS: Final = 3
+_MAX_NUMBERS: Final = 5
+_MAX_WRITTEN: Final = 1_000
 """The largest number that is taken from a counterexample."""
 _SOME: Final = 2500
 """The number of states that are listed of an instance that only tests whether lemmas are true."""
@@ -93,12 +93,12 @@ class Instances:
         texts = (system.init, system.next, problem.goal, *problem.typing.types.values())
         written = {n.value for n in numerals_in(system, texts)}
         self._counts: Final = bool(used & {"Nat", "Int", "Seq"}) or any(n > 1 for n in written)
-        self._large: Final = frozenset(n for n in written if n >= _MOST_NUMBERS)
+        self._large: Final = frozenset(n for n in written if n >= _MAX_NUMBERS)
         self._written = self._large
         self._lowest: Final = self._least()
         self._made: Final[dict[Size, Sample | None]] = {}
         self._seen: Final[set[tuple[object, ...]]] = set()
-        self._partial: Final[dict[tuple[object, ...], Search]] = {}
+        self._partial: Final[dict[tuple[object, ...], TraceSearch]] = {}
         self._used: frozenset[Symbol] = frozenset(problem.system.constants)
         self.largest = Size((), 2)
         self.refused: NotListed | None = None
@@ -119,9 +119,9 @@ class Instances:
             if found is None:
                 raise self.refused or NotListed("no small instance has a state", self.problem.system.place)
             return [found]
-        sets = tuple((s, max(n, _MOST_ELEMENTS) if s in self._sets else n) for s, n in best.sets)
+        sets = tuple((s, max(n, _MAX_ELEMENTS) if s in self._sets else n) for s, n in best.sets)
         top = replace(best, sets=sets, numbers=best.numbers + 1 if self._counts else best.numbers)
-        more = (top.with_set(s, _MOST_ELEMENTS + 1) for s, _ in top.sets if s in self._sets)
+        more = (top.with_set(s, _MAX_ELEMENTS + 1) for s, _ in top.sets if s in self._sets)
         if self.sample(top) is not None:
             self.largest = top
         else:
@@ -163,7 +163,7 @@ class Instances:
             size = replace(small, sets=sets, numbers=numbers if self._counts else small.numbers)
             if (found := self.sample(size, _WALKED)) is not None:
                 out.append(found)
-                self.largest = size if elements == _MOST_ELEMENTS else self.largest
+                self.largest = size if elements == _MAX_ELEMENTS else self.largest
         if not out:
             raise self.refused or NotListed("no small instance has a state", self.problem.system.place)
         return out
@@ -249,7 +249,7 @@ class Instances:
         """
         negated = (t.args[0] for t in self._parts() if is_builtin(t, "-."))
         integers = [-1] if any(is_builtin(t, "Int") for t in self._types()) else []
-        written = (-n.value for n in negated if isinstance(n, Num) and n.value <= _MOST_NUMBERS)
+        written = (-n.value for n in negated if isinstance(n, Num) and n.value <= _MAX_NUMBERS)
         return min((*integers, *written), default=0)
 
     def _types(self) -> Iterator[Term]:
@@ -297,11 +297,11 @@ class Instances:
     def _raised(self, size: Size, symbol: Symbol | str | None) -> Size | None:
         """The size with one more element or number, or with longer sequences; None at the limit."""
         if isinstance(symbol, str):
-            return replace(size, longest=size.longest + 1) if size.longest < _MOST_NUMBERS else None
+            return replace(size, longest=size.longest + 1) if size.longest < _MAX_NUMBERS else None
         if symbol is None:
-            return replace(size, numbers=size.numbers + 1) if size.numbers < _MOST_NUMBERS else None
+            return replace(size, numbers=size.numbers + 1) if size.numbers < _MAX_NUMBERS else None
         n = dict(size.sets)[symbol]
-        return size.with_set(symbol, n + 1) if n < _MOST_ELEMENTS else None
+        return size.with_set(symbol, n + 1) if n < _MAX_ELEMENTS else None
 
     def others(self, size: Size) -> Iterator[Size]:
         """Sizes at which lemmas found at ``size`` may be false."""
@@ -334,7 +334,7 @@ class Instances:
             return None
         width = self._width if size.longest else _ANY_LENGTH
         used = {s: v for s, v in found.constants.items() if s in self._used}
-        bounds = Bounds.of(size.numbers, used, self._lowest, self._written, size.longest, width)
+        bounds = StateBounds.of(size.numbers, used, self._lowest, self._written, size.longest, width)
         reach = size.longest or size.numbers
         return self._listed(found.constants, bounds, reach, limit, size.longest, partly)
 
@@ -345,17 +345,18 @@ class Instances:
         """
         given = {c: v for c, v in found.constants.items() if c in self.problem.system.constants}
         states = (*found.state.values(), *found.next_state.values())
-        numbers = {n for v in states for n in numbers_in(v) if n <= _MOST_WRITTEN}
+        numbers = {n for v in states for n in numbers_in(v) if n <= _MAX_WRITTEN}
         try:
             constants = small_instances(self.problem.system, 2, given)[0].constants
         except NotListed:
             return None
-        least = max(min((self._lowest, *numbers)), -_MOST_NUMBERS)
-        bounds = Bounds.of(self.largest.numbers, constants, least, self._large | numbers)
+        least = max(min((self._lowest, *numbers)), -_MAX_NUMBERS)
+        bounds = StateBounds.of(self.largest.numbers, constants, least, self._large | numbers)
         return self._listed(constants, bounds, self.largest.numbers, self.limit)
 
     def _listed(
-        self, constants: Mapping[Symbol, Value], bounds: Bounds, reach: int, limit: int, longest: int = 0,
+        self, constants: Mapping[Symbol, Value], bounds: StateBounds, reach: int, limit: int,
+        longest: int = 0,
         partly: bool = True,
     ) -> Sample | None:
         """The states with these constants; None if they were listed before, or if there are none.

@@ -8,7 +8,7 @@ from operator import itemgetter
 from typing import Any, Final
 
 from tlaverify.infer.problem.atoms import Atom
-from tlaverify.infer.samples.bounds import Bounds
+from tlaverify.infer.samples.bounds import StateBounds
 from tlaverify.infer.samples.columns import UNDEFINED, Columns, with_columns
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Symbol, Term
@@ -18,7 +18,7 @@ from tlaverify.states.problems import NotListed
 
 Ground = tuple[Atom, tuple[Any, ...]]
 """An atom with elements as arguments."""
-_MOST_SUCCESSORS: Final = 300
+_MAX_SUCCESSORS: Final = 300
 _SOME: Final = 50
 """The number of states in which a predicate is tried first."""
 
@@ -93,7 +93,7 @@ class Sample:
         instance: Instance,
         states: Sequence[State],
         complete: bool,
-        bounds: Bounds,
+        bounds: StateBounds,
         longest: int = 0,
     ) -> None:
         self.instance: Final = instance
@@ -128,7 +128,7 @@ class Sample:
         """The first successors of a state that are within the bounds; none if they cannot be listed."""
         if state not in self._successors:
             try:
-                found = dict.fromkeys(islice(self.instance.successors(state), _MOST_SUCCESSORS))
+                found = dict.fromkeys(islice(self.instance.successors(state), _MAX_SUCCESSORS))
             except NotListed:
                 found = {}
             self._successors[state] = list(filter(self.bounds, found))

@@ -36,11 +36,11 @@ from tlaverify.systems.system import TransitionSystem
 
 _SIZES: Final = (2, 3, 4, 5)
 _STATES: Final = 1_500
-_MOST_SPLITS: Final = 12
+_MAX_SPLITS: Final = 12
 
 
 @dataclass(frozen=True, slots=True)
-class Progress:
+class ProgressGoal:
     """Steps of the action ``fair`` lead from states with ``before`` to states with ``after``.
 
     parameters  the constants of a proof that these formulas mention, with their domains.
@@ -79,7 +79,7 @@ class _Node:
         return self.instance.call(function, self.state, *after, *(v for _, v in self.parameters))
 
 
-def find_ranking(system: TransitionSystem, progress: Progress) -> Ranking | None:
+def find_ranking(system: TransitionSystem, progress: ProgressGoal) -> Ranking | None:
     """A ranking function with few phases and small coefficients; None if the instances have none."""
     try:
         nodes = list(_nodes(system, progress.parameters))
@@ -99,7 +99,7 @@ def _nodes(system: TransitionSystem, parameters: Mapping[Symbol, Term]) -> Itera
             yield from (_Node(instance, s, tuple(zip(parameters, row, strict=True))) for s in reached.states)
 
 
-def _steps(nodes: Sequence[_Node], progress: Progress) -> dict[_Node, dict[_Node, bool]]:
+def _steps(nodes: Sequence[_Node], progress: ProgressGoal) -> dict[_Node, dict[_Node, bool]]:
     """The steps between the states that wait for ``after``, and whether each is fair.
 
     Empty if such a state has no fair step, or if a step makes ``before`` false too early.
@@ -117,7 +117,7 @@ def _steps(nodes: Sequence[_Node], progress: Progress) -> dict[_Node, dict[_Node
 
 
 def _ranking(
-    system: TransitionSystem, progress: Progress, nodes: Sequence[_Node],
+    system: TransitionSystem, progress: ProgressGoal, nodes: Sequence[_Node],
     steps: Mapping[_Node, Mapping[_Node, bool]],
 ) -> Ranking | None:
     def of_kind(symbols: Sequence[Symbol], kind: type) -> list[Term]:
@@ -132,7 +132,7 @@ def _ranking(
         *of_kind(system.variables, str), *of_kind(system.variables, Boolean),
         *(builtin("<=", x, c) for x in numbers for c in own),
     ]
-    for split in islice(chain(*(combinations(controls, n) for n in range(3))), _MOST_SPLITS):
+    for split in islice(chain(*(combinations(controls, n) for n in range(3))), _MAX_SPLITS):
         points = {
             n: Point(*(tuple(map(n.value, terms)) for terms in (split, numbers, constants))) for n in steps
         }

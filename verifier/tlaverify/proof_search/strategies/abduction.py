@@ -31,18 +31,18 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.proof_search.premise_selection import helpful_steps
-from tlaverify.proof_search.problem import Problem, closed
+from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import Definitions, exposed, is_recursive
 from tlaverify.proofs.draft import Steps
 from tlaverify.semantics.levels import level_of
 
-_MOST: Final = 12
+_MAX_CONDITIONS: Final = 12
 """The number of conditions that are tried."""
 _LEMMAS: Final = 2
 _TERMS: Final = 2_000
 
 
-def from_failing_case(problem: Problem) -> Iterator[Steps]:
+def from_failing_case(problem: Subgoal) -> Iterator[Steps]:
     """Try as a lemma each condition under which the goal is proved, unless the facts contradict it."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
     if level_of(goal, definitions) is Level.TEMPORAL:
@@ -52,7 +52,7 @@ def from_failing_case(problem: Problem) -> Iterator[Steps]:
     known = [t for t in problem.known if level_of(t, definitions) < Level.TEMPORAL and t not in other_cases]
     terms = islice(_expanded([goal, *known], definitions), _TERMS)
     found = dict.fromkeys(c for t in terms for c in _conditions(t, definitions) if not c.free)
-    conditions = [c for c in found if c not in (goal, exposed(goal, definitions), *known)][:_MOST]
+    conditions = [c for c in found if c not in (goal, exposed(goal, definitions), *known)][:_MAX_CONDITIONS]
     helpful = (c for c in conditions if all(problem.follow([builtin("=>", c, goal)])))
     possible = (c for c in helpful if not any(problem.follow([negation(c)])))
     for condition in islice(possible, _LEMMAS):
@@ -86,7 +86,7 @@ def _conditions(term: Term, definitions: Definitions) -> Iterator[Term]:
                 yield builtin("\\in", part, builtin("Nat"))
 
 
-def _for_all_values(condition: Term, problem: Problem) -> Term:
+def _for_all_values(condition: Term, problem: Subgoal) -> Term:
     r"""``\A k \in Nat : C(k)`` for a condition on one variable x with ``x \in Nat``: induction needs it."""
     definitions = problem.obligation.definitions
     variables = variables_in(condition, definitions)

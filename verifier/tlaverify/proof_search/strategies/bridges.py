@@ -14,19 +14,19 @@ from typing import Final
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Level, Term, builtin, is_builtin, is_builtin_of, negation
 from tlaverify.proof_search.inferred import Inferred
-from tlaverify.proof_search.problem import Problem, closed, numbered
+from tlaverify.proof_search.problem import Subgoal, closed, numbered
 from tlaverify.proof_search.shapes import claim_of, implication
 from tlaverify.proof_search.strategies.liveness import ends_of, invariants_at, liveness_claim
 from tlaverify.proofs.draft import Steps
 from tlaverify.semantics.levels import level_of
 
-_MOST: Final = 4
+_MAX_THEOREMS: Final = 4
 """The largest number of theorems that are used; the last ones are taken."""
 
 
-def bridges(problem: Problem) -> Iterator[Steps]:
+def bridges(problem: Subgoal) -> Iterator[Steps]:
     """Link the ends of the leads-to properties that theorems state with one another, and with the goal."""
-    claim, stated = liveness_claim(problem), list(islice(_stated(problem), _MOST))
+    claim, stated = liveness_claim(problem), list(islice(_stated(problem), _MAX_THEOREMS))
     if claim is None or not stated:
         return
     starts, ends = ([pair[side] for pair in stated] for side in (0, 1))
@@ -56,7 +56,7 @@ def _enabled(goal: Term) -> Term | None:
     return None if ends is None else ends[0]
 
 
-def _stated(problem: Problem) -> Iterator[tuple[Term, Term]]:
+def _stated(problem: Subgoal) -> Iterator[tuple[Term, Term]]:
     """P and Q of each ``P ~> Q`` that a theorem concludes, the last theorem first."""
     definitions = problem.obligation.definitions
     for fact in reversed(problem.facts):

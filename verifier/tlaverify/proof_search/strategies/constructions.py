@@ -30,8 +30,8 @@ from tlaverify.kernel.term import (
     is_builtin,
     ref,
 )
-from tlaverify.proof_search.constructions import Material, Space, material_of, space_of
-from tlaverify.proof_search.problem import Problem, closed
+from tlaverify.proof_search.constructions import Material, SearchSpace, material_of, space_of
+from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.prover import LONG
 from tlaverify.proof_search.shapes import existential, exposed
 from tlaverify.proofs.draft import Step, Steps
@@ -51,12 +51,12 @@ class _Place:
     """
 
     variable: Symbol
-    space: Space
+    space: SearchSpace
     formula: Term
     goal: bool
 
 
-def constructions(problem: Problem) -> Iterator[Steps]:
+def constructions(problem: Subgoal) -> Iterator[Steps]:
     """Construct a witness for an existential goal, or an instance of a universal fact."""
     definitions = problem.obligation.definitions
     if level_of(problem.obligation.goal, definitions) is Level.TEMPORAL:
@@ -70,7 +70,7 @@ def constructions(problem: Problem) -> Iterator[Steps]:
         yield from _named(problem, place, replace(material, functions=peers) if len(peers) > 1 else material)
 
 
-def _peers(problem: Problem, place: _Place) -> tuple[Term, ...]:
+def _peers(problem: Subgoal, place: _Place) -> tuple[Term, ...]:
     """The functions that are known to be in the set from which the goal wants one."""
     wanted, *_ = conjuncts(place.formula)
     if not place.goal or place.space.to is None or not is_builtin(wanted, "\\in"):
@@ -79,7 +79,7 @@ def _peers(problem: Problem, place: _Place) -> tuple[Term, ...]:
     return tuple(dict.fromkeys(members))
 
 
-def _named(problem: Problem, place: _Place, material: Material) -> Iterator[Steps]:
+def _named(problem: Subgoal, place: _Place, material: Material) -> Iterator[Steps]:
     values = list(islice(dict.fromkeys(material.members(place.space)), _TRIED))
     formulas = [substitute(place.formula, {place.variable: value}) for value in values]
     goal = problem.obligation.goal
@@ -96,7 +96,7 @@ def _named(problem: Problem, place: _Place, material: Material) -> Iterator[Step
     yield closed(problem.define(name, found), *steps)
 
 
-def _in_goal(problem: Problem, goal: Term) -> Iterator[_Place]:
+def _in_goal(problem: Subgoal, goal: Term) -> Iterator[_Place]:
     """The variable of an existential goal.
 
     It may stand in the condition of a set filter, or under another ``\\E`` for which an element is known.
@@ -118,7 +118,7 @@ def _in_goal(problem: Problem, goal: Term) -> Iterator[_Place]:
         yield from _in_goal(problem, substitute(shown.body, {bound.symbol: element}))
 
 
-def _in_facts(problem: Problem) -> Iterator[_Place]:
+def _in_facts(problem: Subgoal) -> Iterator[_Place]:
     """The variables of facts that are about all sets or all functions of some kind."""
     definitions = problem.obligation.definitions
     for fact in (part for known in problem.known for part in all_conjuncts(known, definitions)):
@@ -135,7 +135,7 @@ def _in_facts(problem: Problem) -> Iterator[_Place]:
                 yield _Place(bound.symbol, space, shown.body, False)
 
 
-def _space(bound: Bound, body: Term, definitions: Mapping[Symbol, Definition]) -> Space | None:
+def _space(bound: Bound, body: Term, definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:
     """The space of a bound variable; without a domain, that of a condition ``x \\in [S -> T]`` or test."""
     if bound.domain is not None:
         return space_of(bound.domain, definitions)
@@ -147,10 +147,10 @@ def _space(bound: Bound, body: Term, definitions: Mapping[Symbol, Definition]) -
         t.args[1] for t in subterms(body)
         if is_builtin(t, "\\in") and t.args[0] == own and not t.args[1].free
     )
-    return next((Space(s) for s in inside), None)
+    return next((SearchSpace(s) for s in inside), None)
 
 
-def picks(problem: Problem) -> Iterator[Steps]:
+def picks(problem: Subgoal) -> Iterator[Steps]:
     """PICK the sets and functions that exist by the facts, so that others can be built from them."""
     definitions = problem.obligation.definitions
     if level_of(problem.obligation.goal, definitions) is Level.TEMPORAL:

@@ -25,14 +25,14 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
-from tlaverify.proof_search.problem import Problem, closed
+from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import exposed
 from tlaverify.proofs.draft import Steps
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.opened import opened
 
 
-def extension(problem: Problem) -> Iterator[Steps]:
+def extension(problem: Subgoal) -> Iterator[Steps]:
     """Reduce an equality to two inclusions, or to equal lengths or domains and equal elements."""
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is Level.TEMPORAL:
@@ -63,7 +63,7 @@ def extension(problem: Problem) -> Iterator[Steps]:
             return
 
 
-def positions(problem: Problem) -> Iterator[Steps]:
+def positions(problem: Subgoal) -> Iterator[Steps]:
     """If a formula mentions ``s \\o t``, state that ``t[i]`` is the element at ``Len(s) + i`` of it."""
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is Level.TEMPORAL:

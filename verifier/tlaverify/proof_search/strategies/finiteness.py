@@ -29,17 +29,17 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
-from tlaverify.proof_search.problem import Problem, closed
+from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import Definitions
 from tlaverify.proofs.draft import Steps
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.opened import opened
 
-_FEW: Final = 4
+_MAX_PARTS: Final = 4
 """The largest number of finite sets, and of elements, that supersets are built from."""
 
 
-def finiteness(problem: Problem) -> Iterator[Steps]:
+def finiteness(problem: Subgoal) -> Iterator[Steps]:
     """Try as a superset: a set known to be finite, the union of two, or one with an additional element."""
     obligation = problem.obligation
     definitions = obligation.definitions
@@ -49,9 +49,9 @@ def finiteness(problem: Problem) -> Iterator[Steps]:
     if wanted is None:
         return
     known = (finite_set(fact, definitions) for fact in problem.known)
-    finite = list(islice(dict.fromkeys(s for s in known if s is not None), _FEW))
+    finite = list(islice(dict.fromkeys(s for s in known if s is not None), _MAX_PARTS))
     constants = [s for s in reversed(obligation.declared) if s.kind is Kind.CONSTANT and not s.arity]
-    elements = [ref(s) for s in constants[:_FEW]]
+    elements = [ref(s) for s in constants[:_MAX_PARTS]]
     larger = [
         *finite, *(builtin("\\cup", s, builtin("{}", e)) for s in finite for e in elements),
         *(builtin("\\cup", a, b) for a, b in combinations(finite, 2)),

@@ -25,13 +25,13 @@ from tlaverify.kernel.term import (
     is_builtin,
     ref,
 )
-from tlaverify.proof_search.problem import Problem, closed
+from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import assumed_action
 from tlaverify.proofs.draft import Steps
 from tlaverify.systems.opened import all_conjuncts
 
 
-def frames(problem: Problem) -> Iterator[Steps]:
+def frames(problem: Subgoal) -> Iterator[Steps]:
     """Add an unnamed step for each such operator that gives a value and is used in the goal."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
     action = assumed_action(problem.obligation)
@@ -60,7 +60,7 @@ def _kept(formula: Term) -> Term:
     return builtin("TRUE")
 
 
-def _frame(problem: Problem, op: Symbol) -> Term:
+def _frame(problem: Subgoal, op: Symbol) -> Term:
     names = [Symbol(problem.free(p.name), Kind.BOUND) for p in problem.obligation.definitions[op].params]
     call = Apply(op, tuple(map(ref, names)))
     return Bind(Binder.FORALL, tuple(Bound(s, None) for s in names), builtin("=", builtin("'", call), call))

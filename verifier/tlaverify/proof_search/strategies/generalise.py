@@ -18,7 +18,7 @@ from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, builtin, is_bu
 from tlaverify.proof_search.shapes import Definitions
 from tlaverify.systems.opened import all_conjuncts, opened
 
-_MOST: Final = 8
+_MAX_CANDIDATES: Final = 8
 """The largest number of candidates."""
 
 
@@ -46,7 +46,7 @@ def generalised(
                     found[replace_terms(conclusion, {end: reached})] = None
                     found[builtin("<=", variable, last)] = None
         if found:
-            yield tuple(islice(found, _MOST))
+            yield tuple(islice(found, _MAX_CANDIDATES))
 
 
 def _compared(formulas: Iterable[Term], definitions: Definitions) -> Iterator[tuple[Term, Term]]:

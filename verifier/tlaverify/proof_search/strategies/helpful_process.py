@@ -12,7 +12,7 @@ from dataclasses import replace
 
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Bind, Binder, Level, Term, builtin, conjunction, disjunction, is_builtin
-from tlaverify.proof_search.problem import Problem, closed, numbered
+from tlaverify.proof_search.problem import Subgoal, closed, numbered
 from tlaverify.proof_search.shapes import implication
 from tlaverify.proof_search.strategies.liveness import fair_parts, fairness, leads_to, of_one
 from tlaverify.proof_search.strategies.strengthen import twice
@@ -21,7 +21,7 @@ from tlaverify.semantics.levels import level_of
 from tlaverify.systems.opened import opened
 
 
-def by_helpful_process(problem: Problem) -> Iterator[Steps]:
+def by_helpful_process(problem: Subgoal) -> Iterator[Steps]:
     """Take as ``M(p)`` a guard of a fair action of p, if P implies that it holds for some process p."""
     goal = leads_to(problem)
     if goal is None:
@@ -48,7 +48,7 @@ def by_helpful_process(problem: Problem) -> Iterator[Steps]:
             )
 
 
-def by_helpful_action(problem: Problem) -> Iterator[Steps]:
+def by_helpful_action(problem: Subgoal) -> Iterator[Steps]:
     """With several fair actions, of which P enables at least one: each leads to Q when its guards hold."""
     goal, definitions = leads_to(problem), problem.obligation.definitions
     if goal is None or len(actions := list(fairness(problem, goal.claim))) < 2:
@@ -68,7 +68,7 @@ def by_helpful_action(problem: Problem) -> Iterator[Steps]:
         yield closed(*numbered([some, *steps]))
 
 
-def _guards(problem: Problem, every: Bind) -> Iterator[Term]:
+def _guards(problem: Subgoal, every: Bind) -> Iterator[Term]:
     """The guards of the process's fair actions that depend on the process."""
     definitions = problem.obligation.definitions
     for fair in fair_parts(opened(every.body, definitions), problem):

@@ -30,7 +30,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.obligations.replace import replace_symbols, symbols_of
-from tlaverify.proof_search.problem import Problem, closed
+from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import Definitions, exposed, implication, is_recursive, terms_assumed
 from tlaverify.proofs.draft import By, Steps
 from tlaverify.semantics.levels import level_of
@@ -61,7 +61,7 @@ class _Claim:
     unsaid: bool = False
 
 
-def induction(problem: Problem) -> Iterator[Steps]:
+def induction(problem: Subgoal) -> Iterator[Steps]:
     """Try the induction rules of the library that the proof may cite.
 
     Not over sequences without a recursive definition: their elements may be arbitrary.
@@ -69,12 +69,12 @@ def induction(problem: Problem) -> Iterator[Steps]:
     yield from _inductions(problem, late=False)
 
 
-def over_sequences(problem: Problem) -> Iterator[Steps]:
+def over_sequences(problem: Subgoal) -> Iterator[Steps]:
     """The inductions that ``induction`` leaves out."""
     yield from _inductions(problem, late=True)
 
 
-def _inductions(problem: Problem, late: bool) -> Iterator[Steps]:
+def _inductions(problem: Subgoal, late: bool) -> Iterator[Steps]:
     names = {f.name for f in problem.facts}
     definitions = problem.obligation.definitions
     level = level_of(problem.obligation.goal, definitions)
@@ -94,7 +94,7 @@ def _inductions(problem: Problem, late: bool) -> Iterator[Steps]:
                     yield _Induction(problem, claim).steps(rule)
 
 
-def _claims(problem: Problem) -> Iterator[_Claim]:
+def _claims(problem: Subgoal) -> Iterator[_Claim]:
     """The claims that induction could prove: over a variable of the goal, or over an assumed constant."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
     shown, premises = exposed(goal, definitions), list[Term]()
@@ -143,7 +143,7 @@ def _is_subset(fact: Apply) -> bool:
     return is_builtin(fact, "\\subseteq") or (is_builtin(fact, "\\in") and is_builtin(fact.args[1], "SUBSET"))
 
 
-def _is_folded_over(problem: Problem, subject: Term) -> bool:
+def _is_folded_over(problem: Subgoal, subject: Term) -> bool:
     """Whether the goal gives the set to an operator, as in ``Sum(f, S)``, and the set is finite."""
     calls = (t for t in subterms(problem.obligation.goal) if isinstance(t, Apply) and subject in t.args)
     if not any(t.op.kind is not Kind.BUILTIN and t.op.scope != "FiniteSets" for t in calls):
@@ -152,7 +152,7 @@ def _is_folded_over(problem: Problem, subject: Term) -> bool:
     return has_rule and problem.follows((), _finite(problem, subject), _FOR_FINITE)
 
 
-def _generalised(claim: _Claim, problem: Problem) -> _Claim:
+def _generalised(claim: _Claim, problem: Subgoal) -> _Claim:
     r"""The claim for all values of the other constants, if the step needs the hypothesis for other values.
 
     It does for an argument that recursive calls change: ``\A a \in Nat : Add(n, a) = a + n``.  And a fact
@@ -207,7 +207,7 @@ def _over(variable: Symbol, domain: Term, holds: Term) -> Iterator[_Claim]:
 class _Induction:
     """Writes the steps of one proof by induction; ``P`` is the predicate that is proved for all elements."""
 
-    def __init__(self, problem: Problem, claim: _Claim) -> None:
+    def __init__(self, problem: Subgoal, claim: _Claim) -> None:
         self._problem: Final = problem
         self._claim: Final = claim
         name = problem.free("P")
@@ -273,6 +273,6 @@ def _every(name: str, domain: Term, holds: Callable[[Term], Term]) -> Term:
     return Bind(Binder.FORALL, (Bound(bound, domain),), holds(ref(bound)))
 
 
-def _finite(problem: Problem, value: Term) -> Term:
+def _finite(problem: Subgoal, value: Term) -> Term:
     operator = next(s for s in problem.obligation.definitions if s.name == "IsFiniteSet")
     return Apply(operator, (value,))

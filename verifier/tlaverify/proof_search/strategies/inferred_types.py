@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from tlaverify.kernel.term import builtin, conjunction
-from tlaverify.proof_search.problem import Problem, Strategy
+from tlaverify.proof_search.problem import Strategy, Subgoal
 from tlaverify.proof_search.shapes import claim_of, implication, terms_assumed
 from tlaverify.proof_search.strategies.invariance import known_invariants
 from tlaverify.proof_search.strategies.strengthen import twice
@@ -15,7 +15,7 @@ from tlaverify.proofs.draft import Steps
 def with_types(strategy: Strategy) -> Strategy:
     r"""The strategy with one more open step, ``Spec => [](x \in S)``, if its steps use inferred types."""
 
-    def typed(problem: Problem) -> Iterator[Steps]:
+    def typed(problem: Subgoal) -> Iterator[Steps]:
         for steps in strategy(problem):
             used = {p for step in steps.steps for p in step.given}
             types = [t for t in problem.inferred.types if used & {*twice([t])}] if used else []

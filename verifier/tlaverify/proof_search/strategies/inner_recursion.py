@@ -29,7 +29,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.obligations.replace import replace_symbols
-from tlaverify.proof_search.problem import Problem, closed
+from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import implication, terms_assumed
 from tlaverify.proofs.draft import By, Steps
 from tlaverify.semantics.levels import level_of
@@ -39,7 +39,7 @@ from tlaverify.systems.opened import opened
 _RULE: Final = "FS_WFInduction"
 
 
-def by_inner_recursion(problem: Problem) -> Iterator[Steps]:
+def by_inner_recursion(problem: Subgoal) -> Iterator[Steps]:
     """Try the first such call in the goal or its assumptions whose set is assumed to be finite."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
     if problem.level > 1 or level_of(goal, definitions) is not Level.CONSTANT:
@@ -68,7 +68,7 @@ def _over_subsets(function: Term, whole: Term) -> tuple[Symbol, Bind] | None:
     return None
 
 
-def _steps(problem: Problem, call: Term, whole: Term, found: tuple[Symbol, Bind], given: list[Term]) -> Steps:
+def _steps(problem: Subgoal, call: Term, whole: Term, found: tuple[Symbol, Bind], given: list[Term]) -> Steps:
     own, value = found
     function, subset = (Symbol(problem.free(name), Kind.CONSTANT, scope="draft") for name in "FT")
     predicate = Symbol(problem.free("P"), Kind.CONSTANT, 1, scope="draft")

@@ -30,8 +30,8 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.proof_search.facts import Citable, relevant, symbols_in
-from tlaverify.proof_search.lemma import Lemma, lemma_of
-from tlaverify.proof_search.problem import Problem, closed
+from tlaverify.proof_search.lemma import HornClause, lemma_of
+from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import assumed_action
 from tlaverify.proofs.draft import Step, Steps
 from tlaverify.semantics.levels import level_of
@@ -39,13 +39,13 @@ from tlaverify.systems.opened import opened
 
 _LEMMAS: Final = 8
 """The largest number of lemmas that are used, the most relevant first."""
-_MOST: Final = 4
+_MAX_INSTANCES: Final = 4
 """The largest number of instances that are added."""
 _SHARE: Final = 0.01
 """Share of the budget for proving one instance."""
 
 
-def instances(problem: Problem) -> Iterator[Steps]:
+def instances(problem: Subgoal) -> Iterator[Steps]:
     """Add instances of lemmas for the terms of the assumed action, as unnamed steps."""
     obligation = problem.obligation
     action = assumed_action(obligation)
@@ -68,7 +68,7 @@ def instances(problem: Problem) -> Iterator[Steps]:
     }
     steps: list[Step] = []
     for fact in relevant([f for f, statements in conclusions.items() if statements], known, _LEMMAS):
-        for statement in conclusions[fact][: _MOST - len(steps)]:
+        for statement in conclusions[fact][: _MAX_INSTANCES - len(steps)]:
             found = problem.suffices(replace(obligation, goal=statement), share=_SHARE)
             found = found or problem.by_theorem(statement, fact)
             if found is not None:
@@ -115,7 +115,7 @@ def _conclusions(
             yield _closed(substitute(conjunction(lemma.conclusions), values), around)
 
 
-def _for_variable(lemma: Lemma, bound: Bound, goal: Term) -> Iterator[dict[Symbol, Term]]:
+def _for_variable(lemma: HornClause, bound: Bound, goal: Term) -> Iterator[dict[Symbol, Term]]:
     r"""Match a premise with the bound ``x \in Op(S)``, and the lemma's other variables with the goal."""
     if not isinstance(bound.domain, Apply) or bound.domain.op.kind is not Kind.DEFINED:
         return
@@ -138,7 +138,7 @@ def _closed(formula: Term, around: Sequence[Bound]) -> Term:
     return formula
 
 
-def _patterns(lemma: Lemma) -> Iterator[Apply]:
+def _patterns(lemma: HornClause) -> Iterator[Apply]:
     """The terms in a lemma's conclusions that can be matched to find the values of its variables."""
     for conclusion in lemma.conclusions:
         for t in subterms(conclusion):

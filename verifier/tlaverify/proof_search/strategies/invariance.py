@@ -24,9 +24,9 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.proof_search.facts import Citable
-from tlaverify.proof_search.problem import Problem, closed, numbered
+from tlaverify.proof_search.problem import Subgoal, closed, numbered
 from tlaverify.proof_search.prover import OutOfBudget
-from tlaverify.proof_search.shapes import Claim, Definitions, claim_of, implication, terms_assumed
+from tlaverify.proof_search.shapes import Definitions, TemporalGoal, claim_of, implication, terms_assumed
 from tlaverify.proof_search.strategies.generalise import generalised
 from tlaverify.proof_search.strategies.strengthen import (
     closed_under_steps,
@@ -34,12 +34,12 @@ from tlaverify.proof_search.strategies.strengthen import (
     predicates_in_scope,
     twice,
 )
-from tlaverify.proofs.draft import Open, Step, Steps
+from tlaverify.proofs.draft import OpenLeaf, Step, Steps
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.printing import show
 from tlaverify.systems.opened import all_conjuncts
 
-_TRIED: Final = Open(tried=True)
+_TRIED: Final = OpenLeaf(tried=True)
 _STRENGTHENING: Final = 0.5, 0.6, 0.75
 """Shares of the budget for additional predicates that make P inductive: those of the module, with types, and
 with inferred lemmas."""
@@ -48,7 +48,7 @@ _LONG: Final = 50
 """The length of an invariant's text from which it gets a name."""
 
 
-def invariance(problem: Problem) -> Iterator[Steps]:
+def invariance(problem: Subgoal) -> Iterator[Steps]:
     """Prove what a specification implies: initial conditions, invariants, and properties of its steps.
 
     Invariants follow from those that theorems state, or are proved by induction, if necessary together with
@@ -97,7 +97,7 @@ def invariance(problem: Problem) -> Iterator[Steps]:
 
 
 def _with_written(
-    problem: Problem, claim: Claim, known: Sequence[Term], states: Sequence[Term]
+    problem: Subgoal, claim: TemporalGoal, known: Sequence[Term], states: Sequence[Term]
 ) -> list[Step]:
     """The proof with predicates of the module that are inductive in small instances; empty if there are none.
 
@@ -119,7 +119,7 @@ def _with_written(
 
 
 def _additional(
-    problem: Problem, claim: Claim, states: Sequence[Term]
+    problem: Subgoal, claim: TemporalGoal, states: Sequence[Term]
 ) -> Iterator[tuple[float, tuple[Term, ...]]]:
     """Predicates to try besides the module's own, each with the share of the budget for all up to these."""
     yield _STRENGTHENING[0], ()  # with short queries
@@ -143,7 +143,11 @@ def _open(steps: Sequence[Step]) -> int:
 
 
 def _inductive(
-    problem: Problem, claim: Claim, known: Sequence[Term], predicates: Sequence[Term], quickly: bool = False
+    problem: Subgoal,
+    claim: TemporalGoal,
+    known: Sequence[Term],
+    predicates: Sequence[Term],
+    quickly: bool = False,
 ) -> Iterator[Step]:
     """Two steps: the conjunction of the predicates holds initially, and every step preserves it.
 
@@ -160,12 +164,12 @@ def _inductive(
             yield replace(problem.step("", formula, _TRIED), given=twice(known), formula=formula)
 
 
-def _has_lemmas(problem: Problem) -> bool:
+def _has_lemmas(problem: Subgoal) -> bool:
     """Whether theorems about steps can be cited."""
     return any(f.level is Level.ACTION and not f.assumed for f in problem.facts)
 
 
-def _others(problem: Problem, claim: Claim, known: Sequence[Term]) -> Iterator[Step]:
+def _others(problem: Subgoal, claim: TemporalGoal, known: Sequence[Term]) -> Iterator[Step]:
     """Steps for the other conclusions: about the initial state, about all steps, and about liveness."""
     definitions = problem.obligation.definitions
     now = [p for p in claim.other if level_of(p, definitions) <= Level.STATE]
@@ -184,7 +188,7 @@ def _others(problem: Problem, claim: Claim, known: Sequence[Term]) -> Iterator[S
 
 
 def _with_own(
-    problem: Problem, claim: Claim, known: Sequence[Term], states: Sequence[Term], own: Sequence[Term],
+    problem: Subgoal, claim: TemporalGoal, known: Sequence[Term], states: Sequence[Term], own: Sequence[Term],
     most: int,
 ) -> list[Step]:
     """The proof with inductive predicates of the module; those that it uses are proved, too.
@@ -223,7 +227,9 @@ def _with_own(
     return with_name(problem, [*_inductive(problem, claim, known, closed_), *steps], closed_)
 
 
-def _for_liveness(problem: Problem, claim: Claim, steps: list[Step], whole: Sequence[Term]) -> list[Step]:
+def _for_liveness(
+    problem: Subgoal, claim: TemporalGoal, steps: list[Step], whole: Sequence[Term]
+) -> list[Step]:
     """The steps, with ``Spec => []Inv`` before those about liveness, whose proofs may need it."""
     later = [s for s in steps if not s.is_proved]
     always = implication(claim.assumed, builtin("[]", conjunction(whole)))
@@ -231,7 +237,7 @@ def _for_liveness(problem: Problem, claim: Claim, steps: list[Step], whole: Sequ
     return [*(s for s in steps if s.is_proved), *first, *later]
 
 
-def with_name(problem: Problem, steps: Sequence[Step], predicates: Sequence[Term]) -> list[Step]:
+def with_name(problem: Subgoal, steps: Sequence[Step], predicates: Sequence[Term]) -> list[Step]:
     """The steps with a local definition for the conjunction of the predicates, if it is long.
 
     >>> # DEFINE Inv == /\\ pc \\in [Proc -> {"cs", "idle"}]
@@ -266,7 +272,7 @@ def with_name(problem: Problem, steps: Sequence[Step], predicates: Sequence[Term
 
 
 def known_invariants(
-    claim: Claim, facts: Sequence[Citable], definitions: Definitions
+    claim: TemporalGoal, facts: Sequence[Citable], definitions: Definitions
 ) -> tuple[Term, ...]:
     """The state predicates P for which a theorem proves ``[]P`` under assumptions that ``claim`` also has."""
     given = frozenset(claim.given)

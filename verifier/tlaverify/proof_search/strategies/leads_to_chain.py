@@ -23,7 +23,7 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     negation,
 )
-from tlaverify.proof_search.problem import Problem, closed, numbered
+from tlaverify.proof_search.problem import Subgoal, closed, numbered
 from tlaverify.proof_search.prover import OutOfBudget
 from tlaverify.proof_search.strategies.liveness import LeadsTo, fairness, leads_to
 from tlaverify.proof_search.strategies.strengthen import twice
@@ -31,7 +31,7 @@ from tlaverify.proofs.draft import Step, Steps
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.opened import opened
 
-_MOST: Final = 4
+_MAX_CHAIN_LENGTH: Final = 4
 """The largest number of predicates in a chain."""
 _SHARE: Final = 0.2
 """Share of the budget for finding a chain."""
@@ -39,7 +39,7 @@ _TRIED: Final = 10
 """The largest number of predicates that are tried: first values that actions assign, then negated guards."""
 
 
-def by_leads_to_chain(problem: Problem) -> Iterator[Steps]:
+def by_leads_to_chain(problem: Subgoal) -> Iterator[Steps]:
     """Search for a chain of predicates of the form ``x = c`` (an action assigns c to x) or ``~guard``.
 
     If no chain starts from P, one for ``~Q ~> Q`` is searched for, which implies the goal.
@@ -61,7 +61,7 @@ def by_leads_to_chain(problem: Problem) -> Iterator[Steps]:
                 return
 
 
-def _find_chain(problem: Problem, goal: LeadsTo, step: Term) -> list[Term]:
+def _find_chain(problem: Subgoal, goal: LeadsTo, step: Term) -> list[Term]:
     """The chain, last predicate first: fair steps lead from P to it, and from each to an earlier one or Q."""
     given = (goal.before, *goal.not_yet, *goal.claim.steps, *twice(goal.known))
     definitions = problem.obligation.definitions
@@ -70,7 +70,7 @@ def _find_chain(problem: Problem, goal: LeadsTo, step: Term) -> list[Term]:
     never = problem.hold((goal.before, *goal.known), [negation(p) for p in pool])
     pool = [p for p, out in zip(pool, never, strict=True) if not out]
     chain: list[Term] = []
-    while pool and len(chain) < _MOST:
+    while pool and len(chain) < _MAX_CHAIN_LENGTH:
         leads = [builtin("=>", builtin("/\\", p, step), _next_in(goal.after, *chain)) for p in pool]
         stays = [builtin("=>", p, _next_in(p, goal.after, *chain)) for p in pool]
         answers = problem.hold(given, [*leads, *stays])
@@ -89,7 +89,7 @@ def _next_in(*predicates: Term) -> Term:
     return disjunction([builtin("'", p) for p in predicates])
 
 
-def _proof(problem: Problem, goal: LeadsTo, step: Apply, chain: Sequence[Term]) -> Iterator[Step]:
+def _proof(problem: Subgoal, goal: LeadsTo, step: Apply, chain: Sequence[Term]) -> Iterator[Step]:
     """The premises of WF1 for each link: steps keep the predicate or lead on, and a fair step leads on."""
     before, after = goal.before, goal.after
     known = (*goal.not_yet, *twice(goal.known))

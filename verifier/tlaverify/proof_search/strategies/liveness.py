@@ -26,8 +26,8 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.obligations.temporal.distribute import unbounded
-from tlaverify.proof_search.problem import Problem, closed, numbered
-from tlaverify.proof_search.shapes import Claim, claim_of, implication, terms_assumed
+from tlaverify.proof_search.problem import Subgoal, closed, numbered
+from tlaverify.proof_search.shapes import TemporalGoal, claim_of, implication, terms_assumed
 from tlaverify.proof_search.strategies.invariance import known_invariants
 from tlaverify.proof_search.strategies.strengthen import twice
 from tlaverify.proofs.draft import Step, Steps
@@ -39,7 +39,7 @@ from tlaverify.systems.opened import opened
 class LeadsTo:
     """The goal ``given => (before ~> after)``; ``known`` are state predicates that always hold."""
 
-    claim: Claim
+    claim: TemporalGoal
     known: tuple[Term, ...]
     before: Term
     after: Term
@@ -61,7 +61,7 @@ class Fair:
     follows: Step | None = None
 
 
-def liveness(problem: Problem) -> Iterator[Steps]:
+def liveness(problem: Subgoal) -> Iterator[Steps]:
     """Prove ``P ~> Q`` by rule WF1 or SF1.
 
     The premises are: every step keeps P or reaches Q, a fair step reaches Q, and P enables this step.  For
@@ -90,7 +90,7 @@ def liveness(problem: Problem) -> Iterator[Steps]:
         yield closed(*numbered(steps))
 
 
-def leads_to(problem: Problem) -> LeadsTo | None:
+def leads_to(problem: Subgoal) -> LeadsTo | None:
     """The goal as a leads-to between state predicates; None if it neither is one nor follows from one."""
     claim = liveness_claim(problem)
     ends = None if claim is None else ends_of(claim.other[0], "<>")
@@ -99,7 +99,7 @@ def leads_to(problem: Problem) -> LeadsTo | None:
     return LeadsTo(claim, invariants_at(problem, claim), *ends)
 
 
-def liveness_claim(problem: Problem) -> Claim | None:
+def liveness_claim(problem: Subgoal) -> TemporalGoal | None:
     """The goal taken apart, if it is one property of a specification and no invariant."""
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is not Level.TEMPORAL:
@@ -108,7 +108,7 @@ def liveness_claim(problem: Problem) -> Claim | None:
     return claim if not claim.always and len(claim.other) == 1 and claim.steps else None
 
 
-def invariants_at(problem: Problem, claim: Claim) -> tuple[Term, ...]:
+def invariants_at(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
     """The state predicates that always hold, by theorems, steps or assumption; else the inferred types."""
     definitions = problem.obligation.definitions
     boxed = (t.args[0] for t in claim.given if is_builtin(t, "[]"))
@@ -121,11 +121,11 @@ def invariants_at(problem: Problem, claim: Claim) -> tuple[Term, ...]:
     return known or problem.inferred.types
 
 
-def _are_states(problem: Problem, terms: Sequence[Term]) -> bool:
+def _are_states(problem: Subgoal, terms: Sequence[Term]) -> bool:
     return all(level_of(t, problem.obligation.definitions) <= Level.STATE for t in terms)
 
 
-def _by_fairness(problem: Problem, goal: LeadsTo) -> Iterator[Steps]:
+def _by_fairness(problem: Subgoal, goal: LeadsTo) -> Iterator[Steps]:
     """The premises of rules WF1 and SF1, for each fair action whose steps lead from P to Q."""
     claim, known, before, after = goal.claim, goal.known, goal.before, goal.after
     now = builtin("'", after)
@@ -149,7 +149,7 @@ def _by_fairness(problem: Problem, goal: LeadsTo) -> Iterator[Steps]:
             yield closed(*numbered([*first, *([stays] if not_yet else []), taken, enabled]))
 
 
-def of_one(problem: Problem, claim: Claim, every: Bind) -> Sequent:
+def of_one(problem: Subgoal, claim: TemporalGoal, every: Bind) -> Sequent:
     """The body of a universally quantified conclusion, with new constants for its variables."""
     new, body = with_constants(
         every, lambda s: Symbol(problem.free(s.name.split("$")[0]), Kind.CONSTANT, scope="draft")
@@ -166,7 +166,7 @@ def _outside(term: Term) -> Term:
     return term if found is None else Bind(found.binder, found.bounds, builtin("[]", found.body))
 
 
-def _recurrent(problem: Problem, claim: Claim) -> tuple[Term, ...]:
+def _recurrent(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
     """The state predicates Q with ``[]<>Q``, by assumption or by theorems."""
     definitions = problem.obligation.definitions
     found = [*claim.given]
@@ -180,7 +180,7 @@ def _recurrent(problem: Problem, claim: Claim) -> tuple[Term, ...]:
     return tuple(t for t in recurrent if level_of(t, definitions) <= Level.STATE)
 
 
-def fairness(problem: Problem, claim: Claim) -> Iterator[Fair]:
+def fairness(problem: Subgoal, claim: TemporalGoal) -> Iterator[Fair]:
     """The fairness assumptions; those for all processes are instantiated with each constant of the proof."""
     definitions = problem.obligation.definitions
     own = (s for s in problem.obligation.declared if "!" in s.scope and not s.arity)
@@ -200,7 +200,7 @@ def fairness(problem: Problem, claim: Claim) -> Iterator[Fair]:
                 yield Fair(part, problem.step("", builtin("=>", given, part)))
 
 
-def fair_parts(term: Term, problem: Problem) -> Sequence[Apply]:
+def fair_parts(term: Term, problem: Subgoal) -> Sequence[Apply]:
     """The conjuncts of the form ``WF_v(A)`` or ``SF_v(A)``."""
     shown = (opened(t, problem.obligation.definitions) for t in conjuncts(term))
     return [t for t in shown if isinstance(t, Apply) and _is_fair(t)]

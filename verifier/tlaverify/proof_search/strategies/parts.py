@@ -6,21 +6,21 @@ from collections.abc import Iterator
 
 from tlaverify.kernel.term import Apply, Bind, Binder, Level, builtin, is_builtin
 from tlaverify.proof_search.divide import is_divisible
-from tlaverify.proof_search.problem import Problem, closed
+from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import claim_of, exposed, implication, peeled, terms_assumed
 from tlaverify.proofs.draft import Steps
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.opened import opened
 
 
-def conjuncts_of_step(problem: Problem) -> Iterator[Steps]:
+def conjuncts_of_step(problem: Subgoal) -> Iterator[Steps]:
     """``parts`` for a conjunction about the next state: it comes before all that adds facts to the goal."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
     if level_of(goal, definitions) is Level.ACTION and is_divisible(problem.obligation):
         yield from parts(problem)
 
 
-def properties(problem: Problem) -> Iterator[Steps]:
+def properties(problem: Subgoal) -> Iterator[Steps]:
     """A step for each liveness property, if the goal says that a specification has several."""
     obligation, definitions = problem.obligation, problem.obligation.definitions
     if level_of(obligation.goal, definitions) is Level.TEMPORAL:
@@ -30,7 +30,7 @@ def properties(problem: Problem) -> Iterator[Steps]:
             yield closed(*(problem.step(n, goal) for n, goal in enumerate(goals, 1)))
 
 
-def parts(problem: Problem) -> Iterator[Steps]:
+def parts(problem: Subgoal) -> Iterator[Steps]:
     """SUFFICES for an implication or universal formula; otherwise a step for each conjunct or direction.
 
     ``A \\cup B \\subseteq C`` counts as a conjunction, and ``{F(x) : x \\in S} \\subseteq C`` as universal.

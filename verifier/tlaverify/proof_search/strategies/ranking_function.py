@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, New, Sequent
 from tlaverify.kernel.term import Apply, Kind, Level, Num, Symbol, Term, builtin, conjunction, is_builtin, ref
-from tlaverify.proof_search.problem import OPEN, Problem, closed, numbered
+from tlaverify.proof_search.problem import OPEN, Subgoal, closed, numbered
 from tlaverify.proof_search.shapes import implication
 from tlaverify.proof_search.strategies.induction import every_number
 from tlaverify.proof_search.strategies.liveness import Fair, LeadsTo, fairness, leads_to
@@ -29,7 +29,7 @@ class _RankingFunction:
     most: Term
 
 
-def by_ranking_function(problem: Problem) -> Iterator[Steps]:
+def by_ranking_function(problem: Subgoal) -> Iterator[Steps]:
     """Try ranking functions ``x`` and ``N - x`` for variables x in an interval; NatInduction is needed."""
     goal = leads_to(problem)
     if goal is None or not any(f.name == "NatInduction" for f in problem.facts):
@@ -42,7 +42,7 @@ def by_ranking_function(problem: Problem) -> Iterator[Steps]:
                 return
 
 
-def _ranking_functions(problem: Problem, known: tuple[Term, ...]) -> Iterator[_RankingFunction]:
+def _ranking_functions(problem: Subgoal, known: tuple[Term, ...]) -> Iterator[_RankingFunction]:
     """Ranking functions from the types of variables: for ``x \\in 0..N``, these are ``N - x`` and ``x``."""
     definitions = problem.obligation.definitions
     for predicate in known:
@@ -57,7 +57,7 @@ def _ranking_functions(problem: Problem, known: tuple[Term, ...]) -> Iterator[_R
                 yield _RankingFunction(value if least == Num(0) else builtin("-", value, least), size)
 
 
-def _proof(problem: Problem, goal: LeadsTo, fair: Fair, ranking: _RankingFunction) -> Steps | None:
+def _proof(problem: Subgoal, goal: LeadsTo, fair: Fair, ranking: _RankingFunction) -> Steps | None:
     """The proof by induction; None if one of its premises is not proved by citations."""
     number = Symbol(problem.free("n"), Kind.CONSTANT, scope="draft")
     n, more = ref(number), builtin("+", ref(number), Num(1))

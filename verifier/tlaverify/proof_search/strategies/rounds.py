@@ -27,8 +27,8 @@ from tlaverify.kernel.term import (
     negation,
     ref,
 )
-from tlaverify.proof_search.problem import Problem, closed, numbered
-from tlaverify.proof_search.ranking.ranking import Progress, Ranking, find_ranking
+from tlaverify.proof_search.problem import Subgoal, closed, numbered
+from tlaverify.proof_search.ranking.ranking import ProgressGoal, Ranking, find_ranking
 from tlaverify.proof_search.shapes import implication, terms_assumed
 from tlaverify.proof_search.strategies.induction import every_number
 from tlaverify.proof_search.strategies.liveness import LeadsTo, fair_parts, leads_to
@@ -38,7 +38,7 @@ from tlaverify.systems.opened import opened
 _RANK: Final = "Rank"
 
 
-def in_rounds(problem: Problem) -> Iterator[Steps]:
+def in_rounds(problem: Subgoal) -> Iterator[Steps]:
     """Look for a ranking function that one fair action decreases, or all of them; NatInduction is needed."""
     goal, definitions = leads_to(problem), problem.obligation.definitions
     if goal is None or not any(f.name == "NatInduction" for f in problem.facts):
@@ -63,13 +63,13 @@ def in_rounds(problem: Problem) -> Iterator[Steps]:
             actions += [fair.args[1] for fair in fair_parts(given, problem)]
     for before in dict.fromkeys((goal.before, negation(goal.after))) if actions else ():
         for fair in dict.fromkeys((*actions, disjunction(actions))):
-            ranking = find_ranking(system, Progress(before, goal.after, fair, parameters))
+            ranking = find_ranking(system, ProgressGoal(before, goal.after, fair, parameters))
             if ranking is not None:
                 yield _proof(problem, replace(goal, before=before), ranking)
                 return
 
 
-def _proof(problem: Problem, goal: LeadsTo, ranking: Ranking) -> Steps:
+def _proof(problem: Subgoal, goal: LeadsTo, ranking: Ranking) -> Steps:
     number, rank = (Symbol(problem.free(name), Kind.CONSTANT, scope="draft") for name in ("n", _RANK))
     claim = Symbol(problem.free("H"), Kind.CONSTANT, 1, scope="draft")
     n, more, top = ref(number), builtin("+", ref(number), Num(1)), ranking.above

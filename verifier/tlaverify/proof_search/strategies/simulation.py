@@ -12,35 +12,35 @@ from typing import Final
 
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin
-from tlaverify.proof_search.problem import Problem, closed
+from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import assumed_action, terms_assumed
 from tlaverify.proofs.draft import Steps
 from tlaverify.systems.actions import actions_of, disjuncts
 from tlaverify.systems.system import Action
 
-_MOST: Final = 8
+_MAX_ACTIONS: Final = 8
 """The largest number of actions of High, with values for their parameters, that are tried."""
 _GLANCE: Final = 0.001
 _LOOK: Final = 0.02
 """Shares of the budget for trying one action of High: in the first pass and in the thorough one."""
 
 
-def namesake(problem: Problem) -> Iterator[Steps]:
+def namesake(problem: Subgoal) -> Iterator[Steps]:
     """For the goal ``[High]_w`` under an assumed action: try the action of High with the same name."""
     yield from _simulated(problem, {0}, _LOOK)
 
 
-def simulation(problem: Problem) -> Iterator[Steps]:
+def simulation(problem: Subgoal) -> Iterator[Steps]:
     """For the goal ``[High]_w`` if High has no such action: try "no change", then all actions of High."""
     yield from _simulated(problem, {1, 2}, _GLANCE)
 
 
-def thorough_simulation(problem: Problem) -> Iterator[Steps]:
+def thorough_simulation(problem: Subgoal) -> Iterator[Steps]:
     """Like ``simulation``, with a larger budget for each action."""
     yield from _simulated(problem, {1, 2}, _LOOK)
 
 
-def _simulated(problem: Problem, ranks: Set[int], share: float) -> Iterator[Steps]:
+def _simulated(problem: Subgoal, ranks: Set[int], share: float) -> Iterator[Steps]:
     goal = problem.obligation.goal
     if not is_builtin(goal, "[]_"):
         return
@@ -51,7 +51,7 @@ def _simulated(problem: Problem, ranks: Set[int], share: float) -> Iterator[Step
     values = [a for a in taken.args if isinstance(a, Apply) and a.op.kind is Kind.CONSTANT and not a.args]
     if 0 not in ranks and any(_candidates(problem, relation, taken.op.name, values, {0})):
         return
-    candidates = list(islice(_candidates(problem, relation, taken.op.name, values, ranks), _MOST))
+    candidates = list(islice(_candidates(problem, relation, taken.op.name, values, ranks), _MAX_ACTIONS))
     none = () if 0 in ranks else (builtin("UNCHANGED", subscript),)
     steps = (*none, *candidates, *(builtin("[]_", formula, subscript) for formula in candidates))
     for step in steps:
@@ -62,7 +62,7 @@ def _simulated(problem: Problem, ranks: Set[int], share: float) -> Iterator[Step
 
 
 def _candidates(
-    problem: Problem, relation: Term, name: str, values: Sequence[Term], ranks: Set[int]
+    problem: Subgoal, relation: Term, name: str, values: Sequence[Term], ranks: Set[int]
 ) -> Iterator[Term]:
     """The actions of ``relation``, with their parameters replaced by some of the values.
 

@@ -22,13 +22,13 @@ from tlaverify.kernel.term import (
     conjunction,
     ref,
 )
-from tlaverify.proof_search.problem import Problem, closed
+from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import exposed
 from tlaverify.proofs.draft import By, Steps
 from tlaverify.semantics.levels import level_of
 
 
-def smallest(problem: Problem) -> Iterator[Steps]:
+def smallest(problem: Subgoal) -> Iterator[Steps]:
     """For an existential goal over a set of natural numbers that is not empty."""
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is not Level.CONSTANT:

@@ -10,15 +10,15 @@ from collections.abc import Iterator
 
 from tlaverify.kernel.term import Level, Term, conjunction, is_builtin
 from tlaverify.proof_search.lemma import lemma_of
-from tlaverify.proof_search.problem import Problem, closed, numbered
-from tlaverify.proof_search.shapes import Claim, claim_of, terms_assumed
+from tlaverify.proof_search.problem import Subgoal, closed, numbered
+from tlaverify.proof_search.shapes import TemporalGoal, claim_of, terms_assumed
 from tlaverify.proof_search.strategies.invariance import known_invariants
 from tlaverify.proof_search.strategies.strengthen import twice
 from tlaverify.proofs.draft import Steps
 from tlaverify.semantics.levels import level_of
 
 
-def by_step_lemma(problem: Problem) -> Iterator[Steps]:
+def by_step_lemma(problem: Subgoal) -> Iterator[Steps]:
     """Try each such predicate that implies the goal, those of the last theorems first."""
     obligation, definitions = problem.obligation, problem.obligation.definitions
     if level_of(obligation.goal, definitions) is not Level.TEMPORAL:
@@ -34,7 +34,7 @@ def by_step_lemma(problem: Problem) -> Iterator[Steps]:
         yield closed(*numbered([first, problem.implied((invariant,), known, goal)]))
 
 
-def _preserved(problem: Problem, claim: Claim, known: tuple[Term, ...]) -> Iterator[Term]:
+def _preserved(problem: Subgoal, claim: TemporalGoal, known: tuple[Term, ...]) -> Iterator[Term]:
     """The predicates that theorems say are preserved, if the invariants ``known`` hold."""
     for fact in reversed(problem.facts):
         lemma = lemma_of(fact.hypothesis.statement) if fact.level is Level.ACTION else None

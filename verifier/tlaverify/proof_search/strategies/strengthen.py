@@ -13,12 +13,12 @@ from typing import Final
 from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.term import Level, Term, builtin, ref
 from tlaverify.proof_search.facts import symbols_in
-from tlaverify.proof_search.problem import Problem
-from tlaverify.proof_search.shapes import Claim
+from tlaverify.proof_search.problem import Subgoal
+from tlaverify.proof_search.shapes import TemporalGoal
 from tlaverify.semantics.scope import Defined
 from tlaverify.systems.opened import all_conjuncts, opened
 
-_MOST: Final = 12
+_MAX_PREDICATES: Final = 12
 """The largest number of predicates that are tried; the last defined are taken, as they use the others."""
 
 _WITH_THEOREMS: Final = 0.05
@@ -31,7 +31,8 @@ def twice(predicates: Sequence[Term]) -> tuple[Term, ...]:
 
 
 def inductive_predicates(
-    problem: Problem, claim: Claim, known: Sequence[Term], goals: Sequence[Term], more: Sequence[Term] = (),
+    problem: Subgoal, claim: TemporalGoal, known: Sequence[Term], goals: Sequence[Term],
+    more: Sequence[Term] = (),
     quickly: bool = False,
 ) -> list[Term]:
     """The largest inductive subset of ``goals``, ``more`` and the module's predicates.
@@ -44,7 +45,7 @@ def inductive_predicates(
     covered = {part for p in (*known, *initially, *goals) for part in all_conjuncts(p, definitions)}
     new = (p for p in predicates_in_scope(problem) if p not in covered)
     own = [p for p in new if not covered.issuperset(all_conjuncts(p, definitions))]
-    left = [*goals, *own[-_MOST:], *(p for p in more if p not in own)] if own or more else []
+    left = [*goals, *own[-_MAX_PREDICATES:], *(p for p in more if p not in own)] if own or more else []
     left = _holding(problem, (*initially, *known), {p: p for p in left}, quickly)
     while left:
         after = {p: builtin("'", p) for p in left}
@@ -56,7 +57,7 @@ def inductive_predicates(
 
 
 def _holding(
-    problem: Problem, given: Sequence[Term], goals: Mapping[Term, Term], quickly: bool
+    problem: Subgoal, given: Sequence[Term], goals: Mapping[Term, Term], quickly: bool
 ) -> list[Term]:
     """The predicates whose goals follow from ``given``, if necessary with theorems about them."""
     at_once = problem.hold(given, tuple(goals.values()), quickly)
@@ -66,14 +67,18 @@ def _holding(
     ]
 
 
-def _has_theorems(problem: Problem, predicate: Term) -> bool:
+def _has_theorems(problem: Subgoal, predicate: Term) -> bool:
     """Whether the module has action-level theorems that mention all symbols of the predicate."""
     own = symbols_in((predicate,))
     return any(f.level is Level.ACTION and not f.assumed and own <= f.symbols for f in problem.facts)
 
 
 def closed_under_steps(
-    problem: Problem, claim: Claim, known: Sequence[Term], inductive: Sequence[Term], wanted: Sequence[Term]
+    problem: Subgoal,
+    claim: TemporalGoal,
+    known: Sequence[Term],
+    inductive: Sequence[Term],
+    wanted: Sequence[Term],
 ) -> tuple[Term, ...]:
     """``wanted`` and those of the ``inductive`` predicates that are needed to preserve them."""
     out = [*wanted]
@@ -86,7 +91,7 @@ def closed_under_steps(
     return tuple(out)
 
 
-def predicates_in_scope(problem: Problem) -> Iterator[Term]:
+def predicates_in_scope(problem: Subgoal) -> Iterator[Term]:
     """The state predicates without parameters that are in scope at the theorem."""
     definitions = problem.obligation.definitions
     for entry in problem.theorem.context.scope.names.values():

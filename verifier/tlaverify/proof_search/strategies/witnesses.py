@@ -13,8 +13,8 @@ from typing import Final
 from tlaverify.encodings.matching import match
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin
-from tlaverify.proof_search.lemma import Lemma, lemma_of
-from tlaverify.proof_search.problem import Problem, closed
+from tlaverify.proof_search.lemma import HornClause, lemma_of
+from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import existential
 from tlaverify.proofs.draft import Steps
 from tlaverify.semantics.levels import level_of
@@ -23,7 +23,7 @@ _TRIED: Final = 6
 """The largest number of witnesses that are tried."""
 
 
-def witnesses(problem: Problem) -> Iterator[Steps]:
+def witnesses(problem: Subgoal) -> Iterator[Steps]:
     """Try the elements that theorems name in the domain of the goal, those of the last theorems first."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
     shown = existential(goal, definitions) if level_of(goal, definitions) is not Level.TEMPORAL else None
@@ -36,7 +36,7 @@ def witnesses(problem: Problem) -> Iterator[Steps]:
             return
 
 
-def _elements(problem: Problem, domain: Term) -> Iterator[Term]:
+def _elements(problem: Subgoal, domain: Term) -> Iterator[Term]:
     for fact in reversed(problem.facts):
         lemma = lemma_of(fact.hypothesis.statement) if fact.level is Level.CONSTANT else None
         for said in () if lemma is None else lemma.conclusions:
@@ -52,7 +52,7 @@ def _is_defined(term: Term) -> bool:
     return isinstance(term, Apply) and term.op.kind is Kind.DEFINED
 
 
-def _constants(problem: Problem, lemma: Lemma, unknown: list[Symbol]) -> list[Term]:
+def _constants(problem: Subgoal, lemma: HornClause, unknown: list[Symbol]) -> list[Term]:
     """The terms that are known to be in a set of the kind that the lemma demands of these variables."""
     demands = (p.args[1] for p in lemma.premises if is_builtin(p, "\\in") and p.args[0].free & {*unknown})
     kinds = {t.op for t in demands if isinstance(t, Apply)}

@@ -15,14 +15,14 @@ from tlaverify.report.html.timeline import timeline
 from tlaverify.report.html.tree import anchors_of, proof_tree
 from tlaverify.report.html.words import badge, duration
 from tlaverify.report.not_proved import omitted_at
-from tlaverify.report.proof_graph import ProofGraph
+from tlaverify.report.proof_graph import LemmaDiagram
 from tlaverify.report.transcript import CheckedModule, CheckedObligation, Transcript
 from tlaverify.report.tree import plural, summary_line
 from tlaverify.session.results import VERDICTS, rank
 
 
 def to_html(
-    run: Transcript, sequents: Mapping[str, str] | None = None, graph: ProofGraph | None = None
+    run: Transcript, sequents: Mapping[str, str] | None = None, graph: LemmaDiagram | None = None
 ) -> str:
     """The run as an HTML page.
 

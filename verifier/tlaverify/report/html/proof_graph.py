@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from tlaverify.report.html.markup import Html, tag
-from tlaverify.report.proof_graph import Need, ProofGraph
+from tlaverify.report.proof_graph import LemmaDiagram, Need
 from tlaverify.report.tree import plural
 
 _ROW: Final = 46
@@ -20,7 +20,7 @@ _WIDEST: Final = 96
 _LETTER: Final = 7.9
 
 
-def graph_section(graph: ProofGraph) -> Html:
+def graph_section(graph: LemmaDiagram) -> Html:
     """The section of the page: the picture, and the formula and purpose of each part."""
     lemmas = len(graph.parts) - 1
     if lemmas:
@@ -38,7 +38,7 @@ def graph_section(graph: ProofGraph) -> Html:
     )
 
 
-def _picture(graph: ProofGraph) -> Html:
+def _picture(graph: LemmaDiagram) -> Html:
     row = {part.name: _ROW // 2 + _ROW * i for i, part in enumerate(graph.parts)}
     needs = [n for n in graph.needs if n.part in row and n.lemma in row]
     gutter = max((_reach(row[n.part], row[n.lemma]) for n in needs), default=0) + 12
@@ -66,7 +66,7 @@ def _picture(graph: ProofGraph) -> Html:
     )
 
 
-def _stopped(graph: ProofGraph, lemma: str) -> str:
+def _stopped(graph: LemmaDiagram, lemma: str) -> str:
     return ", ".join(dict.fromkeys(n.action for n in graph.needs if n.lemma == lemma and n.action))
 
 
@@ -89,7 +89,7 @@ def _words(need: Need) -> str:
     return f"{need.part} needs {need.lemma}" + (f" against {need.action}" if need.action else "")
 
 
-def _list(graph: ProofGraph) -> Html:
+def _list(graph: LemmaDiagram) -> Html:
     def reasons(name: str) -> Iterator[Html]:
         for need in graph.needs:
             if need.lemma == name:
