@@ -10,19 +10,19 @@ from typing import TYPE_CHECKING, Annotated, Final
 
 from tlaverify.cli.exits import exit_for
 from tlaverify.cli.flags import ProofFlags
-from tlaverify.kernel.diagnostic import error_at
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic, error_at
 
 if TYPE_CHECKING:
     import typer
 
     from tlaverify.cli.console import Console
-    from tlaverify.kernel.diagnostic import Diagnostic
     from tlaverify.kernel.sequent import Place
     from tlaverify.obligations.generate import ProofContext
     from tlaverify.proof_search.find import SearchResult
     from tlaverify.proof_search.prover import BudgetedProver
     from tlaverify.schedule.options import Options
     from tlaverify.schedule.worker_pool import WorkerPool
+    from tlaverify.session.certificate import Conjecture
     from tlaverify.session.project import SelectedModule, SelectedTheorem
     from tlaverify.session.standing import Standing
 
@@ -91,7 +91,7 @@ def verify_find(selectors: Sequence[str], flags: FindFlags) -> int:
             for theorem, step in _theorems(module):
                 prover = BudgetedProver(options, pool, _SECONDS * options.budget, outcomes)
                 watch = partial(_watch, console, prover)
-                search = _Request(module, step, options, pool, standing, watch, prover)
+                search = _Request(module, _conjecture(theorem), step, options, pool, standing, watch, prover)
                 try:
                     one = search.with_rules(theorem, flags.depth)
                 finally:
@@ -136,6 +136,14 @@ def _theorems(module: SelectedModule) -> Iterator[tuple[ProofContext, str]]:
                 yield context, _selected(chosen[context.id])
 
 
+def _conjecture(theorem: ProofContext) -> Conjecture:
+    from tlaverify.semantics.program import TheoremUnit
+    from tlaverify.session.certificate import Conjecture
+
+    assert isinstance(theorem.unit, TheoremUnit)
+    return Conjecture(theorem.module, theorem.unit.statement)
+
+
 def _selected(theorem: SelectedTheorem) -> str:
     """The id of the innermost theorem or step that contains everything selected."""
     if not theorem.left_out or not theorem.obligations:
@@ -155,11 +163,13 @@ def _watch(console: Console, prover: BudgetedProver, step: str) -> None:
 class _Request:
     """What a search for a proof needs.
 
+    asked  the theorem as the user states it.
     step   the id of the theorem or step.
     watch  called with the step that is being searched.
     """
 
     module: SelectedModule
+    asked: Conjecture
     step: str
     options: Options
     pool: WorkerPool
@@ -194,6 +204,7 @@ class _Request:
         from tlaverify.proofs.elaborate import obligations_of_draft
         from tlaverify.schedule.run import asked
         from tlaverify.semantics.program import TheoremUnit
+        from tlaverify.session.certificate import certify
         from tlaverify.session.contexts import grounds_of_proof
 
         step = self.step
@@ -215,7 +226,13 @@ class _Request:
                 theorem.module, theorem.unit, made, results, self.options, self.pool
             )
             told = () if said is None else (said,)
-            unproved = self.standing.unproved(self.module, made)
+            certificate = certify(
+                self.asked, theorem.module, theorem.unit.statement, made, self.standing, self.module
+            )
+            if certificate.mismatch is not None:
+                why = Diagnostic("other-question", certificate.mismatch, (Annotation(theorem.unit.place),))
+                return conditional or _Sought(theorem, step, attempt, False, told=(why,))
+            unproved = certificate.unproved
             wrong = {fact.place for fact, state in unproved.items() if state == "refuted"}
             wrong |= {h.place for h in found.contradictory if h.name and h.place is not None}
             more = wrong - refuted
@@ -265,6 +282,7 @@ def _lines(one: _Sought, write: bool) -> Iterator[str]:
         state = "interrupted"
     else:
         why = "it follows from a contradiction" if one.told else "the whole proof does not pass"
+        why = next((d.message for d in one.told if d.code == "other-question"), why)
         state = f"not proved, {len(left)} open" if left else f"not proved: {why}"
     yield f"{one.step}: {state}"
     yield from lines(attempt.draft, level_below(one.step))

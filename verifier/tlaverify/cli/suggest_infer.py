@@ -35,9 +35,9 @@ def without_theorems(modules: Sequence[SelectedModule]) -> list[str]:
 def _property_hint(module: SelectedModule, info: ModuleInfo) -> str:
     """The command that examines the module's properties; empty if it specifies no behaviours."""
     from tlaverify.infer.question import state_predicates
-    from tlaverify.infer.tlc_model import find_model
     from tlaverify.kernel.diagnostic import DiagnosticError
     from tlaverify.kernel.mentions import symbols_in
+    from tlaverify.modelcheck.model import find_model
     from tlaverify.session.workspace import Workspace
     from tlaverify.systems.read import read_system
 

@@ -10,6 +10,7 @@ import textwrap
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
+from pathlib import Path
 from typing import Any, Final
 
 from tlaverify.evaluate.reach import Reach
@@ -27,7 +28,8 @@ from tlaverify.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.states.constants import small_instances
 from tlaverify.states.explore import Reached
 from tlaverify.states.instance import Instance
-from tlaverify.states.tlc.configured import configuration_beside, instance_of
+from tlaverify.states.tlc.configured import instance_of
+from tlaverify.states.tlc.find import configurations_of, load_configuration, module_of
 from tlaverify.systems.read import Claim
 from tlaverify.systems.system import TransitionSystem
 
@@ -134,9 +136,11 @@ def search_claim(
 
 
 def _configured(system: TransitionSystem) -> Sequence[Instance]:
-    known = configuration_beside(system.module)
-    if known is None:
+    file = Path(system.module.path)
+    found = next((c for c in configurations_of(file) if module_of(c, file) == file), None)
+    if found is None:
         return ()
+    known = load_configuration(found)
     return (instance_of(system, *known, Reach(range(SIZES[0]), SIZES[0])).specified(),)
 
 

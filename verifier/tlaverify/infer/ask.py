@@ -21,9 +21,9 @@ from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.problem.types import Typing
 from tlaverify.infer.question import SafetyGoal, problem_of, read_goal, typed
 from tlaverify.infer.stages import infer
-from tlaverify.infer.tlc_model import TlcModel, find_model
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.term import Term
+from tlaverify.modelcheck.model import TlcModel, find_model
 from tlaverify.semantics.printing import show
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.states.constants.modelled import Modelled

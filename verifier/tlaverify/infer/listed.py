@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.explain.traces.trace import Trace, find_trace, search_instance
-from tlaverify.infer.tlc_model import TlcModel
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.term import Term
+from tlaverify.modelcheck.model import TlcModel
 from tlaverify.states.constants import small_instances
 from tlaverify.states.explore import State
 from tlaverify.states.problems import NotListed

@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 
 from tlaverify.explain.traces.trace import Trace
 from tlaverify.infer.listed import Listed, list_model
-from tlaverify.infer.tlc_model import TlcModel
 from tlaverify.kernel.term import Term, conjunction
+from tlaverify.modelcheck.model import TlcModel
 
 
 class FalseInModel(Exception):

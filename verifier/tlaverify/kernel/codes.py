@@ -36,6 +36,7 @@ CODES: dict[str, str] = {
     "double-prime": "a prime inside a prime, or around something that has no next value",
     # invariants
     "invariant": "it is not clear which invariant to search for, or of which system",
+    "other-question": "the theorem that was proved does not say what was asked",
     # the command line
     "usage": "a wrong command, flag or value",
     "configuration": "an invalid configuration file",

@@ -70,12 +70,14 @@ class Snapshot:
     program   the module with everything that it EXTENDS and INSTANCEs; None if it could not be read.
     refused   the errors that prevented reading it, or errors in theorems if everything else can be read.
     theorems  the theorems by id, in the order of the text, with those of nested modules.
+    roots     the folders that were searched for other modules.
     """
 
     path: Path
     program: Program | None = None
     refused: tuple[Diagnostic, ...] = ()
     theorems: Mapping[str, TheoremSnapshot] = field(default_factory=dict)
+    roots: tuple[Path, ...] = ()
     _warnings: list[tuple[Diagnostic, ...]] = field(default_factory=list)
 
     @property
@@ -135,4 +137,4 @@ def take_snapshot(
             theorems[context.id] = before.theorems[context.id]
         elif context.id in outlines:
             theorems[context.id] = TheoremSnapshot(context, outlines[context.id])
-    return Snapshot(path, program, program.refused, theorems)
+    return Snapshot(path, program, program.refused, theorems, tuple(roots))

@@ -59,7 +59,8 @@ class Standing:
         A proved theorem that depends on an unproved one has the state of that one.
         """
         cited = dict.fromkeys(c for o in obligations for c in o.rests_on if c.kind == "theorem")
-        states = {c: self._state_of(self._stated(module, c.place)) for c in cited}
+        stated = {c: self._stated(module, c.place) for c in cited}
+        states = {c: "not checked" if s is None else self._state_of(s) for c, s in stated.items()}
         return {c: state for c, state in states.items() if state}
 
     def learn(self, module: SelectedModule, theorem: str, state: str) -> None:

@@ -6,7 +6,7 @@ Source of the form ``Init /\\ [][Next]_v /\\ Fairness``: L. Lamport, "Specifying
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.rewrite import conjuncts
@@ -24,6 +24,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.obligations.cite import stated
+from tlaverify.obligations.context import Fact
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.naming import NamesAt
 from tlaverify.semantics.printing import show
@@ -78,7 +79,17 @@ def system_of(module: ModuleInfo, init: Term, relation: Term) -> TransitionSyste
     subscript = builtin("<<>>", *(ref(v) for v in module.variables))
     place = module.source.place(module.node.span)
     parts = _Parts([init], [(relation, subscript)])
-    return _system(module, f"{_shown(module, init)}, {_shown(module, relation)}", parts, place)
+    whole = builtin("/\\", init, builtin("[]", builtin("[]_", relation, subscript)))
+    return _system(module, f"{_shown(module, init)}, {_shown(module, relation)}", whole, parts, place)
+
+
+def in_module(system: TransitionSystem, module: ModuleInfo) -> TransitionSystem:
+    """The same specification in a module that extends its own, with that module's ASSUMEs."""
+    return replace(system, module=module, assumptions=_assumptions(module))
+
+
+def _assumptions(module: ModuleInfo) -> tuple[Fact, ...]:
+    return tuple(stated(module.scope, a, a.statement) for a in module.assumes)
 
 
 def specifications(module: ModuleInfo) -> tuple[str, ...]:
@@ -231,10 +242,10 @@ def _is_liveness(module: ModuleInfo, term: Term) -> bool:
 
 
 def _read(module: ModuleInfo, name: str, term: Term, place: Place) -> TransitionSystem:
-    return _system(module, name, _parts(module, term, place), place)
+    return _system(module, name, term, _parts(module, term, place), place)
 
 
-def _system(module: ModuleInfo, name: str, parts: _Parts, place: Place) -> TransitionSystem:
+def _system(module: ModuleInfo, name: str, whole: Term, parts: _Parts, place: Place) -> TransitionSystem:
     """Build the system.  Several [][A]_v are combined: [][[A]_v /\\ [B]_w]_<<v, w>>."""
     if len(parts.steps) == 1:
         relation, subscript = parts.steps[0]
@@ -243,7 +254,7 @@ def _system(module: ModuleInfo, name: str, parts: _Parts, place: Place) -> Trans
         subscript = builtin("<<>>", *(v for _, v in parts.steps))
     init = parts.init[0] if len(parts.init) == 1 else builtin("/\\", *parts.init)
     actions = actions_of(module, relation, place)
-    assumptions = tuple(stated(module.scope, a, a.statement) for a in module.assumes)
     return TransitionSystem(
-        name, module, init, relation, subscript, tuple(parts.fairness), actions, assumptions, place
+        name, module, init, relation, subscript, tuple(parts.fairness), actions, _assumptions(module), place,
+        whole,
     )

@@ -59,6 +59,7 @@ class TransitionSystem:
     fairness     the remaining conjuncts; no finite prefix of a behaviour can violate them.
     actions      the disjuncts of ``next``; a step is one of them, or leaves ``subscript`` unchanged.
     place        the place of the specification.
+    specification  the whole formula as the module writes it, usually a name: ``Spec``.
     """
 
     name: str
@@ -70,6 +71,7 @@ class TransitionSystem:
     actions: tuple[Action, ...]
     assumptions: tuple[Fact, ...]
     place: Place
+    specification: Term
 
     @property
     def constants(self) -> tuple[Symbol, ...]:

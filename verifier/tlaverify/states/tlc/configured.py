@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
-from pathlib import Path
 from typing import Final
 
 from tlaverify.evaluate.reach import Reach
@@ -14,13 +13,12 @@ from tlaverify.kernel.operators import OPERATORS
 from tlaverify.kernel.rewrite import expand_call, map_children, replace_terms
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, ref
-from tlaverify.semantics.files import DISK, Files
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.semantics.scope import Declared, Defined, Interpreted
 from tlaverify.states.constants.assumed import Assumed
 from tlaverify.states.constants.modelled import Modelled, operator_by_cases, with_examples
 from tlaverify.states.instance import Instance
-from tlaverify.states.tlc.configuration import Configuration, read_configuration
+from tlaverify.states.tlc.configuration import Configuration
 from tlaverify.systems.read import read_system, system_of
 from tlaverify.systems.system import TransitionSystem
 
@@ -54,17 +52,6 @@ def configured(module: ModuleInfo, configuration: Configuration, place: Place) -
         *(tuple(ref(reader.definition(n).symbol) for n in configuration.named(section))
           for section in ("invariants", "constraints", "action_constraints")),
     )  # fmt: skip
-
-
-def configuration_beside(module: ModuleInfo, files: Files = DISK) -> tuple[Configuration, Place] | None:
-    """Read TLC's configuration ``M.cfg`` beside the file of module M; None if there is none.
-
-    Raises DiagnosticError if it cannot be read.
-    """
-    path = Path(module.path).with_suffix(".cfg")
-    if module.library or not files.is_file(path):
-        return None
-    return read_configuration(files.read(path).text, str(path)), Place(str(path), 1, 1, 1, 1)
 
 
 def instance_of(

@@ -1,0 +1,1 @@
+"""Check the model that a TLC configuration describes."""

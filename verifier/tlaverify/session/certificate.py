@@ -1,0 +1,162 @@
+"""Check an answer against its question.  ``verify infer`` and ``verify prove`` say "proved" only after this.
+
+Both commands turn the question into text or into another module, and prove a theorem there.  Neither the
+search nor that text is trusted.  The theorem answers the question if
+
+- its statement implies the question's by form alone, compared as terms with all their definitions;
+- each of these definitions comes from the same file as in the question;
+- its module assumes nothing that the question does not assume; and
+- the audit finds no unproved theorem under it.
+"""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
+
+from tlaverify.kernel.rewrite import expand_call, map_children
+from tlaverify.kernel.sequent import Cited, Obligation, Sequent
+from tlaverify.kernel.term import Apply, Term, is_builtin
+from tlaverify.semantics.meaning import reached, statement_digest
+from tlaverify.semantics.naming import NamesAt
+from tlaverify.semantics.printing import called, show
+from tlaverify.semantics.program import ModuleInfo
+from tlaverify.session.project import Project, SelectedModule
+from tlaverify.session.standing import Standing
+from tlaverify.systems.opened import all_conjuncts, opened
+
+if TYPE_CHECKING:
+    from tlaverify.schedule.result import Result
+    from tlaverify.session.prove import Prover
+    from tlaverify.session.snapshot import Snapshot
+
+
+@dataclass(frozen=True, slots=True)
+class Conjecture:
+    """What the user asked to have proved.
+
+    module       the user's module, which gives the statement its meaning.
+    assumptions  what a proof may assume besides the module's ASSUMEs.  The answer must list these formulas.
+    """
+
+    module: ModuleInfo
+    statement: Term | Sequent
+    assumptions: tuple[Term, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Certificate:
+    """The result of checking a theorem against a conjecture.
+
+    mismatch  why the theorem says something else; None if it says what was asked.
+    unproved  the theorems that it rests on and that are not proved, with their states, such as "omitted".
+    """
+
+    mismatch: str | None = None
+    unproved: Mapping[Cited, str] = field(default_factory=dict)
+
+    @property
+    def objection(self) -> str | None:
+        """Why the conjecture is not proved; None if it is."""
+        open_ = [f"{c.name} ({c.place.path}), which is {state}" for c, state in self.unproved.items()]
+        return self.mismatch or (f"the proof rests on {', and on '.join(open_)}" if open_ else None)
+
+
+def certify(
+    asked: Conjecture, module: ModuleInfo, statement: Term | Sequent, obligations: Sequence[Obligation],
+    standing: Standing, selected: SelectedModule,
+) -> Certificate:
+    """Check a theorem of ``module`` whose ``obligations`` are all proved.
+
+    standing, selected  the audit of cited theorems, and the module from which it reaches them.
+    """
+    mismatch = _Comparison(asked, module).mismatch(statement)
+    return Certificate(mismatch, {} if mismatch else standing.unproved(selected, obligations))
+
+
+def certify_module(
+    asked: Conjecture, proof: Snapshot, results: Sequence[Result], prover: Prover
+) -> Certificate:
+    """Check the last theorem of a generated module.  ``results`` are those of all its obligations, in
+    order."""
+    obligations = [o for theorem in proof.theorems.values() for o in theorem.obligations]
+    proved = [r.id for r in results if r.proved]
+    if proof.program is None or not obligations or proved != [o.id for o in obligations]:
+        return Certificate("a step of the proof is not proved")
+    module = proof.program.main
+    selected = SelectedModule(
+        proof.path, module.name, (), module, proof.program, outlines=proof.outline, snapshot=proof,
+        roots=proof.roots,
+    )
+    standing = Standing(Project((selected,)), prover.options, prover.pool)
+    for theorem in proof.theorems.values():  # their citations are among those of ``obligations``
+        standing.learn(selected, theorem.id, "" if theorem.obligations else "omitted")
+    return certify(asked, module, module.theorems[-1].statement, obligations, standing, selected)
+
+
+class _Comparison:
+    """Compares statements in the module of a proof with those in the module of the question."""
+
+    def __init__(self, asked: Conjecture, module: ModuleInfo) -> None:
+        self._asked, self._module = asked, module
+        self._names = NamesAt(module.scope)
+
+    def mismatch(self, statement: Term | Sequent) -> str | None:
+        asked = self._asked
+        allowed = [*(a.statement for a in asked.module.assumes), *asked.assumptions]
+        for stated in (asked.statement, *allowed):
+            if (other := self._other_file(stated)) is not None:
+                return other
+        if not self._implies(statement, asked.statement):
+            shown = f" `{show(statement)}`" if isinstance(statement, Term) else ""
+            return f"the theorem{shown} that was proved does not say what was asked"
+        digests = {self._digest(a, asked.module) for a in allowed}
+        for fact in self._module.assumes:
+            if not fact.library and self._digest(fact.statement, self._module) not in digests:
+                return f"the proof assumes {fact.name or 'a formula'} of {fact.path}; the question does not"
+        return None
+
+    def _other_file(self, statement: Term | Sequent) -> str | None:
+        """Why a definition under the question's statement is another one in the proof; None if none is."""
+        definitions = self._asked.module.definitions
+        for symbol in reached(statement, definitions.get):
+            own, other = definitions[symbol], self._module.definitions.get(symbol)
+            if other is None or own.place is None or other.place is None:
+                continue  # the digests cover its meaning
+            paths = own.place.path, other.place.path
+            if paths[0] != paths[1] and os.path.realpath(paths[0]) != os.path.realpath(paths[1]):
+                return f"the proof is about {symbol.name} of {paths[1]}, not of {paths[0]}"
+        return None
+
+    def _implies(self, proved: Term | Sequent, asked: Term | Sequent) -> bool:
+        """Whether the statements are equal, or ``A => P`` and ``B => P`` where B has all conjuncts of A."""
+        here, there = self._module, self._asked.module
+        if self._digest(proved, here) == self._digest(asked, there):
+            return True
+        if not (is_builtin(proved, "=>") and is_builtin(asked, "=>")):
+            return False
+
+        def parts(statement: Apply, module: ModuleInfo) -> tuple[set[str], str]:
+            premises = all_conjuncts(statement.args[0], module.definitions)
+            goal = opened(statement.args[1], module.definitions)
+            return {self._digest(p, module) for p in premises}, self._digest(goal, module)
+
+        (used, shown), (given, wanted) = parts(proved, here), parts(asked, there)
+        return used <= given and shown == wanted
+
+    def _digest(self, statement: Term | Sequent, module: ModuleInfo) -> str:
+        """The meaning of a statement of ``module``, with all definitions that it uses."""
+        normal = self._normal(statement, module) if isinstance(statement, Term) else statement
+        return statement_digest(normal, module.definitions.get)
+
+    def _normal(self, term: Term, module: ModuleInfo) -> Term:
+        """Unfold the definitions that only one side can name: those of the proof, and LOCAL ones."""
+        term = map_children(term, lambda part: self._normal(part, module))
+        definition = module.definitions.get(term.op) if isinstance(term, Apply) else None
+        if definition is None or definition.recursive or definition.hides or not isinstance(term, Apply):
+            return term
+        if term.op in self._asked.module.definitions and called(term.op, self._names):
+            return term
+        return self._normal(expand_call(definition, term.args), module)
