@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 
 from tlaverify.cli.start import run
-from tlaverify.infer.certify.proof import Claim, Conjunct, proof_module
+from tlaverify.infer.certify.plan import ProofPlan, StepKey, invariant_of
+from tlaverify.infer.certify.proof import build_proof
 from tlaverify.infer.question import read_problem
 from tlaverify.semantics.load import load_module
 
@@ -38,8 +39,12 @@ def test_a_step_for_each_action(
     monkeypatch.chdir(tmp_path)
     Path("Counters.tla").write_text(MODULE.replace("NIGHT", night), encoding="utf-8")
     problem = read_problem(load_module(Path("Counters.tla")).main, "Counted")
-    parts = (Conjunct("Types", problem.typing.formula), Conjunct("Counted", problem.goal, (), True))
-    text = proof_module(Claim(problem.system, parts, by_action=frozenset({"Types", "Counted"})), "Proof")
+    split = [StepKey("consecution", name) for name in ("Types", "Counted")]
+    module, keys = build_proof(
+        ProofPlan(problem, invariant_of(problem)).with_steps(split, split=True), "Proof"
+    )
+    assert keys["Proof!Inductive!<1>2!<2>1"] == StepKey("consecution", "Counted", 1)
+    text = module.text()
     assert "<2>2. Types /\\ (\\E d \\in Desk : \\E n \\in {1, 2} : Serve(d, n)) => Types'" in text
     Path("Proof.tla").write_text(text, encoding="utf-8")
     run(["all", "Proof.tla", "--json", "--jobs", "1", "--no-cache", "--no-hints"])

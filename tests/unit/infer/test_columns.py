@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from tlaverify.infer.learn.finder import Finder
+from tlaverify.infer.learn.strategy import STRATEGIES
+from tlaverify.infer.learn.synthesis import Synthesis
 from tlaverify.infer.problem.atoms import Atom
 from tlaverify.infer.question import read_problem
 from tlaverify.infer.samples.columns import Columns
@@ -29,12 +30,12 @@ Single == \A v, w \in Value : Chosen(v) /\ Chosen(w) => v = w
 
 def test_atoms_hold_where_their_formula_does(tmp_path: Path) -> None:
     (tmp_path / "M.tla").write_text(MODULE, encoding="utf-8")
-    finder = Finder(read_problem(load_module(tmp_path / "M.tla").main, "Single"))
-    while finder.search.wider():
+    synthesis = Synthesis(read_problem(load_module(tmp_path / "M.tla").main, "Single"), STRATEGIES["general"])
+    while synthesis.state.grammar.extend():
         pass
-    sample = finder.inductions[0].sample
+    sample = synthesis.oracles[0].sample
     assert {atom.tier for atom, _ in sample.ground} >= {0, 1, 2, 3}
-    tests = {a: sample.instance.predicate(a.term, a.parameters) for a in finder.vocabulary.atoms}
+    tests = {a: sample.instance.predicate(a.term, a.parameters) for a in synthesis.state.grammar.table.atoms}
     for number, state in enumerate(sample.states):
         assert sample.row(state) == sample.rows[number]
         for bit, (atom, elements) in enumerate(sample.ground):
@@ -55,8 +56,10 @@ Short == Len(queue) < 3
 ====
 """
     (tmp_path / "Queue.tla").write_text(module, encoding="utf-8")
-    finder = Finder(read_problem(load_module(tmp_path / "Queue.tla").main, "Short"))
-    sample = finder.inductions[0].sample
+    synthesis = Synthesis(
+        read_problem(load_module(tmp_path / "Queue.tla").main, "Short"), STRATEGIES["general"]
+    )
+    sample = synthesis.oracles[0].sample
     columns = Columns(sample.instance, sample.states, sample.elements)
     index = Bound(Symbol("i", Kind.BOUND), builtin("..", Num(1), Num(3)))
     valid = builtin("\\in", ref(index.symbol), builtin("..", Num(1), builtin("Len", _variable(sample))))
@@ -80,7 +83,7 @@ All == \A m \in votes : \E k \in votes : k # m
 ===="""
     (tmp_path / "M.tla").write_text(MODULE.replace("====", more), encoding="utf-8")
     problem = read_problem(load_module(tmp_path / "M.tla").main, "Single")
-    sample = Finder(problem).inductions[0].sample
+    sample = Synthesis(problem, STRATEGIES["general"]).oracles[0].sample
     columns = Columns(sample.instance, sample.states, sample.elements)
     for symbol in (s for s in problem.system.own if s.name in ("Some", "All")):
         formula = problem.system.definitions[symbol].body

@@ -8,7 +8,8 @@ import pytest
 
 from tlaverify.cli.start import run
 from tlaverify.infer.grammar.elements import formulas_of_elements
-from tlaverify.infer.learn.finder import Finder
+from tlaverify.infer.learn.strategy import STRATEGIES
+from tlaverify.infer.learn.synthesis import Synthesis
 from tlaverify.infer.question import read_problem
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import show
@@ -57,8 +58,10 @@ NoGain == ones <= Total
 
 def test_an_equation_may_have_factors(tmp_path: Path) -> None:
     (tmp_path / "Change.tla").write_text(CHANGE, encoding="utf-8")
-    finder = Finder(read_problem(load_module(tmp_path / "Change.tla").main, "NoGain"))
-    assert "ones + 2 * twos = Total" in {show(a.term) for a in finder.vocabulary.atoms}
+    synthesis = Synthesis(
+        read_problem(load_module(tmp_path / "Change.tla").main, "NoGain"), STRATEGIES["general"]
+    )
+    assert "ones + 2 * twos = Total" in {show(a.term) for a in synthesis.state.grammar.table.atoms}
 
 
 CLOCKS = r"""---- MODULE Clocks ----

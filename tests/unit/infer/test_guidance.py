@@ -66,7 +66,7 @@ def test_each_step_is_symmetric_to_exactly_one_representative(problem: Problem) 
 
 def test_an_index_is_no_term(problem: Problem) -> None:
     units = AbstractTypes(problem)
-    every = list(formulas_of_types(problem.system, problem.typing.types, ()))
+    every = list(formulas_of_types(problem.system, problem.typing.types))
     mixed = [show(f.term) for f in every if not units.agree(f)]
     assert mixed and all("term" in text and ("sent" in text or "done" in text) for text in mixed)
     indexed = [show(f.term) for f in units.with_indices(every) if INDICES in [b.domain for b in f.parameters]]

@@ -6,7 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.infer.learn.finder import Finder
+from tlaverify.infer.learn.strategy import STRATEGIES
+from tlaverify.infer.learn.synthesis import Synthesis
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.question import read_problem
 from tlaverify.kernel.diagnostic import DiagnosticError
@@ -36,7 +37,7 @@ def problem(folder: Path, type_: str) -> Problem:
 
 def test_a_type_with_too_many_values_is_named_with_its_line(tmp_path: Path) -> None:
     with pytest.raises(DiagnosticError) as caught:
-        Finder(problem(tmp_path, "SUBSET (Node \\cup SUBSET SUBSET SUBSET Node)"))
+        Synthesis(problem(tmp_path, "SUBSET (Node \\cup SUBSET SUBSET SUBSET Node)"), STRATEGIES["general"])
     (said,) = caught.value.diagnostics
     assert said.code == "not-searched"
     assert "tower \\in" in said.message and said.message.endswith("has too many values")
@@ -44,8 +45,8 @@ def test_a_type_with_too_many_values_is_named_with_its_line(tmp_path: Path) -> N
 
 
 def test_messages_with_any_number_are_searched(tmp_path: Path) -> None:
-    finder = Finder(problem(tmp_path, "SUBSET Node"))
-    assert finder.inductions
+    synthesis = Synthesis(problem(tmp_path, "SUBSET Node"), STRATEGIES["general"])
+    assert synthesis.oracles
 
 
 def test_a_domain_that_depends_on_the_argument_has_a_type(tmp_path: Path) -> None:

@@ -8,7 +8,8 @@ import pytest
 
 from tlaverify.cli.start import run
 from tlaverify.infer.cti.steps import parts_of_step
-from tlaverify.infer.grammar.families import facts_of_families, has_replicated_logs
+from tlaverify.infer.grammar.families import facts_of_families
+from tlaverify.infer.learn.strategy import STRATEGIES
 from tlaverify.infer.question import read_problem
 from tlaverify.infer.samples.instances import Instances
 from tlaverify.semantics.load import load_module
@@ -51,8 +52,8 @@ def file(tmp_path: Path) -> Path:
 
 def test_all_states_with_short_sequences_are_listed(file: Path) -> None:
     problem = read_problem(load_module(file).main, "OneLine")
-    assert has_replicated_logs(problem.system, problem.typing.types)
-    (sample,) = Instances(problem).first()
+    assert STRATEGIES["quorum-sequences"].applies(problem)
+    (sample,) = Instances(problem, 12_000, sequences=True).largest_complete()
     lengths = {len(log) for minutes, _ in sample.states for log in minutes.values()}
     assert sample.complete
     assert lengths == set(range(sample.longest + 1))
@@ -63,7 +64,7 @@ def test_all_states_with_short_sequences_are_listed(file: Path) -> None:
 
 def test_a_step_is_one_disjunct_with_the_values_of_its_quantifiers(file: Path) -> None:
     problem = read_problem(load_module(file).main, "OneLine")
-    (sample,) = Instances(problem).first()
+    (sample,) = Instances(problem, 12_000, sequences=True).largest_complete()
     system, instance = problem.system, sample.instance
     before = next(iter(instance.initial()))
     after = next(iter(instance.successors(before)))
@@ -82,8 +83,10 @@ def test_what_a_quorum_has_agreed_on_stays(file: Path, capsys: pytest.CaptureFix
     said = capsys.readouterr().out
     assert "OneLine is proved for constants of every size" in said
     assert "ASSUME IsFiniteSet(Server)\n\n" in said  # and nothing about MaxLength
-    steps = [line for line in proof.read_text().splitlines() if "BY QuorumsOverlap" in line]
-    assert any("Agreement" in line for line in steps)  # its definition mentions the quorums
+    steps = [step for step in proof.read_text().split("<2>") if "BY QuorumsOverlap" in step]
+    assert any(
+        "Agreement" in step.partition("DEF")[2] for step in steps
+    )  # its definition mentions the quorums
 
 
 def test_two_minorities_can_disagree(file: Path, capsys: pytest.CaptureFixture[str]) -> None:

@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from tlaverify.cli.start import run
-from tlaverify.infer import stages
+from tlaverify.infer.cti.oracle import Consecution
 from tlaverify.infer.learn.proof_graph import ProofGraph
-from tlaverify.infer.learn.sorcar import ShortFinder
+from tlaverify.infer.learn.strategy import STRATEGIES
+from tlaverify.infer.learn.synthesis import Synthesis
 from tlaverify.infer.question import read_problem
 from tlaverify.semantics.load import load_module
 
+PAUSED_AT_ONCE = replace(STRATEGIES["general"], first_rounds=0)  # as if the general search were long
 PROTOCOLS = Path(__file__).parents[3] / "specs" / "protocols"
 MODULE = r"""---- MODULE Boards ----
 EXTENDS Naturals, FiniteSets
@@ -43,7 +46,7 @@ def infer(text: str, tmp_path: Path) -> int:
 def test_majorities_of_any_set_overlap(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr(stages, "_FIRST_ROUNDS", 0)  # as if the ordinary search were long
+    monkeypatch.setitem(STRATEGIES, "general", PAUSED_AT_ONCE)
     assert infer(MODULE, tmp_path) == 0
     said = capsys.readouterr()
     assert "trying short lemmas only" in said.err
@@ -62,25 +65,27 @@ def test_majorities_of_any_set_overlap(
     ],
 )
 def test_false_twins(old: str, new: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(stages, "_FIRST_ROUNDS", 0)
+    monkeypatch.setitem(STRATEGIES, "general", PAUSED_AT_ONCE)
     assert old in MODULE
     assert infer(MODULE.replace(old, new), tmp_path) in (10, 11)
 
 
 def test_short_clauses_that_are_inductive_are_found() -> None:
-    finder = ShortFinder(read_problem(load_module(PROTOCOLS / "TicketLock.tla").main, "MutualExclusion"))
-    found = finder.run()
+    problem = read_problem(load_module(PROTOCOLS / "TicketLock.tla").main, "MutualExclusion")
+    synthesis = Synthesis(problem, STRATEGIES["short-clauses"])
+    found = synthesis.run()
     assert isinstance(found, ProofGraph)
     assert all(len(lemma.literals) <= 3 for lemma in found.lemmas)
-    assert all(i.preserves(found.lemmas, x) for i in finder.inductions for x in (None, *found.lemmas))
+    assert all(found.check(oracle) is Consecution.HOLDS for oracle in synthesis.oracles)
 
 
 def test_a_state_that_no_short_clause_excludes_counts_as_reachable() -> None:
-    finder = ShortFinder(read_problem(load_module(PROTOCOLS / "RaftElection.tla").main, "ElectionSafety"))
-    sample = finder.inductions[0].sample
+    problem = read_problem(load_module(PROTOCOLS / "RaftElection.tla").main, "ElectionSafety")
+    synthesis = Synthesis(problem, STRATEGIES["short-clauses"])
+    sample = synthesis.oracles[0].sample
     listed = len(sample.states)
-    finder.run()
-    assert len(sample.states) > listed and finder.search.banned
-    assert not any(lemma.holds_in(sample) for lemma in finder.search.banned)
-    assert all(lemma.holds_in(sample) for lemma in finder.search.lemmas)
+    synthesis.run()
+    assert len(sample.states) > listed and synthesis.state.banned
+    assert not any(lemma.holds_in(sample) for lemma in synthesis.state.banned)
+    assert all(lemma.holds_in(sample) for lemma in synthesis.state.lemmas)
     assert [sample.row(state) for state in sample.states[listed:]] == sample.rows[listed:]

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from tlaverify.infer.learn.finder import Finder
+from tlaverify.infer.learn.strategy import STRATEGIES
+from tlaverify.infer.learn.synthesis import Synthesis
 from tlaverify.infer.question import read_problem
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import show
@@ -30,12 +31,14 @@ Written == \A i \in 0 .. N - 1 : pc[i] = "c" => 1 \in x[i]
 def test_an_atom_about_a_process_that_an_instance_lacks(tmp_path: Path) -> None:
     """``pc[1]`` has no value where N is 1: it does not hold there."""
     (tmp_path / "Ring.tla").write_text(RING, encoding="utf-8")
-    finder = Finder(read_problem(load_module(tmp_path / "Ring.tla").main, "Written"))
-    (atom,) = [a for a in finder.vocabulary.atoms if show(a.term) == 'pc[1] = "a"']
-    instances = finder.instances
+    synthesis = Synthesis(
+        read_problem(load_module(tmp_path / "Ring.tla").main, "Written"), STRATEGIES["general"]
+    )
+    (atom,) = [a for a in synthesis.state.grammar.table.atoms if show(a.term) == 'pc[1] = "a"']
+    instances = synthesis.instances
     sizes = (instances.largest.with_set(s, 1) for s, _ in instances.largest.sets)
     (single,) = [s for size in sizes if (s := instances.sample(size)) is not None]
-    finder.vocabulary.join(single, [])
+    synthesis.state.grammar.table.join(single, [])
     assert single.columns[single.index[atom.index, ()]] == 0
 
 

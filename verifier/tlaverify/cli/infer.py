@@ -26,6 +26,7 @@ if TYPE_CHECKING:
     from tlaverify.infer.certify.check import Checked
     from tlaverify.infer.outcome import Inference
     from tlaverify.kernel.diagnostic import Diagnostic
+    from tlaverify.proofs.draft import Draft
 
 _WIDTH: Final = 96
 
@@ -179,7 +180,7 @@ def _answers(
     with Prover(options_of(settings)) as prover:
         numbers = count(1)
 
-        def complete(checked: Checked) -> str | None:
+        def complete(checked: Checked) -> Mapping[str, Draft] | None:
             from tlaverify.proof_search.complete import completed
 
             return completed(checked, prover)

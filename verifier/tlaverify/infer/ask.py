@@ -24,14 +24,13 @@ from tlaverify.infer.stages import infer
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.term import Term
 from tlaverify.modelcheck.model import TlcModel, find_model
-from tlaverify.semantics.printing import show
+from tlaverify.semantics.printing import ONE_LINE, show
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.states.constants.modelled import Modelled
 from tlaverify.states.problems import NotListed
 from tlaverify.systems.read import read_system
 from tlaverify.systems.system import TransitionSystem
 
-_ONE_LINE: Final = 1_000_000
 _OTHER_CHOICES: Final = "false for other choices than those of the model: looking for a proof for these"
 
 
@@ -172,7 +171,7 @@ class Asker:
     def _opened(self, told: list[Term] | tuple[Term, ...]) -> tuple[ModuleInfo, Additions]:
         """The module with the additions of the command line and the TLC model."""
         question = self.question
-        formulas = [show(formula, _ONE_LINE) for formula in told]
+        formulas = [show(formula, ONE_LINE) for formula in told]
         teller = "" if self.model is None else self.model.name
         roots = tuple(r for r in self.checker.roots if r != self.file.parent)
         return open_module(

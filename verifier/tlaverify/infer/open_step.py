@@ -10,9 +10,8 @@ from tlaverify.explain.traces.trace import Trace, breaking_step
 from tlaverify.infer.apart import Apart, apart
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.clauses.statement import statement
-from tlaverify.infer.cti.oracle import CtiOracle
+from tlaverify.infer.cti.oracle import CTI
 from tlaverify.kernel.term import Term
-from tlaverify.states.explore import State
 
 _STATES: Final = 5_000
 
@@ -31,20 +30,16 @@ class OpenStep:
     apart: Apart
 
 
-def open_step(where: CtiOracle, state: State, lemmas: Sequence[Lemma], goal: Term) -> OpenStep | None:
-    """The step from the state that makes the goal or a lemma false.
-
-    None if there is none, if it cannot be listed, or if a lemma excludes the state.
-    """
-    row = where.sample.row(state)
-    if any(lemma.excludes(where.sample, row) for lemma in lemmas):
+def open_step(cti: CTI, lemmas: Sequence[Lemma], goal: Term) -> OpenStep | None:
+    """Replay the CTI with the evaluator. Returns None if that fails, or if a lemma excludes the CTI."""
+    if cti.excluded_by(lemmas):
         return None
-    instance = where.sample.instance
+    instance = cti.oracle.sample.instance
     for target in (None, *lemmas):
-        way = breaking_step(goal if target is None else statement(target), instance, state)
+        way = breaking_step(goal if target is None else statement(target), instance, cti.before)
         if way is not None:
             variables, reached = instance.system.variables, instance.explore(_STATES)
-            rows = dict.fromkeys([*reached.states, *where.sample.states])
+            rows = dict.fromkeys([*reached.states, *cti.oracle.sample.states])
             known = (dict(zip(variables, row, strict=True)) for row in rows)
             return OpenStep(way, target, apart(way.states[0], known, reached.complete and not reached.cut))
     return None

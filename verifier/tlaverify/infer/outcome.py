@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import TypeAlias
 
 from tlaverify.explain.traces.trace import Trace
 from tlaverify.infer.apart import Apart
-from tlaverify.infer.certify.check import (
-    Checked,
-)
-from tlaverify.infer.certify.proof import Conjunct
+from tlaverify.infer.certify.check import Checked
+from tlaverify.infer.certify.plan import Conjunct
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.learn.reasons import Reason
 from tlaverify.infer.open_step import OpenStep
@@ -20,32 +18,32 @@ from tlaverify.kernel.term import Symbol, Term
 
 @dataclass(frozen=True, slots=True)
 class Synthesised:
-    """An invariant that is inductive in all instances searched; ``checked`` says whether it is proved.
+    """An invariant with a proof attempt. The property is proved only if ``checked`` has no unproved step.
 
-    parts    the type invariant, the goal and the lemmas, named.
-    reasons  why each lemma is needed.
-    apart    for the first refuted proof step, what distinguishes its state from the reachable ones.
-    unmet    assumptions that may be contradictory: neither constants that satisfy them nor a proof of a
-             contradiction was found.
-    largest  the sizes of the constants in the largest instance in which the invariant is inductive.
-    states   the number of states if each of them was looked at; else 0.
+    lemmas       the conjunct of the invariant that states each lemma.
+    reasons      why each lemma is needed.
+    inductive    whether the SAT solver showed consecution in every instance in which it was asked.
+    largest      the sizes of the constants in the largest of these instances.
+    apart        the values that distinguish the state of the first refuted step from the reachable states.
+    unmet        assumptions for which neither a model nor a contradiction was found.
+    states       the number of states if the proof enumerates them; else 0.
     interrupted  whether Ctrl-C came after the proof was checked.
     """
 
-    parts: tuple[Conjunct, ...]
-    lemmas: dict[Lemma, Conjunct]
-    reasons: tuple[Reason, ...]
     checked: Checked
+    lemmas: dict[Lemma, Conjunct] = field(default_factory=dict)
+    reasons: tuple[Reason, ...] = ()
+    inductive: bool = False
+    largest: tuple[tuple[Symbol, int], ...] = ()
     apart: Apart | None = None
     unmet: tuple[Hypothesis, ...] = ()
-    largest: tuple[tuple[Symbol, int], ...] = ()
     states: int = 0
     interrupted: bool = False
 
     @property
     def unused_assumptions(self) -> frozenset[Term]:
         """The assumptions from a TLC configuration that the proof does not need."""
-        return self.checked.claim.left_out
+        return self.checked.plan.left_out
 
 
 @dataclass(frozen=True, slots=True)

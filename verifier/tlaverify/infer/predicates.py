@@ -8,8 +8,9 @@ from typing import Final
 
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.clauses.statement import statement
-from tlaverify.infer.learn.finder import Finder
-from tlaverify.infer.learn.proof_graph import ProofGraph
+from tlaverify.infer.learn.proof_graph import ProofGraph, has_cti
+from tlaverify.infer.learn.strategy import STRATEGIES
+from tlaverify.infer.learn.synthesis import Synthesis
 from tlaverify.infer.learn.written import true_definitions
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.question import SafetyGoal, problem_of, typed
@@ -21,8 +22,6 @@ from tlaverify.kernel.term import Kind, Term, conjunction, ref
 from tlaverify.systems.opened import all_conjuncts
 from tlaverify.systems.system import TransitionSystem
 
-_FEW: Final = 300
-"""The number of states that are listed to test the module's own predicates."""
 _BUDGET: Final = 0.2
 """Share of the work that ``verify infer`` would do."""
 
@@ -42,7 +41,7 @@ def lemmas_for(system: TransitionSystem, always: Sequence[Term]) -> Iterator[Ter
     these actions.  Nothing if the search fails."""
     try:
         problem = _problem(system, always)
-        found = None if problem is None else Finder(problem, budget=_BUDGET).run()
+        found = None if problem is None else Synthesis(problem, STRATEGIES["general"], _BUDGET).run()
     except (DiagnosticError, Violated):
         return
     if isinstance(found, ProofGraph):
@@ -54,14 +53,15 @@ def definitions_for(system: TransitionSystem, always: Sequence[Term]) -> tuple[T
     try:
         if (problem := _problem(system, always)) is None:
             return ()
-        few = Instances(problem, _FEW)
-        defined, finder = true_definitions(few), Finder(problem, written_in=few)
-        inductive = {_stated(x): x for x in finder.search.lemmas}
-        if not isinstance(found := finder.run(lambda _: True), ProofGraph):
+        strategy = STRATEGIES["own-predicates"]
+        few = Instances(problem, strategy.sizes.states)
+        defined, synthesis = true_definitions(few), Synthesis(problem, strategy, instances=few)
+        inductive = {_stated(x): x for x in synthesis.state.lemmas}
+        if not isinstance(found := synthesis.run(proved=lambda _: True), ProofGraph):
             return ()
     except (DiagnosticError, Violated):
         return ()
-    lost = {_stated(x) for x in finder.search.written} - inductive.keys()
+    lost = {_stated(x) for x in synthesis.state.written} - inductive.keys()
     parts = {d: {d, *all_conjuncts(d, system.definitions)} for d in defined}
     every = [d for d in defined if lost.isdisjoint(parts[d])]
     needed = [d for d in every if not parts[d].isdisjoint(map(_stated, found.lemmas))]
@@ -69,7 +69,7 @@ def definitions_for(system: TransitionSystem, always: Sequence[Term]) -> tuple[T
     types = next((ref(s) for s in system.own if s.name == typing.name), typing.formula)
     for chosen in (needed, every):
         lemmas = [x for term, x in inductive.items() if any(term in parts[d] for d in chosen)]
-        if all(i.preserves(lemmas, x) for i in finder.inductions for x in (None, *lemmas)):
+        if not any(has_cti(synthesis.oracles, lemmas, x) for x in (None, *lemmas)):
             return types, *chosen
     return ()
 

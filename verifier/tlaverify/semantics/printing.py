@@ -17,6 +17,9 @@ from tlaverify.kernel.term import Apply, Kind, Let, LetDef, Symbol, Term
 from tlaverify.semantics.many_lines import ManyLines
 from tlaverify.semantics.one_line import Names, declared, plain
 
+ONE_LINE = 1_000_000
+"""The width at which ``show`` never breaks a line."""
+
 
 def show(
     term: Term, width: int = 96, indent: int = 0, avoid: Iterable[str] = (), names: Naming | None = None

@@ -8,9 +8,8 @@ from tlaverify.explain.conditions.condition import Condition
 from tlaverify.explain.conditions.condition_theorem import theorem_text
 from tlaverify.explain.layout import wrapped, wrapped_formula
 from tlaverify.kernel.term import Apply, Term, is_builtin
-from tlaverify.semantics.printing import Writer
+from tlaverify.semantics.printing import ONE_LINE, Writer
 
-_ONE_LINE: Final = 1_000_000
 _LONGEST_AIM: Final = 40
 
 NONE_FOUND: Final = "no condition in terms of the module was found that says when it fails"
@@ -35,12 +34,12 @@ def condition_lines(condition: Condition | None, width: int) -> list[str]:
 def condition_object(condition: Condition) -> dict[str, Any]:
     """The condition as plain values for JSON; formulas are TLA+ text."""
     case = condition.case
-    show = Writer(case.obligation.names, _ONE_LINE).formula
+    show = Writer(case.obligation.names, ONE_LINE).formula
     return {
         "formula": show(condition.formula),
         "negation": show(condition.negated),
         "exact": condition.exact,
-        "theorem": theorem_text(condition.theorem, case, _ONE_LINE),
+        "theorem": theorem_text(condition.theorem, case, ONE_LINE),
         "action": None if case.action is None else show(case.action),
         "goal": show(case.obligation.goal),
         "constants": [
@@ -52,4 +51,3 @@ def condition_object(condition: Condition) -> dict[str, Any]:
 
 def _bare(term: Term) -> Term:
     return term.args[0] if is_builtin(term, "'") else term
-

@@ -8,8 +8,7 @@ from tlaverify.explain.counterexample.action import ActionTaken
 from tlaverify.explain.counterexample.blame import Blame
 from tlaverify.explain.counterexample.reading import Reading, Values
 from tlaverify.explain.render.text import headline
-
-_ONE_LINE = 1_000_000
+from tlaverify.semantics.printing import ONE_LINE
 
 
 def counterexample_object(reading: Reading) -> dict[str, Any]:
@@ -28,11 +27,11 @@ def counterexample_object(reading: Reading) -> dict[str, Any]:
 
     def reason(found: Blame) -> dict[str, Any]:
         return {
-            "formula": layout.formula(found.term, _ONE_LINE),
+            "formula": layout.formula(found.term, ONE_LINE),
             "holds": found.holds,
             "state": "after" if found.primed else "before",
             "values": values(found.values),
-            "parts": {layout.formula(t, _ONE_LINE): layout.flat(v) for t, v in found.parts},
+            "parts": {layout.formula(t, ONE_LINE): layout.flat(v) for t, v in found.parts},
             "note": found.note,
             "culprit": None if found.culprit is None else layout.flat(found.culprit),
             "alternatives": [reason(r) for _, r in found.each],

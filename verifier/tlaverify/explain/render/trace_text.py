@@ -15,9 +15,7 @@ from tlaverify.explain.traces.trace import Trace, chosen_values
 from tlaverify.kernel.term import Symbol
 from tlaverify.semantics.load import library_modules
 from tlaverify.semantics.naming import NamesAt
-from tlaverify.semantics.printing import show
-
-_ONE_LINE = 1_000_000
+from tlaverify.semantics.printing import ONE_LINE, show
 
 
 def trace_headline(trace: Trace) -> str:
@@ -54,7 +52,7 @@ def way_lines(trace: Trace, first: str, width: int = WIDTH) -> list[str]:
 
 def trace_object(trace: Trace) -> dict[str, Any]:
     """The trace as plain values for JSON; values are TLA+ text."""
-    layout, named = Layout(_ONE_LINE, fields_of(trace)), ValueNames(trace)
+    layout, named = Layout(ONE_LINE, fields_of(trace)), ValueNames(trace)
 
     def values(of: Mapping[Symbol, Value]) -> dict[str, str]:
         return {name: layout.flat(v) for name, v in named(of)}
@@ -62,7 +60,7 @@ def trace_object(trace: Trace) -> dict[str, Any]:
     return {
         "headline": trace_headline(trace),
         "specification": trace.instance.system.name,
-        "goal": _goal(trace, _ONE_LINE),
+        "goal": _goal(trace, ONE_LINE),
         "constants": values(trace.instance.constants),
         "states": [values(s) for s in trace.states],
         "actions": [

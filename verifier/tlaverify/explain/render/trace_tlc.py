@@ -17,10 +17,9 @@ from tlaverify.explain.render.tlc_names import TlcNames
 from tlaverify.explain.traces.trace import Trace, chosen_values
 from tlaverify.kernel.term import Symbol
 from tlaverify.semantics.naming import NamesAt
-from tlaverify.semantics.printing import Writer
+from tlaverify.semantics.printing import ONE_LINE, Writer
 
 _WIDTH: Final = 78
-_ONE_LINE: Final = 1_000_000
 _MORE_NUMBERS: Final = 3
 
 
@@ -52,7 +51,7 @@ class _Writer:
         # LOCAL definitions of the specification have no name in this module
         here = NamesAt(system.module.scope, system.module.exports)
         show = Writer(here, _WIDTH, (step, init, following, goal, nat, whole)).formula
-        claimed = Writer(here, _ONE_LINE).formula(self.trace.goal)
+        claimed = Writer(here, ONE_LINE).formula(self.trace.goal)
         new = [m for m in self.models.values() if m not in self.chosen.values()]
         config = [f"INIT {init}", f"NEXT {following}", f"INVARIANT {goal}"]
         config += [f"CONSTANT {m} = {m}" for m in dict.fromkeys([*new, *self.chosen.values()])]

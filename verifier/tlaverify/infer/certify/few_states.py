@@ -19,6 +19,7 @@ from tlaverify.kernel.term import (
     Term,
     builtin,
     conjunction,
+    disjunction,
     is_builtin,
     ref,
 )
@@ -54,10 +55,6 @@ def few_states(problem: Problem) -> dict[Term, Term]:
         return {formulas[s]: disjunction([formulas[t] for t in after[s]]) for s in formulas}
     except NotListed:
         return {}
-
-
-def disjunction(parts: Sequence[Term]) -> Term:
-    return parts[0] if len(parts) == 1 else builtin("\\/", *parts) if parts else builtin("FALSE")
 
 
 def _formula(variables: Sequence[Symbol], state: State) -> Term:

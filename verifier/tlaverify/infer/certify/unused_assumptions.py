@@ -1,72 +1,58 @@
-"""Remove assumptions suggested by a TLC configuration that the proof does not need."""
+"""Drop the assumptions from a TLC configuration that the proof does not use."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import Final
 
-from tlaverify.infer.certify.check import (
-    QUICK,
-    Checked,
-    ProofChecker,
-    check_once,
-    options_of,
-)
-from tlaverify.infer.certify.proof import Claim
+from tlaverify.infer.certify.check import QUICK, Checked, ProofChecker
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.kernel.term import Kind, Term, builtin
+from tlaverify.kernel.term import Kind, Term, conjunction
 from tlaverify.schedule.result import Result
+from tlaverify.solvers.minimal import minimal
 
 _MAX_EFFORT: Final = 0.3
-"""The largest effort for a query.  An assumption counts as needed if the query exceeds it."""
+"""An assumption counts as used if a query without it needs more than this share of the prover's budget."""
 
 
-def drop_unused_assumptions(checked: Checked, checker: ProofChecker, formulas: Sequence[Term]) -> Checked:
-    """The proof without the assumptions in ``formulas`` that it does not need (``Claim.left_out``).
+def drop_unused_assumptions(checked: Checked, checker: ProofChecker) -> Checked:
+    """Return the proof without unused assumptions (``ProofPlan.left_out``).
 
-
-    The quick queries only select the assumptions.  The shorter proof is used only if all its obligations are
-    proved.
+    Cheap queries guess which assumptions can be dropped; the whole proof is then checked without them.
     """
+    plan, system, formulas = checked.plan, checked.plan.problem.system, checked.plan.problem.from_model
     if not formulas or checked.unproved:
         return checked
-    all_ = [o for t in checked.module.theorems.values() for o in t.obligations]
-    using = [
-        (o, r) for o, r in zip(all_, checked.results, strict=True)
-        if any(h.statement in formulas for h in o.hypotheses)
+    whole = conjunction([system.init, system.next, *(c.formula for c in plan.invariant.conjuncts)])
+    mentioned = symbols_in(whole, system.definitions)
+    relevant = [
+        f for f in formulas
+        if all(s.kind is not Kind.CONSTANT or s in mentioned for s in symbols_in(f, system.definitions))
     ]
+    pairs = zip(checked.obligations, checked.results, strict=True)
+    using = [(o, r) for o, r in pairs if any(h.statement in formulas for h in o.hypotheses)]
+
+    def suffice(needed: list[Term], untested: list[Term]) -> list[Term] | None:
+        dropped = [f for f in formulas if f not in needed + untested]
+        return untested if all(_is_proved(*pair, dropped, checker) for pair in using) else None
+
     try:
-        out = list(_of_nothing_else(checked.claim, formulas))
-        needing = [pair for pair in using if len(using) == 1 or not _is_proved(*pair, formulas, checker)]
-        for formula in (f for f in formulas if f not in out):
-            if all(_is_proved(*pair, (*out, formula), checker) for pair in needing):
-                out.append(formula)
-        if not out:
-            return checked
-        shorter = check_once(replace(checked.claim, left_out=frozenset(out)), checker)
-    except KeyboardInterrupt:
+        using = [pair for pair in using if len(using) == 1 or not _is_proved(*pair, formulas, checker)]
+        used = minimal(relevant, suffice)
+        left_out = frozenset(formulas).difference(used)
+        shorter = checker.check(replace(plan, left_out=left_out)) if left_out else checked
+    except KeyboardInterrupt:  # the proof is complete, so it is the answer
         return checked
     return checked if shorter.unproved else shorter
 
 
-def _of_nothing_else(claim: Claim, formulas: Sequence[Term]) -> Iterator[Term]:
-    """The assumptions about constants that neither the specification nor the invariant mentions."""
-    system = claim.system
-    whole = builtin("/\\", system.init, system.next, *(p.formula for p in claim.parts))
-    used = symbols_in(whole, system.definitions)
-    for formula in formulas:
-        if any(s.kind is Kind.CONSTANT and s not in used for s in symbols_in(formula, system.definitions)):
-            yield formula
-
-
 def _is_proved(
-    obligation: Obligation, before: Result, without: Sequence[Term], checker: ProofChecker
+    obligation: Obligation, before: Result, dropped: Sequence[Term], checker: ProofChecker
 ) -> bool:
-    """Whether the obligation, whose result is ``before``, is proved quickly without these hypotheses."""
-    fewer = tuple(h for h in obligation.hypotheses if h.statement not in without)
+    """Whether the obligation, whose result was ``before``, is proved quickly without these hypotheses."""
+    fewer = tuple(h for h in obligation.hypotheses if h.statement not in dropped)
     easy = len({a.name for a in before.attempts}) <= 1
-    effort = max(QUICK, min(_MAX_EFFORT, 2 * before.work))
-    options = options_of(replace(checker, effort=effort, first_pass=easy), sizes=False)
-    return checker.prover.proved([replace(obligation, hypotheses=fewer)], options)[0]
+    quick = replace(checker, effort=max(QUICK, min(_MAX_EFFORT, 2 * before.work)), first_pass=easy)
+    return checker.prover.proved([replace(obligation, hypotheses=fewer)], quick.options(sizes=False))[0]

@@ -1,4 +1,4 @@
-"""Ask a SAT solver many questions about one growing circuit (ADR 028).
+"""Incremental SAT solving over one growing circuit (ADR 028).
 
 Source: G. Audemard, J.-M. Lagniez and L. Simon, "Improving Glucose for incremental SAT solving with
 assumptions", SAT 2013.
@@ -13,8 +13,8 @@ from tlaverify.encodings.finite.circuit import TRUE, Circuit, Lit
 
 _CONFLICTS: Final = 5_000
 """The number of conflicts in one call of the solver.  Ctrl-C is handled between two calls."""
-_CALLS: Final = 6
-"""The number of calls after which a question stays without an answer."""
+_MAX_CALLS: Final = 6
+"""The number of calls after which a query counts as unknown."""
 
 
 class SatSolver:
@@ -26,7 +26,6 @@ class SatSolver:
         self._circuit: Final = circuit
         self._solver: Final = Glucose4([[TRUE]])
         self._defined: Final = {TRUE}
-        self._answer: bool | None = None
         for literal in asserted:
             self.require(literal)
 
@@ -43,27 +42,26 @@ class SatSolver:
                     add((-node, part))
                 todo.extend(map(abs, parts))
 
-    def satisfiable(self, assumed: Iterable[Lit], sparse: bool = False) -> bool:
-        """Whether a model is found within the budget in which these inputs are true.
+    def satisfiable(self, assumed: Iterable[Lit], sparse: bool = False) -> bool | None:
+        """Whether the circuit has a model in which the assumed inputs are true; None if the budget ran out.
 
         sparse  prefer models with few true inputs, which are states with small sets and numbers.
         """
         assumed = list(assumed)
         if sparse:
             self._solver.set_phases([-i for i in self._circuit.inputs])
-        for _ in range(_CALLS):
+        for _ in range(_MAX_CALLS):
             self._solver.conf_budget(_CONFLICTS)
             # without expect_interrupt, the library replaces Python's handler of SIGINT
-            self._answer = self._solver.solve_limited(assumed, expect_interrupt=True)
-            if self._answer is not None:
-                break
-        return bool(self._answer)
+            if (answer := self._solver.solve_limited(assumed, expect_interrupt=True)) is not None:
+                return bool(answer)
+        return None
 
     def last_model(self) -> frozenset[Lit]:
         """The true inputs of the model that was found last."""
         model = self._solver.get_model()
         return frozenset(i for i in self._circuit.inputs if i <= len(model) and model[i - 1] > 0)
 
-    def core(self) -> frozenset[Lit] | None:
-        """After a question without a model, an unsat core of its inputs; None if the budget was used up."""
-        return None if self._answer is None else frozenset(self._solver.get_core() or ())
+    def core(self) -> frozenset[Lit]:
+        """The unsat core of the last query, which must have been unsatisfiable."""
+        return frozenset(self._solver.get_core() or ())

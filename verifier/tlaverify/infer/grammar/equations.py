@@ -77,7 +77,7 @@ def formulas_of_equations(
     sets: list[Template] = []
     if count is not None:
         finite = None if counts_state(goal, system.definitions) else _finite(system)
-        sets += _counted(count, formulas_of_types(system, types, ()), shapes, finite)
+        sets += _counted(count, formulas_of_types(system, types), shapes, finite)
     for sort in dict.fromkeys([None, *(b.domain for p in numbers for b in p.parameters)]):
         own = _Parameter(sort)
         terms = [Num(1), *(own.terms((*fixed, *numbers, *lengths, *sets)))][:_MAX_TERMS]

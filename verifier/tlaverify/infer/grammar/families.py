@@ -6,15 +6,16 @@ The families are those that quantifiers of the specification range over, such as
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from itertools import islice
 
 from tlaverify.infer.clauses.nouns import noun
 from tlaverify.infer.problem.atoms import Template
+from tlaverify.infer.problem.fresh_names import unused_name
 from tlaverify.infer.samples.sample import Sample
 from tlaverify.kernel.mentions import reached, symbols_in, variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
-from tlaverify.states.constants import small_instances
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotListed
 from tlaverify.systems.system import TransitionSystem
@@ -23,43 +24,42 @@ _MEMBER_SET = Symbol("Q", Kind.BOUND)
 _ANY_SET = Symbol("S", Kind.BOUND)
 
 
-def has_replicated_logs(system: TransitionSystem, types: Mapping[Symbol, Term]) -> bool:
-    """Whether states contain sequences, and a quantifier ranges over a family of sets such as quorums.
+def families_in(instance: Instance, terms: Iterable[Term] | None = None) -> dict[Term, frozenset[object]]:
+    """Map each term whose value is a family of nonempty sets, such as Quorum, to the union of its sets.
 
-    Lemmas about such systems relate servers, indices and terms.
-    """
-    definitions = system.definitions
-    named = (s for t in types.values() for s in symbols_in(t, definitions) if s in definitions)
-    whole = (*types.values(), *(definitions[s].body for s in named))
-    if not any(is_builtin(t, "Seq") for term in whole for t in subterms(term)):
-        return False
-    try:
-        return bool(families_in(Instance(system, small_instances(system, 2)[0].constants)))
-    except NotListed:
-        return False
-
-
-def families_in(instance: Instance) -> dict[Term, frozenset[object]]:
-    """The constant families of sets that a quantifier ranges over, each with the union of its sets.
-
-    A family with the empty set is left out: it has all subsets of a set, and not those that decide.
+    terms  constant terms; by default the domains of the quantifiers in the next-state relation.
     """
     system = instance.system
-    used = [s for s in symbols_in(system.next, system.definitions) if s in system.definitions]
-    texts = (system.next, *(system.definitions[s].body for s in used))
-    domains = dict.fromkeys(
-        b.domain for text in texts for t in subterms(text) if isinstance(t, Bind) for b in t.bounds
-        if b.domain is not None and not b.domain.free and not variables_in(b.domain, system.definitions)
-    )
+    if terms is None:
+        used = [s for s in symbols_in(system.next, system.definitions) if s in system.definitions]
+        texts = (system.next, *(system.definitions[s].body for s in used))
+        domains = (
+            b.domain for text in texts for t in subterms(text) if isinstance(t, Bind) for b in t.bounds
+        )
+        terms = (
+            d for d in domains if d is not None and not d.free and not variables_in(d, system.definitions)
+        )
     out: dict[Term, frozenset[object]] = {}
-    for domain in domains:
-        try:
-            value = instance.value(domain)
-        except NotListed:
-            continue
-        if isinstance(value, frozenset) and value and all(isinstance(e, frozenset) and e for e in value):
-            out[domain] = frozenset[object]().union(*value)  # type: ignore[arg-type]
+    for term in dict.fromkeys(terms):
+        with suppress(NotListed):
+            value = instance.value(term)
+            if isinstance(value, frozenset) and value and all(isinstance(e, frozenset) and e for e in value):
+                out[term] = frozenset[object]().union(*value)  # type: ignore[arg-type]
     return out
+
+
+def declared_families(instance: Instance) -> dict[Term, Term]:
+    """Map each declared set to the declared family that covers it: Node to Quorum."""
+    constants = [ref(c) for c in instance.system.constants if not c.arity]
+    families = families_in(instance, constants)
+    return {s: family for family, union in families.items() for s in constants if _is(instance, s, union)}
+
+
+def any_two_meet(system: TransitionSystem, family: Term) -> Term:
+    r"""``\A Q, R \in Quorum : Q \cap R # {}``."""
+    one, two = (Symbol(unused_name(n, system.module.scope.names), Kind.BOUND) for n in ("Q", "R"))
+    common = builtin("~", builtin("=", builtin("\\cap", ref(one), ref(two)), builtin("{}")))
+    return Bind(Binder.FORALL, (Bound(one, family), Bound(two, family)), common)
 
 
 def formulas_of_families(
@@ -100,7 +100,7 @@ def facts_of_families(samples: Sequence[Sample]) -> dict[Term, dict[str, Term]]:
         if isinstance(family, Apply) and family.op.kind is Kind.CONSTANT:
             continue  # the module's assumptions say what is known of it
         one, name = Bound(_MEMBER_SET, family), noun(family) or "Family"
-        facts = {f"{name}Overlap": _overlap(family)}
+        facts = {f"{name}Overlap": any_two_meet(instance.system, family)}
         for whole in sets:
             if _is(instance, whole, members):
                 within = builtin("\\subseteq", ref(one.symbol), whole)
@@ -127,7 +127,7 @@ def facts_of_operators(
         name, one = noun(family) or "Family", Bound(_MEMBER_SET, family)
         within = Bind(Binder.FORALL, (one,), builtin("\\subseteq", ref(_MEMBER_SET), ref(_ANY_SET)))
         for sort in islice(sorts, 1):
-            facts = {f"{name}Overlap": _overlap(family), f"{name}Within": within}
+            facts = {f"{name}Overlap": any_two_meet(system, family), f"{name}Within": within}
             every: dict[str, Term] = {
                 n: Bind(Binder.FORALL, (Bound(_ANY_SET, sort),), f) for n, f in facts.items()
             }
@@ -146,9 +146,3 @@ def _operators_on_state(system: TransitionSystem) -> Iterator[Symbol]:
         selects = isinstance(body, Bind) and body.binder is Binder.FILTER and body.bounds[0].domain == subsets
         if selects and not variables_in(body, system.definitions):
             yield operator
-
-
-def _overlap(family: Term) -> Term:
-    one, two = Bound(_MEMBER_SET, family), Bound(Symbol("R", Kind.BOUND), family)
-    both = builtin("\\cap", ref(one.symbol), ref(two.symbol))
-    return Bind(Binder.FORALL, (one, two), builtin("~", builtin("=", both, builtin("{}"))))

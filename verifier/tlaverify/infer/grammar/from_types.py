@@ -32,13 +32,8 @@ from tlaverify.systems.opened import opened
 from tlaverify.systems.system import TransitionSystem
 
 
-def formulas_of_types(
-    system: TransitionSystem, types: Mapping[Symbol, Term], families: Sequence[Symbol]
-) -> Iterator[Template]:
-    r"""Atoms such as ``<<a, b>> \in votes``, ``owner[a] = b`` and ``ticket[a] <= ticket[b]``.
-
-    families  the constants that are sets of sets, such as Quorum.
-    """
+def formulas_of_types(system: TransitionSystem, types: Mapping[Symbol, Term]) -> Iterator[Template]:
+    r"""Atoms such as ``<<a, b>> \in votes``, ``owner[a] = b`` and ``ticket[a] <= ticket[b]``."""
     shapes = TypeStructure(system.definitions)
     numbers: list[Template] = []
     for variable, type_ in types.items():

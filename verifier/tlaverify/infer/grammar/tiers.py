@@ -6,7 +6,7 @@ r"""Build more atoms from the first ones: quantify parameters, then combine two 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import combinations, product
 from typing import Final
 
@@ -14,49 +14,27 @@ from tlaverify.infer.problem.atoms import Atom, Template
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
 
-Tier = Callable[[Sequence[Atom]], Iterable[Template]]
-"""Makes the formulas of a tier from the present atoms."""
-
 _MAX_PARAMETERS: Final = 3
 
 
-def tiers(families: Mapping[Term, Term], infinite: Callable[[Term], bool]) -> tuple[Tier, ...]:
-    r"""The tiers, in the order in which they are added.
+def is_bounded(term: Term, infinite: Callable[[Term], bool]) -> bool:
+    r"""Whether each variable with an infinite domain occurs on the left of a conjunct ``e \in S``.
 
-    families  for a set, the constant whose elements are subsets of it: Quorum for Node.
-    infinite  whether a set is infinite.  A small instance contains only some of its elements.  So a
-              quantifier may only range over it if a conjunct ``x \in S`` restricts the variable to a set in
-              the state.
+    A small instance has only some elements of an infinite set, so it cannot evaluate other quantifiers.
     """
-
-    def finite(formulas: Iterable[Template]) -> Iterator[Template]:
-        return (f for f in formulas if _bounded(f.term, infinite))
-
-    return (
-        lambda atoms: finite(_quantified(atoms)),
-        lambda atoms: finite(_pairs(atoms, families, inside=True)),
-        lambda atoms: finite(_pairs(atoms, families, inside=False)),
-    )
-
-
-def _bounded(term: Term, infinite: Callable[[Term], bool]) -> bool:
-    r"""Whether each variable with an infinite domain occurs on the left of a conjunct ``e \in S``."""
     if not isinstance(term, Bind):
         return True
     wide = {
         b.symbol for b in term.bounds if b.domain is not None and not b.domain.free and infinite(b.domain)
     }
     if term.binder is Binder.EXISTS:
-        parts = (
-            term.body.args if is_builtin(term.body, "/\\") else (term.body,)
-        )
-        for part in parts:
+        for part in term.body.args if is_builtin(term.body, "/\\") else (term.body,):
             if is_builtin(part, "\\in"):
                 wide -= part.args[0].free
-    return not wide and _bounded(term.body, infinite)
+    return not wide and is_bounded(term.body, infinite)
 
 
-def _quantified(atoms: Sequence[Atom]) -> Iterator[Template]:
+def quantified(atoms: Sequence[Atom]) -> Iterator[Template]:
     """Each atom with some of its parameters quantified."""
     for atom in atoms:
         bounds = _bounds(atom)
@@ -67,7 +45,7 @@ def _quantified(atoms: Sequence[Atom]) -> Iterator[Template]:
                     yield Template(Bind(binder, chosen, atom.term), rest)
 
 
-def _pairs(atoms: Sequence[Atom], families: Mapping[Term, Term], inside: bool) -> Iterator[Template]:
+def pairs(atoms: Sequence[Atom], families: Mapping[Term, Term], inside: bool) -> Iterator[Template]:
     r"""``\E x \in S : a(x) /\ b(x)``, where each atom may be negated.
 
     inside  whether S is a parameter that ranges over a family, such as Quorum.  Else S is the sort of x.

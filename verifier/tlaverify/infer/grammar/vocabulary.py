@@ -14,23 +14,22 @@ from tlaverify.states.problems import NotListed
 
 _ALONE: Final = 99
 """The tier of atoms that clauses do not combine with others."""
-_MAX_INSTANCES: Final = 200
-_MAX_GROUND: Final = (3_000, 3_000, 4_500, 4_500)
-"""The largest number of ground instances in a sample, of all atoms up to each tier."""
+_MAX_GROUND: Final = (15, 15, 22.5, 22.5)
+"""The limit on the ground instances of all atoms up to each tier, in multiples of the limit for one atom."""
 
 
 class AtomTable:
     """The atoms, which are the same for all samples.
 
-    most    the largest number of ground instances of an atom.
+    max_instances  the largest number of ground instances of an atom.
     trials  states for each sample, most of them unreachable.  Formulas with the same value in all of them
             count as equivalent.
     """
 
     def __init__(
-        self, samples: Sequence[Sample], trials: Sequence[Sequence[State]], most: int = _MAX_INSTANCES
+        self, samples: Sequence[Sample], trials: Sequence[Sequence[State]], max_instances: int
     ) -> None:
-        self._most: Final = most
+        self._max_instances: Final = max_instances
         self.atoms: Final[list[Atom]] = []
         self._samples: Final = list(samples)
         self._trials: Final = [_columns(s, t) for s, t in zip(samples, trials, strict=True)]
@@ -50,7 +49,7 @@ class AtomTable:
             atom = Atom(
                 len(self.atoms), formula.term, tuple(b.symbol for b in formula.parameters), sorts, tier
             )
-            if self._fits(atom) and self._tells_something(atom):
+            if self._fits(atom) and self._is_new(atom):
                 self._ground = [n + s.count(sorts) for n, s in zip(self._ground, self._samples, strict=True)]
                 self.atoms.append(atom)
                 new.append(atom)
@@ -78,7 +77,7 @@ class AtomTable:
                 for sample in self._samples:
                     sample.extend([atom])
 
-    def telling(self) -> list[Atom]:
+    def varying(self) -> list[Atom]:
         """The atoms that are true in some reachable states and false in others.
 
         A single lemma states the value of any other atom.
@@ -87,8 +86,6 @@ class AtomTable:
 
     def join(self, sample: Sample, trials: Sequence[State]) -> None:
         """Add a sample, and evaluate all atoms in it."""
-        if sample in self._samples:
-            return
         sample.extend([a for a in self.atoms if not sample.knows(a)])
         self._samples.append(sample)
         self._ground.append(len(sample.ground))
@@ -100,12 +97,12 @@ class AtomTable:
             counts = [s.count(atom.sorts) for s in self._samples]
         except NotListed:  # a parameter ranges over an infinite set, such as SUBSET Nat
             return False
-        most = _MAX_GROUND[min(atom.tier, len(_MAX_GROUND) - 1)] * self._most // _MAX_INSTANCES
+        most = _MAX_GROUND[min(atom.tier, len(_MAX_GROUND) - 1)] * self._max_instances
         return all(
-            n <= self._most and n + old <= most for n, old in zip(counts, self._ground, strict=True)
+            n <= self._max_instances and n + old <= most for n, old in zip(counts, self._ground, strict=True)
         )
 
-    def _tells_something(self, atom: Atom) -> bool:
+    def _is_new(self, atom: Atom) -> bool:
         try:
             values = [(t.of(atom), t.all) for t in self._trials]
         except UNDEFINED:

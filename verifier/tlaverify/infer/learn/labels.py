@@ -13,21 +13,21 @@ from tlaverify.infer.learn.reasons import Reason
 from tlaverify.kernel.term import Str, Term, builtin, is_builtin
 
 
-def join_labels(argument: ProofGraph, why: Sequence[Reason]) -> tuple[ProofGraph, tuple[Reason, ...]]:
-    """The same argument with fewer lemmas, and its reasons."""
-    joined = _joined(argument.lemmas)
-    new = {x: None if x is None else joined[x] for x in (None, *argument.lemmas)}
+def join_labels(graph: ProofGraph, why: Sequence[Reason]) -> tuple[ProofGraph, tuple[Reason, ...]]:
+    """The same graph with fewer lemmas, and its reasons."""
+    joined = _joined(graph.lemmas)
+    new = {x: None if x is None else joined[x] for x in (None, *graph.lemmas)}
     needs: dict[Lemma | None, dict[Lemma, None]] = {}
-    for target, own in argument.needs.items():
+    for target, own in graph.needs.items():
         known = needs.setdefault(new[target], {})
         known.update({n: None for x in own if (n := new[x]) is not None and n != new[target]})
-    lemmas = tuple(dict.fromkeys(n for x in argument.lemmas if (n := new[x]) is not None))
-    told: dict[tuple[Lemma | None, ...], Reason] = {}
+    lemmas = tuple(dict.fromkeys(n for x in graph.lemmas if (n := new[x]) is not None))
+    merged: dict[tuple[Lemma | None, ...], Reason] = {}
     for reason in why:
         lemma, target = new[reason.lemma], new[reason.target]
         if lemma is not None and lemma != target:
-            told.setdefault((lemma, target), Reason(lemma, target, reason.action))
-    return ProofGraph(lemmas, {t: tuple(own) for t, own in needs.items()}), tuple(told.values())
+            merged.setdefault((lemma, target), Reason(lemma, target, reason.action))
+    return ProofGraph(lemmas, {t: tuple(own) for t, own in needs.items()}), tuple(merged.values())
 
 
 def _joined(lemmas: Sequence[Lemma]) -> dict[Lemma, Lemma]:

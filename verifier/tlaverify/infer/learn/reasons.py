@@ -21,17 +21,16 @@ class Reason:
     action: str
 
 
-def reasons(instances: Sequence[CtiOracle], argument: ProofGraph, goal: Term) -> list[Reason]:
-    """A reason for each dependency in the argument, if an instance has a step that shows it."""
+def reasons(oracles: Sequence[CtiOracle], graph: ProofGraph, goal: Term) -> list[Reason]:
+    """A reason for each dependency in the graph, if an instance has a step that shows it."""
     out = []
-    for target, needs in argument.needs.items():
+    for target, needs in graph.needs.items():
         own = () if target is None else (target,)
         for lemma in needs:
             others = [x for x in needs if x != lemma]
-            for instance in instances:
-                state = instance.counterexample((*own, *others), target)
-                if state is not None:
-                    action = instance.breaking(state, goal if target is None else statement(target))
+            for oracle in oracles:
+                if cti := oracle.counterexample((*own, *others), target):
+                    action = oracle.breaking(cti.before, goal if target is None else statement(target))
                     out.append(Reason(lemma, target, action))
                     break
     return out

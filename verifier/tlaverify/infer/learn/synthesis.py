@@ -1,308 +1,264 @@
-"""Search for an invariant: add a lemma for each counterexample to induction, until there is none."""
+"""The synthesis loop: add a lemma for each counterexample to induction, until none is left."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, field
+import math
+from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
+from enum import Enum, auto
 from typing import Final
 
+from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.infer.clauses.lemma import Lemma
-from tlaverify.infer.cti.oracle import CtiOracle
-from tlaverify.infer.learn.cover import covers
+from tlaverify.infer.cti.oracle import CTI, Consecution, CtiOracle
+from tlaverify.infer.cti.refusal import TOO_LARGE, refusal
+from tlaverify.infer.grammar.grammar import Grammar
+from tlaverify.infer.grammar.sources import GrammarContext
+from tlaverify.infer.grammar.vocabulary import AtomTable
 from tlaverify.infer.learn.directed import violating_state
-from tlaverify.infer.learn.generalise import Generaliser
-from tlaverify.infer.learn.proof_graph import needed_so_far
-from tlaverify.infer.learn.unsat_cores import lemmas_from_causes
-from tlaverify.infer.learn.written import inductive_together
+from tlaverify.infer.learn.learner import SynthesisState
+from tlaverify.infer.learn.proof_graph import ProofGraph, has_cti, needed_so_far, proof_graph, without_ctis
+from tlaverify.infer.learn.strategy import InferenceStrategy
+from tlaverify.infer.learn.written import written_lemmas
+from tlaverify.infer.problem.problem import Problem
+from tlaverify.infer.samples.instances import Instances
 from tlaverify.infer.samples.sample import Sample
-from tlaverify.kernel.term import Symbol, is_builtin
 from tlaverify.states.explore import State
 
-_MAX_ATOMS: Final = (4, 5)
-"""The largest number of atoms in a clause.  The second number is used after the first search has failed."""
-_MAX_ELEMENTS: Final = (4, 4, 5, 5)
-"""The largest number of different elements in a clause, by the tier of its atoms."""
-_TIER_COSTS: Final = (0, 1, 4, 5)
-_MAX_COST: Final = (6, 9)
-_MANY: Final = 6
-"""The number of lemmas from which on unneeded ones are removed."""
-_MAX_WORK: Final = 25_000_000
-"""The largest number of gates, added over all queries: some minutes of solving."""
-_FOR_CAUSES: Final = 4
-"""How much more work there may be if causes are looked for, with many queries that are answered at once."""
-_BEFORE_CAUSES: Final = 0.4
-"""The part of the work after which causes are looked for.  Most searches that succeed need a hundredth."""
-_MAX_GATES: Final = 1_500_000
-"""The largest number of gates in the circuits of all instances together: half a gigabyte."""
-_TRIED: Final = 15
-"""The number of candidates that are tested for being inductive."""
+_PRUNE_FROM: Final = 6
+"""The number of lemmas at which unneeded ones are first removed; later, after every third new one."""
+_MAX_TESTED: Final = 15
+"""The number of candidates for one CTI that are tested for being inductive."""
+_TRIAL_STATES: Final = 200
+"""The number of random states in which two atoms must agree to count as equivalent."""
+_MAX_TEST_INSTANCES: Final = 700
+"""A new test instance is skipped if one atom of the invariant has more ground instances in it."""
 
 
-@dataclass(frozen=True, slots=True)
-class Gap:
-    """A state that no lemma excludes, and from which a step makes the goal false.
+class Stop(Enum):
+    """Why the loop returned without an invariant."""
 
-    spent  whether the search ended because its budget was used up.
+    PAUSED = auto()
+    BUDGET_SPENT = auto()
+    NO_CANDIDATE = auto()
+
+
+class Synthesis:
+    """Searches for lemmas that make the goal inductive in small instances.
+
+    budget     multiplies the strategy's limits.
+    on_stage   is called with a message when the search widens.
+    instances  are reused if given.
+    last       the most recent CTI.
+
+    The constructor and all methods raise Violated if a sampled state violates the goal. The constructor
+    raises NotListed or NotSearched if no instance can be searched.
     """
 
-    where: CtiOracle
-    state: State
-    spent: bool = False
+    def __init__(
+        self, problem: Problem, strategy: InferenceStrategy, budget: float = 1.0,
+        on_stage: Callable[[str], None] = lambda _: None, instances: Instances | None = None,
+    ) -> None:
+        self.problem, self.strategy, self.budget, self._on_stage = problem, strategy, budget, on_stage
+        sizes = strategy.sizes
+        self.instances = instances or Instances(problem, sizes.states, sizes.sequences)
+        self.oracles = self._first_oracles(list(sizes.samples(sizes.search, self.instances)))
+        searched = [o.sample for o in self.oracles]
+        trials = [_trial_states(o) if strategy.grammar.first else [] for o in self.oracles]
+        held = list(sizes.samples(sizes.held, self.instances))
+        table = AtomTable([*searched, *held], trials + [[] for _ in held], strategy.grammar.max_instances)
+        grammar = Grammar(strategy.grammar, GrammarContext(self.instances, searched, table), on_stage)
+        written = written_lemmas(problem, table, [*searched, *held])
+        self.state = SynthesisState(self.oracles, held, grammar, written)
+        self.state.restart(without_ctis(self.oracles, written))
+        self.rounds = 0
+        self.last: CTI | None = None
+        self._learners = list(strategy.learners)
+        self._learned_for: dict[Lemma, Lemma | None] = {}
+        self._prune_at = _PRUNE_FROM
+        self._tested: list[Sample] = []
+        self._joined = 0
+        self._undecided = False
 
+    def run(
+        self, rounds: float = math.inf, proved: Callable[[ProofGraph], bool] = lambda _: False,
+        on_round: Callable[[], None] = lambda: None,
+    ) -> ProofGraph | Stop:
+        """Return an invariant without a CTI in any instance, or the reason for stopping.
 
-@dataclass
-class Search:
-    """Finds lemmas that make a goal inductive in all instances.
-
-    wider    adds atoms to the vocabulary; returns False if there are none left.
-    told     called with each new lemma and the number of candidates.
-    written  lemmas from the module's text and from hints, which are tried first.
-    misread  atoms that lemmas must not use, because their value in the circuit is wrong.
-    held     samples that only test whether lemmas are true.
-    causes   whether lemmas have to exclude what makes a step go wrong (``from_causes``), if they can.
-    longer   whether to allow longer clauses; this is so after the first search has failed.
-    overfits whether larger instances have refuted the lemmas repeatedly.  Then lemmas for single sizes may
-             hide an invariant among the others.
-    budget   multiplies the limit on the SAT solver's work.
-    last     the counterexample to induction that was looked at last.
-    rounds   the number of counterexamples to induction for which a lemma was looked for.
-    pause    the number of rounds after which ``run`` returns; it can be called again with another one.
-    """
-
-    instances: list[CtiOracle]
-    wider: Callable[[], bool]
-    told: Callable[[Lemma, int], None] = lambda lemma, count: None
-    written: list[Lemma] = field(default_factory=list)
-    lemmas: list[Lemma] = field(default_factory=list)
-    banned: set[Lemma] = field(default_factory=set)
-    misread: set[int] = field(default_factory=set)
-    held: list[Sample] = field(default_factory=list)
-    causes: bool = False
-    tier: int = 0
-    longer: bool = False
-    overfits: bool = False
-    budget: float = 1.0
-    found_for: dict[Lemma, Lemma | None] = field(default_factory=dict)
-    last: Gap | None = None
-    rounds: int = 0
-    pause: int | None = None
-    _many: int = _MANY
-
-    def __post_init__(self) -> None:
-        self.restart([])
-
-    def restart(self, lemmas: Sequence[Lemma]) -> None:
-        """Start again with these lemmas; ``instances`` may have changed."""
-        self.lemmas = list(lemmas)
-        self.written = [x for x in self.written if all(x.holds_in(i.sample) for i in self.instances)]
-        self.generaliser = Generaliser([*(i.sample for i in self.instances), *self.held])
-
-    def run(self, most: int = 80) -> Gap | None:
-        """Add lemmas until the goal and all lemmas are inductive; else return a state that no clause
-        excludes."""
+        rounds  pause when ``self.rounds`` reaches this number. Another call resumes the search.
+        proved  tries a quick proof of an invariant. If it succeeds, the test instances are skipped.
+        """
+        state = self.state
         while True:
-            found = self._counterexample()
-            if found is None:
-                return None
-            where, target, state = found
-            self.last = Gap(where, state)
-            if self.rounds == self.pause:
-                return Gap(where, state, spent=True)
-            if self._spent():
-                if self._turn_to_causes():
-                    continue
-                return Gap(where, state, spent=True)
-            if self._misread(where, state):
+            on_round()
+            if (cti := self._next_cti()) is None:
+                graph = proof_graph(self.oracles, state.lemmas)
+                if proved(graph) or self._passes_tests(graph):
+                    return graph
                 continue
-            if target is not None and len(self.lemmas) >= self._many:
-                self.lemmas = self._needed()
-                self._many = max(_MANY, len(self.lemmas) + _MANY // 2)
-                continue
-            self.rounds += 1
-            candidates = self._candidates(where, state, target)
-            if candidates:
-                best = self._choice(candidates)
-                if best is not None and not self._is_refuted(best):
-                    self.lemmas.append(best)
-                    self.found_for[best] = target
-                    self.told(best, len(candidates))
-            elif not self._admit(where, state, target):
-                return Gap(where, state)
-            if len(self.lemmas) > most and not self._turn_to_causes():
-                return Gap(where, state)
+            self.last = cti
+            if self.rounds >= rounds:
+                return Stop.PAUSED
+            if self._is_spent():
+                if not self._next_learner(larger_share=True):
+                    return Stop.BUDGET_SPENT
+            elif cti.excluded_by(state.lemmas):
+                self._drop_misread(cti)
+            elif cti.target is not None and len(state.lemmas) >= self._prune_at:
+                self._prune()
+            elif not self._learn(cti):
+                return Stop.NO_CANDIDATE
 
-    def _admit(self, where: CtiOracle, state: State, target: Lemma | None) -> bool:
-        """Go on although no clause excludes a counterexample to induction; False if that is impossible."""
-        if target is not None:
-            self.lemmas.remove(target)
-            self.banned.add(target)
-        elif not self.longer:
-            self.longer = True  # start again, because the short clauses were unsuitable
-            self._forget_lemmas()
-        else:
-            return self._turn_to_causes()
-        return True
+    @property
+    def spent(self) -> float:
+        """The share of the SAT budget that has been used."""
+        return sum(o.work for o in self.oracles) / (self.strategy.max_work * self.budget)
 
-    def _needed(self) -> list[Lemma]:
-        """The largest inductive subset of the lemmas if it is enough (Houdini); else what the goal needs."""
-        if self.overfits:
-            kept = inductive_together(self.instances, self.lemmas)
-            if all(i.preserves(kept, None) for i in self.instances):
-                return list(kept)
-        return needed_so_far(self.instances, self.lemmas, self.found_for)
+    def is_inductive(self, graph: ProofGraph) -> bool:
+        """Whether the SAT solver has shown the result of ``run`` inductive in every instance it was asked."""
+        return not self._undecided and all(graph.check(o) is Consecution.HOLDS for o in self.oracles)
 
-    def _is_refuted(self, lemma: Lemma) -> bool:
-        """Whether a directed search reaches a state in which the lemma is false.  The sample then gets it."""
-        for sample in dict.fromkeys((*(i.sample for i in self.instances), *self.held)):
-            if not sample.complete and (state := violating_state(lemma, sample)) is not None:
-                sample.add(state)
-                self.banned.add(lemma)
-                self.restart([x for x in self.lemmas if x.holds_in(sample)])
+    def add_instance(self, counterexample: Counterexample) -> bool:
+        """Add the instance in which a step of the proof was refuted. Returns False if that is impossible."""
+        if (sample := self.instances.like(counterexample)) is not None:
+            with suppress(*TOO_LARGE):
+                self._join(self._oracle(sample, self.strategy.sizes.ground_limits[2]), self.state.lemmas)
                 return True
         return False
 
-    def _turn_to_causes(self) -> bool:
-        """Start again with lemmas from causes; False if that was tried."""
-        if self.causes:
-            return False
-        self.causes, self.longer = True, False
-        self._forget_lemmas()
-        return True
+    def _next_cti(self) -> CTI | None:
+        lemmas = self.state.lemmas
+        ctis = (o.counterexample(lemmas, target) for o in self.oracles for target in (None, *lemmas))
+        return next(filter(None, ctis), None)
 
-    def _forget_lemmas(self) -> None:
-        self.lemmas.clear()
-        self.banned.clear()
+    def _learn(self, cti: CTI) -> bool:
+        """Exclude the CTI by a new lemma, or abandon its target. Returns False if no learner is left."""
+        state, learner = self.state, self._learners[0]
+        self.rounds += 1
+        if candidates := learner.candidates(cti, state):
+            if (lemma := self._choose(candidates)) is not None and not self._refute(lemma):
+                state.lemmas.append(lemma)
+                self._learned_for[lemma] = cti.target
+        elif cti.target is not None:
+            learner.abandon(cti.target, cti, state)
+        else:
+            return self._next_learner()
+        return len(state.lemmas) <= self.strategy.max_lemmas or self._next_learner(larger_share=True)
 
-    def _misread(self, where: CtiOracle, state: State) -> bool:
-        """Drop lemmas that are false in this state although they are true in the circuit; returns whether
-        there are any."""
-        row = where.sample.row(state)
-        wrong = {x for x in self.lemmas if x.excludes(where.sample, row)}
-        if wrong:
-            self.misread |= where.misread(row)
-            wrong |= {x for x in self.lemmas if any(y.atom.index in self.misread for y in x.literals)}
-            self.banned |= wrong
-            self.lemmas = [x for x in self.lemmas if x not in wrong]
-        return bool(wrong)
+    def _next_learner(self, larger_share: bool = False) -> bool:
+        """Start afresh with the next learner. Returns False if there is none."""
+        current, *later = self._learners
+        if later := [x for x in later if not larger_share or x.share > current.share]:
+            self._learners = later
+            self.state.lemmas.clear()
+            self.state.banned.clear()
+        return bool(later)
 
-    def _spent(self) -> bool:
-        """Whether the search has used up its budget, or that for lemmas without causes.
+    def _is_spent(self) -> bool:
+        return (
+            self.spent > self._learners[0].share or self.rounds >= self.strategy.max_rounds * self.budget
+            or sum(o.size for o in self.oracles) > self.strategy.max_gates
+        )
 
-        It counts gates, not seconds and bytes, so that the search ends with the same lemmas on every machine.
-        """
-        if not self.causes and self._work > _BEFORE_CAUSES * _MAX_WORK * self.budget:
-            return True
-        return not self.left or sum(i.size for i in self.instances) > _MAX_GATES
-
-    @property
-    def left(self) -> float:
-        """The part of the budget that is left, from 1 to 0."""
-        return max(0.0, 1 - self._work / (_FOR_CAUSES * _MAX_WORK * self.budget))
-
-    @property
-    def _work(self) -> int:
-        return sum(i.work for i in self.instances)
-
-    def _counterexample(self) -> tuple[CtiOracle, Lemma | None, State] | None:
-        for where in self.instances:
-            for target in (None, *self.lemmas):
-                state = where.counterexample(self.lemmas, target)
-                if state is not None:
-                    return where, target, state
-        return None
-
-    def _candidates(self, where: CtiOracle, state: State, target: Lemma | None) -> list[Lemma]:
-        """Lemmas that exclude the state, the best ones first."""
-        here = where.sample.row(state)
-        known = [x for x in self.written if x not in self.banned and x.excludes(where.sample, here)]
-        if fitting := [x for x in known if self._is_inductive(x)]:
-            return fitting
-        if self.causes:
-            causes = lemmas_from_causes(where, state, target, self.generaliser, self.misread)
-            if found := [x for x in causes if x not in self.banned]:
-                return found
-        relevant = where.slice(state, target)
-        near = [x for x in known if where.sample.variables(x.literals[0].atom) & relevant]
-        return near or self._any(where, state, relevant) or known
-
-    def _any(self, where: CtiOracle, state: State, relevant: frozenset[Symbol]) -> list[Lemma]:
-        """The lemmas of lowest cost that exclude the state.
-
-        Each atom costs 1.  Atoms of higher tiers cost more, and so do variables that are not ``relevant``.
-        """
-        every, out = frozenset(where.sample.instance.system.variables), dict[Lemma, None]()
-        for cost in range(1, _MAX_COST[self.longer] + 2):
-            enough = bool(out)
-            if cost <= _MAX_COST[self.longer]:
-                out.update(dict.fromkeys(self._of_cost(where, state, relevant, cost)))
-            if not out and relevant != every:
-                out.update(dict.fromkeys(self._of_cost(where, state, every, cost - 1)))
-            # a lemma about all subsets is hard to prove, and mostly has a simpler form of the next cost
-            subsets = any(is_builtin(s, "SUBSET") for x in out if len(x.literals) > cost for s in x.sorts)
-            if enough or (out and not subsets):
-                break
-        return sorted(out, key=lambda x: x.weight)
-
-    def _of_cost(
-        self, where: CtiOracle, state: State, variables: frozenset[Symbol], cost: int
-    ) -> Iterator[Lemma]:
-        sample = self._widest(where.sample)
-        for tier, own in enumerate(_TIER_COSTS):
-            if not 0 < cost - own <= _MAX_ATOMS[self.longer]:
-                continue
-            while self.tier < tier and self.wider():
-                self.tier += 1
-                self.generaliser.forget()
-            if self.tier < tier:
-                break
-            row, here = sample.row(state), where.sample.row(state)
-            allowed = sum(
-                1 << i for i, (atom, _) in enumerate(sample.ground)
-                if atom.tier <= tier and atom.index not in self.misread
-                and sample.variables(atom) <= variables
-            )
-            for cover in covers(sample, row, allowed, cost - own, _MAX_ELEMENTS[tier]):
-                lemma = self.generaliser.lemma(sample, row, cover)
-                if lemma and lemma not in self.banned and lemma.excludes(where.sample, here):
-                    yield lemma
-
-    def _widest(self, sample: Sample) -> Sample:
-        """The sample with the same constants and the largest range of numbers.
-
-        It contains the state, too, and fewer formulas are true in it by chance.
-        """
-        constants = sample.instance.constants
-        same = [i.sample for i in self.instances if i.sample.instance.constants == constants]
-        return max(same, key=lambda s: len(s.bounds.numbers))
-
-    def _choice(self, candidates: Sequence[Lemma]) -> Lemma | None:
-        """The first candidate that is inductive relative to the present lemmas, else the simplest one.
-
-        None if the circuits cannot express any of the tested candidates; these are banned.
-        """
+    def _choose(self, candidates: Sequence[Lemma]) -> Lemma | None:
+        """Prefer a relatively inductive candidate. Ban the candidates that a circuit cannot express."""
         others = []
-        for lemma in candidates[:_TRIED]:
-            inductive = self._is_inductive(lemma)
-            if inductive:
+        for lemma in candidates[:_MAX_TESTED]:
+            if inductive := self.state.is_inductive(lemma):
                 return lemma
             if inductive is None:
-                self.banned.add(lemma)
+                self.state.banned.add(lemma)
             else:
                 others.append(lemma)
         for lemma in others:
-            if all(i.can_say(lemma) for i in self.instances):
+            if all(o.can_express(lemma) for o in self.oracles):
                 return lemma
-            self.banned.add(lemma)
+            self.state.banned.add(lemma)
         return None
 
-    def _is_inductive(self, lemma: Lemma) -> bool | None:
-        """Whether the lemma is inductive relative to the present lemmas; None if a circuit cannot express it.
+    def _refute(self, lemma: Lemma) -> bool:
+        """Search for a reachable state that falsifies the lemma. If there is one, add it to its sample."""
+        for sample in dict.fromkeys(self.state.samples):
+            if not sample.complete and (state := violating_state(lemma, sample)) is not None:
+                sample.add(state)
+                self.state.banned.add(lemma)
+                self.state.restart(x for x in self.state.lemmas if x.holds_in(sample))
+                return True
+        return False
 
-        Most candidates fail in the first instance, so that the other circuits need not contain them.
-        """
-        for where in self.instances:
-            if not where.can_say(lemma):
-                return None
-            if not where.preserves((*self.lemmas, lemma), lemma):
+    def _drop_misread(self, cti: CTI) -> None:
+        """Ban the lemmas that the circuit takes for true although they are false in the CTI's state."""
+        state = self.state
+        state.misread |= cti.oracle.misread(cti)
+        wrong = {x for x in state.lemmas if any(y.atom.index in state.misread for y in x.literals)}
+        wrong.update(cti.excluded_by(state.lemmas))
+        state.banned |= wrong
+        state.lemmas = [x for x in state.lemmas if x not in wrong]
+
+    def _prune(self) -> None:
+        """Keep the lemmas that the goal needs. After repeated overfitting, try an inductive subset first."""
+        state = self.state
+        if self._joined > 1 and not has_cti(
+            self.oracles, kept := without_ctis(self.oracles, state.lemmas), None
+        ):
+            state.lemmas = kept
+        else:
+            state.lemmas = needed_so_far(self.oracles, state.lemmas, self._learned_for)
+        self._prune_at = max(_PRUNE_FROM, len(state.lemmas) + _PRUNE_FROM // 2)
+
+    def _passes_tests(self, graph: ProofGraph) -> bool:
+        """Test the invariant in other instances. The first one that refutes it joins the search."""
+        sizes, self._undecided = self.strategy.sizes, False
+        atoms = dict.fromkeys(x.atom for lemma in graph.lemmas for x in lemma.literals)
+        for sample in sizes.samples(sizes.tests, self.instances):
+            held = sample in self.state.held
+            if sample in self._tested or (
+                not held and any(sample.count(a.sorts) > _MAX_TEST_INSTANCES for a in atoms)
+            ):
+                continue
+            sample.extend([a for a in atoms if not sample.knows(a)])
+            true = all(x.holds_in(sample) for x in graph.lemmas)
+            try:
+                oracle = self._oracle(sample, sizes.ground_limits[2])
+                answer = graph.check(oracle) if true else Consecution.FAILS
+            except TOO_LARGE:
+                continue
+            if answer is Consecution.FAILS:
+                self._on_stage(
+                    f"{'not inductive' if true else 'false'} in another instance: the search continues"
+                )
+                self._join(oracle, graph.lemmas)
                 return False
+            self._undecided |= answer is Consecution.UNKNOWN
+            if sizes.tests == sizes.held:  # these circuits are too expensive to build twice
+                self._tested.append(sample)
         return True
+
+    def _join(self, oracle: CtiOracle, lemmas: Iterable[Lemma]) -> None:
+        """Add an instance to the search, and keep the lemmas that are true in it."""
+        self._tested.append(oracle.sample)
+        if oracle.sample not in self.state.samples:
+            self.state.grammar.table.join(oracle.sample, _trial_states(oracle))
+        self._joined += self.strategy.sizes.tests != self.strategy.sizes.held
+        self.oracles.append(oracle)
+        self.state.restart(x for x in lemmas if x.holds_in(oracle.sample))
+
+    def _first_oracles(self, samples: Sequence[Sample]) -> list[CtiOracle]:
+        first, further, _ = self.strategy.sizes.ground_limits
+        oracles: list[CtiOracle] = []
+        for sample in samples:
+            with suppress(*TOO_LARGE):
+                oracles.append(self._oracle(sample, further if oracles else first))
+        if not oracles:
+            raise refusal(self.problem, samples[-1], first)
+        return oracles
+
+    def _oracle(self, sample: Sample, limit: int) -> CtiOracle:
+        return CtiOracle(self.problem, sample, limit, self.strategy.sizes.wider_steps)
+
+
+def _trial_states(oracle: CtiOracle) -> list[State]:
+    """Some reachable states, and random ones that are probably unreachable."""
+    states = oracle.sample.states
+    return [*states[:: max(1, len(states) // (_TRIAL_STATES // 2))], *oracle.random_states(_TRIAL_STATES)]

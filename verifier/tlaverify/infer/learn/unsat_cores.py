@@ -1,32 +1,33 @@
-"""Find lemmas that exclude what makes a step go wrong, not just any oddity of the state before it.
+"""The learner that builds clauses from the unsat cores of a CTI.
 
-The state of a counterexample to induction has many properties, and most of them have nothing to do with the
-lemma that the step breaks.  A lemma that excludes one of these needs other lemmas in turn, and the search
-does not come to an end.
+Most properties of a CTI's state are irrelevant to the lemma that its step falsifies. A clause that excludes
+an irrelevant property needs further lemmas, so the search diverges. An unsat core has only relevant literals.
+
+Source: Een, Mishchenko and Brayton, "Efficient implementation of property directed reachability" (2011).
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
+from dataclasses import dataclass
 from itertools import combinations
 from typing import Any, Final
 
 from tlaverify.encodings.finite.circuit import Lit
 from tlaverify.infer.clauses.lemma import Lemma
-from tlaverify.infer.cti.oracle import CtiOracle
+from tlaverify.infer.cti.oracle import CTI, CtiOracle
 from tlaverify.infer.learn.generalise import Generaliser
+from tlaverify.infer.learn.learner import SynthesisState
+from tlaverify.infer.learn.set_cover import SetCover
 from tlaverify.infer.problem.atoms import Atom
 from tlaverify.infer.samples.sample import Sample, ones
 from tlaverify.kernel.term import Apply, is_builtin
-from tlaverify.states.explore import State
 from tlaverify.systems.opened import opened
 
 _TRIES: Final = 2
-"""The number of causes that are looked for among the same atoms."""
-_MAX_NAMED: Final = 2
-"""The largest number of single members, such as servers, that a cause may mention."""
+"""The number of cores that are looked for among the same atoms."""
 _MAX_CORE_LITERALS: Final = 12
-"""The largest number of literals in a cause."""
+"""The largest number of literals in a core."""
 _MAX_LITERALS: Final = 7
 """The largest number of literals in a clause."""
 _MAX_VARIABLES: Final = 5
@@ -36,63 +37,59 @@ _MAX_CLAUSES: Final = 8
 """The number of clauses from which lemmas are made."""
 
 
-def lemmas_from_causes(
-    where: CtiOracle, state: State, target: Lemma | None, generaliser: Generaliser, misread: set[int]
-) -> list[Lemma]:
-    """Lemmas that exclude the last state found, whose step breaks ``target``, because of what breaks it.
+@dataclass(frozen=True, kw_only=True)
+class UnsatCores(SetCover):
+    """Falls back to set cover. A core may mention at most ``max_members`` single members of quorums."""
 
-    misread  atoms that must not occur in lemmas.
-    """
-    sample = where.sample
-    row = sample.row(state)
-    fault = where.fault(state, target)
-    if fault is None:
-        return []
-    usable = _bits(sample, lambda atom: atom.tier == 0 and atom.index not in misread)
-    # instead of "not all members of Q are secondaries", a lemma says which member is none
-    usable &= ~_bits(sample, lambda atom: atom.quantified) | row
-    clauses = _clauses(where, generaliser, fault, row, usable)
-    found: dict[Lemma, None] = {}
-    for clause in sorted(clauses, key=len)[:_MAX_CLAUSES]:
-        for chosen in (clause, _strongest(where, generaliser, row, clause, usable)):
-            lemma = generaliser.lemma(sample, row, chosen)
-            if lemma is not None and lemma.excludes(sample, row):
-                found[lemma] = None
-    return sorted(found, key=lambda x: x.weight)
+    max_members: int
+
+    def clauses(self, cti: CTI, state: SynthesisState, written: list[Lemma]) -> list[Lemma]:
+        oracle, sample, row, generaliser = cti.oracle, cti.oracle.sample, cti.row, state.generaliser
+        found: dict[Lemma | None, None] = {}
+        if (harmless := oracle.harmless(cti)) is not None:
+            usable = _bits(sample, lambda atom: atom.tier == 0 and atom.index not in state.misread)
+            # instead of "not all members of Q are secondaries", a lemma names a member that is no secondary
+            usable &= ~_bits(sample, lambda atom: atom.quantified) | row
+            clauses = _clauses(oracle, generaliser, harmless, row, usable, self.max_members)
+            for clause in sorted(clauses, key=len)[:_MAX_CLAUSES]:
+                for chosen in (clause, _strongest(oracle, generaliser, row, clause, usable)):
+                    found[generaliser.lemma(sample, row, chosen)] = None
+        lemmas = cti.excluded_by(x for x in found if x and x not in state.banned)
+        return sorted(lemmas, key=lambda x: x.weight) or super().clauses(cti, state, written)
 
 
 def _clauses(
-    where: CtiOracle, generaliser: Generaliser, fault: Lit, row: int, usable: int
+    oracle: CtiOracle, generaliser: Generaliser, harmless: Lit, row: int, usable: int, max_members: int
 ) -> list[tuple[int, ...]]:
-    """True clauses that deny literals of a cause.
+    """True clauses that deny literals of a core.
 
-    Causes that mention few single servers are tried first.  What is true of each quorum is true for any
+    Cores that mention few single servers are tried first.  What is true of each quorum is true for any
     number of servers, but two servers are a quorum only if there are three.
     """
-    sample = where.sample
+    sample = oracle.sample
     unequal = _bits(sample, lambda atom: _compares(atom, "=")) & ~row  # x = 2 says more than x # 0
     members = _members(sample)
     found: dict[tuple[int, ...], None] = {}
-    for count in range(_MAX_NAMED + 1):
+    for count in range(max_members + 1):
         for named in combinations(members, count):
             allowed = usable
             for member, bits in members.items():
                 allowed &= usable if member in named else ~bits
             for some in (allowed & ~unequal, allowed):
-                for cause in where.causes(fault, row, some, _TRIES):
-                    found.update(dict.fromkeys(_true_parts(generaliser, sample, row, cause)))
+                for core in oracle.unsat_cores(harmless, row, some, _TRIES):
+                    found.update(dict.fromkeys(_true_parts(generaliser, sample, row, core)))
         if found and min(map(len, found)) <= _SHORT:
             break
     return list(found)
 
 
-def _true_parts(generaliser: Generaliser, sample: Sample, row: int, cause: int) -> list[tuple[int, ...]]:
-    """The shortest clauses that deny some literals of the cause and are true of all elements.
+def _true_parts(generaliser: Generaliser, sample: Sample, row: int, core: int) -> list[tuple[int, ...]]:
+    """The shortest clauses that deny some literals of the core and are true of all elements.
 
-    A clause can be true of the elements in the cause only because one of them is special, such as the least
+    A clause can be true of the elements in the core only because one of them is special, such as the least
     number.  Other elements then refute it, and each such refutation also rules out other clauses.
     """
-    literals = list(ones(cause))
+    literals = list(ones(core))
     if len(literals) > _MAX_CORE_LITERALS:
         return []
     refuted: list[frozenset[int]] = []
@@ -112,14 +109,14 @@ def _true_parts(generaliser: Generaliser, sample: Sample, row: int, cause: int) 
 
 
 def _strongest(
-    where: CtiOracle, generaliser: Generaliser, row: int, clause: tuple[int, ...], usable: int
+    oracle: CtiOracle, generaliser: Generaliser, row: int, clause: tuple[int, ...], usable: int
 ) -> tuple[int, ...]:
     """Replace literals by weaker ones as long as the clause that denies them stays true.
 
     ``term[q] = 1`` for all members q of a quorum may become ``term[q] < 2``.  The stronger clause excludes
     more states, so that fewer lemmas are needed.
     """
-    sample, typed = where.sample, where.typed
+    sample, typed = oracle.sample, oracle.typed
     holds = [c if row >> i & 1 else typed.all & ~c for i, c in enumerate(typed.columns)]
     choices = [i for i in ones(usable) if holds[i] != typed.all]
     choices.sort(key=lambda i: holds[i].bit_count(), reverse=True)

@@ -7,12 +7,12 @@ from contextlib import suppress
 from typing import Final
 
 from tlaverify.infer.clauses.lemma import Lemma, Literal
-from tlaverify.infer.cti.oracle import CtiOracle
 from tlaverify.infer.grammar.vocabulary import AtomTable
 from tlaverify.infer.problem.atoms import Atom
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.samples.instances import Instances
 from tlaverify.infer.samples.sample import Sample
+from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -89,7 +89,8 @@ def _predicates(problem: Problem) -> Iterator[Term]:
     for term in (*problem.additions.hints, *map(ref, own)):
         parts = list(all_conjuncts(term, system.definitions))
         for part in parts if len(parts) > 1 else (term,):
-            if part not in known and _is_formula(opened(part, system.definitions)):
+            in_scope = set(system.variables).issuperset(variables_in(part, system.definitions))
+            if in_scope and part not in known and _is_formula(opened(part, system.definitions)):
                 yield part
 
 
@@ -106,16 +107,3 @@ def definition_of(lemma: Lemma) -> Symbol | None:
     term = lemma.literals[0].atom.term
     named = isinstance(term, Apply) and term.op.kind is Kind.DEFINED and not term.args
     return term.op if isinstance(term, Apply) and named else None
-
-
-def inductive_together(instances: Sequence[CtiOracle], lemmas: Sequence[Lemma]) -> list[Lemma]:
-    """The largest subset of the lemmas that is inductive together with the goal.
-
-    Lemmas that a step can make false are removed until none are left.
-    """
-    kept = [x for x in lemmas if all(i.can_say(x) for i in instances)]
-    while True:
-        lost = [x for x in kept if any(i.counterexample(kept, x) is not None for i in instances)]
-        if not lost:
-            return kept
-        kept = [x for x in kept if x not in lost]

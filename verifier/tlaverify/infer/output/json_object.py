@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from typing import Any, Final
+from typing import Any
 
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.json_object import counterexample_object
 from tlaverify.explain.render.trace_text import trace_object
 from tlaverify.infer.ask import Answer
-from tlaverify.infer.certify.proof import Conjunct
+from tlaverify.infer.certify.plan import Conjunct
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.open_step import OpenStep
 from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
@@ -18,10 +18,8 @@ from tlaverify.infer.problem.problem import Problem
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.schedule.result import Result
-from tlaverify.semantics.printing import show
+from tlaverify.semantics.printing import ONE_LINE, show
 from tlaverify.systems.opened import opened
-
-_ONE_LINE: Final = 1_000_000
 
 
 def answer_object(answer: Answer) -> dict[str, Any]:
@@ -70,7 +68,7 @@ def outcome_object(problem: Problem, outcome: Inference) -> dict[str, Any]:
 
 
 def _flat(formula: Term) -> str:
-    return show(formula, _ONE_LINE)
+    return show(formula, ONE_LINE)
 
 
 def _result(outcome: Inference) -> str:

@@ -9,7 +9,7 @@ from typing import Final
 
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.trace_text import way_lines
-from tlaverify.infer.certify.proof import Conjunct
+from tlaverify.infer.certify.plan import Conjunct
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
 from tlaverify.infer.output.missing import missing_assumptions
@@ -159,6 +159,8 @@ def _found(problem: Problem, found: Synthesised, command: str, width: int, quiet
         upto = f" (up to {sizes})" if sizes else ""
         lemmas = " with these lemmas" if found.lemmas else ""
         said = f"{names[None]} is inductive{lemmas} in all instances that were looked at{upto}"
+        if not found.inductive:
+            said = f"the SAT solver could not decide whether {names[None]} is inductive{lemmas}"
         yield from textwrap.wrap(f"{said}; what keeps it from a proof for every size:", width)
     yield f"not proved: {len(left)} of {steps} obligations"
     for result in left:

@@ -11,8 +11,9 @@ from tlaverify.evaluate.evaluate import Interpretation, truth
 from tlaverify.evaluate.reach import Reach
 from tlaverify.evaluate.values import ORDER, Value
 from tlaverify.explain.traces.trace import Trace, search_instance
+from tlaverify.infer.grammar.families import any_two_meet
 from tlaverify.infer.premises.missing_assumptions import likely_assumptions
-from tlaverify.infer.premises.model_assumptions import any_two_meet, instantiated
+from tlaverify.infer.premises.model_assumptions import instantiated
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.samples.bounds import StateBounds
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
@@ -126,7 +127,7 @@ def _meeting(system: TransitionSystem, trace: Trace) -> Iterator[Term]:
         sets = [m for m in members if isinstance(m, frozenset)]
         if not sets or len(sets) < len(members) or all(a & b for a in sets for b in sets):
             continue
-        yield any_two_meet(system, constant)
+        yield any_two_meet(system, ref(constant))
 
 
 def _holds(goal: Term, system: TransitionSystem) -> bool:

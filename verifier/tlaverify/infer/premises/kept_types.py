@@ -2,8 +2,6 @@
 
 Types that are read off the states of small instances may be too narrow.  One such type makes the proof of the
 whole type invariant fail, although the property may not need it.
-
-Source: C. Flanagan and K. R. M. Leino, "Houdini, an annotation assistant for ESC/Java", FME 2001.
 """
 
 from __future__ import annotations
@@ -19,6 +17,7 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.schedule.portfolio import probing
 from tlaverify.session.prove import Prover
+from tlaverify.systems.houdini import houdini
 from tlaverify.systems.opened import opened
 from tlaverify.systems.questions import induction
 
@@ -29,9 +28,19 @@ _BUDGET: Final = 0.3
 def kept_types(problem: Problem, prover: Prover) -> Typing:
     """The type invariant with Int in place of Nat where that is needed, and without the types that some step
     still violates.  Of a type ``[S -> T]``, it keeps that the variable is a function with the domain S."""
-    typing = problem.typing
-    while typing.types and (lost := _lost(problem, typing, prover)):
-        typing = typing.weaker(lost, problem.system.definitions)
+    given = problem.typing
+    wider = given.wider(problem.system.definitions, below=True).types
+
+    def strongest(kept: list[tuple[Symbol, Term]]) -> Typing:
+        return given.with_types(
+            {v: t for v in given.types for t in (wider[v], given.types[v]) if (v, t) in kept}
+        )
+
+    def failing(kept: list[tuple[Symbol, Term]]) -> list[tuple[Symbol, Term]]:
+        tried = strongest(kept)
+        return [(v, tried.types[v]) for v in _lost(problem, tried, prover)]
+
+    typing = strongest(houdini([*given.types.items(), *wider.items()], failing))
     dropped = {v: t for v, t in problem.typing.types.items() if v not in typing.types}
     facts = list(_domains(problem, dropped))
     formula = builtin("/\\", typing.formula, *facts)
@@ -45,18 +54,15 @@ def kept_types(problem: Problem, prover: Prover) -> Typing:
 def with_inductive(problem: Problem, facts: Sequence[Term], prover: Prover) -> Typing | None:
     """The type invariant with the inductive ones among the facts; None if it is still not inductive."""
     typing = problem.typing
-    while facts:
-        stronger = typing.with_frozen(tuple(facts))
-        steps = _unproved(induction(problem.system, stronger.formula), prover)
-        if not steps:
-            return stronger
-        if _unproved([_about(step, typing.formula, "types") for step in steps], prover):
-            break
-        kept = [f for f in facts if not _unproved([_about(step, f, "fact") for step in steps], prover)]
-        if kept == facts:
-            break
-        facts = kept
-    return None
+
+    def failing(kept: list[Term]) -> list[Term]:
+        steps = _unproved(induction(problem.system, typing.with_frozen(tuple(kept)).formula), prover)
+        if not steps or _unproved([_about(step, typing.formula, "types") for step in steps], prover):
+            return kept if steps else []
+        return [f for f in kept if _unproved([_about(step, f, "fact") for step in steps], prover)] or kept
+
+    inductive = houdini(facts, failing)
+    return typing.with_frozen(tuple(inductive)) if inductive else None
 
 
 def _domains(problem: Problem, types: Mapping[Symbol, Term]) -> Iterator[Term]:

@@ -12,6 +12,7 @@ from itertools import combinations, islice, product
 from tlaverify.evaluate.evaluate import Interpretation, truth
 from tlaverify.evaluate.values import Boolean, FiniteFunction, Model, Value, domain, pairs
 from tlaverify.explain.traces.trace import Trace
+from tlaverify.infer.grammar.families import any_two_meet
 from tlaverify.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.infer.problem.fresh_names import unused_name
 from tlaverify.kernel.mentions import reached, symbols_in
@@ -179,14 +180,7 @@ def _family(
             yield builtin("\\subseteq", ref(constant), builtin("SUBSET", ref(other)))
             break
     if all(a & b for a in members for b in members):
-        yield any_two_meet(system, constant)
-
-
-def any_two_meet(system: TransitionSystem, family: Symbol) -> Term:
-    r"""``\A Q, R \in Quorum : Q \cap R # {}``."""
-    one, two = (Symbol(unused_name(n, system.module.scope.names), Kind.BOUND) for n in ("Q", "R"))
-    common = builtin("~", builtin("=", builtin("\\cap", ref(one), ref(two)), builtin("{}")))
-    return Bind(Binder.FORALL, (Bound(one, ref(family)), Bound(two, ref(family))), common)
+        yield any_two_meet(system, ref(constant))
 
 
 def _relations(system: Modelled, examples: dict[Symbol, Value]) -> Iterator[Term]:

@@ -16,6 +16,7 @@ from typing import Final, TypeAlias
 
 from tlaverify.evaluate.values import ORDER, Boolean, FiniteFunction, Model, Value, pairs
 from tlaverify.infer.problem.types import Typing, typing_of
+from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import (
     Bind,
@@ -178,10 +179,9 @@ class _Sets:
 
 def _subtracts(system: TransitionSystem) -> bool:
     """Whether a step subtracts a value in the state from a number, as in ``x' = x - y``."""
-    own = (d.body for d in system.own.values())
     return any(
         is_builtin(t, "-") and level_of(t.args[1], system.definitions) is Level.STATE
-        for body in (system.next, *own) for t in subterms(body)
+        for body in reached([system.next], system.own) for t in subterms(body)
     )
 
 

@@ -29,47 +29,6 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.systems.opened import opened
 
-HELPERS: Final[Mapping[str, str]] = {
-    "AtMostOneElement": """\
-THEOREM AtMostOneElement == \\A S : (\\A x, y \\in S : x = y) => Cardinality(S) <= 1
-<1>1. ASSUME NEW S, \\A x, y \\in S : x = y, S # {} PROVE \\E x : S = {x}
-  BY <1>1
-<1> QED
-  BY <1>1, FS_EmptySet, FS_Singleton
-""",
-    "PartIsFinite": """\
-THEOREM PartIsFinite ==
-  \\A S, T : IsFiniteSet(T) /\\ S \\subseteq T
-             => IsFiniteSet(S) /\\ Cardinality(S) \\in Nat /\\ Cardinality(S) <= Cardinality(T)
-BY FS_Subset, FS_CardinalityType
-""",
-    "OneElementMore": """\
-THEOREM OneElementMore ==
-  \\A S, T, x : IsFiniteSet(S) /\\ x \\notin S /\\ x \\in T /\\ S \\subseteq T /\\ T \\subseteq S \\cup {x}
-                => Cardinality(T) = Cardinality(S) + 1
-<1>1. ASSUME NEW S, NEW T, NEW x, x \\in T, S \\subseteq T, T \\subseteq S \\cup {x} PROVE T = S \\cup {x}
-  BY <1>1
-<1> QED
-  BY <1>1, FS_AddElement
-""",
-    "TwoElements": """\
-THEOREM TwoElements ==
-  \\A S : IsFiniteSet(S) /\\ Cardinality(S) = 2 => \\E x, y \\in S : x # y /\\ S = {x, y}
-<1>1. ASSUME NEW S, IsFiniteSet(S), Cardinality(S) = 2 PROVE \\E x, y \\in S : x # y /\\ S = {x, y}
-  <2>1. PICK x \\in S : TRUE
-    BY <1>1, FS_EmptySet
-  <2>2. IsFiniteSet(S \\ {x}) /\\ Cardinality(S \\ {x}) = 1
-    BY <1>1, <2>1, FS_RemoveElement
-  <2>3. PICK y : S \\ {x} = {y}
-    BY <2>2, FS_Singleton
-  <2> QED
-    BY <2>1, <2>3
-<1> QED
-  BY <1>1
-""",
-}
-"""The theorems about cardinalities that proofs may cite.  Their own proofs use FiniteSetTheorems."""
-
 _COUNT: Final = "Cardinality"
 
 

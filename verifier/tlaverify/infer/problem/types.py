@@ -70,17 +70,11 @@ class Typing:
         below  whether to put Int in place of Nat, too.
         sets   whether to do the same for the elements of sets.
         """
-        types = {v: _wider(t, definitions, below, sets) for v, t in self.types.items()}
+        return self.with_types({v: _wider(t, definitions, below, sets) for v, t in self.types.items()})
+
+    def with_types(self, types: Mapping[Symbol, Term]) -> Typing:
+        """The type invariant with other types, and with the same facts about frozen variables."""
         return self if types == self.types else _of(types).with_frozen(self.frozen)
-
-    def weaker(self, lost: Container[Symbol], definitions: Mapping[Symbol, Definition]) -> Typing:
-        """The type invariant with Int in place of Nat and intervals for the variables in ``lost``.
-
-        Those of them for which this changes nothing have no type any more.
-        """
-        types = {v: _wider(t, definitions, True) if v in lost else t for v, t in self.types.items()}
-        kept = {v: t for v, t in types.items() if v not in lost or t != self.types[v]}
-        return _of(kept).with_frozen(self.frozen)
 
 
 def _of(types: Mapping[Symbol, Term]) -> Typing:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Final
@@ -11,19 +11,18 @@ from tlaverify.evaluate.reach import Reach
 from tlaverify.evaluate.values import Boolean, Value
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.explain.traces.trace import Trace, TraceSearch, search_instance
-from tlaverify.infer.grammar.families import has_replicated_logs
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.samples.bounds import StateBounds, numbers_in
 from tlaverify.infer.samples.sample import Sample
-from tlaverify.infer.samples.sampling import spread, walks
-from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Kind, Num, Symbol, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Kind, Num, Symbol, Term, builtin, conjunction, is_builtin, is_builtin_of
 from tlaverify.states.constants import small_instances
 from tlaverify.states.constants.modelled import Modelled
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotListed
+from tlaverify.states.walks import spread, walks
 from tlaverify.systems.numerals import numerals_in
 from tlaverify.systems.opened import opened
 
@@ -31,16 +30,11 @@ _MAX_ELEMENTS: Final = 3
 _MAX_NUMBERS: Final = 5
 _MAX_WRITTEN: Final = 1_000
 """The largest number that is taken from a counterexample."""
-_SOME: Final = 2500
-"""The number of states that are listed of an instance that only tests whether lemmas are true."""
-_FEW: Final = 300
-_DEEP: Final = ((3, 5), (2, 5), (4, 4))
-"""The numbers of elements and of natural numbers in the instances for long behaviours."""
-_WALKED: Final = 1200
+_SMALLER_STATES: Final = 300
+_LARGER_STATES: Final = 2500
+_TEST_STATES: Final = 1200
+"""The numbers of states sampled in instances that only test lemmas."""
 _ANY_LENGTH: Final = 1_000_000
-_FOR_LOGS: Final = 3
-"""How many times as many states are listed of systems that replicate sequences, because short sequences show
-too little."""
 
 
 class Violated(Exception):
@@ -58,7 +52,7 @@ class Size:
     sets     for each constant: the number of elements of a set, or the value of a number.  For a Boolean or a
              string, it says which of the possible values to take.
     numbers  the number of natural numbers in states.
-    longest  the largest length of sequences; 0 unless the system replicates them.
+    longest  the largest length of sequences; 0 if ``numbers`` bounds it.
     other    whether to take the second choice for families of sets (``small_instances``).
     """
 
@@ -75,19 +69,20 @@ class Size:
 class Instances:
     """Makes instances of a problem and lists their states.
 
-    limit     the largest number of states listed for each instance.
+    limit     the largest number of states explored in each instance.
+    sequences whether the length of sequences is a size of its own, apart from the range of numbers.
     refused   why the states of an instance could not be listed.
     doubtful  a behaviour that violates the goal in an instance for which an ASSUME could not be decided.
     """
 
-    def __init__(self, problem: Problem, limit: int = 4000) -> None:
+    def __init__(self, problem: Problem, limit: int = 4000, sequences: bool = False) -> None:
         self.problem: Final = problem
         system = problem.system
         parts = [t for type_ in problem.typing.types.values() for t in _opened(type_, system.definitions)]
-        self._longest: Final = int(has_replicated_logs(system, problem.typing.types))
+        self._longest: Final = int(sequences)
         self._spread = bool(self._longest)
         self._width: Final = max((len(t.args) for t in parts if is_builtin_of(t, ("\\X", "<<>>"))), default=1)
-        self.limit: Final = limit * _FOR_LOGS if self._longest else limit
+        self.limit: Final = limit
         whole = builtin("/\\", system.init, system.next, *problem.typing.types.values())
         used = {s.name for s in symbols_in(whole, system.definitions) if s.kind is Kind.BUILTIN}
         texts = (system.init, system.next, problem.goal, *problem.typing.types.values())
@@ -113,12 +108,6 @@ class Instances:
         Raises Violated if the goal is false in one of them, and NotListed if no instance has states.
         """
         best = self._grown(self._small)
-        if self.logs:
-            self.largest = best
-            found = self.sample(best)
-            if found is None:
-                raise self.refused or NotListed("no small instance has a state", self.problem.system.place)
-            return [found]
         sets = tuple((s, max(n, _MAX_ELEMENTS) if s in self._sets else n) for s, n in best.sets)
         top = replace(best, sets=sets, numbers=best.numbers + 1 if self._counts else best.numbers)
         more = (top.with_set(s, _MAX_ELEMENTS + 1) for s, _ in top.sets if s in self._sets)
@@ -131,9 +120,20 @@ class Instances:
         chosen = [best, self.largest, replace(self.largest, other=True), replace(best, sets=twos)]
         # each value of a Boolean or string constant
         chosen += [best.with_set(s, n) for s in self._either for n in (1, 2)]
-        samples = [s for size in dict.fromkeys(chosen) if (s := self.sample(size)) is not None]
+        samples = self._samples(dict.fromkeys(chosen))
         if not samples and self.doubtful is not None:
             raise Violated(self.doubtful)
+        return self._required(samples)
+
+    def largest_complete(self) -> list[Sample]:
+        """Like ``first``, but only the largest instance that can be explored completely."""
+        self.largest = self._grown(self._small)
+        return self._required(self._samples([self.largest]))
+
+    def _samples(self, sizes: Iterable[Size], limit: int = 0) -> list[Sample]:
+        return [s for size in sizes if (s := self.sample(size, limit)) is not None]
+
+    def _required(self, samples: list[Sample]) -> list[Sample]:
         if not samples:
             raise self.refused or NotListed("no small instance has a state", self.problem.system.place)
         return samples
@@ -142,36 +142,28 @@ class Instances:
         """The states of the smallest instance that ``first`` looks at.  Raises as ``first`` does."""
         return self.sample(self._small)
 
-    @cached_property
-    def _small(self) -> Size:
-        return self._smallest()
+    def extent(self, samples: Container[Sample]) -> tuple[tuple[Symbol, int], ...]:
+        """The sizes of the constants in the largest of these samples."""
+        sizes = [size for size, sample in self._made.items() if sample is not None and sample in samples]
+        top = max(sizes, key=lambda s: (s == self.largest, sum(n for _, n in s.sets)), default=Size((), 0))
+        return tuple((s, n) for s, n in top.sets if s not in self._either)
 
-    @property
-    def extent(self) -> tuple[tuple[Symbol, int], ...]:
-        """The sizes of the sets, and the numbers, in the largest instance."""
-        return tuple((s, n) for s, n in self.largest.sets if s not in self._either)
-
-    def deep(self) -> list[Sample]:
-        """States on random walks in instances with two to four elements in each set, and with more numbers.
-
-        Raises as ``first`` does.
-        """
+    def deep(self, sizes: Iterable[Sequence[int]]) -> list[Sample]:
+        """Sample random walks for each pair (elements in a set, numbers). Raises as ``first`` does."""
         small, self._spread = self._small, True
         out = []
-        for elements, numbers in _DEEP:
+        for elements, numbers in sizes:
             sets = tuple((s, elements if s in self._open else n) for s, n in small.sets)
             size = replace(small, sets=sets, numbers=numbers if self._counts else small.numbers)
-            if (found := self.sample(size, _WALKED)) is not None:
+            if (found := self.sample(size, _TEST_STATES)) is not None:
                 out.append(found)
                 self.largest = size if elements == _MAX_ELEMENTS else self.largest
-        if not out:
-            raise self.refused or NotListed("no small instance has a state", self.problem.system.place)
-        return out
+        return self._required(out)
 
     def smaller(self) -> list[Sample]:
         """The states of instances with a single element in one set: "not for all" is often false there."""
         sizes = (self._small.with_set(s, 1) for s, _ in self._small.sets if s in self._sets)
-        return [s for size in sizes if size not in self._made and (s := self.sample(size, _FEW)) is not None]
+        return self._samples((size for size in sizes if size not in self._made), _SMALLER_STATES)
 
     def larger(self) -> list[Sample]:
         """Some states of larger instances: lemmas that are true in small ones by chance are false there."""
@@ -181,12 +173,7 @@ class Instances:
         for more in (1, 2):
             sets = tuple((s, n + more if s in self._sets else n) for s, n in size.sets)
             sizes.append(replace(fewer, sets=sets))
-        return [s for one in sizes if (s := self.sample(one, _SOME)) is not None]
-
-    @property
-    def logs(self) -> bool:
-        """Whether the system replicates sequences (``has_replicated_logs``)."""
-        return bool(self._longest)
+        return self._samples(sizes, _LARGER_STATES)
 
     def _has_size(self, size: Size) -> bool:
         """Whether there is an instance whose sets have exactly these sizes."""
@@ -195,20 +182,21 @@ class Instances:
         sets = {s: v for s, v in constants.items() if s in self._sets and isinstance(v, frozenset)}
         return bool(sets) and all(len(v) == dict(size.sets)[s] for s, v in sets.items())
 
-    def _smallest(self) -> Size:
+    @cached_property
+    def _small(self) -> Size:
         """The size with two elements in each set, or the nearest size that satisfies the assumptions."""
         found = small_instances(self.problem.system, 2)[0]
         constants = {s: v for s, v in found.constants.items() if not s.arity}
-        sizes = {s: len(v) for s, v in constants.items() if isinstance(v, frozenset) and not
-        _has_sets(v)}
+        sizes = {s: len(v) for s, v in constants.items() if isinstance(v, frozenset) and not _has_sets(v)}
         self._sets = set(sizes)
-        ends = self._ends()
+        bounds = conjunction([t.args[1] for t in self._parts() if is_builtin(t, "..")])
+        ends = symbols_in(bounds, self.problem.system.definitions)  # N in 1..N
         read = symbols_in(self.problem.system.next, self.problem.system.definitions)
         numbers = {s: v for s, v in constants.items() if isinstance(v, int)}
         # a number that only the initial states have is the least one, which leaves room for others
         examples = self.problem.system.examples if isinstance(self.problem.system, Modelled) else {}
         initial = (s for s in numbers if s not in read and s not in ends)
-        self._first = {s for s in initial if self._longest or examples.get(s) == 0}
+        self._first = {s for s in initial if examples.get(s) == 0}
         sizes |= {s: n if s in ends else int(s not in self._first) for s, n in numbers.items()}
         self._open = {s for s in sizes if s in self._sets or s in ends}
         self._either = [s for s, v in constants.items() if isinstance(v, Boolean | str)]
@@ -232,15 +220,6 @@ class Instances:
         yield from (system.init, system.next, self.problem.goal, *self.problem.typing.types.values())
         yield from (s for f in system.assumptions if isinstance(s := f.hypothesis.statement, Term))
 
-    def _ends(self) -> set[Symbol]:
-        """The constants in upper bounds of intervals, such as N in ``1..N``."""
-        found: set[Symbol] = set()
-        for t in self._parts():
-            if is_builtin(t, ".."):
-                used = symbols_in(t.args[1], self.problem.system.definitions)
-                found |= {s for s in used if s.kind is Kind.CONSTANT}
-        return found
-
     def _least(self) -> int:
         """The smallest number in states.
 
@@ -248,22 +227,16 @@ class Instances:
         is Int.
         """
         negated = (t.args[0] for t in self._parts() if is_builtin(t, "-."))
-        integers = [-1] if any(is_builtin(t, "Int") for t in self._types()) else []
+        types = subterms(conjunction([*self.problem.typing.types.values()]))
+        integers = [-1] if any(is_builtin(t, "Int") for t in types) else []
         written = (-n.value for n in negated if isinstance(n, Num) and n.value <= _MAX_NUMBERS)
         return min((*integers, *written), default=0)
-
-    def _types(self) -> Iterator[Term]:
-        for term in self.problem.typing.types.values():
-            yield from subterms(term)
 
     def _parts(self) -> Iterator[Term]:
         """All subterms of the specification and the types, also in definitions."""
         system = self.problem.system
-        todo: list[Term] = [system.init, system.next, *self.problem.typing.types.values()]
-        for used in [s for t in todo for s in symbols_in(t, system.definitions)]:
-            if used in system.definitions:
-                todo.append(system.definitions[used].body)
-        for whole in dict.fromkeys(todo):
+        texts = (system.init, system.next, *self.problem.typing.types.values())
+        for whole in reached(texts, system.definitions):
             yield from subterms(whole)
 
     def _grown(self, size: Size) -> Size:
@@ -303,8 +276,17 @@ class Instances:
         n = dict(size.sets)[symbol]
         return size.with_set(symbol, n + 1) if n < _MAX_ELEMENTS else None
 
-    def others(self, size: Size) -> Iterator[Size]:
-        """Sizes at which lemmas found at ``size`` may be false."""
+    def resized(self) -> list[Sample]:
+        """Sample instances with smaller sets, and with each numeric constant increased by one."""
+        size, sample = self.largest, self.sample(self.largest)
+        numbers = {s: v for s, v in sample.instance.constants.items() if isinstance(v, int)} if sample else {}
+        sizes = [replace(size, sets=tuple((s, min(n, 2)) for s, n in size.sets))]
+        sizes += [size.with_set(s, numbers[s] + 1) for s, _ in size.sets if s in numbers]
+        return Instances(self.problem)._samples(sizes, _TEST_STATES)  # ``self`` makes each sample only once
+
+    def others(self) -> Iterator[Sample]:
+        """Lazily sample the sizes at which lemmas learned in the largest instance may be false."""
+        size = self.largest
         small = replace(size, sets=tuple((s, min(n, 2)) for s, n in size.sets))
         sizes = [size.with_set(s, n) for n in (4, 1) for s, _ in size.sets if s in self._open]
         sizes += [small.with_set(s, 0) for s, _ in size.sets if s in self._sets]
@@ -314,7 +296,8 @@ class Instances:
         sizes += [size.with_set(s, n + 1) for s, n in closed]
         if self._counts:
             sizes.append(replace(small, numbers=size.numbers + 2))
-        yield from (s for s in dict.fromkeys(sizes) if s != size)
+        for other in dict.fromkeys(sizes):
+            yield from self._samples([other] * (other != size), _TEST_STATES)
 
     def sample(self, size: Size, limit: int = 0) -> Sample | None:
         """The states of the instance of this size.  None if there is no instance, or if an earlier size gave

@@ -16,6 +16,7 @@ from tlaverify.proof_search.facts import symbols_in
 from tlaverify.proof_search.problem import Subgoal
 from tlaverify.proof_search.shapes import TemporalGoal
 from tlaverify.semantics.scope import Defined
+from tlaverify.systems.houdini import houdini
 from tlaverify.systems.opened import all_conjuncts, opened
 
 _MAX_PREDICATES: Final = 12
@@ -46,14 +47,12 @@ def inductive_predicates(
     new = (p for p in predicates_in_scope(problem) if p not in covered)
     own = [p for p in new if not covered.issuperset(all_conjuncts(p, definitions))]
     left = [*goals, *own[-_MAX_PREDICATES:], *(p for p in more if p not in own)] if own or more else []
-    left = _holding(problem, (*initially, *known), {p: p for p in left}, quickly)
-    while left:
-        after = {p: builtin("'", p) for p in left}
-        kept = _holding(problem, (*left, *claim.steps, *twice(known)), after, quickly)
-        if kept == left:
-            break
-        left = kept
-    return left
+
+    def failing(kept: list[Term]) -> set[Term]:
+        after = {p: builtin("'", p) for p in kept}
+        return set(kept).difference(_holding(problem, (*kept, *claim.steps, *twice(known)), after, quickly))
+
+    return houdini(_holding(problem, (*initially, *known), {p: p for p in left}, quickly), failing)
 
 
 def _holding(

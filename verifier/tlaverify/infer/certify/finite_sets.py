@@ -1,0 +1,106 @@
+"""The theorems about finite sets that the steps of a proof cite."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable
+from typing import Final
+
+from tlaverify.infer.certify.plan import ProofPlan, StepKey
+from tlaverify.infer.problem.counting import counted_sets, counts_state
+from tlaverify.infer.problem.fresh_names import unused_name
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import Num, Term, builtin, is_builtin
+from tlaverify.proofs.draft import By, Draft, Step, Steps
+
+FIRST_FACTS: Final = ("FS_EmptySet", "FS_Interval", "PartIsFinite", "OneElementMore")
+OTHER_FACTS: Final = (
+    (),
+    ("FS_EmptySet", "FS_Singleton", "FS_CardinalityType"),
+    ("FS_AddElement", "FS_RemoveElement", "FS_Subset", "FS_CardinalityType"),
+)
+"""A step that counts a set in the state cites FIRST_FACTS. If it fails, it tries each of these groups."""
+
+
+def corollaries(taken: Container[str]) -> dict[str, tuple[str, Draft]]:
+    """Corollaries of FiniteSetTheorems with their proofs, by name. Their variables avoid ``taken``."""
+    s, t, x, y = (unused_name(name, taken) for name in "STxy")
+    single, two = rf"\A {x}, {y} \in {s} : {x} = {y}", f"Cardinality({s}) = 2"
+    pair, rest = rf"\E {x}, {y} \in {s} : {x} # {y} /\ {s} = {{{x}, {y}}}", rf"{s} \ {{{x}}}"
+    more = [rf"{x} \in {t}", rf"{s} \subseteq {t}", rf"{t} \subseteq {s} \cup {{{x}}}"]
+
+    def via(claim: str, proof: Draft, *facts: str) -> Steps:
+        return Steps((Step("1", f"ASSUME NEW {s}, {claim}", proof), Step("", "QED", By(("<1>1", *facts)))))
+
+    pick_both = Steps(
+        (
+            Step("1", rf"PICK {x} \in {s} : TRUE", By(("<1>1", "FS_EmptySet"))),
+            Step(
+                "2",
+                rf"IsFiniteSet({rest}) /\ Cardinality({rest}) = 1",
+                By(("<1>1", "<2>1", "FS_RemoveElement")),
+            ),
+            Step("3", f"PICK {y} : {rest} = {{{y}}}", By(("<2>2", "FS_Singleton"))),
+            Step("", "QED", By(("<2>1", "<2>3"))),
+        )
+    )
+    itself, given = By(("<1>1",)), " /\\ ".join(more)
+    return {
+        "AtMostOneElement": (
+            rf"\A {s} : ({single}) => Cardinality({s}) <= 1",
+            via(rf"{single}, {s} # {{}} PROVE \E {x} : {s} = {{{x}}}", itself, "FS_EmptySet", "FS_Singleton"),
+        ),
+        "PartIsFinite": (
+            f"\\A {s}, {t} : IsFiniteSet({t}) /\\ {s} \\subseteq {t}\n"
+            rf"  => IsFiniteSet({s}) /\ Cardinality({s}) \in Nat /\ Cardinality({s}) <= Cardinality({t})",
+            By(("FS_Subset", "FS_CardinalityType")),
+        ),
+        "OneElementMore": (
+            f"\\A {s}, {t}, {x} : IsFiniteSet({s}) /\\ {x} \\notin {s} /\\ {given}\n"
+            f"  => Cardinality({t}) = Cardinality({s}) + 1",
+            via(
+                rf"NEW {t}, NEW {x}, {', '.join(more)} PROVE {t} = {s} \cup {{{x}}}", itself, "FS_AddElement"
+            ),
+        ),
+        "TwoElements": (
+            rf"\A {s} : IsFiniteSet({s}) /\ {two} => {pair}",
+            via(f"IsFiniteSet({s}), {two} PROVE {pair}", pick_both),
+        ),
+    }
+
+
+def with_first_facts(plan: ProofPlan) -> ProofPlan:
+    """Choose the facts of each step that cites none yet."""
+    conjuncts, definitions = plan.invariant.conjuncts, plan.problem.system.definitions
+    counting = {c.name for c in conjuncts if counts_state(c.formula, definitions)}
+    equations = (t for s in _assumed(plan) for t in subterms(s) if is_builtin(t, "="))
+    pair = ("TwoElements",) * any(Num(2) in t.args and mentions_sizes(plan, t.args) for t in equations)
+    for c in conjuncts:
+        initiation = FIRST_FACTS * (c.name in counting)
+        consecution = FIRST_FACTS * bool(counting & {c.name, *c.needs}) + pair
+        for key, facts in (
+            (StepKey("initiation", c.name), initiation),
+            (StepKey("consecution", c.name), consecution),
+        ):
+            if facts and plan.step(key).facts is None:
+                plan = plan.with_steps([key], facts=facts)
+    return plan
+
+
+def is_about_sizes(plan: ProofPlan) -> bool:
+    """Whether the proof may need facts about finite sets. Assuming that a set is finite needs none."""
+    system = plan.problem.system
+    sizes = (a for a in _assumed(plan) if any(counted_sets(a, system.definitions)))
+    return mentions_sizes(
+        plan, [system.init, system.next, *(c.formula for c in plan.invariant.conjuncts), *sizes]
+    )
+
+
+def mentions_sizes(plan: ProofPlan, terms: Iterable[Term]) -> bool:
+    """Whether the terms mention cardinalities or finiteness."""
+    symbols = symbols_in(builtin("/\\", *terms), plan.problem.system.definitions)
+    return any(s.name in ("Cardinality", "IsFiniteSet") for s in symbols)
+
+
+def _assumed(plan: ProofPlan) -> list[Term]:
+    return [s for f in plan.problem.system.assumptions if isinstance(s := f.hypothesis.statement, Term)]

@@ -1,0 +1,93 @@
+"""Prove a property in stages, the cheapest first. If a stage fails, the next one follows."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import replace
+from functools import partial
+from typing import Final, TypeAlias
+
+from tlaverify.explain.traces.trace import find_trace
+from tlaverify.infer.apart import apart_from_reachable
+from tlaverify.infer.certify.check import ProofChecker
+from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
+from tlaverify.infer.premises.assumptions import lacking, require_instance
+from tlaverify.infer.premises.consistency import require_consistent
+from tlaverify.infer.problem.problem import Problem
+from tlaverify.infer.stages.state import InferenceRun
+from tlaverify.infer.samples.instances import Violated
+from tlaverify.infer.stages.with_lemmas import refuted_steps, take_turn
+from tlaverify.infer.stages.without_search import by_enumeration, with_own_predicates, without_lemmas
+from tlaverify.states.constants import small_instances
+from tlaverify.states.problems import NotListed
+
+_UNBOUNDED_SIZES: Final = (2, 3)
+_UNBOUNDED_STATES: Final = 20_000
+"""The sizes of sets, and the number of states, for a last exploration without bounds on numbers."""
+
+Stage: TypeAlias = Callable[[InferenceRun], Inference | None]
+"""Returns None if the next stage is needed. Raises Violated and KeyboardInterrupt."""
+
+STAGES: Final[tuple[Stage, ...]] = (
+    without_lemmas,
+    by_enumeration,
+    partial(take_turn, name="quorum-sequences", first=True),
+    with_own_predicates,
+    partial(take_turn, name="general", first=True),
+    partial(take_turn, name="short-clauses"),
+    partial(take_turn, name="quorum-sequences"),
+    partial(take_turn, name="general"),
+)
+
+
+def infer(
+    problem: Problem, checker: ProofChecker, on_stage: Callable[[str], None],
+    on_status: Callable[[str], None] = lambda _: None, budget: float = 1.0, small: Problem | None = None,
+    on_slow: Callable[[], object] = lambda: None,
+) -> Inference:
+    """Search for an invariant and prove it. After Ctrl-C, return the partial result.
+
+    on_stage   is called with a message when a stage begins.
+    on_status  is called often, with a line about the progress.
+    budget     multiplies the limits of the search. The prover has its own budget.
+    small      the same problem with more assumptions. It is solved instead if it has few states.
+    on_slow    is called when it becomes clear that there will be no quick proof.
+
+    Raises DiagnosticError if no instance can be searched, or if the assumptions are contradictory.
+    """
+    on_status("trying a proof without lemmas")
+    unmet = require_consistent(problem, checker.prover)
+    run = InferenceRun(problem, checker, on_stage, on_status, on_slow, budget, small)
+    result: Inference | None = None
+    try:
+        for stage in (*STAGES, _give_up):
+            if (result := stage(run)) is not None:
+                break
+    except Violated as violated:
+        return Falsified(violated.trace, tuple(lacking(run.problem, violated.trace)))
+    except KeyboardInterrupt:
+        return replace(run.partial(), interrupted=True)
+    assert result is not None
+    if unmet and isinstance(result, Synthesised) and not result.checked.unproved:
+        hardest = max(r.work for r in result.checked.results)  # look for a contradiction with as much effort
+        return replace(result, unmet=require_consistent(run.problem, checker.prover, hardest))
+    return result
+
+
+def _give_up(run: InferenceRun) -> Inference:
+    """Return the best result, unless a last exploration finds a violation."""
+    system = run.problem.system
+    if run.best is None and run.refused is not None:
+        if isinstance(run.refused, NotListed):
+            require_instance(system, tuple(run.problem.additions.assumed))
+        raise run.refused
+    best = run.best or Inconclusive((), None)
+    run.partial = lambda: best
+    if isinstance(best, Synthesised) and (refuted := refuted_steps(best)):
+        best = replace(best, apart=apart_from_reachable(system, refuted[0]))
+    for size in _UNBOUNDED_SIZES:
+        with suppress(NotListed):
+            if trace := find_trace(run.problem.goal, small_instances(system, size), _UNBOUNDED_STATES).trace:
+                raise Violated(trace)
+    return best if run.doubtful is None else Falsified(run.doubtful)

@@ -1,0 +1,256 @@
+"""One strategy's turn: synthesise an invariant, prove it, and learn from refuted steps."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Final
+
+from tlaverify.explain.counterexample.finite_search import Counterexample
+from tlaverify.explain.refute import Refutation
+from tlaverify.explain.traces.trace import Trace, search_instance
+from tlaverify.infer.certify.check import QUICK, Checked, ProofChecker
+from tlaverify.infer.certify.plan import ProofPlan, invariant_of
+from tlaverify.infer.certify.repairs import (
+    FailedProof,
+    check_first_pass,
+    check_with_repairs,
+    repair_invariant,
+    with_needed_types,
+)
+from tlaverify.infer.certify.unused_assumptions import drop_unused_assumptions
+from tlaverify.infer.certify.without_numbers import without_numbers
+from tlaverify.infer.clauses.lemma import Lemma
+from tlaverify.infer.cti.refusal import NotSearched
+from tlaverify.infer.grammar.families import facts_of_families, facts_of_operators
+from tlaverify.infer.learn.labels import join_labels
+from tlaverify.infer.learn.proof_graph import ProofGraph, split_by_action
+from tlaverify.infer.learn.reasons import reasons
+from tlaverify.infer.learn.strategy import STRATEGIES, InferenceStrategy
+from tlaverify.infer.learn.synthesis import Stop, Synthesis
+from tlaverify.infer.open_step import open_step
+from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
+from tlaverify.infer.premises.assumptions import false_without
+from tlaverify.infer.problem.problem import Problem
+from tlaverify.infer.stages.state import InferenceRun
+from tlaverify.infer.samples.instances import Violated
+from tlaverify.kernel.term import Term
+from tlaverify.kernel.verdict import Refuted, Unknown
+from tlaverify.states.instance import Instance
+from tlaverify.states.problems import NotListed
+
+_FIRST_PASS_EFFORT: Final = 0.95
+"""The share of the prover's budget for an invariant that has not been tested in other instances yet."""
+_MAX_OPEN_STEPS: Final = 4
+"""``verify prove`` searches for proofs only if no more obligations than this are unknown."""
+
+
+def take_turn(run: InferenceRun, name: str, first: bool = False) -> Inference | None:
+    """Start or resume a strategy on each variant of the problem. ``first`` limits it to its first rounds."""
+    strategy = STRATEGIES[name]
+    for variant in range(len(run.variants)):
+        key = name, variant
+        try:
+            if key not in run.syntheses and variant not in run.closed:
+                run.syntheses[key] = None
+                run.syntheses[key] = _start(run, strategy, run.variants[variant])
+                if run.syntheses[key] and strategy.reported and (missing := list(false_without(run.problem))):
+                    return Falsified(missing[0][1], tuple(formula for formula, _ in missing))
+            if (synthesis := run.syntheses.get(key)) is None:
+                continue
+            result = search_and_prove(run, synthesis, strategy.first_rounds if first else math.inf)
+            if result is None:
+                continue
+            run.syntheses[key] = None
+            result = complete(run, _refine(run, synthesis, result))
+        except Violated as violated:
+            if trace := _in_whole_system(run.problem, violated.trace):
+                raise Violated(trace) from None
+            run.closed.add(variant)
+            run.syntheses[key] = None
+            continue
+        except (NotListed, NotSearched) as error:
+            run.syntheses[key] = None
+            if not strategy.requires and strategy.reported:
+                run.refused = error
+                run.closed.add(variant)
+            continue
+        if not is_open(result):
+            return result
+        if isinstance(result, Synthesised) and not strategy.requires:  # the proof failed, not the search
+            run.closed.add(variant)
+        if strategy.reported and not (isinstance(run.best, Synthesised) and isinstance(result, Inconclusive)):
+            run.best, run.doubtful = result, synthesis.instances.doubtful
+    return None
+
+
+def _start(run: InferenceRun, strategy: InferenceStrategy, problem: Problem) -> Synthesis | None:
+    if problem.typing.missing is not None:
+        raise problem.typing.missing
+    if not strategy.applies(run.variants[0]):
+        return None
+    if strategy.announcement:
+        run.on_slow()
+        run.on_stage(strategy.announcement)
+    if run.widened:
+        wider = problem.typing.wider(problem.system.definitions, sets=strategy.sizes.sequences)
+        problem = replace(problem, typing=wider)
+    run.on_status("listing the states of small instances")
+    return Synthesis(problem, strategy, run.budget, run.on_stage)
+
+
+def _in_whole_system(problem: Problem, trace: Trace) -> Trace | None:
+    """Extend a trace by the unread variables. Returns None if the whole system has no such behaviour."""
+    reduced, variables = trace.instance, problem.system.variables
+    if reduced.system.variables == variables:
+        return trace
+    read = [variables.index(v) for v in reduced.system.variables]
+    path = {tuple(state[variables[i]] for i in read) for state in trace.states}
+    whole = Instance(problem.system, reduced.constants, reach=reduced.reach, in_order=True)
+    return search_instance(
+        problem.goal, whole, keep=lambda state: tuple(state[i] for i in read) in path
+    ).trace
+
+
+def _refine(
+    run: InferenceRun, synthesis: Synthesis, result: Synthesised | Inconclusive
+) -> Synthesised | Inconclusive:
+    """While the prover refutes steps, widen the types or add the refuting instance, and search again."""
+    for _ in range(synthesis.strategy.refinements):
+        if not isinstance(result, Synthesised) or not (refuted := refuted_steps(result)):
+            break
+        problem = synthesis.problem
+        wider = problem.typing.wider(problem.system.definitions, below=True)
+        if result.checked.loses_types and wider != problem.typing:
+            synthesis = Synthesis(
+                replace(problem, typing=wider), synthesis.strategy, run.budget, run.on_stage
+            )
+        elif not any(map(synthesis.add_instance, refuted)):
+            break
+        run.on_stage("a step of the proof fails with other values: the search continues")
+        result = search_and_prove(run, synthesis) or result
+    return result
+
+
+def refuted_steps(result: Synthesised) -> list[Counterexample]:
+    """The prover's counterexamples to consecution."""
+    verdicts = () if result.checked.interrupted else (r.verdict for r in result.checked.unproved)
+    refutations = (v.counterexample for v in verdicts if isinstance(v, Refuted))
+    return [r.counterexample for r in refutations if isinstance(r, Refutation) and r.reading.stepwise]
+
+
+def complete(run: InferenceRun, result: Synthesised | Inconclusive) -> Synthesised | Inconclusive:
+    """Let the search of ``verify prove`` fill in a few unknown steps."""
+    run.partial = lambda: result
+    if not isinstance(result, Synthesised) or not is_open(result) or result.checked.text in run.completed:
+        return result
+    unproved = result.checked.unproved
+    if len(unproved) > _MAX_OPEN_STEPS or not all(isinstance(r.verdict, Unknown) for r in unproved):
+        return result
+    run.completed.add(result.checked.text)
+    run.on_stage("searching for proofs of the open steps")
+    if (proofs := run.checker.complete(result.checked)) is None:
+        return result
+    checked = run.checker.check(replace(result.checked.plan, searched=proofs))
+    return (
+        replace(result, interrupted=checked.interrupted)
+        if checked.unproved
+        else replace(result, checked=checked)
+    )
+
+
+def search_and_prove(
+    run: InferenceRun, synthesis: Synthesis, rounds: float = math.inf
+) -> Synthesised | Inconclusive | None:
+    """Run the loop, and prove its invariant for the whole system. Returns None if the loop pauses."""
+    problem, strategy, state = (
+        replace(synthesis.problem, system=run.problem.system),
+        synthesis.strategy,
+        synthesis.state,
+    )
+    samples = [o.sample for o in synthesis.oracles]
+    families = facts_of_operators(samples, problem.typing.types)
+    families |= facts_of_families(samples) if strategy.quorum_facts else {}
+    by_action = strategy.quorum_facts or bool(families)  # then each action alone is hard enough
+    first_passes: dict[tuple[Lemma, ...], Checked] = {}
+
+    def proved(graph: ProofGraph) -> bool:
+        first_passes[graph.lemmas] = _first_pass(
+            ProofPlan(problem, invariant_of(problem, graph)), run.checker
+        )
+        return not first_passes[graph.lemmas].unproved
+
+    def report() -> None:
+        if synthesis.spent > strategy.quick_share:
+            run.on_slow()
+        left = max(0, 1 - synthesis.spent)
+        run.on_status(f"looking for lemmas: {len(state.lemmas)} so far, {left:.0%} of the budget left")
+
+    def inconclusive(lemmas: Sequence[Lemma], spent: float = 0.0) -> Inconclusive:
+        step = open_step(synthesis.last, lemmas, problem.goal) if synthesis.last else None
+        return Inconclusive(invariant_of(problem, ProofGraph(tuple(lemmas), {})).lemmas, step, spent=spent)
+
+    run.partial = lambda: inconclusive(state.lemmas)
+    graph = synthesis.run(rounds, (lambda _: False) if by_action else proved, report)
+    if graph is Stop.PAUSED or (isinstance(graph, Stop) and not strategy.reported):
+        return None
+    if isinstance(graph, Stop):
+        return inconclusive(state.lemmas, synthesis.budget * (graph is Stop.BUDGET_SPENT))
+    graph = split_by_action(synthesis.oracles, graph) if by_action else graph
+    plan = ProofPlan(problem, invariant_of(problem, graph), families=families)
+    return _prove(run, synthesis, graph, plan, first_passes.get(graph.lemmas))
+
+
+def _first_pass(plan: ProofPlan, checker: ProofChecker) -> Checked:
+    """Run the first pass; again with only the needed types, if the others fail."""
+    plan, checker = (
+        replace(plan, optional=frozenset(plan.problem.from_model)),
+        replace(checker, effort=_FIRST_PASS_EFFORT),
+    )
+    checked = check_first_pass(plan, checker)
+    if checked.loses_types and (needed := with_needed_types(plan)) != plan.invariant:
+        again = check_first_pass(replace(plan, invariant=needed), checker)
+        return checked if again.loses_types else again
+    return checked
+
+
+def _prove(
+    run: InferenceRun, synthesis: Synthesis, graph: ProofGraph, plan: ProofPlan, first: Checked | None
+) -> Synthesised:
+    def holds(predicate: Term) -> bool:
+        return all(o.sample.always(predicate) for o in synthesis.oracles)
+
+    checker, invariant = run.checker, first.plan.invariant if first else plan.invariant
+    run.partial = lambda: Inconclusive(invariant.lemmas, None)
+    if graph.by_action:
+        lemmas = tuple(replace(c, formula=without_numbers(c.formula, holds)) for c in invariant.lemmas)
+        invariant = replace(invariant, lemmas=lemmas)
+    plan, why = (
+        replace(plan, invariant=invariant),
+        tuple(reasons(synthesis.oracles, graph, plan.problem.goal)),
+    )
+    if first is None or first.unproved:
+        run.on_slow()
+    run.on_stage("proving it for constants of every size")
+    if first is not None and not first.unproved:
+        checked = checker.check(first.plan)
+    else:  # the steps that the first pass proved stay as they are
+        resumed = first.plan.with_steps(first.steps(first.unproved), optional=True) if first else plan
+        checked = check_with_repairs(resumed, checker)
+    checked = drop_unused_assumptions(repair_invariant(FailedProof(plan, checked, checker, holds)), checker)
+    shorter, fewer = join_labels(graph, why)
+    if not (checked.unproved or checked.interrupted) and len(shorter.lemmas) < len(graph.lemmas):
+        joined = replace(
+            invariant_of(plan.problem, shorter), types=replace(checked.plan.invariant.types, needs=())
+        )
+        again = check_with_repairs(
+            ProofPlan(plan.problem, joined, left_out=checked.plan.left_out), replace(checker, effort=QUICK)
+        )
+        if not again.unproved and not again.interrupted:
+            graph, why, checked = shorter, fewer, again
+    result = Synthesised(checked, dict(zip(graph.lemmas, checked.plan.invariant.lemmas, strict=True)), why)
+    if not checked.unproved:
+        return result
+    largest = synthesis.instances.extent([o.sample for o in synthesis.oracles])
+    return replace(result, inductive=synthesis.is_inductive(graph), largest=largest)
