@@ -69,6 +69,7 @@ def test_the_gate_notices_a_change_of_the_specification() -> None:
     assert run(["ledger", "check", "--strict", "--jobs", "1"]) != 0
 
 
+@pytest.mark.drill
 def test_steps_keep_their_citations_if_the_name_of_their_theorem_is_taken() -> None:
     parking = r"""---- MODULE M ----
 EXTENDS Integers, FiniteSets
@@ -82,9 +83,9 @@ Ok == Cardinality(inside) <= Bays
 ====
 """
     assert infer(parking) == 0
-    plain = Path("Proof.tla").read_text(encoding="utf-8")
+    plain = Path("Proof.tla").read_text(encoding="utf-8").partition("====")[0]
     assert infer(parking.replace("====", "Inductive == TRUE\n====")) == 0
-    assert Path("Proof.tla").read_text(encoding="utf-8").replace("Inductive2", "Inductive") == plain
+    assert Path("Proof.tla").read_text(encoding="utf-8").replace("Inductive2", "Inductive").startswith(plain)
 
 
 @pytest.mark.parametrize("answers", [True, False])

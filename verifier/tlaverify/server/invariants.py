@@ -12,9 +12,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Final
 
-from tlaverify.infer.certify.inside import proof_inside
 from tlaverify.kernel.term import Apply, Kind, Term, is_builtin
 from tlaverify.obligations.generate import ProofContext
+from tlaverify.proofs.write import with_proof_module
 from tlaverify.semantics.program import TheoremUnit
 from tlaverify.server.behaviour import behaviour_text
 from tlaverify.server.proposals import NothingFound, Proposal
@@ -119,7 +119,7 @@ def found_invariant(state: ModuleState, question: InvariantRequest, around: Surr
                 raise NothingFound(_why(answer))
             raise NothingFound(_why(answer), behaviour_text(trace), answer["page"])
         main = state.snapshot.program.main
-        text = proof_inside(main, question.theorem, answer["proof"]["text"], question.claimed)
+        text = with_proof_module(main, question.theorem, answer["proof"]["text"], question.claimed)
         told("checking the proof where it will stand")
         _demand_proved(state, text, around, prover)
         return text

@@ -15,8 +15,8 @@ from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesi
 from tlaverify.infer.premises.assumptions import lacking, require_instance
 from tlaverify.infer.premises.consistency import require_consistent
 from tlaverify.infer.problem.problem import Problem
-from tlaverify.infer.stages.state import InferenceRun
 from tlaverify.infer.samples.instances import Violated
+from tlaverify.infer.stages.state import InferenceRun
 from tlaverify.infer.stages.with_lemmas import refuted_steps, take_turn
 from tlaverify.infer.stages.without_search import by_enumeration, with_own_predicates, without_lemmas
 from tlaverify.states.constants import small_instances

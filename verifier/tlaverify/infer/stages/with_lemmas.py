@@ -33,8 +33,8 @@ from tlaverify.infer.open_step import open_step
 from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
 from tlaverify.infer.premises.assumptions import false_without
 from tlaverify.infer.problem.problem import Problem
-from tlaverify.infer.stages.state import InferenceRun
 from tlaverify.infer.samples.instances import Violated
+from tlaverify.infer.stages.state import InferenceRun
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.states.instance import Instance
