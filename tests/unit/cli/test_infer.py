@@ -15,14 +15,16 @@ import jsonschema
 import pytest
 
 from tlaverify.cli.start import run
-from tlaverify.infer.ask import Asker, Question
+from tlaverify.infer.answer import Conclusion
 from tlaverify.infer.certify.check import ProofChecker
 from tlaverify.infer.outcome import Inconclusive, Inference, Synthesised
-from tlaverify.infer.output.answer_text import answer_lines
+from tlaverify.infer.output.answer_text import attempt_lines
 from tlaverify.infer.output.text import outcome_lines
 from tlaverify.infer.problem.additions import open_module
 from tlaverify.infer.question import read_problem
+from tlaverify.infer.run import Listener, answer_question
 from tlaverify.infer.stages import infer
+from tlaverify.infer.subject import Question
 from tlaverify.schedule.options import Options
 from tlaverify.session.prove import Prover
 from tlaverify.session.workspace import Workspace
@@ -249,15 +251,20 @@ def test_ctrl_c_keeps_what_was_found(folder: Path, moment: str, expected: str) -
     assert ("FreeNeedsIdle ==" in said) == (moment != "more predicates")
 
 
-def test_ctrl_c_during_the_proof_says_in_which_states_the_property_holds(folder: Path) -> None:
-    def interrupt(_: object) -> None:
-        raise KeyboardInterrupt
+def test_ctrl_c_during_the_proof_leaves_the_property_open(folder: Path) -> None:
+    def interrupt(message: str) -> None:
+        if message.startswith("obligations checked"):
+            raise KeyboardInterrupt
 
     with Prover(Options(jobs=1)) as prover:
-        checker = ProofChecker(folder / "LockInductive.tla", (folder,), Workspace(), prover, interrupt)
-        answer = Asker(Question(folder / "Lock.tla", "Safe"), checker, print, print, 1.0).answer("Safe")
-    *_, cut, holds = answer_lines(answer, "verify infer Lock.tla", 96)
-    assert cut.endswith("were not checked to the end") and holds.startswith("Safe is true in ")
+        report = answer_question(
+            Question(folder / "Lock.tla", ("Safe",)), prover, None, Listener(status=interrupt)
+        )
+    (answer,) = report.answers
+    assert (report.conclusion, answer.holds) == (Conclusion.INTERRUPTED, False)
+    assert list(attempt_lines(answer, "verify infer Lock.tla", 96))[-1].endswith(
+        "were not checked to the end"
+    )
 
 
 def test_a_search_ends_when_its_budget_is_spent(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:

@@ -1,34 +1,21 @@
-"""``verify infer MODULE --property P``: find an inductive invariant and prove it for all constants."""
+"""``verify infer MODULE``: check all of a TLC configuration, and prove the invariants for every size."""
 
 from __future__ import annotations
 
-import shlex
 import signal
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager, suppress
+import threading
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
-from itertools import count
 from pathlib import Path
 from types import FrameType
-from typing import TYPE_CHECKING, Annotated, Any, Final
+from typing import TYPE_CHECKING, Annotated
 
-from tlaverify.cli.exits import Exit
 from tlaverify.cli.flags import ProofFlags
-from tlaverify.cli.traces import check_module_file, write_trace
-from tlaverify.session.module_files import write_own
+from tlaverify.cli.traces import check_module_file
 
 if TYPE_CHECKING:
     import typer
-
-    from tlaverify.cli.config import Settings
-    from tlaverify.cli.console import Console
-    from tlaverify.infer.ask import Answer
-    from tlaverify.infer.certify.check import Checked
-    from tlaverify.infer.outcome import Inference
-    from tlaverify.kernel.diagnostic import Diagnostic
-    from tlaverify.proofs.draft import Draft
-
-_WIDTH: Final = 96
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,12 +23,12 @@ class InferFlags(ProofFlags):
     """The flags of ``verify infer``."""
 
     property: Annotated[
-        str | None,
+        list[str] | None,
         typer.Option(
             "--property",
             "-p",
             metavar="NAME",
-            help="A state predicate, or a theorem Spec => []P (default: each INVARIANT "
+            help="A property, or a theorem Spec => P; may be given several times (default: each check "
             "of the configuration, or else the first theorem without a proof).",
         ),
     ] = None
@@ -90,60 +77,42 @@ class InferFlags(ProofFlags):
         Path | None,
         typer.Option("--tla", metavar="FILE", help="Write this behaviour as a module and .cfg for TLC."),
     ] = None
+    verbose: Annotated[
+        bool, typer.Option("--verbose", "-v", help="Print all lemmas of each proof, also those shown before.")
+    ] = False
+    max_states: Annotated[
+        int,
+        typer.Option("--max-states", metavar="N", help="Explore this many states, then only random walks."),
+    ] = 1_000_000
 
 
 def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
-    """Find an inductive invariant that implies a safety property, and prove it."""
+    """Check all that a TLC configuration says, and prove its invariants for constants of every size."""
     from tlaverify.cli.config import UsageProblem, read_settings
     from tlaverify.cli.console import make_console
+    from tlaverify.cli.infer_model import answer_model, print_document
     from tlaverify.cli.reports import ENDINGS, PICTURE, formats_of
-    from tlaverify.infer.output.json_object import answer_object
-    from tlaverify.kernel.diagnostic import DiagnosticError
-    from tlaverify.session.grounds import CONTRADICTORY
 
     if len(selectors) != 1 or not selectors[0].endswith(".tla"):
         raise UsageProblem("one module's file is wanted", "verify infer specs/Lock.tla --property Mutex")
+    if flags.max_states < 1:
+        raise UsageProblem("--max-states must be at least 1")
     check_module_file(flags.write, "--write")
     check_module_file(flags.tla, "--tla")
     formats_of(flags.reports or (), ENDINGS | PICTURE)
     settings = read_settings(flags.settings())
-    if settings.output_format not in ("text", "json"):
-        raise UsageProblem(f"verify infer has no format {settings.output_format}", "text or json")
-    machine = settings.output_format == "json"
-    console = make_console(machine, settings.quiet, settings.color)
-    found: list[tuple[Exit, dict[str, Any]]] = []
-    odd: list[Diagnostic] = []
-    try:
-        with _stopped_by_limits():
-            for answer, count in _answers(Path(selectors[0]), flags, settings, console):
-                if found:
-                    console.text("")
-                code, written = _tell(selectors[0], flags, settings, console, answer, count)
-                news = [d for d in _odd(answer) if d not in odd]
-                console.diagnostics(news)
-                odd += news
-                found.append((code, {**answer_object(answer), "written": written} if machine else {}))
-                if code == Exit.INTERRUPTED:
-                    break
-    except DiagnosticError as error:
-        console.diagnostics(error.diagnostics)
-        absurd = any(d.code == CONTRADICTORY for d in error.diagnostics)
-        code = Exit.FAILED if absurd else Exit.UNREADABLE
-        if machine:
-            _document(console, code, error.diagnostics, {})
-        return code
-    code = max((c for c, _ in found), default=Exit.PROVED)
-    if machine:
-        objects = [o for _, o in found]
-        whole = objects[0] if len(objects) == 1 else {"answers": objects}
-        _document(console, code, odd, whole)
-    return code
+    console = make_console(settings.output_format != "text", settings.quiet, settings.color)
+    with stopped_by_limits():
+        result = answer_model(Path(selectors[0]), flags, settings, console)
+    print_document([result], False, settings, console)
+    return result.code
 
 
 @contextmanager
-def _stopped_by_limits() -> Iterator[None]:
+def stopped_by_limits() -> Iterator[None]:
     """Treat signals that limit the run time like Ctrl-C, so that the results found so far are printed."""
-    signals = (signal.SIGTERM, signal.SIGXCPU)
+    main = threading.current_thread() is threading.main_thread()
+    signals = [getattr(signal, name) for name in ("SIGTERM", "SIGXCPU") if main and hasattr(signal, name)]
 
     def stop(number: int, _frame: FrameType | None) -> None:
         signal.signal(number, signal.SIG_IGN)  # the kernel repeats SIGXCPU every second
@@ -155,154 +124,3 @@ def _stopped_by_limits() -> Iterator[None]:
     finally:
         for s, handler in zip(signals, before, strict=True):
             signal.signal(s, handler)
-
-
-def _answers(
-    file: Path, flags: InferFlags, settings: Settings, console: Console
-) -> Iterator[tuple[Answer, int]]:
-    """Yield each answer with the total number of answers.
-
-    Raises DiagnosticError if an input cannot be read, and UsageProblem if a single file is requested for
-    several answers.
-    """
-    from tlaverify.cli.config import UsageProblem
-    from tlaverify.cli.prove import options_of
-    from tlaverify.infer.ask import Asker, Question
-    from tlaverify.infer.certify.check import ProofChecker
-    from tlaverify.session.prove import Prover
-    from tlaverify.session.workspace import Workspace
-
-    question = Question(
-        file, flags.property or "", flags.spec or "", flags.types or "", tuple(flags.assume or ()),
-        tuple(flags.hint or ()), flags.config,
-    )
-    target = flags.write or file.with_name(f"{file.stem}Inductive.tla")
-    with Prover(options_of(settings)) as prover:
-        numbers = count(1)
-
-        def complete(checked: Checked) -> Mapping[str, Draft] | None:
-            from tlaverify.proof_search.complete import completed
-
-            return completed(checked, prover)
-
-        checker = ProofChecker(
-            target, (file.parent, *settings.folders.roots), Workspace(), prover,
-            lambda _: console.status(f"obligations checked: {next(numbers)}"), complete,
-        )
-        asker = Asker(question, checker, console.progress, console.status, settings.budget)
-        several = len(asker.properties)
-        if several > 1 and (flags.write or flags.reports or flags.itf or flags.tla):
-            names = ", ".join(asker.properties)
-            message = "a file holds the proof or behaviour of one property"
-            raise UsageProblem(message, f"name it with --property: {names}")
-        try:
-            for name in asker.properties:
-                answer = asker.answer(name)
-                console.status()
-                yield answer, several
-        finally:
-            console.status()
-
-
-def _tell(
-    file: str, flags: InferFlags, settings: Settings, console: Console, answer: Answer, several: int
-) -> tuple[Exit, str | None]:
-    """Print the answer and write the requested files; returns the exit code and the path of the written
-    module."""
-    from tlaverify.cli.reports import ENDINGS, PICTURE, formats_of
-    from tlaverify.infer.outcome import Falsified, Synthesised
-    from tlaverify.infer.output.answer_text import answer_lines
-
-    console.status()
-    named = ["--property", answer.goal.name] if several > 1 else []
-    command = shlex.join(["verify", "infer", file, *named, *_repeated(flags)])
-    width = min(console.width or _WIDTH, _WIDTH)
-    console.lines(answer_lines(answer, command, width, settings.quiet))
-    code = Exit.INTERRUPTED if answer.interrupted else _exit(answer.outcome)
-    written = _write(flags, answer, console)
-    every = formats_of(flags.reports or (), ENDINGS | PICTURE)
-    if not every:
-        return code, written
-    from tlaverify.cli.infer_report import write_behaviour_reports, write_infer_reports
-
-    wanted = [(name, report) for name, report in every if name not in PICTURE.values()]
-    if isinstance(answer.outcome, Falsified):
-        write_behaviour_reports(every, answer.outcome.trace, answer.seconds, settings, code, console, command)
-    elif wanted and answer.problem is not None and isinstance(answer.outcome, Synthesised):
-        write_infer_reports(
-            wanted, answer.problem, answer.outcome, answer.seconds, settings, code, console, _odd(answer)
-        )
-    else:
-        console.text("there is no proof to report" if wanted else "there is no behaviour to draw")
-    return code, written
-
-
-def _odd(answer: Answer) -> list[Diagnostic]:
-    """Warnings that a proof may say less than it seems to."""
-    from tlaverify.explain.vacuity.dead_actions import idle_actions
-    from tlaverify.infer.outcome import Synthesised
-    from tlaverify.semantics.readings import guesses
-    from tlaverify.session.grounds import nothing_satisfies
-
-    if answer.problem is None or not isinstance(answer.outcome, Synthesised):
-        return []
-    unmet = answer.outcome.unmet
-    out = [nothing_satisfies(None, unmet)] if unmet else []
-    system = answer.problem.system
-    out += guesses(system.module, {symbol.scope for symbol in system.own})
-    with suppress(KeyboardInterrupt):  # the answer itself is complete
-        out += idle_actions(system)
-    return out
-
-
-def _repeated(flags: InferFlags) -> Iterator[str]:
-    """The given flags that determine the question, for a command line that repeats it."""
-    for name in ("property", "spec", "types", "config"):
-        if (value := getattr(flags, name)) is not None:
-            yield from (f"--{name}", str(value))
-    for name in ("assume", "hint"):
-        for value in getattr(flags, name) or ():
-            yield from (f"--{name}", value)
-
-
-def _exit(outcome: Inference | None) -> Exit:
-    from tlaverify.infer.outcome import Falsified, Inconclusive, Synthesised
-
-    if isinstance(outcome, Falsified) and outcome.trace.given:
-        return Exit.INCOMPLETE
-    if isinstance(outcome, Synthesised):
-        if outcome.checked.interrupted or outcome.interrupted:
-            return Exit.INTERRUPTED
-        return Exit.FAILED if outcome.checked.unproved else Exit.PROVED
-    return Exit.INTERRUPTED if isinstance(outcome, Inconclusive) and outcome.interrupted else Exit.FAILED
-
-
-def _write(flags: InferFlags, answer: Answer, console: Console) -> str | None:
-    """Write the requested files; the module only if it is proved.  Returns the path of the module if it
-    was written."""
-    from tlaverify.infer.outcome import Falsified, Synthesised
-
-    outcome = answer.outcome
-    if flags.itf is not None or flags.tla is not None:
-        if isinstance(outcome, Falsified):
-            extended = answer.problem.additions.module if answer.problem else ""
-            write_trace(outcome.trace, flags.itf, flags.tla, console, extended)
-        else:
-            console.text("the property is not refuted: no trace was written")
-    if flags.write is None:
-        return None
-    if not isinstance(outcome, Synthesised) or outcome.checked.unproved:
-        console.text(f"{flags.write} is not written, because the property is not proved")
-        return None
-    write_own(flags.write, outcome.checked.text)
-    console.text(f"written to {flags.write}")
-    return str(flags.write)
-
-
-def _document(
-    console: Console, code: Exit, diagnostics: Sequence[Diagnostic], outcome: Mapping[str, Any]
-) -> None:
-    from tlaverify.report.json_report import FORMAT, diagnostic_object, to_json
-
-    told = [diagnostic_object(d) for d in diagnostics]
-    console.document(to_json({"format": FORMAT, "exit": int(code), "diagnostics": told, **outcome}))

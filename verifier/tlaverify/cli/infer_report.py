@@ -11,20 +11,68 @@ from tlaverify.cli.config import Settings
 from tlaverify.cli.console import Console
 from tlaverify.cli.exits import Exit
 from tlaverify.cli.last_run import circumstances
-from tlaverify.cli.reports import write_report
+from tlaverify.cli.reports import ENDINGS, PICTURE, formats_of, write_report
 from tlaverify.explain.render.picture import picture_of
 from tlaverify.explain.traces.trace import Trace
+from tlaverify.infer.answer import InferReport
 from tlaverify.infer.clauses.sentence import sentence
 from tlaverify.infer.outcome import Synthesised
 from tlaverify.infer.output.text import goal_name
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.modelcheck.results import CheckKind
+from tlaverify.report.checks import (
+    CheckTable,
+    all_diagnostics,
+    checks_json_lines,
+    checks_junit,
+    checks_markdown,
+)
+from tlaverify.report.formats import document
 from tlaverify.report.proof_graph import LemmaDiagram, Need, Part
 from tlaverify.report.sequent import sequent_lines
 from tlaverify.report.transcribe import transcribe
 from tlaverify.semantics.printing import show
 from tlaverify.session.results import ModuleRun, Run, TheoremRun
 from tlaverify.systems.opened import opened
+
+
+def write_reports(
+    files: Sequence[Path], report: InferReport, table: CheckTable, settings: Settings, code: Exit,
+    console: Console, command: str,
+) -> None:
+    """Write reports of the first violation, or else of the proofs; ``command`` repeats the question.
+
+    Raises UsageProblem if a file cannot be written.
+    """
+    every = formats_of(files, ENDINGS | PICTURE)
+    wanted = [(name, file) for name, file in every if name not in PICTURE.values()]
+    attempts = (a.attempt for a in report.answers if a.attempt and a.check.kind is CheckKind.INVARIANT)
+    proofs = [(a.problem, a.outcome) for a in attempts if a.problem and isinstance(a.outcome, Synthesised)]
+    problems = all_diagnostics([table])
+    if (violation := report.first_violation) is not None:
+        write_behaviour_reports(every, violation.trace, report.seconds, settings, code, console, command)
+    elif wanted and proofs:
+        write_infer_reports(wanted, *proofs[0], report.seconds, settings, code, console, problems)
+        if len(proofs) > 1:
+            console.text(
+                f"the reports show the proof of {goal_name(proofs[0][0])}; --property selects another"
+            )
+    else:
+        console.text("there is no proof to report" if wanted else "there is no behaviour to draw")
+
+
+def checks_document(name: str, tables: Sequence[CheckTable], settings: Settings, code: Exit) -> str:
+    """The tables in an output format other than text and JSON."""
+    if name == "junit":
+        return checks_junit(tables)
+    if name in ("jsonl", "markdown"):
+        return "\n".join(
+            checks_markdown(tables) if name == "markdown" else checks_json_lines(tables, int(code))
+        )
+    return document(
+        name, transcribe(Run((), tuple(all_diagnostics(tables))), circumstances(0.0, settings, code))
+    )
 
 
 def write_infer_reports(

@@ -34,7 +34,7 @@ def without_theorems(modules: Sequence[SelectedModule]) -> list[str]:
 
 def _property_hint(module: SelectedModule, info: ModuleInfo) -> str:
     """The command that examines the module's properties; empty if it specifies no behaviours."""
-    from tlaverify.infer.question import state_predicates
+    from tlaverify.infer.subject import state_predicates
     from tlaverify.kernel.diagnostic import DiagnosticError
     from tlaverify.kernel.mentions import symbols_in
     from tlaverify.modelcheck.model import find_model
@@ -46,7 +46,7 @@ def _property_hint(module: SelectedModule, info: ModuleInfo) -> str:
         model = find_model(Workspace(), module.path, module.roots)
     except DiagnosticError:
         model = None
-    if model is not None and model.invariants:
+    if model is not None and any(map(model.configuration.named, ("invariants", "properties"))):
         return infer_property(path)
     try:
         read_system(info)

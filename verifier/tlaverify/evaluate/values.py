@@ -59,6 +59,10 @@ class Undecided(Unlisted):
         self.hint = hint
 
 
+class NoValue(Unlisted):
+    """An operator is applied outside its domain, as in ``f[x]`` for an x that is not in ``DOMAIN f``."""
+
+
 Truth = bool | Undefined
 
 _FIELD: Final = re.compile(r"[A-Za-z_][A-Za-z0-9_]*\Z")

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from tlaverify.infer.cti.refusal import NotSearched
@@ -13,17 +12,13 @@ from tlaverify.infer.problem.counting import without_counting
 from tlaverify.infer.problem.frozen import frozen_facts
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.problem.types import Typing, find_typing
+from tlaverify.infer.subject import named_check
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
-from tlaverify.kernel.operators import is_formula
-from tlaverify.kernel.term import Apply, Level, Term, builtin, is_builtin, ref
-from tlaverify.semantics.levels import level_of
-from tlaverify.semantics.load import library_modules
-from tlaverify.semantics.problems import did_you_mean
+from tlaverify.kernel.term import Apply, Term, builtin, ref
+from tlaverify.modelcheck.results import CheckKind
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.semantics.scope import Defined
-from tlaverify.syntax import ast
-from tlaverify.systems.opened import opened
-from tlaverify.systems.read import claims, read_claim, read_system
+from tlaverify.systems.read import read_system
 from tlaverify.systems.system import TransitionSystem
 
 
@@ -41,13 +36,12 @@ class SafetyGoal:
 
 
 def read_problem(
-    module: ModuleInfo, wanted: str = "", specification: str = "", typing: str = "",
+    module: ModuleInfo, wanted: str, specification: str = "", typing: str = "",
     additions: Additions | None = None,
 ) -> Problem:
     """The problem for the names that the user gave.
 
-    wanted         the property: a state predicate P, ``[]P``, or a theorem ``Spec => []P``.  If empty, the
-                   first such theorem without a proof.
+    wanted         the property: a state predicate P, ``[]P``, or a theorem ``Spec => []P``.
     specification  the formula that describes the system; if empty, ``read_system`` finds it.
     typing         the type invariant; if empty, ``find_typing`` or ``read_typing`` finds it.
 
@@ -93,49 +87,20 @@ def typed(
     return found.with_frozen(frozen_facts(system))
 
 
+def goal_of(module: ModuleInfo, formula: Term) -> SafetyGoal:
+    """The goal for a state predicate.  It has a name only if that means the predicate in a module that
+    extends this one, which is not so for a LOCAL definition."""
+    entry = module.exports.get(formula.op.name) if isinstance(formula, Apply) else None
+    named = isinstance(entry, Defined) and ref(entry.definition.symbol) == formula
+    return SafetyGoal(formula, formula.op.name if named and isinstance(formula, Apply) else "")
+
+
 def read_goal(module: ModuleInfo, wanted: str) -> SafetyGoal:
-    """The state predicate that the user means; for ``wanted`` see ``read_problem``.  Raises
-    DiagnosticError."""
-    entry = module.scope.lookup(wanted) if wanted else None
-    if isinstance(entry, Defined) and not entry.definition.params:
-        term: Term = ref(entry.definition.symbol)
-        inner = opened(term, module.definitions)
-        if is_builtin(inner, "[]"):
-            return SafetyGoal(inner.args[0], _name(inner.args[0]))
-        if level_of(term, module.definitions) <= Level.STATE:
-            return SafetyGoal(term, wanted)
+    """The state predicate that a name means; for ``wanted`` see ``read_problem``.  Raises DiagnosticError."""
+    check, system = named_check(module, wanted)
+    if check.kind is not CheckKind.INVARIANT or check.formula is None:
         raise _refused(module, f"{wanted} is neither a state predicate P nor []P")
-    theorem = next((t for t in module.theorems if wanted and wanted in (t.id, t.name)), None)
-    if theorem is not None:
-        claim = read_claim(module, theorem)
-        if claim is None:
-            raise _refused(module, f"{wanted} does not claim an invariant", ("Spec => []P does",))
-        return SafetyGoal(claim.invariant, _name(claim.invariant), theorem.id)
-    if wanted:
-        known = [n for n, e in module.exports.items() if isinstance(e, Defined)]
-        raise _refused(
-            module, f"the module has no definition or theorem {wanted}", did_you_mean(wanted, known)
-        )
-    for claim in claims(module):
-        if claim.theorem.node.proof is None or isinstance(claim.theorem.node.proof, ast.Omitted):
-            return SafetyGoal(claim.invariant, _name(claim.invariant), claim.theorem.id)
-    names = ", ".join(state_predicates(module)) or "P"
-    raise _refused(module, "no property is named", (f"name a state predicate with --property: {names}",))
-
-
-def state_predicates(module: ModuleInfo) -> Iterator[str]:
-    """The names of the module's state predicates, except ``Init``."""
-    library = library_modules()
-    for name, entry in module.exports.items():
-        own = isinstance(entry, Defined) and entry.definition.symbol.scope not in library
-        if own and isinstance(entry, Defined) and not entry.definition.params and name != "Init":
-            body = opened(entry.definition.body, module.definitions)
-            if level_of(body, module.definitions) is Level.STATE and is_formula(body):
-                yield name
-
-
-def _name(term: Term) -> str:
-    return term.op.name if isinstance(term, Apply) and not term.args else ""
+    return replace(goal_of(module, check.formula), claimed="" if system is None else wanted)
 
 
 def _refused(module: ModuleInfo, message: str, hints: tuple[str, ...] = ()) -> DiagnosticError:

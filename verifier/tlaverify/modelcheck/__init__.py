@@ -1,1 +1,18 @@
-"""Check the model that a TLC configuration describes."""
+"""Explicit-state model checking: all checks of a TLC configuration in one exploration.
+
+``ModelChecker`` (``checker.py``) explores a ``FiniteModel`` breadth first, can be resumed, and gives a
+``Finding`` for each ``Check``.  It prints nothing and proves nothing: its results are about one model.
+
+``results``     the types of checks and findings.
+``model``       a TLC configuration with its module; its checks, and the model to explore.
+``space``       states as integers; actions and formulas are evaluated once for each value of their variables.
+``reduction``   SYMMETRY and VIEW.
+``temporal``    temporal formulas in negation normal form, and their truth on a lasso.
+``tableau``     the automaton of a temporal formula.
+``liveness``    the search for a fair cycle in the product of the state graph and that automaton.
+``instances``   the assumptions of an instance; small instances in place of a configuration.
+``violations``  from a path to a trace: its actions, the culprit in the formula, and what it depends on.
+
+Sources: Y. Yu, P. Manolios and L. Lamport, "Model checking TLA+ specifications" (1999); L. Lamport,
+"Specifying Systems", section 14.3.
+"""

@@ -51,13 +51,13 @@ def _about(diagnostic: Diagnostic, module: CheckedModule) -> bool:
 def _begin(root: ET.Element, run: Transcript, name: str) -> ET.Element:
     """Start a suite, with properties that identify the run."""
     made = run.made
-    suite = ET.SubElement(root, "testsuite", name=_clean(name))
+    suite = ET.SubElement(root, "testsuite", name=xml_text(name))
     if made.began:
         suite.set("timestamp", made.began.removesuffix("+00:00"))
     facts = {"command": made.command, "version": made.version, "digest": run.digest if run.sources else ""}
     properties = ET.SubElement(suite, "properties")
     for key, value in facts.items():
-        ET.SubElement(properties, "property", name=key, value=_clean(value))
+        ET.SubElement(properties, "property", name=key, value=xml_text(value))
     return suite
 
 
@@ -66,7 +66,7 @@ def _suite(
     failed: Collection[tuple[str, str]],
 ) -> None:
     suite = _begin(root, run, module.name)
-    suite.set("file", _clean(shown_path(module.path)))
+    suite.set("file", xml_text(shown_path(module.path)))
     causes = _causes(module, diagnostics)
     with_steps = [d for found in causes.values() for d in found]
     others = [d for d in diagnostics if d not in with_steps]
@@ -112,8 +112,8 @@ def _case(
     case = ET.SubElement(
         suite,
         "testcase",
-        classname=_clean(f"{module.name}.{theorem.name}"),
-        name=_clean(step[len(theorem.root.id) + 1 :] or theorem.name),
+        classname=xml_text(f"{module.name}.{theorem.name}"),
+        name=xml_text(step[len(theorem.root.id) + 1 :] or theorem.name),
         time=f"{sum(o.seconds for o in obligations):.3f}",
     )
     worst = max(obligations, key=lambda o: rank(o.verdict))
@@ -121,15 +121,15 @@ def _case(
         case "proved":
             return
         case "omitted":
-            ET.SubElement(case, "skipped", message=_clean(worst.reason))
+            ET.SubElement(case, "skipped", message=xml_text(worst.reason))
             return
         case "error":
             element = ET.SubElement(case, "error", type=causes[0].code if causes else "error")
         case _:
             element = ET.SubElement(case, "failure", type=worst.verdict)
-    element.set("message", _clean(f"{worst.id}: {worst.reason}"))
+    element.set("message", xml_text(f"{worst.id}: {worst.reason}"))
     diagnostics = [d for o in obligations if (d := failure(o)) is not None]
-    element.text = _clean("\n\n".join(render_diagnostic(d) for d in (*diagnostics, *causes)))
+    element.text = xml_text("\n\n".join(render_diagnostic(d) for d in (*diagnostics, *causes)))
 
 
 def _conditional(
@@ -139,16 +139,16 @@ def _conditional(
     diagnostic = condition(theorem)
     if diagnostic is None:
         return
-    classname, name = _clean(f"{module.name}.{theorem.name}"), _clean(theorem.name)
+    classname, name = xml_text(f"{module.name}.{theorem.name}"), xml_text(theorem.name)
     cases = (c for c in suite.findall("testcase") if (c.get("classname"), c.get("name")) == (classname, name))
     case = next(cases, None)
     if case is None:
         case = ET.SubElement(suite, "testcase", classname=classname, name=name, time="0.000")
     if any(f.state in FAILED and (shown_path(f.place.path), f.id) not in failed for f in theorem.open):
-        element = ET.SubElement(case, "failure", type="conditional", message=_clean(diagnostic.message))
-        element.text = _clean(render_diagnostic(diagnostic))
+        element = ET.SubElement(case, "failure", type="conditional", message=xml_text(diagnostic.message))
+        element.text = xml_text(render_diagnostic(diagnostic))
     else:
-        ET.SubElement(case, "skipped", message=_clean(f"conditional: {diagnostic.message}"))
+        ET.SubElement(case, "skipped", message=xml_text(f"conditional: {diagnostic.message}"))
 
 
 def _errors(suite: ET.Element, owner: str, diagnostics: Sequence[Diagnostic], name: str = "") -> None:
@@ -156,10 +156,10 @@ def _errors(suite: ET.Element, owner: str, diagnostics: Sequence[Diagnostic], na
     errors = [d for d in diagnostics if d.severity == "error"]
     cases = [(name, errors)] if name else [(d.message, [d]) for d in errors]
     for title, about in cases:
-        case = ET.SubElement(suite, "testcase", classname=_clean(owner), name=_clean(title), time="0.000")
+        case = ET.SubElement(suite, "testcase", classname=xml_text(owner), name=xml_text(title), time="0.000")
         code, message = (about[0].code, about[0].message) if about else ("error", "it could not be read")
-        element = ET.SubElement(case, "error", type=code, message=_clean(message))
-        element.text = _clean("\n\n".join(render_diagnostic(d) for d in about))
+        element = ET.SubElement(case, "error", type=code, message=xml_text(message))
+        element.text = xml_text("\n\n".join(render_diagnostic(d) for d in about))
 
 
 def _end(suite: ET.Element, diagnostics: Sequence[Diagnostic]) -> None:
@@ -172,13 +172,13 @@ def _end(suite: ET.Element, diagnostics: Sequence[Diagnostic]) -> None:
     warnings = [d for d in diagnostics if d.severity != "error"]
     if warnings:
         element = ET.SubElement(suite, "system-err")
-        element.text = _clean("\n\n".join(render_diagnostic(d) for d in warnings))
+        element.text = xml_text("\n\n".join(render_diagnostic(d) for d in warnings))
 
 
 def _times(cases: Iterable[ET.Element]) -> Iterable[float]:
     return (float(case.get("time", "0")) for case in cases)
 
 
-def _clean(text: str) -> str:
-    """Remove the control characters that XML 1.0 does not allow."""
+def xml_text(text: str) -> str:
+    """Replace the characters that XML 1.0 does not allow by U+FFFD."""
     return re.sub("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]", "\ufffd", text)

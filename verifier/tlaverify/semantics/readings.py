@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Container
+from collections.abc import Container, Iterable
 from typing import Final
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import Apply, Lambda, Num, Term, is_builtin_of, ref
+from tlaverify.semantics.places import Places
 from tlaverify.semantics.program import ModuleInfo, Program
 from tlaverify.syntax import ast
 from tlaverify.syntax.operators import BY_THE_BOOK
@@ -45,11 +49,72 @@ def guesses(module: ModuleInfo, scopes: Container[str]) -> tuple[Diagnostic, ...
         Diagnostic(
             "two-readings", f"{s.name} is one fixed value here; Apalache chooses another one each time",
             (Annotation(d.place),), severity="warning", notes=("what is proved holds for one choice",),
-            hints=("write \\E x \\in S : ... x ... for a free choice",),
+            hints=(_FREE_CHOICE,),
         )
         for d in module.definitions.values() if d.symbol.scope in scopes and d.place is not None
         for s in symbols_in(d.body) if (s.scope, s.name) in _GUESSES
     )
 
 
+def tlc_differences(program: Program) -> tuple[Diagnostic, ...]:
+    """Warnings for the main module's uses of operators that TLC computes otherwise than the text says."""
+    return differences(program.main, [d for d in program.main.definitions.values()
+                                      if d.symbol.scope == program.main.name])
+
+
+def differences(module: ModuleInfo, definitions: Iterable[Definition]) -> tuple[Diagnostic, ...]:
+    """The same for these definitions of the user's modules.  ``docs/from-tlc.md`` has the sources."""
+    uses = [
+        (term, d, how) for d in definitions if d.place is not None
+        for term in dict.fromkeys(subterms(d.body)) if isinstance(term, Apply) and (how := _difference(term))
+    ]
+    places = Places(module.scope) if uses else None
+    return tuple(
+        Diagnostic(
+            "two-readings", f"{term.op.name} {how[0]}", (Annotation(place),), severity="warning",
+            notes=("the states of a TLC model follow TLC; proofs follow the text",), hints=(how[1],),
+        )
+        for term, d, how in uses if places and (place := places.of(term, d.symbol) or d.place)
+    )
+
+
+def _difference(call: Apply) -> tuple[str, str] | None:
+    """How TLC's value of the call differs from its definition, and a hint; None if it does not."""
+    match call.op.scope, call.op.name:
+        case "TLC", "RandomElement":
+            return "is one fixed value in TLA+; TLC chooses another one each time", _FREE_CHOICE
+        case "SequencesExt", "SelectInSubSeq" | "SelectLastInSubSeq" if call.args[1] != Num(1):
+            return (
+                "counts from the start of the part in its definition; TLC counts in the whole sequence",
+                "apply SelectInSeq to a SubSeq, and add the offset if you need it",
+            )
+        case "BagsExt", "FoldBag" if (_combines(call.args[0]), call.args[1]) not in _NEUTRAL:
+            return (
+                "uses the start value for each distinct element in its definition; TLC uses it once",
+                "start with a neutral value, and combine the result with the other one",
+            )
+        case operator if operator in _FOLDS and _combines(call.args[0]) is None:
+            return (
+                "may depend on the order of the elements, which TLA+ leaves open; TLC begins with the first",
+                "FoldLeft and FoldRight have a fixed order",
+            )
+    return None
+
+
+def _combines(operator: Term) -> str | None:
+    """The operator in ``LAMBDA x, sum : f(x) + sum`` if it is commutative and associative; else None."""
+    if not isinstance(operator, Lambda) or not is_builtin_of(operator.body, _COMMUTATIVE):
+        return None
+    accumulator = operator.params[1]
+    uses = [a for a in operator.body.args if accumulator in a.free]
+    return operator.body.op.name if uses == [ref(accumulator)] else None
+
+
+_FREE_CHOICE: Final = "write \\E x \\in S : ... x ... for a free choice"
+_COMMUTATIVE: Final = ("+", "*", "\\cup", "\\cap", "/\\", "\\/")
+_NEUTRAL: Final = (("+", Num(0)), ("*", Num(1)))
+_FOLDS: Final = (
+    ("FiniteSetsExt", "FoldSet"), ("FiniteSetsExt", "ReduceSet"), ("Functions", "FoldFunction"),
+    ("Functions", "FoldFunctionOnSet"), ("SequencesExt", "FoldSeq"),
+)
 _GUESSES: Final = (("Apalache", "Guess"), ("Apalache", "Gen"), ("Option", "OptionGuess"))

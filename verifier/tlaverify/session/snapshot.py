@@ -21,7 +21,7 @@ from tlaverify.semantics.load import KnownModules, load_module
 from tlaverify.semantics.places import Places
 from tlaverify.semantics.pluscal import stale_translations
 from tlaverify.semantics.program import Program
-from tlaverify.semantics.readings import guessed_values, two_readings
+from tlaverify.semantics.readings import guessed_values, tlc_differences, two_readings
 from tlaverify.session.unchanged import unchanged_theorems
 
 
@@ -88,7 +88,7 @@ class Snapshot:
     @property
     def warnings(self) -> tuple[Diagnostic, ...]:
         if not self._warnings:
-            self._warnings.append(() if self.program is None else _warnings(self.program))
+            self._warnings.append(() if self.program is None else warnings_of(self.program))
         return self._warnings[0]
 
     @cached_property
@@ -105,8 +105,11 @@ class Snapshot:
         return self.theorems[theorem].obligations
 
 
-def _warnings(program: Program) -> tuple[Diagnostic, ...]:
-    checks = (two_readings, guessed_values, odd_fields, clashing_definitions, stale_translations)
+def warnings_of(program: Program) -> tuple[Diagnostic, ...]:
+    """The warnings about the text of the program's main module."""
+    checks = (
+        two_readings, guessed_values, tlc_differences, odd_fields, clashing_definitions, stale_translations
+    )
     return deeply(lambda: tuple(d for check in checks for d in check(program)))
 
 

@@ -14,8 +14,16 @@ from tlaverify.semantics.printing import show
 from tlaverify.states.compile.facts import Facts
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotListed
+from tlaverify.systems.read import restrictions
+from tlaverify.systems.system import TransitionSystem
 
 _STEPS: Final = 300_000
+
+
+def continuations(system: TransitionSystem) -> list[str]:
+    """The conditions under which a finite sequence of steps satisfies the other conjuncts of the
+    specification."""
+    return [f"the behaviour satisfies {show(formula, 1_000)}" for formula in restrictions(system)]
 
 
 def conditions(instance: Instance) -> tuple[str, ...]:
@@ -28,6 +36,7 @@ def conditions(instance: Instance) -> tuple[str, ...]:
     replaced = [s.name for s in (*instance.constants, *instance.replaced) if s.kind is not Kind.CONSTANT]
     said = [f"{name} is what the configuration says" for name in replaced]
     system = instance.system
+    said += continuations(system)
     given = {s: d for s, d in instance.replaced.items() if s.kind is Kind.CONSTANT}
     definitions = {**system.definitions, **given}
     for fact in system.assumptions:

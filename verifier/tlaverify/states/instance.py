@@ -6,9 +6,10 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
+from tlaverify.evaluate.evaluate import Interpretation
 from tlaverify.evaluate.reach import Reach
 from tlaverify.evaluate.show import explicit
-from tlaverify.evaluate.values import Order, Undecided, Unlisted, Value, to_text
+from tlaverify.evaluate.values import NoValue, Order, Undecided, Unlisted, Value, to_text
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Kind, Str, Symbol, Term
@@ -17,11 +18,12 @@ from tlaverify.semantics.program import ModuleInfo
 from tlaverify.states.compile.computed import runtime, steps
 from tlaverify.states.compile.exact import Meaning
 from tlaverify.states.compile.expressions import Expressions
+from tlaverify.states.compile.facts import Reads
 from tlaverify.states.compile.source import Source
 from tlaverify.states.compile.successors import write_generator
 from tlaverify.states.compile.views import Here, Var
 from tlaverify.states.explore import Reached, State, explore
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import AssertionFailed, Fault, NotListed
 from tlaverify.systems.system import Action, TransitionSystem
 
 _FAILURES = (
@@ -115,6 +117,57 @@ class Instance:
         except _FAILURES as error:
             raise self.failure(error) from None
 
+    def action(self, number: int) -> Callable[[State], list[State]]:
+        """A function that gives all successors of a state under one of ``system.actions``.
+
+        Unlike ``steps``, it takes every value of each RandomElement.  It raises NotListed.
+        """
+        own = self.system.actions[number]
+        return self._enumerated(self._generator(own.closed, own.place, False), own.closed)
+
+    def all_initial(self) -> Iterable[State]:
+        """Like ``initial``, with every value of each RandomElement."""
+        if not self._writer.facts.random(self.system.init):
+            return self.initial()
+        return self._enumerated(lambda _: self.initial(), self.system.init)(())
+
+    def _enumerated(
+        self, generator: Callable[[State], Iterator[State]], formula: Term
+    ) -> Callable[[State], list[State]]:
+        names = self._writer.names
+        if self._writer.facts.random(formula):
+            generator = names["dice"].all_outcomes(generator)
+
+        def states(state: State) -> list[State]:
+            try:
+                return list(generator(state))
+            except _FAILURES:
+                # Quantifiers take elements in any order.  Only a failure in TLC's order counts.
+                unordered, names["items"] = names["items"], names["each"]
+                try:
+                    return list(generator(state))
+                except _FAILURES as error:
+                    raise self.failure(error) from None
+                finally:
+                    names["items"] = unordered
+
+        return states
+
+    def reads(self, term: Term) -> Reads:
+        """The variables that the term reads in the current state and in the next state."""
+        return self._writer.facts.reads(term)
+
+    @property
+    def definitions(self) -> Mapping[Symbol, Definition]:
+        """The system's definitions after the replacements, without those that have a value."""
+        return self._writer.facts.definitions
+
+    def interpretation(self) -> Interpretation:
+        """The constants and definitions for the evaluator, which shares no code with generated functions."""
+        return Interpretation(
+            self._meaning.constants, definitions=self._meaning.definitions, order=self.order
+        )
+
     def explore(
         self, limit: int, keep: Callable[[State], bool] | None = None,
         until: Callable[[State], bool] | None = None, allow: Callable[[State, State], bool] | None = None,
@@ -207,7 +260,7 @@ class Instance:
             return function(*args)
         except _FAILURES as error:
             asked = self._questions.get(function)
-            if asked is not None:
+            if asked is not None and not isinstance(error, AssertionFailed):
                 with suppress(*_FAILURES):  # the evaluator can decide FALSE /\ e even if e has no value
                     return asked(*args)
             raise self.failure(error) from None
@@ -229,9 +282,12 @@ class Instance:
         term, place = self._source.place_of(error)
         words = _words(error)
         hints = (error.hint,) if isinstance(error, Undecided) and error.hint else ()
+        fault = Fault.NO_VALUE if isinstance(error, NoValue | KeyError) else None
+        if isinstance(error, AssertionFailed):
+            return NotListed(words, place, hints, Fault.ASSERTION)
         if term is None:
-            return NotListed(words, place, hints)
-        return self._source.refused(term, words, place, hints)
+            return NotListed(words, place, hints, fault)
+        return self._source.refused(term, words, place, hints, fault)
 
 
 def _names_in(module: ModuleInfo) -> Iterator[str]:

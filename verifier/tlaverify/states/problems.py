@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from enum import Enum
+
+from tlaverify.evaluate.values import NoValue, Undecided
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Place
 
@@ -10,12 +13,34 @@ class OutOfSteps(Exception):
     """A search took more iterations than allowed."""
 
 
-class NotListed(DiagnosticError):
-    """The states cannot be listed: ``reason`` names the construct at ``place``."""
+class Fault(Enum):
+    """An error of the specification at which TLC stops, too."""
 
-    def __init__(self, reason: str, place: Place | None = None, hints: tuple[str, ...] = ()) -> None:
+    ASSERTION = "assertion"
+    NO_VALUE = "no value"
+
+
+class AssertionFailed(NoValue):
+    """Generated code evaluated ``Assert(FALSE, message)``."""
+
+
+class Unspecified(NoValue, Undecided):
+    """A term such as ``Head(<<>>)``.  The evaluator may still find the value of a formula around it."""
+
+
+class NotListed(DiagnosticError):
+    """The states cannot be explored: ``reason`` names the construct at ``place``.
+
+    fault  the error of the specification; None if the cause may be a limit of this program.
+    """
+
+    def __init__(
+        self, reason: str, place: Place | None = None, hints: tuple[str, ...] = (), fault: Fault | None = None
+    ) -> None:
         marks = () if place is None else (Annotation(place),)
         message = f"the states cannot be listed: {reason}"
         super().__init__([Diagnostic("not-listed", message, marks, hints=hints)])
         self.reason = reason
         self.place = place
+        self.hints = hints
+        self.fault = fault

@@ -21,6 +21,7 @@ from tlaverify.kernel.term import (
     builtin,
     conjunction,
     is_builtin,
+    is_builtin_of,
     ref,
 )
 from tlaverify.obligations.cite import stated
@@ -115,24 +116,24 @@ def claims(module: ModuleInfo) -> Iterator[Claim]:
 
 def read_claim(module: ModuleInfo, theorem: TheoremUnit) -> Claim | None:
     """The claim of a theorem ``Spec => []P``; None for other theorems."""
-    implication = _implication(theorem.statement)
-    if implication is None:
+    sides = implication(theorem.statement)
+    if sides is None:
         return None
     invariants = []
-    for part in conjuncts(_through(module, implication[1])):
+    for part in conjuncts(_through(module, sides[1])):
         inner = _through(module, part)
         if not is_builtin(inner, "[]") or level_of(inner.args[0], module.definitions) > Level.STATE:
             return None
         invariants.append(inner.args[0])
     try:
-        _parts(module, implication[0], theorem.place)
+        _parts(module, sides[0], theorem.place)
     except DiagnosticError:
         return None
-    return Claim(theorem, implication[0], conjunction(invariants))
+    return Claim(theorem, sides[0], conjunction(invariants))
 
 
-def _implication(statement: Term | Sequent) -> tuple[Term, Term] | None:
-    """``Spec => Q``, or ``ASSUME Spec PROVE Q``."""
+def implication(statement: Term | Sequent) -> tuple[Term, Term] | None:
+    """The two sides of ``Spec => Q`` or of ``ASSUME Spec PROVE Q``; None for other statements."""
     if isinstance(statement, Sequent):
         given = [e for e in statement.context if isinstance(e, Term)]
         if not given or len(given) != len(statement.context):
@@ -168,9 +169,9 @@ def _named(module: ModuleInfo, name: str) -> tuple[Term, Place]:
         return ref(entry.definition.symbol), _place(module, entry)
     theorem = next((t for t in module.theorems if name in (t.id, t.name)), None)
     if theorem is not None:
-        implication = _implication(theorem.statement)
-        if implication is not None:
-            return implication[0], theorem.place
+        sides = implication(theorem.statement)
+        if sides is not None:
+            return sides[0], theorem.place
         message = f"{name} is no theorem about a specification"
         raise error_at("specification", message, theorem.place, hints=("Spec => []P is one",))
     defined = [n for n, e in module.exports.items() if isinstance(e, Defined)]
@@ -222,13 +223,30 @@ def _sort(module: ModuleInfo, term: Term, parts: _Parts, place: Place) -> None:
         if is_builtin(step, "[]_"):
             parts.steps.append((step.args[0], step.args[1]))
             return
-    message = f"`{_shown(module, term)}` is neither an initial predicate nor [][Next]_vars nor fairness"
-    raise error_at("specification", message, place)
+    hidden = opened(term, module.definitions)
+    if isinstance(hidden, Bind) and hidden.binder is Binder.TEMPORAL_EXISTS:
+        message = f"`{_shown(module, term)}` is neither an initial predicate nor [][Next]_vars nor fairness"
+        raise error_at("specification", message, place)
+    parts.fairness.append(term)
+
+
+def restrictions(system: TransitionSystem) -> tuple[Term, ...]:
+    """The conjuncts in ``system.fairness`` that a finite prefix of a behaviour may violate: ``[]P``."""
+    return tuple(f for f in system.fairness if not _is_liveness(system.module, f))
+
+
+def _is_about_limit(module: ModuleInfo, term: Term) -> bool:
+    """Whether the formula is ``[]<>F`` or ``<>[]F``, whose truth depends on no finite prefix."""
+    outer = _through(module, term)
+    inner = _through(module, outer.args[0]) if is_builtin_of(outer, ("[]", "<>")) else outer
+    return {outer.op.name, inner.op.name} == {"[]", "<>"}
 
 
 def _is_liveness(module: ModuleInfo, term: Term) -> bool:
     """Whether the formula is a liveness property, which rules out no finite prefix of a behaviour."""
     inner = opened(term, module.definitions)
+    if is_builtin(inner, "~"):
+        return _is_about_limit(module, inner.args[0])
     if isinstance(inner, Bind) and inner.binder in (Binder.FORALL, Binder.EXISTS):
         return _is_liveness(module, inner.body)
     if not isinstance(inner, Apply) or inner.op.kind is not Kind.BUILTIN:

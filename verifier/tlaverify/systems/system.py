@@ -56,7 +56,8 @@ class TransitionSystem:
     definitions  all definitions in scope.
     init, next   as the module writes them, usually names: ``Init``, ``Next``.
     subscript    the state function that a stuttering step leaves unchanged.
-    fairness     the remaining conjuncts; no finite prefix of a behaviour can violate them.
+    fairness     the remaining temporal conjuncts.  Usually no finite prefix of a behaviour can violate them;
+                 ``read.restrictions`` gives the others.
     actions      the disjuncts of ``next``; a step is one of them, or leaves ``subscript`` unchanged.
     place        the place of the specification.
     specification  the whole formula as the module writes it, usually a name: ``Spec``.

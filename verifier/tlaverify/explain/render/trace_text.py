@@ -22,7 +22,19 @@ def trace_headline(trace: Trace) -> str:
     """A sentence that summarises the trace."""
     steps = len(trace.actions)
     after = f"after {steps} step{'s' * (steps != 1)}" if steps else "in an initial state"
-    return f"{_goal(trace, 96)} is false {after} of {trace.instance.system.name}"
+    name = trace.instance.system.name
+    if trace.loop is not None:
+        return f"{_goal(trace, 96)} is false in a behaviour of {name} that {loop_phrase(trace)}"
+    return f"{trace.fault or _goal(trace, 96) + ' is false'} {after} of {name}"
+
+
+def loop_phrase(trace: Trace) -> str:
+    """How a lasso goes on: ``repeats steps 2 to 4 for ever``."""
+    assert trace.loop is not None
+    last = len(trace.actions)
+    if trace.loop < last:
+        return f"repeats steps {trace.loop + 1} to {last} for ever"
+    return f"stutters for ever {f'after step {last}' if last else 'in its initial state'}"
 
 
 def doubtful_headline(trace: Trace) -> str:
@@ -47,6 +59,8 @@ def way_lines(trace: Trace, first: str, width: int = WIDTH) -> list[str]:
     pairs = zip(trace.actions, trace.states, trace.states[1:], strict=False)
     for number, (action, before, after) in enumerate(pairs, 1):
         out += ["", f"  {number}. {called(action)}", *changes(layout, named(before), named(after))]
+    if trace.loop is not None:
+        out += ["", f"  the behaviour {loop_phrase(trace)}"]
     return out
 
 
@@ -62,6 +76,7 @@ def trace_object(trace: Trace) -> dict[str, Any]:
         "specification": trace.instance.system.name,
         "goal": _goal(trace, ONE_LINE),
         "constants": values(trace.instance.constants),
+        "loop": trace.loop,
         "states": [values(s) for s in trace.states],
         "actions": [
             {"name": a.name, "arguments": [None if v is None else layout.flat(v) for v in a.arguments]}
@@ -75,7 +90,10 @@ def trace_itf(trace: Trace) -> dict[str, Any]:
     named = ValueNames(trace)
     constants = dict(named(trace.instance.constants))
     states = [dict(named(s)) for s in trace.states]
-    return itf_states(trace_headline(trace), constants, list(states[0]), states)
+    if trace.loop is None:
+        return itf_states(trace_headline(trace), constants, list(states[0]), states)
+    once = states[: max(trace.loop + 1, len(states) - 1)]  # the format does not repeat the loop's first state
+    return {**itf_states(trace_headline(trace), constants, list(states[0]), once), "loop": trace.loop}
 
 
 def fields_of(trace: Trace) -> dict[str, int]:

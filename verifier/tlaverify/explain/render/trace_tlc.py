@@ -1,7 +1,7 @@
 """Write a trace as a TLC module that extends the specification, so that TLC can confirm the behaviour.
 
 Each step must satisfy the specification's next-state relation.  The goal is an invariant, which TLC reports
-as violated after exactly these steps.
+as violated after exactly these steps, or a property.  A lasso must also satisfy the specification's fairness.
 """
 
 from __future__ import annotations
@@ -15,7 +15,8 @@ from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.tlc import TlcModule, atoms_of
 from tlaverify.explain.render.tlc_names import TlcNames
 from tlaverify.explain.traces.trace import Trace, chosen_values
-from tlaverify.kernel.term import Symbol
+from tlaverify.kernel.term import Level, Symbol
+from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.naming import NamesAt
 from tlaverify.semantics.printing import ONE_LINE, Writer
 
@@ -53,9 +54,13 @@ class _Writer:
         show = Writer(here, _WIDTH, (step, init, following, goal, nat, whole)).formula
         claimed = Writer(here, ONE_LINE).formula(self.trace.goal)
         new = [m for m in self.models.values() if m not in self.chosen.values()]
+        temporal = level_of(self.trace.goal, system.definitions) is Level.TEMPORAL
+        specification = self.names.new("TraceSpec")
         config = [f"INIT {init}", f"NEXT {following}", f"INVARIANT {goal}"]
+        if temporal:
+            config = [f"SPECIFICATION {specification}", f"PROPERTY {goal}"]
         config += [f"CONSTANT {m} = {m}" for m in dict.fromkeys([*new, *self.chosen.values()])]
-        lines = [f"---- MODULE {self.name} ----", f"\\* {claimed} is violated.",
+        lines = [f"---- MODULE {self.name} ----", f"\\* {self.trace.fault or claimed + ' is violated'}.",
                  f"\\* Run TLC with {self.name}.cfg, beside {self.extended}.tla.",
                  f"EXTENDS {self.extended}, Integers, Sequences, TLC", ""]  # fmt: skip
         lines += [f"CONSTANTS {', '.join(new)}", ""] if new else []
@@ -77,11 +82,22 @@ class _Writer:
         lines += [f"VARIABLE {step}", "", f"{init} ==", f"  /\\ {step} = 1"]
         lines += self._state(states[0], "", 2)
         lines += [f"  /\\ {show(system.init, 5)}", "", f"{following} =="]
+        loop, last = self.trace.loop, len(states)
         for number, state in enumerate(states[1:], 1):
-            lines += [f"  \\/ /\\ {step} = {number} /\\ {step}' = {number + 1}", *self._state(state, "'", 5)]
+            after = loop + 1 if loop is not None and number + 1 == last else number + 1
+            lines += [f"  \\/ /\\ {step} = {number} /\\ {step}' = {after}", *self._state(state, "'", 5)]
             lines.append(f"     /\\ {show(system.next, 8)}")
-        if len(states) == 1:
+        variables = f"<<{', '.join([*(v.name for v in system.variables), step])}>>"
+        if self.trace.fault:  # TLC meets the deadlock or the error when it looks for the next step
+            lines += [f"  \\/ /\\ {step} = {last} /\\ {step}' = {last}", f"     /\\ {show(system.next, 8)}"]
+        elif loop == last - 1:
+            lines.append(f"  \\/ {step} = {last} /\\ UNCHANGED {variables}")
+        elif last == 1:
             lines.append("  FALSE")
+        if temporal:
+            fairness = [show(f, 5) for f in system.fairness if loop is not None]
+            parts = [init, f"[][{following}]_{variables}", f"WF_{variables}({following})", *fairness]
+            lines += ["", f"{specification} ==", *(f"  /\\ {part}" for part in parts)]
         lines += ["", f"{goal} ==", f"  {show(self.trace.goal, 2)}", "===="]
         return TlcModule("\n".join(lines) + "\n", "\n".join(config) + "\n")
 

@@ -33,6 +33,11 @@ class Trace:
     states   the values of the variables.
     actions  the actions; there is one less than states.
     given    the conditions under which this is a behaviour of the specification (``assuming.conditions``).
+    loop     for a lasso, the index of the state from which the behaviour repeats for ever.  The last state is
+             that state again; if ``loop`` is the last index, the behaviour stutters there.
+    fault    what goes wrong in the last state if ``goal`` does not say it: ``a deadlock``.
+
+    ``goal`` is a state predicate that is false in the last state, or a temporal formula.
     """
 
     instance: Instance
@@ -40,6 +45,8 @@ class Trace:
     states: tuple[dict[Symbol, Value], ...]
     actions: tuple[ActionTaken, ...]
     given: tuple[str, ...] = ()
+    loop: int | None = None
+    fault: str = ""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -99,7 +106,7 @@ def search_instance(
             return TraceSearch(instance, None, reached)
         way = reached.way_to(len(states) - 1)
         actions = tuple(
-            _action(instance, reached.actions[n], states[m], states[n])
+            action_between(instance, reached.actions[n], states[m], states[n])
             for m, n in pairwise(way)
         )
         given = (*conditions(instance), *_only_in_tlc(instance, [states[n] for n in way], goal))
@@ -142,7 +149,7 @@ def breaking_step(goal: Term, instance: Instance, state: State) -> Trace | None:
         for number, after in instance.steps(state):
             if not instance.call(holds, after):
                 states = _values(instance, state), _values(instance, after)
-                return Trace(instance, goal, states, (_action(instance, number, state, after),))
+                return Trace(instance, goal, states, (action_between(instance, number, state, after),))
     except (NotListed, RecursionError):
         pass
     return None
@@ -152,7 +159,7 @@ def _values(instance: Instance, state: State) -> dict[Symbol, Value]:
     return dict(zip(instance.system.variables, state, strict=True))
 
 
-def _action(instance: Instance, number: int, before: State, after: State) -> ActionTaken:
+def action_between(instance: Instance, number: int, before: State, after: State) -> ActionTaken:
     """The action with its arguments, such as ``Receive(s2, k1)``, even if quantifiers in the specification
     bind them."""
     action = instance.system.actions[number]

@@ -13,12 +13,13 @@ from typing import Final
 
 from tlaverify.evaluate.show import show_value
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
-from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.mentions import mentions_next, symbols_in
 from tlaverify.kernel.sequent import Place
-from tlaverify.kernel.term import builtin
+from tlaverify.kernel.term import builtin, is_builtin
 from tlaverify.states.constants import small_instances
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotListed
+from tlaverify.systems.opened import all_conjuncts
 from tlaverify.systems.system import Action, TransitionSystem
 
 IDLE: Final = "idle-action"
@@ -48,11 +49,11 @@ def idle_actions(system: TransitionSystem) -> Iterator[Diagnostic]:
             idle = {n: idle[n] or alone[n] for n in idle.keys() & alone.keys()}
     except (NotListed, RecursionError):
         return
-    if not complete:
+    if not complete or instance.reach.cut or first.reach.cut:
         return
     working = {
         (a.name, a.place) for n, a in enumerate(system.actions)
-        if n not in idle or (idle[n] and _lacks_choice(first, a))
+        if n not in idle or (idle[n] and _lacks_choice(first, a)) or (idle[n] and _stutters(system, a))
     }
     happens: dict[tuple[str, Place], bool] = {}
     for number in sorted(idle):
@@ -66,6 +67,14 @@ def idle_actions(system: TransitionSystem) -> Iterator[Diagnostic]:
             (Annotation(place),), "note",
             hints=("check its guard; the proofs are valid in any case",),
         )
+
+
+def _stutters(system: TransitionSystem, action: Action) -> bool:
+    """Whether the action is meant to change nothing, as PlusCal's ``Terminating``: it is a guard with one
+    UNCHANGED."""
+    parts = all_conjuncts(action.formula, system.definitions)
+    steps = [part for part in parts if mentions_next(part, system.definitions)]
+    return len(steps) == 1 and is_builtin(steps[0], "UNCHANGED")
 
 
 def _lacks_choice(instance: Instance, action: Action) -> bool:

@@ -1,46 +1,104 @@
-"""The answer about a property as text for a terminal."""
+"""Violations, proofs and failed searches as text for a terminal."""
 
 from __future__ import annotations
 
 import textwrap
-from collections.abc import Iterator
+from collections.abc import Iterator, MutableSet
 
-from tlaverify.infer.ask import Answer
-from tlaverify.infer.outcome import Falsified, Inconclusive, Synthesised
-from tlaverify.infer.output.text import false_lines, goal_name, outcome_lines
+from tlaverify.explain.layout import Layout
+from tlaverify.explain.render.trace_text import fields_of, way_lines
+from tlaverify.infer.answer import Answer
+from tlaverify.kernel.term import Term
+from tlaverify.modelcheck.results import CheckKind, Violation
+from tlaverify.semantics.naming import NamesAt
+from tlaverify.semantics.printing import show
+from tlaverify.systems.opened import opened
+
+_MAX_CULPRIT_LINES = 8
 
 
-def answer_lines(answer: Answer, command: str, width: int, quiet: bool = False) -> Iterator[str]:
-    """The lines of the answer: the result, then what prevents a proof.  For ``command`` and ``quiet`` see
-    ``outcome_lines``."""
-    name, listed = goal_name(answer.goal), answer.listed
-    if isinstance(answer.outcome, Falsified):
-        if answer.problem and listed and listed.states and listed.model and not listed.trace:
-            yield from textwrap.wrap(f"{name} is {listed.seen}; with other constants it is not:", width)
-            yield ""
-        yield from false_lines(name, answer.outcome, command, width)
-        if answer.problem is None and listed is not None and listed.model:
-            yield ""
-            yield from textwrap.wrap(f"this is a behaviour of {listed.what}", width)
+def violation_lines(answer: Answer, width: int) -> Iterator[str]:
+    """The violation that the exploration has found, with its behaviour."""
+    finding, violation = answer.finding, answer.finding.violation
+    if violation is None:
+        yield from textwrap.wrap(f"{answer.check.name}: {finding.reason}", width)
         return
-    if isinstance(answer.outcome, Inconclusive) and answer.problem is None:
+    trace = violation.trace
+    given = f"if {' and '.join(trace.given)}: " if trace.given else ""
+    yield from textwrap.wrap(given + _headline(answer, violation), width)
+    yield from way_lines(trace, "initial state", width)
+    yield from _cause(violation, width)
+    if finding.coverage.model:
+        yield ""
+        walked = "; a random walk found it, so there may be a shorter one"
+        how = "" if violation.shortest or trace.loop is not None else walked
+        yield from textwrap.wrap(f"this is a behaviour of {finding.coverage.phrase}{how}", width)
+
+
+def _headline(answer: Answer, violation: Violation) -> str:
+    trace, name = violation.trace, answer.check.name
+    steps = len(trace.actions)
+    where = f"after {steps} step{'s' * (steps != 1)}" if steps else "an initial one"
+    if trace.loop is not None:
+        return f"{name} is false in a behaviour that satisfies the specification, with its fairness"
+    if answer.check.kind is CheckKind.DEADLOCK:
+        return f"a deadlock: no step is possible in a reachable state, {where}"
+    if trace.fault:
+        return f"{trace.fault} in a reachable state, {where}"
+    if answer.check.kind is CheckKind.PROPERTY:
+        return f"{name} is false {where if steps else 'in an initial state'}"
+    return f"{name} is false in a reachable state, {where}"
+
+
+def _cause(violation: Violation, width: int) -> Iterator[str]:
+    """The error in the last state, or the false part of the formula with the values of its variables."""
+    trace, culprit = violation.trace, violation.culprit
+    system = trace.instance.system
+    if violation.cause:
+        where = "" if violation.place is None else f" ({violation.place.path}:{violation.place.line})"
+        yield ""
+        yield from textwrap.wrap(
+            f"{violation.cause}{where}", width, initial_indent="  ", subsequent_indent="  "
+        )
+    elif culprit is not None and (violation.bindings or culprit != opened(trace.goal, system.definitions)):
+        layout = Layout(1_000_000, fields_of(trace))
+        values = ", ".join(f"{name} = {layout.flat(value)}" for name, value in violation.bindings)
+        lines = show(culprit, width, 5, names=NamesAt(system.module.scope)).split("\n")
+        yield from ("", f"  false{f' for {values}' if values else ''}:", f"     {lines[0]}")
+        yield from lines[1:_MAX_CULPRIT_LINES]
+        yield from ["     ..."] * (len(lines) > _MAX_CULPRIT_LINES)
+
+
+def attempt_lines(
+    answer: Answer, command: str, width: int, quiet: bool = False, shown: MutableSet[Term] | None = None
+) -> Iterator[str]:
+    """The result of the search for a proof, then what the states have shown if it is no proof.
+
+    For ``command``, ``quiet`` and ``shown`` see ``outcome_lines``.
+    """
+    from tlaverify.infer.output.text import outcome_lines
+
+    name, finding, attempt = answer.check.name, answer.finding, answer.attempt
+    assert attempt is not None
+    if finding.violation is not None and not attempt.proved:
+        return
+    if attempt.violation is not None and finding.coverage.states and finding.coverage.model:
+        yield from textwrap.wrap(f"{name} is {finding.phrase}; with other constants it is not:", width)
+        yield ""
+    if attempt.objection:
+        yield from textwrap.wrap(f"{name} is not proved: {attempt.objection}", width)
+    elif attempt.problem is not None and attempt.outcome is not None:
+        yield from outcome_lines(attempt.problem, attempt.outcome, command, width, quiet, shown)
+    elif attempt.interrupted:
         yield f"interrupted; {name} is neither proved nor refuted"
-    elif answer.outcome is not None and answer.problem is not None:
-        yield from outcome_lines(answer.problem, answer.outcome, command, width, quiet)
-        if isinstance(answer.outcome, Synthesised) and not answer.outcome.checked.unproved:
-            if listed is not None and listed.trace is not None:
-                yield from textwrap.wrap(f"but {name} is {listed.seen}", width)
-            return
-    if listed is not None and listed.states:
-        yield from textwrap.wrap(f"{name} is {listed.seen}", width)
-        if listed.refused:
-            why = f"the states of the TLC model could not be listed: {listed.refused}"
-            yield from textwrap.wrap(why, width)
-    elif listed is not None:
-        what = f"the states of {listed.what}" if listed.model else "the states of a small instance"
-        yield from textwrap.wrap(f"{what} could not be listed: {listed.refused}", width)
-    for told in answer.refused:
-        place = told.annotations[0].place if told.annotations else None
+    if attempt.proved and finding.violation is not None:
+        yield from textwrap.wrap(f"but {name} is {finding.phrase}", width)
+    if attempt.proved or attempt.violation is not None:
+        return
+    if finding.coverage.states:
+        yield from textwrap.wrap(f"{name} is {finding.phrase}", width)
+    for refusal in attempt.refused:
+        place = refusal.annotations[0].place if refusal.annotations else None
         where = f" ({place.path}:{place.line})" if place else ""
-        yield from textwrap.wrap(f"no proof: {told.message}{where}", width)
-        yield from (f"hint: {hint}" for hint in told.hints)
+        yield from textwrap.wrap(f"no proof: {refusal.message}{where}", width)
+        yield from (f"hint: {hint}" for hint in refusal.hints)

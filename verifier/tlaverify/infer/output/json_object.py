@@ -4,42 +4,101 @@ from __future__ import annotations
 
 from typing import Any
 
+from tlaverify.evaluate.values import to_text
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.json_object import counterexample_object
 from tlaverify.explain.render.trace_text import trace_object
-from tlaverify.infer.ask import Answer
+from tlaverify.infer.answer import Answer, InferReport, ProofAttempt
 from tlaverify.infer.certify.plan import Conjunct
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.open_step import OpenStep
 from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
 from tlaverify.infer.output.missing import missing_assumptions
-from tlaverify.infer.output.text import assumed, said
+from tlaverify.infer.output.table import summary
+from tlaverify.infer.output.text import goal_name, said
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Refuted, Unknown
+from tlaverify.modelcheck.results import CheckKind, Finding, Status, Violation
 from tlaverify.schedule.result import Result
 from tlaverify.semantics.printing import ONE_LINE, show
 from tlaverify.systems.opened import opened
 
 
-def answer_object(answer: Answer) -> dict[str, Any]:
-    listed = answer.listed
-    known = {
-        "model": None if listed is None else {
-            "name": listed.model, "states": listed.states, "complete": listed.complete,
-            "replaced": list(listed.replaced), "constraints": list(listed.limited), "refused": listed.refused,
-        },
-        "refused": [diagnostic.message for diagnostic in answer.refused],
-    }
-    if answer.problem is not None and answer.outcome is not None:
-        return {**outcome_object(answer.problem, answer.outcome), **known}
-    false = answer.outcome if isinstance(answer.outcome, Falsified) else None
-    stopped = "interrupted" if answer.outcome is not None else "not searched"
+def report_object(report: InferReport) -> dict[str, Any]:
+    """The table of checks, and the details of each invariant: at the top level if there is one, else under
+    ``answers``."""
+    subject = report.subject
+    invariants = [a for a in report.answers if a.selected and a.check.kind is CheckKind.INVARIANT]
+    details = [_details(a, report.interrupted) for a in invariants]
     return {
-        "result": _result(false) if false else stopped,
-        "property": {"name": answer.goal.name, "formula": _flat(answer.goal.term)},
-        "trace": trace_object(false.trace) if false else None,
-        "lemmas": [], "assumptions": [], "unsaid": [], "open": None, "proof": None, **known,
+        **(details[0] if len(details) == 1 else {"answers": details}),
+        "file": subject.system.module.path,
+        "specification": subject.system.name,
+        "configuration": None if subject.model is None else subject.model.place.path,
+        "checks": [_check(answer) for answer in report.answers],
+    }
+
+
+def _check(answer: Answer) -> dict[str, Any]:
+    attempt, violation = answer.attempt, answer.violation
+    return {
+        "name": answer.check.name,
+        "kind": answer.check.kind.value,
+        "selected": answer.selected,
+        "status": answer.status.value,
+        "summary": summary(answer),
+        "reason": answer.finding.reason if answer.status in (Status.NOT_CHECKED, Status.VIOLATED) else "",
+        "model": _model(answer.finding),
+        "assumptions": [
+            {"name": n, "formula": _flat(f)} for n, f in (attempt.assumptions if attempt else ())
+        ],
+        "trace": None if violation is None else _trace(violation),
+    }
+
+
+def _trace(violation: Violation) -> dict[str, Any]:
+    return {
+        **trace_object(violation.trace),
+        "shortest": violation.shortest,
+        "conditions": list(violation.trace.given),
+        "false": None if violation.culprit is None else _flat(violation.culprit),
+        "bindings": {name: to_text(value) for name, value in violation.bindings},
+        "cause": violation.cause,
+    }
+
+
+def _model(finding: Finding) -> dict[str, Any] | None:
+    coverage = finding.coverage
+    if not coverage.model and not coverage.states:
+        return None
+    unchecked = finding.reason if finding.status is Status.NOT_CHECKED and not finding.violation else ""
+    return {
+        "name": coverage.model, "states": coverage.states, "complete": coverage.complete,
+        "replaced": list(coverage.replaced), "constraints": list(coverage.constraints),
+        "reductions": list(coverage.reductions), "walked": coverage.walked,
+        "refused": finding.model_refused or coverage.stopped or unchecked,
+    }
+
+
+def _details(answer: Answer, interrupted: bool) -> dict[str, Any]:
+    attempt, violation = answer.attempt or ProofAttempt(), answer.violation
+    assert answer.check.formula is not None
+    out: dict[str, Any] = {
+        "result": "interrupted" if interrupted and not attempt.refused else "not searched",
+        "property": {"name": answer.check.name, "formula": _flat(answer.check.formula)},
+        "lemmas": [], "assumptions": [], "unsaid": [], "open": None, "proof": None,
+    }
+    if attempt.problem is not None and attempt.outcome is not None:
+        out |= outcome_object(attempt.problem, attempt.outcome)
+    if answer.status is Status.PROVED:
+        out["result"] = "proved"
+    elif violation is not None:
+        out["result"] = "false" if violation.certain else "not known"
+    return out | {
+        "trace": None if violation is None or answer.status is Status.PROVED else _trace(violation),
+        "model": _model(answer.finding),
+        "refused": [*(d.message for d in attempt.refused), *filter(None, [attempt.objection])],
     }
 
 
@@ -56,9 +115,9 @@ def outcome_object(problem: Problem, outcome: Inference) -> dict[str, Any]:
         "result": _result(outcome),
         "module": problem.additions.module or problem.system.module.name,
         "specification": problem.system.name,
-        "property": {"name": problem.name, "formula": _flat(opened(problem.goal, definitions))},
+        "property": {"name": goal_name(problem), "formula": _flat(opened(problem.goal, definitions))},
         "types": {"name": problem.typing.name, "formula": _flat(opened(problem.typing.formula, definitions))},
-        "assumptions": [{"name": n, "formula": _flat(f)} for n, f in assumed(problem, unused)],
+        "assumptions": [{"name": n, "formula": _flat(f)} for n, f in problem.assumptions(unused)],
         "unsaid": [_flat(formula) for formula in missing],
         "lemmas": _lemmas(problem, outcome),
         "trace": trace_object(outcome.trace) if isinstance(outcome, Falsified) else None,
@@ -79,7 +138,7 @@ def _result(outcome: Inference) -> str:
             return "interrupted" if outcome.interrupted else "no invariant"
     if outcome.checked.interrupted:
         return "interrupted"
-    return "not proved" if outcome.checked.unproved else "proved"
+    return "not proved"  # only the certificate makes it "proved"
 
 
 def _lemmas(problem: Problem, outcome: Inference) -> list[dict[str, Any]]:
@@ -87,7 +146,7 @@ def _lemmas(problem: Problem, outcome: Inference) -> list[dict[str, Any]]:
         return []
     if isinstance(outcome, Inconclusive):
         return [_lemma(problem, named, []) for named in outcome.lemmas]
-    names: dict[Lemma | None, str] = {None: problem.name}
+    names: dict[Lemma | None, str] = {None: goal_name(problem)}
     names.update((x, n.name) for x, n in outcome.lemmas.items())
     return [
         _lemma(problem, named, [

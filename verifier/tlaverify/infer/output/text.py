@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import textwrap
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Iterator, MutableSet, Sequence
 from shlex import quote
 from typing import Final
 
@@ -15,7 +15,6 @@ from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesi
 from tlaverify.infer.output.missing import missing_assumptions
 from tlaverify.infer.premises.model_assumptions import instantiated
 from tlaverify.infer.problem.problem import Problem
-from tlaverify.infer.question import SafetyGoal
 from tlaverify.kernel.term import Term, builtin, is_builtin
 from tlaverify.kernel.verdict import Cause, Refuted, Unknown
 from tlaverify.semantics.printing import show
@@ -27,17 +26,19 @@ _MAX_SHOWN: Final = 12
 _PREDICATE: Final = "hint: name a predicate that holds in all reachable states and not in this one:"
 
 
-def goal_name(problem: Problem | SafetyGoal) -> str:
-    return problem.name or "the property"
+def goal_name(problem: Problem) -> str:
+    return problem.title or problem.name or "the property"
 
 
 def outcome_lines(
-    problem: Problem, outcome: Inference, command: str, width: int, quiet: bool = False
+    problem: Problem, outcome: Inference, command: str, width: int, quiet: bool = False,
+    shown: MutableSet[Term] | None = None,
 ) -> Iterator[str]:
     """The lines of the result; the verdict comes last.
 
     command  the command line that repeats the search: ``verify infer M.tla -p P``.
     quiet    whether to leave out the lemmas of a proof.
+    shown    the lemmas that were printed before, which are only named; new ones are added.  None prints all.
     """
     match outcome:
         case Falsified():
@@ -45,21 +46,7 @@ def outcome_lines(
         case Inconclusive():
             yield from _stuck(problem, outcome, command, width)
         case Synthesised():
-            yield from _found(problem, outcome, command, width, quiet)
-
-
-def assumed(problem: Problem, unused: Container[Term] = ()) -> Iterator[tuple[str, Term]]:
-    """The assumptions that the proof may use, each with its name or origin.
-
-    The origin is ``--assume`` or a file such as ``Queue.cfg``.  The name is empty for an unnamed ASSUME.
-
-    unused  assumptions that the proof does not need; they are left out.
-    """
-    for fact in problem.system.assumptions:
-        statement = fact.hypothesis.statement
-        if isinstance(statement, Term) and statement not in unused:
-            name = fact.hypothesis.name
-            yield problem.additions.assumed.get(name, name), statement
+            yield from _found(problem, outcome, command, width, quiet, shown)
 
 
 def false_lines(name: str, outcome: Falsified, command: str, width: int) -> Iterator[str]:
@@ -127,10 +114,22 @@ def _stuck(problem: Problem, stuck: Inconclusive, command: str, width: int) -> I
         yield f"  {command} --hint 'PREDICATE'"
 
 
-def _found(problem: Problem, found: Synthesised, command: str, width: int, quiet: bool) -> Iterator[str]:
+def _found(
+    problem: Problem,
+    found: Synthesised,
+    command: str,
+    width: int,
+    quiet: bool,
+    shown: MutableSet[Term] | None,
+) -> Iterator[str]:
     names: dict[Lemma | None, str] = {None: goal_name(problem)}
     names.update((x, n.name) for x, n in found.lemmas.items())
     for lemma, named in () if quiet and not found.checked.unproved else found.lemmas.items():
+        if shown is not None and named.formula in shown:
+            yield from ("", f"{named.name}, as above")
+            continue
+        if shown is not None:
+            shown.add(named.formula)
         yield from _lemma(problem, named, width)
         for reason in found.reasons:
             if reason.lemma == lemma:
@@ -183,7 +182,7 @@ def _found(problem: Problem, found: Synthesised, command: str, width: int, quiet
 def _assumptions(problem: Problem, found: Synthesised, width: int) -> Iterator[str]:
     """The assumptions of the proof.  Those that the module lacks are printed such that they can be copied
     into it."""
-    given = list(assumed(problem, found.unused_assumptions))
+    given = list(problem.assumptions(found.unused_assumptions))
     models = {n for n in problem.additions.assumed.values() if n != "--assume"}
     if own := [(name, formula) for name, formula in given if name not in models]:
         yield "assumed:"

@@ -101,7 +101,8 @@ def _types(system: Modelled, examples: dict[Symbol, Value]) -> Iterator[Term]:
             yield builtin("\\notin", term, builtin("Int"))
         elif isinstance(value, frozenset) and value:
             if all(isinstance(e, int) for e in value):
-                yield builtin("\\subseteq", term, builtin("Nat"))
+                negative = any(isinstance(e, int) and e < 0 for e in value)
+                yield builtin("\\subseteq", term, builtin("Int" if negative else "Nat"))
             elif all(isinstance(e, frozenset) for e in value):
                 yield from _family(system, constant, value, examples)
             elif all(isinstance(e, tuple) and len(e) == 2 for e in value):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -15,6 +16,8 @@ from tlaverify.semantics.scope import Defined
 from tlaverify.session.workspace import Workspace
 
 _FINITE: Final = ("Cardinality", "IsFiniteSet")
+_NUMBERS: Final = {"Nat": "Naturals", "Int": "Integers"}
+"""The modules of the sets that an assumption from a TLC configuration may mention."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,7 +54,11 @@ def open_module(
     module = snapshot.program.main
     if not assumed and not hints and not told:
         return module, Additions(module.name)
-    extends = ("FiniteSets",) if any(w in text for w in _FINITE for text in (*assumed, *told, *hints)) else ()
+    extends: tuple[str, ...] = ()
+    if any(w in text for w in _FINITE for text in (*assumed, *told, *hints)):
+        extends = ("FiniteSets",)
+    words = {word for text in told for word in re.findall(r"\w+", text)}
+    extends += tuple(m for name, m in _NUMBERS.items() if name in words and module.scope.lookup(name) is None)
     name, taken = f"{module.name}_with", module.scope.names
     formulas = (*assumed, *told)
     names = tuple(unused_name(f"Assumed{i}", taken) for i in range(1, len(formulas) + 1))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Container, Iterator
 from dataclasses import dataclass, field
 
 from tlaverify.infer.problem.additions import Additions
@@ -19,6 +20,7 @@ class Problem:
     steps   actions that all steps must satisfy, too: ``[High!Next]_v`` for a refinement.
     typing  the type invariant.
     additions  the assumptions and hints that are not in the module's text.
+    title   what the user calls the goal, if it is not ``name``.
     """
 
     system: TransitionSystem
@@ -28,6 +30,17 @@ class Problem:
     additions: Additions = field(default_factory=Additions)
     plain: Term | None = None
     steps: tuple[Term, ...] = ()
+    title: str = ""
+
+    def assumptions(self, unused: Container[Term] = ()) -> Iterator[tuple[str, Term]]:
+        """The assumptions that a proof may use, except ``unused``, each with its name or origin.
+
+        The origin is ``--assume`` or a file such as ``Queue.cfg``.  The name is empty for an unnamed ASSUME.
+        """
+        for fact in self.system.assumptions:
+            name, statement = fact.hypothesis.name, fact.hypothesis.statement
+            if isinstance(statement, Term) and statement not in unused:
+                yield self.additions.assumed.get(name, name), statement
 
     @property
     def from_model(self) -> tuple[Term, ...]:

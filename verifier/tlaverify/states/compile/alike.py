@@ -17,6 +17,7 @@ from tlaverify.evaluate.lazy import Powerset
 from tlaverify.evaluate.rules import STRICT
 from tlaverify.evaluate.values import Boolean, LazySet, Model, Undecided, Undefined, Value, to_text
 from tlaverify.evaluate.work import Work
+from tlaverify.states.problems import Unspecified
 
 MOST: Final = 1 << 20
 """Larger sets are never listed."""
@@ -30,8 +31,17 @@ def ask(name: str, *args: Value) -> Any:
         literal = next((a for a in args if type(a) is str), None)
         named = to_text(literal or "")
         hint = f"declare a constant in place of {named}, and ASSUME that it differs from others"
+        if _outside_domain(name, args):
+            raise Unspecified(found.reason)
         raise Undecided(found.reason, "" if literal is None else hint)
     return found.value if isinstance(found, Boolean) else found
+
+
+def _outside_domain(name: str, args: tuple[Value, ...]) -> bool:
+    """Whether the arguments have the right types, and the operator still has no value for them."""
+    if name in ("\\div", "%"):
+        return args[1] == 0
+    return name in ("Head", "Tail", "SubSeq") and type(args[0]) is tuple
 
 
 def same(a: Value, b: Value) -> bool:
@@ -88,7 +98,14 @@ def sequence(s: Value) -> Value:
     return s if type(s) is tuple else ask("\\o", s, ())
 
 
+def indexed(s: Value) -> Value:
+    r"""The argument of Len or ``\o``.  A string is a sequence of characters."""
+    return s if type(s) is tuple or type(s) is str else ask("\\o", s, ())
+
+
 def subseq(s: Any, low: int, high: int) -> Any:
+    if type(s) is str and (low > high or 0 < low <= high <= len(s)):
+        return s[low - 1 : high] if low <= high else ""
     inside = type(s) is tuple and 0 < low <= high <= len(s)
     return s[low - 1 : high] if inside else ask("SubSeq", s, low, high)
 
@@ -116,9 +133,10 @@ rules: Final[dict[str, Any]] = {
     "same": same, "member": member, "subset": _quick(le, included),
     "meet": _quick(and_, partial(ask, "\\cap")), "without": _quick(sub, partial(ask, "\\")),
     "size": size, "ask": ask,
-    "contains": frozenset.__contains__, "sequence": sequence, "quotient": quotient, "remainder": remainder,
+    "contains": frozenset.__contains__, "sequence": sequence, "indexed": indexed,
+    "quotient": quotient, "remainder": remainder,
     "head": lambda s: s[0] if s and type(s) is tuple else ask("Head", s),
-    "tail": lambda s: s[1:] if s and type(s) is tuple else ask("Tail", s),
+    "tail": lambda s: s[1:] if s and type(s) in (tuple, str) else ask("Tail", s),
     "subseq": subseq,
 }
 """The functions that generated code calls, by name."""

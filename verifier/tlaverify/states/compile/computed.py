@@ -19,6 +19,7 @@ from tlaverify.evaluate.values import (
     Boolean,
     Function,
     LazySet,
+    NoValue,
     Order,
     Undecided,
     Unlisted,
@@ -52,7 +53,7 @@ class Computed(dict[Value, Value]):
 
     def __missing__(self, key: Value) -> Value:
         if not member(key, self.domain):
-            raise Unlisted(f"a function is applied to {to_text(key)}, outside its domain")
+            raise NoValue(f"a function is applied to {to_text(key)}, outside its domain")
         value = self[key] = self.call(key)
         return value
 
@@ -86,7 +87,7 @@ def _apply(f: Any, x: Any) -> Any:
     if type(f) is tuple:
         if type(x) is int and 0 < x <= len(f):
             return f[x - 1]
-        raise Unlisted(f"a sequence of length {len(f)} is applied to {to_text(x)}")
+        raise NoValue(f"a sequence of length {len(f)} is applied to {to_text(x)}")
     return f[x]
 
 
@@ -153,7 +154,7 @@ def _case(*parts: Callable[[], Any]) -> Any:
     tests = len(parts) // 2 * 2
     arms = [parts[i + 1] for i in range(0, tests, 2) if parts[i]()] or list(parts[tests:])
     if not arms:
-        return _fail("no case of CASE holds")
+        return _no_case()
     first = arms[0]()
     for arm in arms[1:]:
         other = arm()
@@ -171,19 +172,22 @@ def _fail(what: str) -> Any:
     raise Unlisted(what)
 
 
+def _no_case() -> Any:
+    raise NoValue("no case of CASE holds")
+
+
 def steps(count: int | None) -> Callable[[], None]:
     """A function that raises OutOfSteps after ``count`` calls.  Generated code calls it in its loops.
 
-    It is a generator's ``__next__``, because Python calls nothing else so quickly.
+    It is an iterator's ``__next__``, because Python calls nothing else so quickly.
     """
 
-    def counting() -> Iterator[None]:
-        for _ in itertools.repeat(None) if count is None else range(count):
-            yield
-        while True:
-            raise OutOfSteps
+    def spent() -> None:
+        raise OutOfSteps
 
-    return counting().__next__
+    if count is None:
+        return itertools.repeat(None).__next__
+    return itertools.chain(itertools.repeat(None, count), iter(spent, 0)).__next__
 
 
 def runtime(order: Order, reach: Reach) -> dict[str, Any]:
@@ -219,7 +223,7 @@ def runtime(order: Order, reach: Reach) -> dict[str, Any]:
             if kind_inside(s) is None and next(found, x) is not x and not all_alike(each(s)):
                 raise Undecided("CHOOSE among values of different kinds, which have no order")
             return x
-        raise Unlisted("CHOOSE has nothing to choose")
+        raise NoValue("CHOOSE has nothing to choose")
 
     return {
         "TRUE": TRUE, "FALSE": FALSE, "BOOLEANS": frozenset((TRUE, FALSE)), "EMPTY": frozenset(),
@@ -229,7 +233,7 @@ def runtime(order: Order, reach: Reach) -> dict[str, Any]:
         "recursive": _recursive,
         "whole": _whole, "apply": _apply, "except_": _except, "update": _update, "domain": _domain,
         "interval": _interval, "union": _union, "each": each, "items": items, "choose": choose, "fail": _fail,
-        "case": _case, "no_truth": _no_truth, "Boolean": Boolean,
+        "case": _case, "no_case": _no_case, "no_truth": _no_truth, "Boolean": Boolean,
         "Powerset": Powerset, "FunctionSet": FunctionSet, "Product": Product, "RecordSet": RecordSet,
         "Sequences": Sequences, "BigUnion": BigUnion, "Selection": Selection, "Image": Image,
         "SubsetsOfSize": SubsetsOfSize,

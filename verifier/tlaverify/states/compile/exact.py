@@ -12,7 +12,7 @@ from typing import Any, Final
 from tlaverify.evaluate.evaluate import Interpretation, evaluate
 from tlaverify.evaluate.machine import as_truth
 from tlaverify.evaluate.show import explicit
-from tlaverify.evaluate.values import Order, Undecided, Undefined, Value
+from tlaverify.evaluate.values import NoValue, Order, Undecided, Undefined, Value
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Kind, Symbol, Term, ref
 from tlaverify.states.problems import OutOfSteps
@@ -109,5 +109,10 @@ def sure(find: Callable[[], Any], ask: Callable[[], Any]) -> Any:
     """The result of ``find``; if that raises Undecided, the result of ``ask``."""
     try:
         return find()
-    except Undecided:
-        return ask()
+    except Undecided as first:
+        try:
+            return ask()
+        except Undecided:
+            if isinstance(first, NoValue):
+                raise first from None
+            raise

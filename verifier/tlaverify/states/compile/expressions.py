@@ -282,6 +282,17 @@ class Expressions:
             return self.sure(builtin("ENABLED", action), here, "infinite()")
         return f"possible({name}({', '.join([here.now.text, *(v.text for v in free.values())])}))"
 
+    def composed(self, term: Term, here: Here) -> str:
+        r"""An expression for the states that ``A \cdot B`` leads to.  Both must determine all variables."""
+        assert isinstance(term, Apply)
+        free = {s: v for s, v in here.bound.items() if s in term.free}
+        names = {s: v.named(self.fresh("p")) for s, v in free.items()}
+        first, second = (write_generator(self, a, False, self.source.place(a), names) for a in term.args)
+        given = "".join(f", {v.text}" for v in free.values())
+        middle, last = self.fresh("x"), self.fresh("x")
+        loops = f"for {middle} in {first}({here.now.text}{given}) for {last} in {second}({middle}{given})"
+        return f"({last} {loops})"
+
     def _reference(self, term: Term, here: Here) -> str:
         """A bound variable, or the application of an operator that a LET defines."""
         assert isinstance(term, Apply)

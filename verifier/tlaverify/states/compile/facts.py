@@ -88,6 +88,7 @@ class Facts:
         self._reads: dict[Term, Reads] = {}
         self._bodies: dict[Symbol, Reads] = {}
         self._total: dict[Term, bool] = {}
+        self._random: dict[Term, bool] = {}
         self._endless: dict[Term, bool] = {}
         self._total_bodies: dict[Symbol, bool] = {}
         self._depths: dict[Term, int] = {}
@@ -155,7 +156,27 @@ class Facts:
 
     def constant(self, term: Term) -> bool:
         """Whether the term has the same value in all states."""
-        return not term.free and self.reads(term) == NOTHING
+        return not term.free and self.reads(term) == NOTHING and not self.random(term)
+
+    def random(self, term: Term) -> bool:
+        """Whether TLC draws a RandomElement each time that it evaluates the term.
+
+        It evaluates a constant definition without parameters only once.
+        """
+        found = self._random.get(term)
+        if found is None:
+            self._random[term] = False  # the assumption for recursive occurrences
+            found = self._random[term] = self.in_order and self._find_random(term)
+        return found
+
+    def _find_random(self, term: Term) -> bool:
+        if isinstance(term, Apply) and (term.op.scope, term.op.name) == ("TLC", "RandomElement"):
+            return True
+        definition = self.definition(term)
+        again = definition is not None and (definition.params or self.body_reads(definition) != NOTHING)
+        return any(map(self.random, children(term))) or bool(
+            definition and again and self.random(definition.body)
+        )
 
     def formula(self, term: Term) -> bool:
         """Whether the term's value is always TRUE or FALSE."""

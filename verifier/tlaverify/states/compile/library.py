@@ -13,12 +13,27 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import TYPE_CHECKING, Any, Final, TypeAlias
 
 from tlaverify.evaluate.compare import size_of
-from tlaverify.evaluate.values import Boolean, Order, Unlisted, Value, function, pairs, to_text
+from tlaverify.evaluate.values import (
+    Boolean,
+    NoValue,
+    Order,
+    Unlisted,
+    Value,
+    boolean,
+    function,
+    pairs,
+    to_text,
+)
 from tlaverify.kernel.term import Lambda, Term
+from tlaverify.states.compile import graphs
 from tlaverify.states.compile.views import Here, Var
+from tlaverify.states.problems import AssertionFailed
 
 if TYPE_CHECKING:
     from tlaverify.states.compile.expressions import Expressions
+
+_MAX_OUTCOMES: Final = 100_000
+"""The number of combinations of random elements that are tried for one step."""
 
 Rule: TypeAlias = "Callable[[Expressions, tuple[Term, ...], Here], str]"
 
@@ -45,6 +60,10 @@ def _finite(w: Expressions, args: tuple[Term, ...], here: Here) -> str:
     return f"is_finite({w.raw(args[0], here)})"
 
 
+def _assert(w: Expressions, args: tuple[Term, ...], here: Here) -> str:
+    return f"(TRUE if {w.truth(args[0], here)} else asserted(lambda: {w.value(args[1], here)}))"
+
+
 def _differs(what: str) -> Rule:
     """A rule for operators whose value differs between runs of TLC."""
 
@@ -59,7 +78,7 @@ NATIVE: Final[dict[tuple[str, str], Rule]] = {
     ("FiniteSets", "Cardinality"): _calls("size"),
     ("TLC", ":>"): _calls("single"),
     ("TLC", "@@"): _calls("merged"),
-    ("TLC", "Assert"): lambda w, a, h: f"(TRUE if {w.truth(a[0], h)} else fail('Assert is false'))",
+    ("TLC", "Assert"): _assert,
     ("TLC", "JavaTime"): _differs("JavaTime"),
     ("TLC", "TLCGet"): _differs("TLCGet"),
     ("TLC", "RandomElement"): _differs("RandomElement"),
@@ -72,19 +91,30 @@ NATIVE: Final[dict[tuple[str, str], Rule]] = {
     ("SequencesExt", "SetToSeq"): _calls("set_to_seq"),
     ("SequencesExt", "SetToSeqs"): _calls("set_to_seqs"),
     ("Bags", "SubBag"): _calls("sub_bag"),
+    **{
+        (module, operator): _calls(name) for module in ("Graphs", "UndirectedGraphs")
+        for operator, name in (("AreConnectedIn", "connected"), ("SimplePath", "simple_paths"))
+    },
+    ("UndirectedGraphs", "ConnectedComponents"): _calls("components"),
 }
 
+
+_FOLD_ORDER: Final = "folds take the elements in TLC's order"
+_WHOLE_SEQUENCE: Final = "SelectInSubSeq counts from the start of the whole sequence, as in TLC"
 
 AS_IN_TLC: Final[dict[tuple[str, str], tuple[Rule, str]]] = {
     ("BagsExt", "FoldBag"): (
         _calls("fold_bag"), "FoldBag calls its operator as TLC does, not as it is defined"
     ),
-    ("TLC", "RandomElement"): (_calls("some_element"), "RandomElement gives the elements that were tried"),
+    ("TLC", "RandomElement"): (_calls("dice.roll"), "RandomElement gives the elements that were tried"),
+    ("FiniteSetsExt", "FoldSet"): (_calls("fold_set"), _FOLD_ORDER),
+    ("Functions", "FoldFunctionOnSet"): (_calls("fold_function"), _FOLD_ORDER),
+    ("SequencesExt", "SelectInSubSeq"): (_calls("select_in_part"), _WHOLE_SEQUENCE),
+    ("SequencesExt", "SelectLastInSubSeq"): (_calls("select_last_in_part"), _WHOLE_SEQUENCE),
 }
 """Operators for which TLC computes another value than their definition, and that as a condition in words.
 
-TLC's FoldBag gives the value so far as the first argument, the definition gives it as the second one
-(CommunityModules, ``BagsExt.java`` and ``BagsExt.tla``).
+``docs/from-tlc.md`` has the table of these differences, with their sources.
 """
 
 
@@ -122,7 +152,7 @@ def _select_seq(s: Any, test: Callable[[Value], Any]) -> Value:
 def _extreme(of: Callable[[Iterable[int]], int]) -> Callable[[Any], int]:
     def call(s: Any) -> int:
         if not _set(s):
-            raise Unlisted("the empty set has no maximum or minimum")
+            raise NoValue("the empty set has no maximum or minimum")
         return of(s)
 
     return call
@@ -141,16 +171,93 @@ def _copies(bag: Any, order: Order) -> Iterator[Value]:
             yield from itertools.repeat(element, count)
 
 
+def _fold(op: Callable[[Value, Value], Any], value: Value, elements: Iterable[Value]) -> Value:
+    for element in elements:
+        result = op(element, value)
+        value = boolean(result) if type(result) is bool else result
+    return value
+
+
+def _select(s: Any, indices: range, test: Callable[[Value], Any]) -> int:
+    """The first of the indices whose element passes the test; 0 if none does."""
+    return next((i for i in indices if _holds(test(pairs(s)[i]))), 0)
+
+
+def _asserted(message: Callable[[], Value]) -> None:
+    try:
+        text = f": {to_text(message())}"
+    except Unlisted:
+        text = ""
+    raise AssertionFailed(f"Assert is false{text}")
+
+
+class Dice:
+    """The values of RandomElement: the middle element, or within ``all_outcomes`` each element in turn."""
+
+    def __init__(self, order: Order) -> None:
+        self._order = order
+        self._planned: list[int] | None = None
+        self._sizes: list[int] = []
+
+    def roll(self, s: Any) -> Value:
+        elements = self._order.sorted(_set(s))
+        if not elements:
+            raise NoValue("RandomElement of the empty set")
+        if self._planned is None:
+            return elements[len(elements) // 2]
+        self._sizes.append(len(elements))
+        if len(self._planned) < len(self._sizes):
+            self._planned.append(0)
+        return elements[self._planned[len(self._sizes) - 1] % len(elements)]
+
+    def all_outcomes(self, generator: Callable[[Any], Iterator[Any]]) -> Callable[[Any], Iterator[Any]]:
+        """A generator that runs ``generator`` once for each sequence of rolls."""
+
+        def outcomes(state: Any) -> Iterator[Any]:
+            planned: list[int] = []
+            try:
+                for _ in range(_MAX_OUTCOMES):
+                    self._planned, self._sizes = planned, []
+                    yield from generator(state)
+                    del planned[len(self._sizes) :]
+                    while planned and planned[-1] + 1 >= self._sizes[len(planned) - 1]:
+                        planned.pop()
+                    if not planned:
+                        return
+                    planned[-1] += 1
+            finally:
+                self._planned = None
+            raise Unlisted("RandomElement has too many outcomes")
+
+        return outcomes
+
+
 def library(order: Order) -> dict[str, Any]:
     """The functions that the rules call, by name."""
     return {
         "is_finite": lambda s: size_of(s) is not None,
-        "single": lambda k, v: function({k: v}), "merged": _merged,
-        "to_string": lambda v: v if type(v) is str else to_text(v), "permutations": _permutations,
-        "sort_seq": _sort_seq, "select_seq": _select_seq, "largest": _extreme(max), "least": _extreme(min),
+        "single": lambda k, v: function({k: v}),
+        "merged": _merged,
+        "to_string": lambda v: v if type(v) is str else to_text(v),
+        "permutations": _permutations,
+        "sort_seq": _sort_seq,
+        "select_seq": _select_seq,
+        "largest": _extreme(max),
+        "least": _extreme(min),
         "set_to_seq": lambda s: tuple(order.sorted(_set(s))),
-        "set_to_seqs": lambda s: frozenset(itertools.permutations(_set(s))), "sub_bag": _sub_bag,
-        "some_element": lambda s: order.sorted(_set(s))[len(s) // 2],
-        "fold_bag": lambda op, base, bag: functools.reduce(op, _copies(bag, order), base),
+        "set_to_seqs": lambda s: frozenset(itertools.permutations(_set(s))),
+        "sub_bag": _sub_bag,
+        "dice": Dice(order),
+        "asserted": _asserted,
+        "connected": graphs.connected,
+        "simple_paths": graphs.simple_paths,
+        "components": graphs.components,
+        "fold_set": lambda op, base, s: _fold(op, base, order.sorted(_set(s))),
+        "fold_function": lambda op, base, f, s: _fold(
+            op, base, map(pairs(f).__getitem__, order.sorted(_set(s)))
+        ),
+        "select_in_part": lambda s, low, high, test: _select(s, range(low, high + 1), test),
+        "select_last_in_part": lambda s, low, high, test: _select(s, range(high, low - 1, -1), test),
+        "fold_bag": lambda op, base, bag: _fold(lambda e, v: op(v, e), base, _copies(bag, order)),
     }
 

@@ -154,6 +154,13 @@ def _angle(w: Expressions, args: Args, here: Here) -> str:
     return f"({w.truth(args[0], here)} and not {_unchanged(w, args[1:], here)})"
 
 
+def _composition(w: Expressions, args: Args, here: Here) -> str:
+    term = builtin("\\cdot", *args)
+    if here.after is None:
+        raise w.refuse(term, "there is no next state here")
+    return f"({here.after.text} in {w.composed(term, here)})"
+
+
 FORMULAS: Final[dict[str, Rule]] = {
     "TRUE": lambda w, a, h: "True",
     "FALSE": lambda w, a, h: "False",
@@ -172,6 +179,7 @@ FORMULAS: Final[dict[str, Rule]] = {
     "UNCHANGED": _unchanged,
     "[]_": _box,
     "<<>>_": _angle,
+    "\\cdot": _composition,
     "ENABLED": lambda w, a, h: w.enabled(a[0], h),
 }
 """Rules for formulas; the expressions have the value True or False."""
@@ -181,7 +189,7 @@ def _cases(w: Expressions, args: Args, parts: Sequence[str]) -> str:
     """A CASE from its translated parts: pairs of a test and a value, then perhaps the value for OTHER."""
     if not w.facts.exclusive(args[: len(args) // 2 * 2 : 2]):
         return f"case({', '.join(f'lambda: {p}' for p in parts)})"
-    out = parts[-1] if len(parts) % 2 else "fail('no case of CASE holds')"
+    out = parts[-1] if len(parts) % 2 else "no_case()"
     for test, value in reversed(list(zip(parts[::2], parts[1::2], strict=False))):
         out = f"({value} if {test} else {out})"
     return out
@@ -267,11 +275,11 @@ VALUES: Final[dict[str, Rule]] = {
     "%": _values("remainder({0}, {1})"),
     "..": _values("interval({0}, {1})"),
     "Seq": _raw("Sequences({0})"),
-    "Len": _values("len(sequence({0}))"),
+    "Len": _values("len(indexed({0}))"),
     "Append": _values("(*sequence({0}), {1})"),
     "Head": _values("head({0})"),
     "Tail": _values("tail({0})"),
-    "\\o": _values("(sequence({0}) + sequence({1}))"),
+    "\\o": _values("(indexed({0}) + indexed({1}))"),
     "SubSeq": _values("subseq({0}, {1}, {2})"),
 }
 """Rules for all other terms that Python can compute faster; the values can be lazy sets."""

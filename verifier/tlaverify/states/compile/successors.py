@@ -99,6 +99,8 @@ class _Writer:
         self._names = {v: f"t{i}" for i, v in enumerate(w.variables)}
         self._shared: list[_Shared] = []
         self._place = place
+        self._outlined = 0
+        """The depth at which the innermost generator begins."""
 
     def with_values(self, state: View, variables: Iterable[Symbol]) -> View:
         """The state in which these variables, too, have the values of the code's variables for them."""
@@ -121,7 +123,7 @@ class _Writer:
     def go(self, todo: _Todo, state: View, depth: int) -> None:
         """Write code for the states that satisfy ``todo``; ``state`` has the variables with a value so
         far."""
-        if depth % _NESTED == 0:
+        if depth - self._outlined >= _NESTED:
             self._apart(todo, state, depth)
             return
         if not todo:
@@ -167,7 +169,9 @@ class _Writer:
         """Move the rest to a generator of its own."""
         name = self.w.fresh("h")
         self.line(depth, f"def {name}():")
+        before, self._outlined = self._outlined, depth
         self.go(todo, state, depth + 1)
+        self._outlined = before
         self.line(depth, f"yield from {name}()")
 
     def _branch(self, ways: Iterable[tuple[str, _Todo]], rest: _Todo, state: View, depth: int) -> None:
@@ -245,11 +249,27 @@ class _Writer:
                 return go_on(item.part(args[0]), item.part(builtin("~", same)))
             self._branch([("", (item.part(a),)) for a in (args[0], same)], rest, state, depth)
             return True
+        if name == "\\cdot":
+            return self._composition(item, rest, state, depth)
         if name in ("IF", "CASE"):
             return self._cases(item, rest, state, depth)
         if name == "=":
             return self._equation(item, before, after, state, depth)
         return name in ("\\in", "\\subseteq") and self._element(item, rest, state, depth)
+
+    def _composition(self, item: _Item, rest: _Todo, state: View, depth: int) -> bool:
+        r"""Translate ``A \cdot B``: a loop over the states that a step of A and then one of B lead to."""
+        name = self.w.fresh("x")
+        self.line(depth, f"for {name} in {self.w.composed(item.term, self._here(item, state))}:", item.term)
+        tests = []
+        for i, v in enumerate(self.w.variables):
+            if v in state.known:
+                tests.append(f"same({state.codes[v]}, {name}[{i}])")
+            else:
+                self.line(depth + 1, f"{self._names[v]} = {name}[{i}]")
+        self.line(depth + 1, f"if {' and '.join(tests) or True}:", item.term)
+        self.go(rest, self.with_values(state, set(self.w.variables) - state.known), depth + 2)
+        return True
 
     def _target(self, term: Term, state: View) -> Symbol | None:
         """The variable that the term consists of, if it has no value yet."""
@@ -336,7 +356,7 @@ class _Writer:
             words.append("else:")
         self._branch(zip(words, [(item.part(v),) for v in values], strict=True), rest, state, depth)
         if len(values) == len(tests):
-            self.line(depth, "else: fail('no case of CASE holds')", item.term)
+            self.line(depth, "else: no_case()", item.term)
         return True
 
     def _let(self, item: _Item, before: _Todo, after: _Todo, state: View, depth: int) -> bool:

@@ -16,13 +16,17 @@ from tlaverify.kernel.sequent import Place
 
 _TOKEN: Final = re.compile(
     r"""\\\*[^\n]* | \s+ | (?P<comment> \(\*)
-    | (?P<token> "(?:[^"\\\n]|\\.)*" | <- | \w+ | [=!()\[\]{},] )""",
+    | (?P<token> "(?:[^"\\\n]|\\.)*" | <- | -?\w+ | \\[a-z]+ | [=!()\[\]{},]
+    | (?: (?!<-) [-+*/\\^|&%$#@?<>:.~] | (?<=[<>|:-]) = )+ )""",
     re.VERBOSE,
 )
 _COMMENT: Final = re.compile(r"\(\*|\*\)")
+_OPERATOR: Final = re.compile(r"\\[a-z]+|(?!<-$)[-+*/\\^|&%$#@?<>:.~][-+*/\\^|&%$#@?<>:.~=]*")
+"""The symbol of an infix operator, which a configuration can replace: ``++ <- Plus``."""
 _ONE: Final = {
     "SPECIFICATION": "specification", "INIT": "init", "NEXT": "next", "SYMMETRY": "symmetry", "VIEW": "view",
-    "ALIAS": "alias", "POSTCONDITION": "postcondition", "CHECK_DEADLOCK": "check_deadlock",
+    "ALIAS": "alias", "CHECK_DEADLOCK": "check_deadlock", "_PERIODIC": "periodic",
+    "_RL_REWARD": "reward",
 }
 """Sections with a single name."""
 _MANY: Final = {
@@ -30,6 +34,7 @@ _MANY: Final = {
     "ACTION_CONSTRAINT": "action_constraints", "PROPERTY": "properties",
     "CONSTANTS": "constants", "INVARIANTS": "invariants", "CONSTRAINTS": "constraints",
     "ACTION_CONSTRAINTS": "action_constraints", "PROPERTIES": "properties",
+    "POSTCONDITION": "postconditions", "POSTCONDITIONS": "postconditions", "_POSSIBLE": "possible",
 }
 
 
@@ -157,7 +162,7 @@ class _Reader:
 
     def _constant(self) -> None:
         start = self._tokens[self._at].start
-        name = self._name()
+        name = self._next() if _OPERATOR.fullmatch(self._peek()) else self._name()
         while self._peek() == "!":
             name += self._next() + self._name()
         arguments = self._arguments() if self._peek() == "(" else ()
@@ -172,7 +177,7 @@ class _Reader:
         elif given:
             self._values[name] = self._value()
         else:
-            self._replaced[name] = self._name()
+            self._replaced[name] = self._next() if _OPERATOR.fullmatch(self._peek()) else self._name()
 
     def _arguments(self) -> tuple[Value, ...]:
         self._next("(")
@@ -186,8 +191,8 @@ class _Reader:
         token = self._peek()
         if token == "{":
             return frozenset(self._elements())
-        if token.isdecimal():
-            return (int(self._next()))
+        if token.removeprefix("-").isdecimal():
+            return int(self._next())
         if token.startswith('"'):
             self._names.setdefault(token[1:-1])
             return self._next()[1:-1]

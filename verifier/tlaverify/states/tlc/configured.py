@@ -54,6 +54,14 @@ def configured(module: ModuleInfo, configuration: Configuration, place: Place) -
     )  # fmt: skip
 
 
+def formula_named(module: ModuleInfo, name: str, place: Place) -> Term:
+    """The formula that a configuration at ``place`` means by ``name``.  Raises DiagnosticError."""
+    definition = _Names(module, place, {}).definition(name)
+    if definition.params:
+        raise error_at("configuration", f"{name} has parameters", place)
+    return ref(definition.symbol) if definition.symbol in module.definitions else definition.body
+
+
 def instance_of(
     system: TransitionSystem, configuration: Configuration, place: Place, reach: Reach | None = None
 ) -> Instance:

@@ -1,0 +1,211 @@
+"""Run ``verify infer`` on one model: print what happens, write the requested files, give the exit code."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Final, Literal
+
+from tlaverify.cli.config import Settings, UsageProblem
+from tlaverify.cli.console import Console
+from tlaverify.cli.exits import Exit, first_of
+from tlaverify.cli.prove import options_of
+from tlaverify.cli.traces import write_trace
+from tlaverify.explain.render.trace_text import trace_lines
+from tlaverify.infer.answer import Answer, Conclusion, InferReport
+from tlaverify.infer.output.answer_text import attempt_lines, violation_lines
+from tlaverify.infer.output.table import summary, table_lines, title
+from tlaverify.infer.run import InferOptions, Listener, answer_question
+from tlaverify.infer.subject import Question, read_subject
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.term import Apply, Term
+from tlaverify.modelcheck.results import CheckKind, Status
+from tlaverify.report.checks import CheckRow, CheckTable
+from tlaverify.session.module_files import write_own
+from tlaverify.session.prove import Prover
+from tlaverify.session.workspace import Workspace
+
+if TYPE_CHECKING:
+    from tlaverify.cli.infer import InferFlags
+    from tlaverify.infer.certify.check import Checked
+
+_WIDTH: Final = 96
+_EXITS: Final = {
+    Conclusion.HOLDS: Exit.PROVED, Conclusion.OPEN: Exit.INCOMPLETE, Conclusion.VIOLATED: Exit.FAILED,
+    Conclusion.INTERRUPTED: Exit.INTERRUPTED,
+}
+
+
+@dataclass(frozen=True, slots=True)
+class ModelResult:
+    """What is left of one model's run.  It is plain data, so that another process can send it.
+
+    document  its part of the JSON document; empty unless that format is wanted.
+    """
+
+    code: Exit
+    table: CheckTable
+    document: Mapping[str, Any] = field(default_factory=dict)
+
+
+def answer_model(file: Path, flags: InferFlags, settings: Settings, console: Console) -> ModelResult:
+    """Answer the question that the flags ask about ``file``.  Raises UsageProblem."""
+    question = Question(
+        file, tuple(flags.property or ()), flags.spec or "", flags.types or "", tuple(flags.assume or ()),
+        tuple(flags.hint or ()), flags.config,
+    )
+    printer, workspace = _Printer(question, flags.verbose, console), Workspace()
+    try:
+        if flags.write is not None:
+            _require_one_invariant(question, workspace, settings)
+        with Prover(options_of(settings)) as prover:
+
+            def complete(checked: Checked) -> str | None:
+                from tlaverify.proof_search.complete import completed
+
+                return completed(checked, prover)
+
+            options = InferOptions(
+                settings.folders.roots, settings.budget, flags.max_states, flags.write, complete
+            )
+            report = answer_question(question, prover, options, printer.listener(), workspace)
+    except DiagnosticError as error:
+        from tlaverify.session.grounds import CONTRADICTORY
+
+        console.status()
+        console.diagnostics(error.diagnostics)
+        absurd = any(d.code == CONTRADICTORY for d in error.diagnostics)
+        table = CheckTable(str(flags.config or file), (), tuple(error.diagnostics))
+        return ModelResult(Exit.FAILED if absurd else Exit.UNREADABLE, table)
+    finally:
+        console.status()
+    code = _EXITS[report.conclusion]
+    printer.section(table_lines(report, printer.width))
+    written = _write(report, flags, console)
+    if flags.reports:
+        from tlaverify.cli.infer_report import write_reports
+
+        write_reports(flags.reports, report, check_table(report), settings, code, console, printer.command())
+    if settings.output_format != "json":
+        return ModelResult(code, check_table(report))
+    from tlaverify.infer.output.json_object import report_object
+
+    return ModelResult(code, check_table(report), {**report_object(report), "written": written})
+
+
+def check_table(report: InferReport) -> CheckTable:
+    """The table as plain data, for the other output formats."""
+    system = report.subject.system
+
+    def row(answer: Answer) -> CheckRow:
+        formula, violation = answer.check.formula, answer.violation
+        defined = system.definitions.get(formula.op) if isinstance(formula, Apply) else None
+        places = (
+            violation.place if violation else None, answer.finding.place, defined.place if defined else None
+        )
+        effect: Literal["holds", "violated", "open", "skipped"] = "holds" if answer.holds else "open"
+        effect = "violated" if answer.status is Status.VIOLATED else effect
+        return CheckRow(
+            answer.check.name, answer.status.value, summary(answer), effect if answer.selected else "skipped",
+            next((p for p in places if p is not None), system.place),
+            "" if violation is None else "\n".join(trace_lines(violation.trace)),
+        )
+
+    return CheckTable(title(report), tuple(map(row, report.answers)), report.warnings)
+
+
+def _require_one_invariant(question: Question, workspace: Workspace, settings: Settings) -> None:
+    checks = read_subject(question, workspace, settings.folders.roots).checks
+    names = [c.name for c in checks if c.kind is CheckKind.INVARIANT]
+    if len(names) > 1:
+        hint = f"name it with --property: {', '.join(names)}"
+        raise UsageProblem("a file holds the proof or behaviour of one property", hint)
+
+
+class _Printer:
+    """Prints violations and proofs as they are found."""
+
+    def __init__(self, question: Question, verbose: bool, console: Console) -> None:
+        self._question, self._console = question, console
+        self.width: Final = min(console.width or _WIDTH, _WIDTH)
+        self._lemmas: set[Term] | None = None if verbose else set()
+        self._printed = False
+
+    def listener(self) -> Listener:
+        console = self._console
+        return Listener(
+            console.progress, console.status, lambda warning: console.diagnostics([warning]),
+            lambda answer: self.section(violation_lines(answer, self.width)), self._attempt,
+        )
+
+    def _attempt(self, answer: Answer) -> None:
+        if answer.check.kind is CheckKind.INVARIANT:
+            command = self.command(answer.check.name)
+            self.section(attempt_lines(answer, command, self.width, self._console.quiet, self._lemmas))
+
+    def section(self, lines: Iterable[str]) -> None:
+        """Print lines, after an empty one if they are not the first."""
+        text = list(lines)
+        self._console.status()
+        self._console.lines([""] * (self._printed and bool(text and text[0])) + text)
+        self._printed = self._printed or bool(text)
+
+    def command(self, name: str = "") -> str:
+        """The command line that repeats the question, for the property ``name`` if it was one of several."""
+        question = self._question
+        names = (name,) if name and len(question.properties) != 1 else question.properties
+        given = (
+            *(("property", n) for n in names), ("spec", question.specification), ("types", question.typing),
+            ("config", question.configuration), *(("assume", f) for f in question.assumed),
+            *(("hint", f) for f in question.hints),
+        )
+        words = (word for flag, value in given if value for word in (f"--{flag}", str(value)))
+        return shlex.join(["verify", "infer", str(question.file), *words])
+
+
+def _write(report: InferReport, flags: InferFlags, console: Console) -> str | None:
+    """Write the first violation and the proof, if they are requested.  Returns the proof's path."""
+    if flags.itf is not None or flags.tla is not None:
+        if (violation := report.first_violation) is None:
+            console.text("the property is not refuted: no trace was written")
+        else:
+            module = violation.trace.instance.system.module
+            extended = "" if Path(module.path).is_file() else report.subject.system.module.name
+            write_trace(violation.trace, flags.itf, flags.tla, console, extended)
+    if flags.write is None:
+        return None
+    proofs = (a.attempt.proof for a in report.answers if a.attempt and a.check.kind is CheckKind.INVARIANT)
+    if (text := next(proofs, None)) is None:
+        console.text(f"{flags.write} is not written, because the property is not proved")
+        return None
+    write_own(flags.write, text)
+    console.text(f"written to {flags.write}")
+    return str(flags.write)
+
+
+def print_document(
+    results: Sequence[ModelResult], several: bool, settings: Settings, console: Console
+) -> None:
+    """Print the results in the output format, unless that is text.
+
+    several  whether the command was about a folder or several files; JSON then has a list of models.
+    """
+    if settings.output_format == "text":
+        return
+    code = first_of(r.code for r in results)
+    if settings.output_format != "json":
+        from tlaverify.cli.infer_report import checks_document
+
+        console.document(checks_document(settings.output_format, [r.table for r in results], settings, code))
+        return
+    from tlaverify.report.json_report import FORMAT, diagnostic_object, to_json
+
+    def objects() -> Iterator[dict[str, Any]]:
+        for result in results:
+            diagnostics = [diagnostic_object(d) for d in result.table.diagnostics]
+            yield {"format": FORMAT, "exit": int(result.code), "diagnostics": diagnostics, **result.document}
+
+    whole = {"format": FORMAT, "exit": int(code), "diagnostics": [], "models": list(objects())}
+    console.document(to_json(whole if several else next(objects())))

@@ -1,0 +1,109 @@
+"""The table with the answers to all checks of a question."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Iterator
+from typing import Final
+
+from tlaverify.explain.render.trace_text import loop_phrase
+from tlaverify.infer.answer import Answer, InferReport
+from tlaverify.modelcheck.results import ASSUMPTIONS, CheckKind, Coverage, Status
+from tlaverify.semantics.printing import show
+
+_MAX_NAME_WIDTH: Final = 32
+_ONE_LINE: Final = 1_000_000
+
+
+def title(report: InferReport) -> str:
+    """The specification, its module and the configuration: ``Spec of Lift.tla, with Lift.cfg``."""
+    system, model = report.subject.system, report.subject.model
+    about = f"{system.name} of {system.module.path}" if system.name else system.module.path
+    return f"{about}, with {model.name}" if model is not None else f"{about}, without a TLC configuration"
+
+
+def table_lines(report: InferReport, width: int) -> Iterator[str]:
+    """The title, a row for each check, and a hint if a property is true in the model but has no proof."""
+    yield title(report) + (" (interrupted)" if report.interrupted else "")
+    column = min(max((len(a.check.name) for a in report.answers), default=0), _MAX_NAME_WIDTH)
+    for answer in report.answers:
+        head = f"  {answer.check.name:{column}}  "
+        yield from textwrap.wrap(
+            summary(answer), width, initial_indent=head, subsequent_indent=" " * (column + 4),
+            break_long_words=False, break_on_hyphens=False,
+        )
+    unproved = (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR, Status.WITHIN_CONSTRAINT)
+    names = [
+        a.check.name for a in report.answers if a.check.kind is CheckKind.PROPERTY and a.status in unproved
+    ]
+    if names:
+        theorem = f"THEOREM {report.subject.system.name} => {names[0]}"
+        yield from textwrap.wrap(f"hint: for every size, state {theorem} and run verify prove on it", width)
+    yield from dict.fromkeys(
+        f"hint: {hint}" for a in report.answers if not a.holds for hint in a.finding.hints
+    )
+
+
+def summary(answer: Answer) -> str:
+    """The answer in a few words, with the assumptions and conditions on which it rests."""
+    finding, attempt, coverage = answer.finding, answer.attempt, answer.finding.coverage
+    where = "" if finding.place is None else f" ({finding.place.path}:{finding.place.line})"
+    match answer.status:
+        case Status.VIOLATED if answer.violation is None:
+            return f"violated: {finding.reason}{where}"
+        case Status.VIOLATED:
+            return _violated(answer)
+        case Status.PROVED:
+            assert attempt is not None
+            assumed = ", ".join(show(formula, _ONE_LINE) for _, formula in attempt.assumptions)
+            text = "proved for every size" + (f", assuming {assumed}" if assumed else "")
+            return text + (
+                f"; the model replaces {', '.join(coverage.replaced)}" if coverage.replaced else ""
+            )
+        case Status.WITNESSED:
+            return "witnessed in the model"
+        case Status.NOT_CHECKED if answer.violation is not None:
+            return f"not checked: violated if {' and '.join(answer.violation.trace.given)}"
+        case Status.NOT_CHECKED:
+            return f"not checked: {finding.reason}{where}{_no_proof(answer)}"
+        case Status.WITHIN_CONSTRAINT:
+            return (
+                f"no violation within the constraint {' and '.join(coverage.constraints)} ({coverage.count})"
+            )
+    if answer.check == ASSUMPTIONS:
+        return "true for the constants of the model"
+    text = f"true in {coverage.extent}{_limits(coverage)}"
+    text += f"; {coverage.stopped}{where}" if coverage.stopped else ""
+    text += f"; the TLC model was not explored: {finding.model_refused}" if finding.model_refused else ""
+    return text + _no_proof(answer)
+
+
+def _violated(answer: Answer) -> str:
+    violation, attempt = answer.violation, answer.attempt
+    assert violation is not None
+    trace = violation.trace
+    steps = len(trace.actions)
+    text = f"violated after {steps} step{'s' * (steps != 1)}" if steps else "violated in an initial state"
+    if trace.loop is not None:
+        text = f"violated by a behaviour that {loop_phrase(trace)}"
+    elif not violation.shortest:
+        text += " (possibly not the shortest trace)"
+    if violation is not answer.finding.violation and answer.finding.coverage.states:
+        text += f" with other constants; true in {answer.finding.coverage.extent} of the model"
+    text += f", if {' and '.join(trace.given)}" if trace.given else ""
+    return text + ("; proved for the specification as written" if attempt and attempt.proved else "")
+
+
+def _limits(coverage: Coverage) -> str:
+    text = "" if coverage.model else " of a small instance"
+    text += f" within {' and '.join(coverage.constraints)}" if coverage.constraints else ""
+    text += f" up to {' and '.join(coverage.reductions)}" if coverage.reductions else ""
+    text += f", and in {coverage.walked} steps of random walks" if coverage.walked else ""
+    return text + (f"; the model replaces {', '.join(coverage.replaced)}" if coverage.replaced else "")
+
+
+def _no_proof(answer: Answer) -> str:
+    if answer.attempt is not None and answer.attempt.objection:
+        return f"; not proved: {answer.attempt.objection}"
+    needs_proof = answer.check.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY)
+    return "; not proved" if needs_proof and (answer.attempt or answer.finding.coverage.states) else ""

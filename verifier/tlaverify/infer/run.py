@@ -1,0 +1,323 @@
+"""Answer a question: explore the TLC model for all checks at once, and prove the invariants in between.
+
+Exploration and proofs take turns in one process, at points that depend on numbers of states only.  So what is
+found depends neither on time nor on the number of jobs.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from tlaverify.infer.answer import Answer, InferReport, ProofAttempt
+from tlaverify.infer.problem.additions import open_module
+from tlaverify.infer.subject import Question, Subject, read_subject
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.term import builtin
+from tlaverify.modelcheck.checker import ModelChecker
+from tlaverify.modelcheck.instances import check_small_instances, evaluate_assumptions, lacks_initial_state
+from tlaverify.modelcheck.results import (
+    ASSERTIONS,
+    ASSUMPTIONS,
+    DEADLOCK,
+    EVALUATION,
+    INITIAL,
+    Check,
+    CheckKind,
+    Coverage,
+    Finding,
+    Status,
+)
+from tlaverify.session.prove import Prover
+from tlaverify.session.workspace import Workspace
+from tlaverify.systems.read import in_module
+
+if TYPE_CHECKING:
+    from tlaverify.infer.ask import Asker
+    from tlaverify.infer.certify.check import Checked
+
+MAX_STATES: Final = 1_000_000
+_STATES_BEFORE_PROOFS: Final = 120_000
+"""Exploring this many states takes about as long as a search for a proof that fails."""
+_STATES_BEFORE_NAMED_PROOFS: Final = 500
+"""The same if only named invariants are asked for.  The others follow as soon as a proof is slow."""
+_SMALL_STATES: Final = 10_000
+"""The states to explore in a small instance, at budget 1."""
+_STATES_PER_WALK_STEP: Final = 50
+_DEADLOCK_BUDGET: Final = 0.05
+"""The part of the budget for a proof that there is no deadlock."""
+
+
+@dataclass(frozen=True, slots=True)
+class Listener:
+    """Callbacks for what happens during a run.
+
+    progress  a message for each stage.
+    status    a message, often, about what is being done.
+    warned    each warning of the report.
+    violated  a check, as soon as a behaviour of the model violates it.
+    answered  an invariant, as soon as its search has a final result.
+    """
+
+    progress: Callable[[str], None] = lambda _: None
+    status: Callable[[str], None] = lambda _: None
+    warned: Callable[[Diagnostic], None] = lambda _: None
+    violated: Callable[[Answer], None] = lambda _: None
+    answered: Callable[[Answer], None] = lambda _: None
+
+
+@dataclass(frozen=True, slots=True)
+class InferOptions:
+    """How to answer a question.
+
+    roots       the folders in which to find modules, after that of the specification.
+    budget      multiplies the limits of the search for lemmas; the prover has its own budget.
+    max_states  the number of states after which only random walks follow.
+    proof_file  where the module with the proof would stand; it is not written.  None: beside the module.
+    complete    searches proofs of the open steps of a proof; returns the text with them, or None.
+    """
+
+    roots: tuple[Path, ...] = ()
+    budget: float = 1.0
+    max_states: int = MAX_STATES
+    proof_file: Path | None = None
+    complete: Callable[[Checked], str | None] = lambda _: None
+
+
+def answer_question(
+    question: Question, prover: Prover, options: InferOptions | None = None, listener: Listener | None = None,
+    workspace: Workspace | None = None,
+) -> InferReport:
+    """Answer every check of the question.  Prints nothing, and writes no file.
+
+    A KeyboardInterrupt, also from a callback, ends the run; the report then has what is known so far.
+    Raises DiagnosticError if an input cannot be read, or if the assumptions are contradictory.
+    """
+    options, workspace = options or InferOptions(), workspace or Workspace()
+    subject = read_subject(question, workspace, options.roots)
+    return _Session(question, subject, workspace, prover, options, listener or Listener()).report()
+
+
+class _Refuted(Exception):
+    """The exploration has violated the invariant whose proof is being searched."""
+
+
+class _Session:
+    def __init__(
+        self, question: Question, subject: Subject, workspace: Workspace, prover: Prover,
+        options: InferOptions, listener: Listener,
+    ) -> None:
+        self._question, self._subject, self._workspace = question, subject, workspace
+        self._prover, self._options, self._listener = prover, options, listener
+        self._checks = subject.checks or ((EVALUATION,) if subject.system.variables else ())
+        self._explorer: ModelChecker | None = None
+        self._unexplored = Finding(Status.NOT_CHECKED, reason="interrupted")
+        """The finding of every check as long as there is no explorer."""
+        self._premises: dict[Check, Finding] = {}
+        """The findings about the ASSUMEs and the initial states, where they need mention."""
+        self._small: dict[Check, Finding] = {}
+        self._faults: dict[Check, None] = {}
+        self._attempts: dict[Check, ProofAttempt] = {}
+        self._announced: set[Check] = set()
+        self._warnings: list[Diagnostic] = []
+
+    def report(self) -> InferReport:
+        started, interrupted = time.perf_counter(), False
+        try:
+            self._run()
+        except KeyboardInterrupt:
+            interrupted = True
+        for check in self._attempts:
+            self._announce(check)
+        named = bool(self._question.properties)
+        answers = (
+            *(Answer(check, finding) for check, finding in self._premises.items()),
+            *map(self._answer, self._checks),
+            *(replace(self._answer(c), selected=not named) for c in self._faults if c not in self._checks),
+            *(Answer(check, Finding(Status.NOT_CHECKED, reason=why), selected=not named)
+              for check, why in self._subject.skipped if check not in self._faults),
+        )
+        seconds = time.perf_counter() - started
+        return InferReport(
+            self._question, self._subject, answers, tuple(self._warnings), interrupted, seconds
+        )
+
+    def _run(self) -> None:
+        self._warn(self._subject.warnings)
+        self._open_model()
+        if ASSUMPTIONS in self._premises and self._premises[ASSUMPTIONS].status is Status.VIOLATED:
+            return
+        invariants = [c for c in self._checks if c.kind is CheckKind.INVARIANT]
+        only_named = self._question.properties and len(invariants) == len(self._checks)
+        self._explore(_STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS)
+        for check in invariants:
+            self._prove(check)
+        if self._explorer is not None and self._explorer.is_open(DEADLOCK) and self._explorer.needs_states:
+            self._prove(DEADLOCK)
+        self._explore(self._options.max_states)
+        if self._explorer is not None:
+            self._explorer.walk(self._options.max_states // _STATES_PER_WALK_STEP)
+        for check in self._checks:
+            self._check_small(check)
+        if any(attempt.proved for attempt in self._attempts.values()):
+            self._check_vacuity()
+
+    def _open_model(self) -> None:
+        """Make the explorer, unless the configuration's constants are not those of the question."""
+        model, system = self._subject.model, self._subject.system
+        if model is None:
+            self._unexplored = Finding(Status.NOT_CHECKED, reason="there is no TLC configuration")
+            return
+        coverage = Coverage(model.name)
+        try:
+            finite = model.finite(system)
+        except DiagnosticError as error:
+            self._unexplored = Finding(Status.NOT_CHECKED, coverage, reason=error.diagnostics[0].message)
+            return
+        instance = finite.instance
+        stated = evaluate_assumptions(instance, (a.hypothesis for a in instance.system.assumptions))
+        if stated.false:
+            self._premises[ASSUMPTIONS] = Finding(Status.VIOLATED, coverage, None, stated.false, stated.place)
+            self._unexplored = Finding(Status.NOT_CHECKED, coverage, reason="an ASSUME is false")
+            return
+        if stated.undecided and not self._question.properties:
+            why = f"it is not known whether {' and '.join(stated.undecided)}"
+            self._premises[ASSUMPTIONS] = Finding(Status.NOT_CHECKED, coverage, reason=why)
+        elif not system.variables:
+            self._premises[ASSUMPTIONS] = Finding(Status.TRUE_IN_ALL, coverage)
+        file = Path(system.module.path)
+        wider, added = open_module(self._workspace, file, self._options.roots, self._question.assumed, ())
+        facts = (a.hypothesis for a in in_module(system, wider).assumptions)
+        assumed = evaluate_assumptions(
+            instance, (replace(h, name="") for h in facts if h.name in added.assumed)
+        )
+        if assumed.false:
+            why = (
+                f"the constants in {model.name} do not fit: {assumed.false.replace('ASSUME', '--assume', 1)}"
+            )
+            self._unexplored = Finding(Status.NOT_CHECKED, coverage, reason=why)
+            return
+        self._explorer = ModelChecker(
+            finite, self._checks, (*stated.undecided, *assumed.undecided), self._violated,
+            lambda states: self._listener.status(f"exploring the model in {model.name}: {states} states"),
+        )
+
+    def _violated(self, check: Check, finding: Finding) -> None:
+        if check in (ASSERTIONS, EVALUATION):
+            self._faults[check] = None
+        self._listener.violated(Answer(check, finding))
+
+    def _explore(self, states: int) -> None:
+        if self._explorer is None:
+            return
+        self._explorer.explore(min(states, self._options.max_states))
+        coverage = self._explorer.coverage
+        if coverage.complete and not coverage.states:
+            why = "the model has none, so it satisfies every property"
+            self._premises[INITIAL] = Finding(Status.NOT_CHECKED, coverage, reason=why)
+
+    def _finding(self, check: Check) -> Finding:
+        if check in self._small:
+            return self._small[check]
+        return self._unexplored if self._explorer is None else self._explorer.finding(check)
+
+    def _answer(self, check: Check) -> Answer:
+        return Answer(check, self._finding(check), self._attempts.get(check))
+
+    @cached_property
+    def _asker(self) -> Asker:
+        from tlaverify.infer.ask import Asker
+
+        options, listener = self._options, self._listener
+        return Asker(
+            self._question, self._subject, self._workspace, self._prover, options.roots, options.proof_file,
+            options.complete, listener.progress, listener.status,
+        )
+
+    def _prove(self, check: Check) -> None:
+        """Search for a proof, unless a behaviour of the specification itself violates the check."""
+        def stop_if_refuted() -> None:
+            violation = self._finding(check).violation
+            if violation is not None and not violation.trace.given:
+                raise _Refuted
+
+        def true_in_model() -> bool:
+            self._explore(_STATES_BEFORE_PROOFS)
+            stop_if_refuted()
+            return self._finding(check).status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR)
+
+        try:
+            stop_if_refuted()
+            if check.formula is None:
+                enabled = builtin("ENABLED", self._subject.system.next)
+                attempt = self._asker.attempt_briefly(
+                    check.name, enabled, _DEADLOCK_BUDGET * self._options.budget
+                )
+            else:
+                if (finding := self._finding(check)).coverage.states:
+                    self._listener.progress(f"{check.name} is {finding.phrase}; looking for a proof")
+                attempt = self._asker.attempt(check.name, check.formula, self._options.budget, true_in_model)
+        except _Refuted:
+            return
+        if check.formula is not None or attempt.proved:
+            self._attempts[check] = attempt
+        if attempt.proved and self._explorer is not None and self._proof_covers_model(check):
+            self._explorer.settle(check)
+        if attempt.proved or attempt.violation is not None:  # more states may still explain a failure
+            self._announce(check)
+            self._warn(self._asker.doubts(attempt))
+        if attempt.interrupted:
+            raise KeyboardInterrupt
+
+    def _proof_covers_model(self, check: Check) -> bool:
+        """Whether the model gives the specification and the check the meaning that they have in a proof."""
+        assert self._explorer is not None
+        replaced = self._explorer.model.replaced_in([check.formula] if check.formula else [])
+        return not replaced and not any(w.code == "two-readings" for w in self._subject.warnings)
+
+    def _check_small(self, check: Check) -> None:
+        """Explore small instances for a property that has no answer, and of which the model says nothing."""
+        answer = self._answer(check)
+        if (
+            check.kind not in (CheckKind.INVARIANT, CheckKind.PROPERTY)
+            or answer.status is not Status.NOT_CHECKED
+        ):
+            return
+        if answer.violation is not None or answer.finding.coverage.states or INITIAL in self._premises:
+            return
+        self._listener.status("exploring small instances")
+        limit = min(int(_SMALL_STATES * self._options.budget), self._options.max_states)
+        finding = check_small_instances(self._asker.system(), check, max(limit, _STATES_BEFORE_NAMED_PROOFS))
+        if self._subject.model is None:
+            self._small[check] = finding
+        elif finding.coverage.states:
+            self._small[check] = replace(finding, model_refused=answer.finding.reason)
+        if finding.violation is not None:
+            self._listener.violated(Answer(check, finding))
+
+    def _check_vacuity(self) -> None:
+        """Say so if the proofs may be about a specification that does nothing."""
+        from tlaverify.explain.vacuity.dead_actions import idle_actions
+
+        system = next(a.problem.system for a in self._attempts.values() if a.proved and a.problem is not None)
+        explored = self._explorer is not None and self._explorer.coverage.states
+        if not explored and INITIAL not in self._premises and lacks_initial_state(system):
+            why = "no small instance has one, so the proofs may be about no behaviour"
+            self._premises[INITIAL] = Finding(Status.NOT_CHECKED, reason=why)
+        if INITIAL not in self._premises:
+            self._warn(tuple(idle_actions(system)))
+
+    def _announce(self, check: Check) -> None:
+        if check not in self._announced:
+            self._announced.add(check)
+            self._listener.answered(self._answer(check))
+
+    def _warn(self, warnings: Sequence[Diagnostic]) -> None:
+        for warning in warnings:
+            if warning not in self._warnings:
+                self._warnings.append(warning)
+                self._listener.warned(warning)

@@ -1,0 +1,244 @@
+"""Decide what a question is about: the module, the specification, the TLC model and the checks.
+
+This is decided once, as terms of the user's own modules.  Added assumptions cannot change it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
+from tlaverify.kernel.operators import is_formula
+from tlaverify.kernel.term import Kind, Level, builtin, ref
+from tlaverify.modelcheck.model import TlcModel, check_of, find_model, symbols_under
+from tlaverify.modelcheck.results import Check, CheckKind
+from tlaverify.semantics.levels import level_of
+from tlaverify.semantics.load import library_modules
+from tlaverify.semantics.problems import did_you_mean
+from tlaverify.semantics.program import ModuleInfo, Program
+from tlaverify.semantics.scope import Defined
+from tlaverify.session.snapshot import warnings_of
+from tlaverify.session.workspace import Workspace
+from tlaverify.syntax import ast
+from tlaverify.systems.opened import opened
+from tlaverify.systems.read import claims, implication, in_module, read_claim, read_system, system_of
+from tlaverify.systems.system import TransitionSystem
+
+
+@dataclass(frozen=True, slots=True)
+class Question:
+    """A question about the specification in ``file``.
+
+    properties     the names of definitions or theorems.  If there are none, the question is about every check
+                   of the configuration, or else about the first theorem without a proof.
+    specification  the name of the specification; empty for the one that ``read_subject`` finds.
+    typing         the name of the type invariant; empty if it is to be found.
+    assumed, hints  formulas in the module's scope.
+    configuration  the TLC configuration; None for the one beside the module, if there is one.
+    """
+
+    file: Path
+    properties: tuple[str, ...] = ()
+    specification: str = ""
+    typing: str = ""
+    assumed: tuple[str, ...] = ()
+    hints: tuple[str, ...] = ()
+    configuration: Path | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Subject:
+    """What a question is about.
+
+    program   the user's modules.  The main one has the specification and all properties.
+    checks    the checks to answer.
+    skipped   the other checks of the configuration, each with the reason.
+    warnings  the warnings about the text of all these modules.
+    """
+
+    program: Program
+    system: TransitionSystem
+    model: TlcModel | None
+    checks: tuple[Check, ...]
+    skipped: tuple[tuple[Check, str], ...] = ()
+    warnings: tuple[Diagnostic, ...] = ()
+
+
+def read_subject(question: Question, workspace: Workspace, roots: Sequence[Path]) -> Subject:
+    """The subject of a question.  Raises DiagnosticError if an input cannot be read or a name is unknown.
+
+    A configuration that does not fit is ignored, with a warning, if the user named a property and no
+    configuration.
+    """
+    snapshot = workspace.snapshot(question.file, roots)
+    if snapshot.program is None:
+        raise DiagnosticError(snapshot.diagnostics)
+    own = snapshot.program
+    try:
+        model = find_model(workspace, question.file, roots, question.configuration)
+        if model is not None:
+            model.checks(model.examples(_configured(model)))
+    except DiagnosticError as error:
+        if question.configuration is not None or not question.properties:
+            raise
+        cause = error.diagnostics[0]
+        ignored = replace(
+            cause, message=f"searching without a TLC configuration: {cause.message}", severity="warning"
+        )
+        subject = _subject(question, own, None)
+        return replace(subject, warnings=(*subject.warnings, ignored))
+    return _subject(question, own, model)
+
+
+def _subject(question: Question, own: Program, model: TlcModel | None) -> Subject:
+    wider = own if model is None else model.program
+    named = [named_check(own.main if _has(own.main, n) else wider.main, n) for n in question.properties]
+    configured = () if model is None else model.checks(_configured(model))
+    if not named and not any(c.formula is not None for c in configured):
+        named = list(_open_theorem(own.main))
+        if not named and model is None:
+            names = ", ".join(state_predicates(own.main)) or "P"
+            raise _refused(
+                own.main, "no property is named", (f"name a state predicate with --property: {names}",)
+            )
+    system = _system(question, own.main, model, [s for _, s in named if s is not None])
+    checks, skipped = tuple(dict.fromkeys(check for check, _ in named)), list[tuple[Check, str]]()
+    if model is not None:
+        others = [
+            c for c in model.checks(in_module(system, wider.main)) if c.name not in {n.name for n in checks}
+        ]
+        if question.properties:
+            skipped = [(c, "not selected by --property") for c in others]
+        elif question.specification or _same_steps(system, _configured(model)):
+            checks += tuple(others)
+        else:
+            skipped = [(c, f"{model.name} is about {_configured(model).name}") for c in configured]
+    terms = [system.specification, *(c.formula for c in checks if c.formula is not None)]
+    known = {*own.main.definitions, *own.main.constants, *own.main.variables}
+    needed = (
+        s for s in symbols_under(terms, wider.main.definitions) if s.kind not in (Kind.BUILTIN, Kind.BOUND)
+    )
+    program = own if system.variables == own.main.variables and known.issuperset(needed) else wider
+    warnings = (*_warnings(wider), *_other_specification(question, own.main, system))
+    return Subject(program, in_module(system, program.main), model, checks, tuple(skipped), warnings)
+
+
+def _configured(model: TlcModel) -> TransitionSystem:
+    """The system of the configuration.  A module without variables has one without steps."""
+    if not model.module.variables:
+        return replace(system_of(model.module, builtin("TRUE"), builtin("FALSE")), name="")
+    return model.system() if model.specified else _default_system(model.module)
+
+
+def _system(
+    question: Question, module: ModuleInfo, model: TlcModel | None, claimed: Sequence[TransitionSystem]
+) -> TransitionSystem:
+    """The specification that the question is about.
+
+    It is the first of: the one that ``--spec`` names, that of the named theorems, that of the configuration,
+    and the module's own.  But a property that the user names is about the module's ``Spec`` if a
+    configuration that the user did not name has other steps: INIT and NEXT, or those of another module.
+    """
+    if name := question.specification:
+        return read_system(module if model is None or _has(module, name) else model.module, name)
+    if len({system.specification for system in claimed}) > 1:
+        raise _refused(module, "the theorems are about different specifications", ("name one at a time",))
+    if claimed:
+        return claimed[0]
+    if model is None:
+        return _default_system(module)
+    configured, own = _configured(model), _spec(module)
+    beside = Path(model.place.path).stem == module.name and model.configuration.named("specification")
+    if own is None or not question.properties or question.configuration is not None or beside:
+        return configured
+    return configured if _same_steps(own, configured) else own
+
+
+def _spec(module: ModuleInfo) -> TransitionSystem | None:
+    """The system of the module's definition ``Spec``; None if there is none."""
+    with suppress(DiagnosticError):
+        return read_system(module, "Spec") if isinstance(module.scope.lookup("Spec"), Defined) else None
+    return None
+
+
+def _default_system(module: ModuleInfo) -> TransitionSystem:
+    return _spec(module) or read_system(module)
+
+
+def _same_steps(one: TransitionSystem, other: TransitionSystem) -> bool:
+    return (one.init, one.next) == (other.init, other.next)
+
+
+def _other_specification(
+    question: Question, module: ModuleInfo, system: TransitionSystem
+) -> Iterator[Diagnostic]:
+    """A note if the user may take the answer for one about ``Spec``."""
+    own = None if question.specification else _spec(module)
+    if own is not None and not _same_steps(own, system):
+        yield Diagnostic(
+            "other-question",
+            f"the answers are about {system.name}, not about Spec",
+            (Annotation(own.place),),
+            "note",
+            hints=("--spec Spec asks about this one",),
+        )
+
+
+def _has(module: ModuleInfo, name: str) -> bool:
+    theorems = (n for theorem in module.theorems for n in (theorem.id, theorem.name))
+    return module.scope.lookup(name.partition("!")[0]) is not None or name in theorems
+
+
+def named_check(module: ModuleInfo, name: str) -> tuple[Check, TransitionSystem | None]:
+    """The check for a definition or a theorem, and the specification that the theorem is about."""
+    entry = module.scope.lookup(name)
+    if isinstance(entry, Defined) and not entry.definition.params:
+        formula = ref(entry.definition.symbol)
+        if level_of(formula, module.definitions) is Level.ACTION:
+            hint = f"define [][{name}]_vars to say that every step satisfies it"
+            raise _refused(module, f"{name} is an action, not a property", (hint,))
+        return check_of(module, name, formula), None
+    theorem = next((t for t in module.theorems if name in (t.id, t.name)), None)
+    if theorem is None:
+        known = [n for n, e in module.exports.items() if isinstance(e, Defined)]
+        raise _refused(module, f"the module has no definition or theorem {name}", did_you_mean(name, known))
+    if (claim := read_claim(module, theorem)) is not None:
+        shown = next(iter(symbols_under([claim.invariant], {})), None)
+        title = shown.name if shown is not None and claim.invariant == ref(shown) else name
+        return Check(CheckKind.INVARIANT, title, claim.invariant), read_system(module, theorem.id)
+    if (sides := implication(theorem.statement)) is None:
+        raise _refused(module, f"{name} does not claim an invariant", ("Spec => []P does",))
+    return check_of(module, name, sides[1], temporal=True), read_system(module, theorem.id)
+
+
+def _open_theorem(module: ModuleInfo) -> Iterator[tuple[Check, TransitionSystem | None]]:
+    """The first theorem ``Spec => []P`` without a proof, if there is one."""
+    for claim in claims(module):
+        if claim.theorem.node.proof is None or isinstance(claim.theorem.node.proof, ast.Omitted):
+            yield named_check(module, claim.theorem.id)
+            return
+
+
+def state_predicates(module: ModuleInfo) -> Iterator[str]:
+    """The names of the module's state predicates, except ``Init``."""
+    library = library_modules()
+    for name, entry in module.exports.items():
+        own = isinstance(entry, Defined) and entry.definition.symbol.scope not in library
+        if own and isinstance(entry, Defined) and not entry.definition.params and name != "Init":
+            body = opened(entry.definition.body, module.definitions)
+            if level_of(body, module.definitions) is Level.STATE and is_formula(body):
+                yield name
+
+
+def _warnings(program: Program) -> list[Diagnostic]:
+    """The warnings of ``verify all`` for each of the user's modules, a stale PlusCal translation first."""
+    modules = (m for m in program.modules.values() if not m.library)
+    found = dict.fromkeys(d for m in modules for d in warnings_of(Program({m.name: m}, m)))
+    return sorted(found, key=lambda d: d.code != "stale-translation")
+
+
+def _refused(module: ModuleInfo, message: str, hints: tuple[str, ...] = ()) -> DiagnosticError:
+    return error_at("invariant", message, module.source.place(module.node.span), hints=hints)

@@ -1,0 +1,106 @@
+"""Evaluate the assumptions of an instance, and check small instances where there is no TLC model."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Final
+
+from tlaverify.evaluate.show import show_value
+from tlaverify.kernel.sequent import Hypothesis, Place
+from tlaverify.kernel.term import Term
+from tlaverify.modelcheck.checker import ModelChecker
+from tlaverify.modelcheck.model import FiniteModel, symbols_under
+from tlaverify.modelcheck.results import Check, Finding, Status
+from tlaverify.semantics.printing import show
+from tlaverify.states.constants import small_instances
+from tlaverify.states.instance import Instance
+from tlaverify.states.problems import NotListed, OutOfSteps
+from tlaverify.systems.system import TransitionSystem
+
+_MAX_ITERATIONS: Final = 50_000_000
+"""The iterations of generated code for all assumptions.  Some configurations check nothing else."""
+_MAX_INITIAL_ITERATIONS: Final = 100_000
+
+
+@dataclass(frozen=True, slots=True)
+class AssumptionValues:
+    """The truth of assumptions for the constants of an instance.
+
+    false      the first false one, in words, with its ``place``; empty if none is false.
+    undecided  those that could not be evaluated, each as a condition: ``ASSUME Even holds for N = 4``.
+    """
+
+    false: str = ""
+    place: Place | None = None
+    undecided: tuple[str, ...] = ()
+
+
+def evaluate_assumptions(instance: Instance, assumptions: Iterable[Hypothesis]) -> AssumptionValues:
+    """Evaluate assumptions as TLC does, after the replacements of the configuration."""
+    undecided = []
+    instance.allow(_MAX_ITERATIONS)
+    try:
+        for assumption in assumptions:
+            statement = assumption.statement
+            if not isinstance(statement, Term):
+                continue
+            holds = None
+            with suppress(NotListed, OutOfSteps, RecursionError):
+                holds = instance.call(instance.predicate(statement), ())
+            if holds:
+                continue
+            used, known = symbols_under([statement], instance.definitions), instance.constants
+            values = [f"{c.name} = {show_value(known[c])}" for c in instance.system.constants
+                      if c in used and c in known]
+            about = f" for {', '.join(values)}" if values else ""
+            name = f"ASSUME {assumption.name or show(statement, 1_000)}"
+            if holds is not None:
+                return AssumptionValues(f"{name} is false{about}", assumption.place)
+            undecided.append(f"{name} holds{about}")
+    finally:
+        instance.allow(None)
+    return AssumptionValues(undecided=tuple(undecided))
+
+
+def check_small_instances(system: TransitionSystem, check: Check, limit: int) -> Finding:
+    """The first violation in a small instance, or else the finding in the last one.
+
+    limit  the number of states to explore in each instance.
+    """
+    try:
+        instances = small_instances(system, 2)
+    except NotListed as error:
+        return Finding(Status.NOT_CHECKED, reason=error.reason, place=error.place, hints=error.hints)
+    finding = Finding(Status.NOT_CHECKED, reason="there is no small instance")
+    for instance in instances:
+        values = evaluate_assumptions(instance, (a.hypothesis for a in system.assumptions))
+        if not values.false:
+            checker = ModelChecker(FiniteModel(instance), [check], values.undecided)
+            checker.explore(limit)
+            if finding.violation is None or checker.finding(check).status is Status.VIOLATED:
+                finding = checker.finding(check)
+        if finding.status is Status.VIOLATED:
+            break
+    return finding
+
+
+def lacks_initial_state(system: TransitionSystem) -> bool:
+    """Whether there are small instances, and it is certain that none of them has an initial state."""
+    tried = False
+    for size in (2, 3, 1):
+        instances: Iterable[Instance] = ()
+        with suppress(NotListed):
+            instances = small_instances(system, size)
+        for instance in instances:
+            instance.allow(_MAX_INITIAL_ITERATIONS)
+            try:
+                if next(instance.initial(), None) is not None or instance.reach.cut:
+                    return False
+            except (NotListed, OutOfSteps, RecursionError):
+                return False
+            finally:
+                instance.allow(None)
+            tried = True
+    return tried

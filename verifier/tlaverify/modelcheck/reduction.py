@@ -1,0 +1,98 @@
+"""SYMMETRY and VIEW: which states count as the same.
+
+The exploration keeps real states and only compares their fingerprints, so each trace is a behaviour.
+
+Source: L. Lamport, "Specifying Systems", sections 14.3.3 and 14.3.4.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from functools import lru_cache
+from typing import Final
+
+from tlaverify.evaluate.values import FiniteFunction, Function, Model, Value, pairs
+from tlaverify.kernel.term import Term
+from tlaverify.modelcheck.space import BITS, FIELD, StateSpace
+from tlaverify.states.problems import NotListed
+
+_MAX_GROUP_SIZE: Final = 50_000
+_MAX_CACHED_VALUES: Final = 20_000
+
+
+def fingerprints(space: StateSpace, symmetry: Term | None, view: Term | None) -> Callable[[int], int]:
+    """A function that gives two keys the same number if their states count as the same.  Raises NotListed."""
+    group = [_permuting(p) for p in _group(space.instance.value(symmetry) if symmetry else frozenset())]
+    if view is not None:
+        value_of = space.evaluator(view, formula=False)
+        orbits: dict[Value, int] = {}
+
+        def of_view(key: int) -> int:
+            value = value_of(key, key)
+            if value not in orbits:
+                number = len(orbits)
+                orbits.update((permute(value), number) for permute in group)
+            return orbits[value]
+
+        return of_view
+
+    def images(variable: int) -> Callable[[int], tuple[int, ...]]:
+        """For the number of a value, the fields of its images under all permutations."""
+        values, at = space.values[variable], variable * BITS
+        return lru_cache(_MAX_CACHED_VALUES)(
+            lambda number: tuple([space.number(variable, permute(values[number])) << at for permute in group])
+        )
+
+    fields = [(images(i), i * BITS) for i, _ in enumerate(space.values)]
+    return lambda key: min(map(sum, zip(*[row(key >> at & FIELD) for row, at in fields], strict=True)))
+
+
+def _group(generators: Value) -> list[dict[Value, Value]]:
+    """The group that the permutations generate, with the identity first."""
+    if not isinstance(generators, frozenset) or not all(map(_is_permutation, generators)):
+        raise NotListed("SYMMETRY is no set of permutations of model values")
+    maps = [pairs(g) for g in generators if isinstance(g, FiniteFunction)]
+    moved = list({m: None for g in maps for m in g})
+    found = {tuple(moved): None}
+    todo = list(found)
+    while todo:
+        row = todo.pop()
+        for g in maps:
+            new = tuple([g.get(m, m) for m in row])
+            if new not in found:
+                found[new] = None
+                todo.append(new)
+        if len(found) > _MAX_GROUP_SIZE:
+            raise NotListed(f"SYMMETRY has more than {_MAX_GROUP_SIZE} permutations")
+    return [dict(zip(moved, row, strict=True)) for row in found]
+
+
+def _is_permutation(value: Value) -> bool:
+    return isinstance(value, FiniteFunction) and all(
+        isinstance(a, Model) and isinstance(b, Model) for a, b in pairs(value).items()
+    )
+
+
+def _permuting(permutation: Mapping[Value, Value]) -> Callable[[Value], Value]:
+    """A function that applies the permutation to all model values inside a value."""
+    known = dict(permutation)
+
+    def permute(value: Value) -> Value:
+        image = known.get(value)
+        if image is not None:
+            return image
+        if isinstance(value, Function):
+            image = Function({permute(k): permute(v) for k, v in value.items()})
+        elif isinstance(value, frozenset):
+            image = frozenset(map(permute, value))
+        elif isinstance(value, tuple):
+            image = tuple(map(permute, value))
+        else:
+            return value
+        if len(known) > _MAX_CACHED_VALUES:
+            known.clear()
+            known.update(permutation)
+        known[value] = image
+        return image
+
+    return permute
