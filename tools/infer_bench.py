@@ -35,7 +35,7 @@ def main(folder: Path, only: list[str]) -> int:
         seconds = after.children_user + after.children_system - before.children_user - before.children_system
         times.append(seconds)
         proved += ran.returncode == 0
-        result = {0: "proved", 10: "not proved"}.get(ran.returncode, f"exit {ran.returncode}")
+        result = {0: "proved", 10: "false", 11: "not proved"}.get(ran.returncode, f"exit {ran.returncode}")
         last = (ran.stdout.strip() or ran.stderr.strip() or "-").splitlines()[-1]
         print(f"{name:30} {result:12} {seconds:7.1f}  {last[:80]}", flush=True)
     print(f"{proved} of {len(times)} proved, median {median(times):.1f} s, {sum(times):.0f} s in all")

@@ -146,7 +146,7 @@ def test_an_assumption_about_a_number_leads_to_the_proof(
 def test_what_no_solver_understands_is_inductive_in_instances(
     folder: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    assert run(["infer", "Chores.tla", "--property", "NoneLost", "--jobs", "1", "--budget", "0.2"]) == 10
+    assert run(["infer", "Chores.tla", "--property", "NoneLost", "--jobs", "1", "--budget", "0.2"]) == 11
     said = " ".join(capsys.readouterr().out.split())
     assert "NoneLost is inductive in all instances that were looked at (up to 3 for Chore)" in said
 
@@ -307,7 +307,7 @@ def test_a_configuration_that_lacks_a_constant(folder: Path, capsys: pytest.Capt
     text = PAIRS.replace("VARIABLES", "CONSTANT Unused VARIABLES")
     (folder / "Pairs.tla").write_text(text, encoding="utf-8")
     (folder / "Pairs.cfg").write_text("SPECIFICATION Spec INVARIANT NobodyAlone", encoding="utf-8")
-    assert run(["infer", "Pairs.tla", "--jobs", "1"]) == 10
+    assert run(["infer", "Pairs.tla", "--jobs", "1", "--max-states", "500"]) == 11
     said = " ".join(capsys.readouterr().out.split())
     assert "NobodyAlone is true in the first 500 states of a small instance" in said
-    assert "could not be listed: the constant Unused has no value" in said
+    assert "was not explored: the constant Unused has no value" in said

@@ -94,7 +94,7 @@ def test_instances_and_several_boxes(load: Load) -> None:
 @pytest.mark.parametrize(
     ("spec", "why"),
     [
-        ("Init /\\ []Inv", "neither"),
+        ("Init /\\ []Inv", "says nothing of steps"),
         ("[][Next]_x", "initial"),
         ("Init /\\ <>Inv", "says nothing of steps"),
         ("\\EE y : (y = x /\\ [][Next]_x)", "neither"),

@@ -48,8 +48,8 @@ _STATES_BEFORE_NAMED_PROOFS: Final = 500
 _SMALL_STATES: Final = 10_000
 """The states to explore in a small instance, at budget 1."""
 _STATES_PER_WALK_STEP: Final = 50
-_DEADLOCK_BUDGET: Final = 0.05
-"""The part of the budget for a proof that there is no deadlock."""
+_BRIEF_BUDGET: Final = 0.05
+"""The part of the budget for a proof of freedom from deadlock, or of an invariant that the model violates."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -252,15 +252,14 @@ class _Session:
 
         try:
             stop_if_refuted()
-            if check.formula is None:
-                enabled = builtin("ENABLED", self._subject.system.next)
-                attempt = self._asker.attempt_briefly(
-                    check.name, enabled, _DEADLOCK_BUDGET * self._options.budget
-                )
+            finding, budget = self._finding(check), self._options.budget
+            if check.formula is None or finding.status is Status.VIOLATED:
+                formula = check.formula or builtin("ENABLED", self._subject.system.next)
+                attempt = self._asker.attempt_briefly(check.name, formula, _BRIEF_BUDGET * budget)
             else:
-                if (finding := self._finding(check)).coverage.states:
+                if finding.coverage.states:
                     self._listener.progress(f"{check.name} is {finding.phrase}; looking for a proof")
-                attempt = self._asker.attempt(check.name, check.formula, self._options.budget, true_in_model)
+                attempt = self._asker.attempt(check.name, check.formula, budget, true_in_model)
         except _Refuted:
             return
         if check.formula is not None or attempt.proved:

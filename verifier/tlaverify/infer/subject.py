@@ -85,8 +85,11 @@ def read_subject(question: Question, workspace: Workspace, roots: Sequence[Path]
         if question.configuration is not None or not question.properties:
             raise
         cause = error.diagnostics[0]
+        where = f" ({Path(cause.annotations[0].place.path).name})" if cause.annotations else ""
         ignored = replace(
-            cause, message=f"searching without a TLC configuration: {cause.message}", severity="warning"
+            cause,
+            message=f"searching without a TLC configuration: {cause.message}{where}",
+            severity="warning",
         )
         subject = _subject(question, own, None)
         return replace(subject, warnings=(*subject.warnings, ignored))

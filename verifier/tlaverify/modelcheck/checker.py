@@ -135,7 +135,7 @@ class ModelChecker:
             self._step_tests.append(_Test(check, atom, self._compile(atom)))
             return
         # Most conjuncts of an invariant read few variables, so their results are found in the cache.
-        for term in all_conjuncts(atom.term, instance.definitions) if atom.positive else (atom.term,):
+        for term in all_conjuncts(atom.term, instance.own_definitions) if atom.positive else (atom.term,):
             part = replace(atom, term=term)
             self._state_tests.append(_Test(check, part, self._compile(part)))
 

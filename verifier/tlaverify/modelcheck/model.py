@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from tlaverify.evaluate.values import Model
@@ -21,6 +21,7 @@ from tlaverify.states.problems import NotListed
 from tlaverify.states.tlc.configuration import Configuration
 from tlaverify.states.tlc.configured import formula_named, instance_of, modelled, system_of_model
 from tlaverify.states.tlc.find import configurations_of, load_configuration, module_of
+from tlaverify.systems.actions import disjuncts
 from tlaverify.systems.opened import opened
 from tlaverify.systems.read import in_module
 from tlaverify.systems.system import TransitionSystem
@@ -143,8 +144,13 @@ class TlcModel:
             message = f"module {self.module.name} has other variables than {system.name}"
             raise error_at("configuration", message, self.place)
         symmetry, view = (dict(self._formulas(section, Level.STATE)) for section in ("symmetry", "view"))
+        system = in_module(system, self.module)
+        instance = instance_of(system, self.configuration, self.place)
+        if any(s.level is Level.ACTION for s in (*instance.replaced, *instance.constants)):
+            actions = disjuncts(system.next, instance.definitions, system.place)  # those of the replacements
+            instance = instance_of(replace(system, actions=actions), self.configuration, self.place)
         return FiniteModel(
-            instance_of(in_module(system, self.module), self.configuration, self.place), self.name,
+            instance, self.name,
             dict(self._formulas("constraints", Level.STATE)),
             dict(self._formulas("action_constraints", Level.ACTION)),
             next(iter(symmetry.values()), None), next(iter(view.values()), None),

@@ -103,7 +103,7 @@ def _culprit(
 
     with suppress(NotListed):
         while True:
-            inner = opened(term, instance.definitions)
+            inner = opened(term, instance.own_definitions)
             cases = _cases(instance, inner, bindings, step[0])
             found = next((case for case in cases if is_false(*case)), None)
             if found is None:
@@ -120,7 +120,7 @@ def _cases(
         return [(part, bindings) for part in term.args]
     if is_builtin(term, "=>") or is_builtin(term, "[]_"):
         return [(term.args[1 if is_builtin(term, "=>") else 0], bindings)]
-    inner = opened(term.args[0], instance.definitions) if is_builtin(term, "~") else term
+    inner = opened(term.args[0], instance.own_definitions) if is_builtin(term, "~") else term
     if not isinstance(inner, Bind) or inner.binder is not (Binder.FORALL if inner is term else Binder.EXISTS):
         return []
     columns = []

@@ -18,11 +18,12 @@ from typing import TYPE_CHECKING
 
 from tlaverify.kernel.rewrite import expand_call, map_children
 from tlaverify.kernel.sequent import Cited, Obligation, Sequent
-from tlaverify.kernel.term import Apply, Term, is_builtin
+from tlaverify.kernel.term import Apply, Let, Term, is_builtin
 from tlaverify.semantics.meaning import reached, statement_digest
 from tlaverify.semantics.naming import NamesAt
 from tlaverify.semantics.printing import called, show
 from tlaverify.semantics.program import ModuleInfo
+from tlaverify.semantics.unfold import without_let
 from tlaverify.session.project import Project, SelectedModule
 from tlaverify.session.standing import Standing
 from tlaverify.systems.opened import all_conjuncts, opened
@@ -152,8 +153,10 @@ class _Comparison:
         return statement_digest(normal, module.definitions.get)
 
     def _normal(self, term: Term, module: ModuleInfo) -> Term:
-        """Unfold the definitions that only one side can name: those of the proof, and LOCAL ones."""
+        """Unfold the definitions that only one side can name: those of the proof, LOCAL ones, and LETs."""
         term = map_children(term, lambda part: self._normal(part, module))
+        if isinstance(term, Let) and not any(d.recursive for d in term.defs):
+            return self._normal(without_let(term), module)
         definition = module.definitions.get(term.op) if isinstance(term, Apply) else None
         if definition is None or definition.recursive or definition.hides or not isinstance(term, Apply):
             return term

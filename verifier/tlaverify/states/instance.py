@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
+from functools import cached_property
 from typing import Any
 
 from tlaverify.evaluate.evaluate import Interpretation
@@ -13,6 +14,7 @@ from tlaverify.evaluate.values import NoValue, Order, Undecided, Unlisted, Value
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Kind, Str, Symbol, Term
+from tlaverify.semantics.load import library_modules
 from tlaverify.semantics.places import Places
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.states.compile.computed import runtime, steps
@@ -161,6 +163,12 @@ class Instance:
     def definitions(self) -> Mapping[Symbol, Definition]:
         """The system's definitions after the replacements, without those that have a value."""
         return self._writer.facts.definitions
+
+    @cached_property
+    def own_definitions(self) -> Mapping[Symbol, Definition]:
+        """``definitions`` without the library's.  Unfolding those would bypass their implementations."""
+        library = library_modules()
+        return {s: d for s, d in self.definitions.items() if s.scope not in library or s in self.replaced}
 
     def interpretation(self) -> Interpretation:
         """The constants and definitions for the evaluator, which shares no code with generated functions."""

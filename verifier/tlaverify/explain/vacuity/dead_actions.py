@@ -53,7 +53,7 @@ def idle_actions(system: TransitionSystem) -> Iterator[Diagnostic]:
         return
     working = {
         (a.name, a.place) for n, a in enumerate(system.actions)
-        if n not in idle or (idle[n] and _lacks_choice(first, a)) or (idle[n] and _stutters(system, a))
+        if n not in idle or (idle[n] and _lacks_choice(first, a))
     }
     happens: dict[tuple[str, Place], bool] = {}
     for number in sorted(idle):
@@ -70,8 +70,8 @@ def idle_actions(system: TransitionSystem) -> Iterator[Diagnostic]:
 
 
 def _stutters(system: TransitionSystem, action: Action) -> bool:
-    """Whether the action is meant to change nothing, as PlusCal's ``Terminating``: it is a guard with one
-    UNCHANGED."""
+    """Whether the action is a guard with one UNCHANGED.  In a final state, as in PlusCal's ``Terminating``,
+    its purpose is to prevent a deadlock."""
     parts = all_conjuncts(action.formula, system.definitions)
     steps = [part for part in parts if mentions_next(part, system.definitions)]
     return len(steps) == 1 and is_builtin(steps[0], "UNCHANGED")
@@ -94,10 +94,12 @@ def _idle(instance: Instance, limit: int) -> tuple[dict[int, bool], bool]:
     for state in reached.states:
         if not left:
             break
-        for number, after in instance.steps(state):
+        steps = list(instance.steps(state))
+        final = all(after == state for _, after in steps)
+        for number, after in steps:
             if number in left:
                 left[number] = True
-                if after != state:
+                if after != state or (final and _stutters(instance.system, instance.system.actions[number])):
                     del left[number]
     return left, reached.complete
 
