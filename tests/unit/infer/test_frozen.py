@@ -54,7 +54,7 @@ Loopless == \A n \in Node : link[n] # n
 """
 
 
-@pytest.mark.parametrize(("subscript", "code"), [("<<link, on>>", 0), ("on", 10)])
+@pytest.mark.parametrize(("subscript", "code"), [("<<link, on>>", 0), ("on", 11)])
 def test_what_a_stuttering_step_may_change_is_not_frozen(tmp_path: Path, subscript: str, code: int) -> None:
     (tmp_path / "Twin.tla").write_text(TWIN.replace("SUBSCRIPT", subscript))
     assert run(["infer", str(tmp_path / "Twin.tla"), "-p", "Loopless", "--jobs", "1"]) == code

@@ -12,8 +12,8 @@ import pytest
 
 from tlaverify.cli.start import run
 from tlaverify.kernel.term import Term
-from tlaverify.schedule.options import Options
 from tlaverify.schedule.job import Goal
+from tlaverify.schedule.options import Options
 from tlaverify.session.certificate import Conjecture, certify_module
 from tlaverify.session.prove import Prover
 from tlaverify.session.workspace import Workspace

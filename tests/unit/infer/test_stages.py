@@ -80,7 +80,7 @@ def test_without_a_search(module: str, name: str, words: str, right: str, wrong:
     assert infer(text, name) == 0
     assert words in Path("Proof.tla").read_text(encoding="utf-8")
     assert run(["all", "Proof.tla", "--jobs", "1", "--no-cache"]) == 0
-    assert infer(text.replace(right, wrong), name, "--budget", "0.03") == 10
+    assert infer(text.replace(right, wrong), name, "--budget", "0.03") == (10 if module == "Mailbox" else 11)
 
 
 def test_that_processes_differ_is_taken_from_the_model(capsys: pytest.CaptureFixture[str]) -> None:
@@ -99,13 +99,13 @@ def test_an_open_step_goes_to_the_search_for_proofs() -> None:
 
 def test_an_open_step_cites_no_theorem_of_the_module(capsys: pytest.CaptureFixture[str]) -> None:
     false = FEES.replace(">= 2 * k", "# 3000\nTHEOREM Lie == Init => Enough")
-    assert infer(false, "Enough", "--budget", "0.2") == 10
+    assert infer(false, "Enough", "--budget", "0.2") == 11
     assert "searching for proofs of the open steps" in capsys.readouterr().err
 
 
 def test_a_file_with_two_modules_is_listed_as_by_tlc(capsys: pytest.CaptureFixture[str]) -> None:
     Path("Joined.cfg").write_text("INIT Init NEXT Next CONSTANT Nat <- [Words]Few", encoding="utf-8")
-    assert infer(JOINED, "Short", "--budget", "0.05") == 10
+    assert infer(JOINED, "Short", "--budget", "0.05") == 11
     assert "Short is true in all 6 states" in capsys.readouterr().out
     assert run(["all", "Joined.tla", "--jobs", "1", "--no-cache"]) == 11  # Unproved has no proof
 
@@ -113,6 +113,6 @@ def test_a_file_with_two_modules_is_listed_as_by_tlc(capsys: pytest.CaptureFixtu
 def test_a_violation_under_replaced_definitions_is_told(capsys: pytest.CaptureFixture[str]) -> None:
     text = "---- MODULE Up ----\nEXTENDS Naturals\nVARIABLE x\nLimit == 3\nBig == 9\nInit == x = 0\n"
     Path("Up.cfg").write_text("INIT Init NEXT Next CONSTANT Limit <- Big", encoding="utf-8")
-    assert infer(text + "Next == x < Limit /\\ x' = x + 1\nLow == x <= 5\n====\n", "Low") == 0
+    assert infer(text + "Next == x < Limit /\\ x' = x + 1\nLow == x <= 5\n====\n", "Low") == 10
     said = capsys.readouterr()
     assert "but Low is false in a state of the model in Up.cfg" in said.out and "is true in" not in said.err

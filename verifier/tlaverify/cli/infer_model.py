@@ -30,6 +30,7 @@ from tlaverify.session.workspace import Workspace
 if TYPE_CHECKING:
     from tlaverify.cli.infer import InferFlags
     from tlaverify.infer.certify.check import Checked
+    from tlaverify.proofs.draft import Draft
 
 _WIDTH: Final = 96
 _EXITS: Final = {
@@ -62,7 +63,7 @@ def answer_model(file: Path, flags: InferFlags, settings: Settings, console: Con
             _require_one_invariant(question, workspace, settings)
         with Prover(options_of(settings)) as prover:
 
-            def complete(checked: Checked) -> str | None:
+            def complete(checked: Checked) -> Mapping[str, Draft] | None:
                 from tlaverify.proof_search.complete import completed
 
                 return completed(checked, prover)

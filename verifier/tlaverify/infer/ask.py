@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import count
 from pathlib import Path
@@ -25,7 +25,8 @@ from tlaverify.infer.subject import Question, Subject
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.modelcheck.results import Violation
-from tlaverify.semantics.printing import show
+from tlaverify.proofs.draft import Draft
+from tlaverify.semantics.printing import ONE_LINE, show
 from tlaverify.session.certificate import Conjecture, certify_module
 from tlaverify.session.grounds import nothing_satisfies
 from tlaverify.session.prove import Prover
@@ -35,7 +36,6 @@ from tlaverify.states.problems import NotListed
 from tlaverify.systems.read import in_module
 from tlaverify.systems.system import TransitionSystem
 
-_ONE_LINE: Final = 1_000_000
 _OTHER_CHOICES: Final = "false for other choices than those of the model: looking for a proof for these"
 
 
@@ -59,7 +59,7 @@ class Asker:
     prover: Prover
     roots: tuple[Path, ...]
     proof_file: Path | None
-    complete: Callable[[Checked], str | None]
+    complete: Callable[[Checked], Mapping[str, Draft] | None]
     progress: Callable[[str], None]
     status: Callable[[str], None]
     _typing: Typing | None = None
@@ -143,7 +143,7 @@ class Asker:
         system = self.subject.system
         asked = Conjecture(
             system.module,
-            builtin("=>", builtin("/\\", system.specification, system.formula), builtin("[]", formula)),
+            builtin("=>", system.specification, builtin("[]", formula)),
             tuple(assumption for _, assumption in attempt.assumptions),
         )
         objection = certify_module(asked, checked.module, checked.results, self.prover).objection
@@ -181,7 +181,7 @@ class Asker:
         question, model = self.question, self.subject.model
         module, additions = open_module(
             self.workspace, self._file, tuple(r for r in self.checker.roots if r != self._file.parent),
-            question.assumed, question.hints, [show(formula, _ONE_LINE) for formula in from_model],
+            question.assumed, question.hints, [show(formula, ONE_LINE) for formula in from_model],
             "" if model is None else model.name,
         )
         system = in_module(self.subject.system, module)

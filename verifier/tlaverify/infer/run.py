@@ -7,7 +7,7 @@ found depends neither on time nor on the number of jobs.
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
@@ -39,6 +39,7 @@ from tlaverify.systems.read import in_module
 if TYPE_CHECKING:
     from tlaverify.infer.ask import Asker
     from tlaverify.infer.certify.check import Checked
+    from tlaverify.proofs.draft import Draft
 
 MAX_STATES: Final = 1_000_000
 _STATES_BEFORE_PROOFS: Final = 120_000
@@ -78,14 +79,14 @@ class InferOptions:
     budget      multiplies the limits of the search for lemmas; the prover has its own budget.
     max_states  the number of states after which only random walks follow.
     proof_file  where the module with the proof would stand; it is not written.  None: beside the module.
-    complete    searches proofs of the open steps of a proof; returns the text with them, or None.
+    complete    searches proofs of the open steps of a proof; returns them by the steps' ids, or None.
     """
 
     roots: tuple[Path, ...] = ()
     budget: float = 1.0
     max_states: int = MAX_STATES
     proof_file: Path | None = None
-    complete: Callable[[Checked], str | None] = lambda _: None
+    complete: Callable[[Checked], Mapping[str, Draft] | None] = lambda _: None
 
 
 def answer_question(

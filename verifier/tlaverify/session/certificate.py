@@ -14,11 +14,12 @@ from __future__ import annotations
 import os
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeAlias
 
 from tlaverify.kernel.rewrite import expand_call, map_children
-from tlaverify.kernel.sequent import Cited, Obligation, Sequent
-from tlaverify.kernel.term import Apply, Let, Term, is_builtin
+from tlaverify.kernel.sequent import Cited, Definition, Obligation, Sequent
+from tlaverify.kernel.term import Apply, Let, Symbol, Term, is_builtin
+from tlaverify.semantics.load import library_modules
 from tlaverify.semantics.meaning import reached, statement_digest
 from tlaverify.semantics.naming import NamesAt
 from tlaverify.semantics.printing import called, show
@@ -32,6 +33,8 @@ if TYPE_CHECKING:
     from tlaverify.schedule.result import Result
     from tlaverify.session.prove import Prover
     from tlaverify.session.snapshot import Snapshot
+
+_Definitions: TypeAlias = Mapping[Symbol, Definition]
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,6 +106,11 @@ class _Comparison:
     def __init__(self, asked: Conjecture, module: ModuleInfo) -> None:
         self._asked, self._module = asked, module
         self._names = NamesAt(module.scope)
+        # An added assumption may use an operator of the package library that the user's module lacks.
+        library = library_modules()
+        added = {s: d for s, d in module.definitions.items() if s.scope in library}
+        self._there: _Definitions = {**added, **asked.module.definitions}
+        self._here: _Definitions = module.definitions
 
     def mismatch(self, statement: Term | Sequent) -> str | None:
         asked = self._asked
@@ -113,9 +121,9 @@ class _Comparison:
         if not self._implies(statement, asked.statement):
             shown = f" `{show(statement)}`" if isinstance(statement, Term) else ""
             return f"the theorem{shown} that was proved does not say what was asked"
-        digests = {self._digest(a, asked.module) for a in allowed}
+        digests = {self._digest(a, self._there) for a in allowed}
         for fact in self._module.assumes:
-            if not fact.library and self._digest(fact.statement, self._module) not in digests:
+            if not fact.library and self._digest(fact.statement, self._here) not in digests:
                 return f"the proof assumes {fact.name or 'a formula'} of {fact.path}; the question does not"
         return None
 
@@ -133,33 +141,33 @@ class _Comparison:
 
     def _implies(self, proved: Term | Sequent, asked: Term | Sequent) -> bool:
         """Whether the statements are equal, or ``A => P`` and ``B => P`` where B has all conjuncts of A."""
-        here, there = self._module, self._asked.module
+        here, there = self._here, self._there
         if self._digest(proved, here) == self._digest(asked, there):
             return True
         if not (is_builtin(proved, "=>") and is_builtin(asked, "=>")):
             return False
 
-        def parts(statement: Apply, module: ModuleInfo) -> tuple[set[str], str]:
-            premises = all_conjuncts(statement.args[0], module.definitions)
-            goal = opened(statement.args[1], module.definitions)
-            return {self._digest(p, module) for p in premises}, self._digest(goal, module)
+        def parts(statement: Apply, definitions: _Definitions) -> tuple[set[str], str]:
+            premises = all_conjuncts(statement.args[0], definitions)
+            goal = opened(statement.args[1], definitions)
+            return {self._digest(p, definitions) for p in premises}, self._digest(goal, definitions)
 
         (used, shown), (given, wanted) = parts(proved, here), parts(asked, there)
         return used <= given and shown == wanted
 
-    def _digest(self, statement: Term | Sequent, module: ModuleInfo) -> str:
-        """The meaning of a statement of ``module``, with all definitions that it uses."""
-        normal = self._normal(statement, module) if isinstance(statement, Term) else statement
-        return statement_digest(normal, module.definitions.get)
+    def _digest(self, statement: Term | Sequent, definitions: _Definitions) -> str:
+        """The meaning of a statement with all definitions that it uses."""
+        normal = self._normal(statement, definitions) if isinstance(statement, Term) else statement
+        return statement_digest(normal, definitions.get)
 
-    def _normal(self, term: Term, module: ModuleInfo) -> Term:
+    def _normal(self, term: Term, definitions: _Definitions) -> Term:
         """Unfold the definitions that only one side can name: those of the proof, LOCAL ones, and LETs."""
-        term = map_children(term, lambda part: self._normal(part, module))
+        term = map_children(term, lambda part: self._normal(part, definitions))
         if isinstance(term, Let) and not any(d.recursive for d in term.defs):
-            return self._normal(without_let(term), module)
-        definition = module.definitions.get(term.op) if isinstance(term, Apply) else None
+            return self._normal(without_let(term), definitions)
+        definition = definitions.get(term.op) if isinstance(term, Apply) else None
         if definition is None or definition.recursive or definition.hides or not isinstance(term, Apply):
             return term
-        if term.op in self._asked.module.definitions and called(term.op, self._names):
+        if term.op in self._there and called(term.op, self._names):
             return term
-        return self._normal(expand_call(definition, term.args), module)
+        return self._normal(expand_call(definition, term.args), definitions)

@@ -9,10 +9,9 @@ from typing import Final
 from tlaverify.explain.render.trace_text import loop_phrase
 from tlaverify.infer.answer import Answer, InferReport
 from tlaverify.modelcheck.results import ASSUMPTIONS, CheckKind, Coverage, Status
-from tlaverify.semantics.printing import show
+from tlaverify.semantics.printing import ONE_LINE, show
 
 _MAX_NAME_WIDTH: Final = 32
-_ONE_LINE: Final = 1_000_000
 
 
 def title(report: InferReport) -> str:
@@ -55,7 +54,7 @@ def summary(answer: Answer) -> str:
             return _violated(answer)
         case Status.PROVED:
             assert attempt is not None
-            assumed = ", ".join(show(formula, _ONE_LINE) for _, formula in attempt.assumptions)
+            assumed = ", ".join(show(formula, ONE_LINE) for _, formula in attempt.assumptions)
             text = "proved for every size" + (f", assuming {assumed}" if assumed else "")
             return text + (
                 f"; the model replaces {', '.join(coverage.replaced)}" if coverage.replaced else ""
