@@ -42,6 +42,6 @@ def test_the_tutorial(loaded: str, tmp_path: Path, request: pytest.FixtureReques
         if re.fullmatch(expected, said, re.DOTALL) is None:
             assert request.config.getoption("--write-golden"), f"{command}\n{said}"
             new = new.replace(text, f"{command}\n{said}")
-    assert codes == [0, 10, 0, 0, 10, 10, 0]
+    assert codes == [0, 10, 0, 0, 10, 11, 0]
     if request.config.getoption("--write-golden"):
         PAGE.write_text(new, encoding="utf-8")
