@@ -43,7 +43,9 @@ def before_spec(text: str, inserted: str, spec: str = SPEC) -> str:
 def with_history(text: str, file: Path) -> str:
     """Each action appends its name to a new variable."""
     actions = read_system(load_module(file).main, "Spec").actions
-    steps = (f"  \\/ ({show(a.closed, ONE_LINE)}) /\\ journal' = Append(journal, \"{a.name}\")\n" for a in actions)
+    steps = (
+        f'  \\/ ({show(a.closed, ONE_LINE)}) /\\ journal\' = Append(journal, "{a.name}")\n' for a in actions
+    )
     spec = r"Spec == Init /\ journal = <<>> /\ [][Logged]_<<vars, journal>>"
     return before_spec(text, f"VARIABLE journal\nLogged ==\n{''.join(steps)}", spec)
 

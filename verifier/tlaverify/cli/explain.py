@@ -16,9 +16,7 @@ from tlaverify.cli.traces import check_module_file, write_file, write_module, wr
 
 if TYPE_CHECKING:
     from tlaverify.cli.console import Console
-    from tlaverify.kernel.sequent import Obligation
-    from tlaverify.schedule.result import Result
-    from tlaverify.session.explanation import Explainer, Explanation
+    from tlaverify.session.explanation import Explanation
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,83 +43,42 @@ _WIDEST: Final = 100
 
 def verify_explain(selectors: Sequence[str], flags: ExplainFlags) -> int:
     """Explain why the selected steps are not proved."""
+    from tlaverify.api.explaining import explain_project
     from tlaverify.cli.prove import options_of
     from tlaverify.cli.selected import open_selected
-    from tlaverify.cli.suggest_infer import infer_hints
-    from tlaverify.kernel.verdict import Error, Omitted, Proved
-    from tlaverify.report.explanations import conditions, explanations_json
-    from tlaverify.report.tree import plural
+    from tlaverify.cli.shown_findings import ShownFindings
+    from tlaverify.kernel.verdict import Error, Omitted
+    from tlaverify.report.explanations import explanations_json
     from tlaverify.schedule.worker_pool import WorkerPool
-    from tlaverify.session.explanation import Explainer
 
     check_module_file(flags.tla, "--tla")
     example = "a theorem, a step, an obligation or FILE:LINE"
     settings, console, project = open_selected(selectors, flags, example)
     width = min(console.width or _WIDTH, _WIDEST)
-    options = replace(options_of(settings), refuter="")  # the search below is wider than that of the workers
-    with WorkerPool(options) as pool:
-        explainer = Explainer(project, options, pool)
-        chosen = project.obligations
-        with console.during(f"proving {plural(len(chosen), 'obligation')}"):
-            results = explainer.results()
-        explained: list[Explanation] = []
-        for obligation, result in zip(chosen, results, strict=True):
-            if isinstance(result.verdict, Proved):
-                if not settings.quiet:
-                    console.text(f"{obligation.id}: proved")
-            elif isinstance(result.verdict, Omitted | Error):
-                console.text(f"{obligation.id}: {result.verdict.reason}")
-                claim = explainer.claim(obligation)
-                console.lines(() if claim is None else claim.lines(width))
-            else:
-                wanted = flags if all(e.counterexample is None for e in explained) else None
-                explained.append(_explained(wanted, explainer, obligation, result, console, width))
-        broken = [e.obligation.step for e in explained if e.reading is not None and e.reading.lacks_lemmas]
-        false = any(e.claim is not None and e.claim.search.trace is not None for e in explained)
-        console.lines(() if false else infer_hints(project.modules, broken))
-        absurd = explainer.contradictory()
-        for name in absurd:
-            console.text(f"warning: {name}: FALSE follows from what it may use, so anything does")
-        proved = bool(results) and all(r.proved for r in results)
-        run = explainer.run_dependencies(results) if proved else None
-        open_ = [] if run is None else conditions(run)
-    console.diagnostics(open_)
+    shown = ShownFindings(
+        console, project, width, settings.quiet, lambda one: _write_files(flags, [one], console)
+    )
+    options = replace(options_of(settings), refuter="")  # the search is wider than that of the workers
+    with WorkerPool(options) as pool, console.during(""):
+        found = explain_project(project, options, pool, shown, quick_citations=not console.machine)
+    explained = found.explanations
+    for name in found.contradictory:
+        console.text(f"warning: {name}: FALSE follows from what it may use, so anything does")
+    console.diagnostics(found.conditions)
     if console.machine:
-        console.document(explanations_json([*project.diagnostics, *open_], explained, absurd))
+        console.document(
+            explanations_json([*found.diagnostics, *found.conditions], explained, found.contradictory)
+        )
     if any(e.claim and e.claim.search.trace for e in explained) or not any(e.reading for e in explained):
         _write_files(flags, explained, console)
+    verdicts = [r.verdict for r in found.results]
     return exit_for(
         project,
-        failed=bool(explained or absurd) or any(isinstance(r.verdict, Error) for r in results)
-        or (run is not None and run.contradictory),
-        incomplete=bool(open_) or any(isinstance(r.verdict, Omitted) for r in results),
-        nothing=not chosen,
+        failed=bool(explained or found.contradictory or found.vacuous)
+        or any(isinstance(v, Error) for v in verdicts),
+        incomplete=bool(found.conditions) or any(isinstance(v, Omitted) for v in verdicts),
+        nothing=not verdicts,
     )
-
-
-def _explained(
-    flags: ExplainFlags | None, explainer: Explainer, obligation: Obligation, result: Result,
-    console: Console, width: int,
-) -> Explanation:
-    """Explain one unproved obligation, and print each finding at once: the quick ones come first.
-
-    flags  the flags that name files for a counterexample; None if they have one already.
-    """
-    from tlaverify.report.explanations import advice_lines, found_lines, heading
-
-    console.lines(("", *heading(obligation)))
-    with console.during("trying the nearest citations"):
-        quick = None if console.machine else explainer.quickly(obligation, result)
-    console.lines(() if quick is None else (f"hint: {quick.advice()}", ""))
-    with console.during("looking for a counterexample"):
-        one = replace(explainer.refuted(obligation, result), missing=quick)
-    if flags is not None and one.counterexample is not None:
-        _write_files(flags, [one], console)
-    console.lines(found_lines(one, width))
-    with console.during("looking for what is missing, and for a behaviour that breaks the theorem"):
-        one = explainer.advised(one)
-    console.lines(advice_lines(one, width, told=quick is not None))
-    return one
 
 
 command = with_flags(

@@ -9,6 +9,7 @@ from dataclasses import fields, replace
 from pathlib import Path
 from typing import Any
 
+from tlaverify.api.checking import check_project
 from tlaverify.audit.dependencies import DependencyGraph
 from tlaverify.cli.advice import Advice
 from tlaverify.cli.config import Settings
@@ -36,7 +37,6 @@ from tlaverify.schedule.worker_pool import WorkerPool
 from tlaverify.session import run as session
 from tlaverify.session.caching import Caches, open_caches
 from tlaverify.session.cited import Verdicts, add_cited
-from tlaverify.session.confirm import confirmed_run, disagreeing
 from tlaverify.session.project import Find, Project, SelectedModule, open_project
 from tlaverify.session.results import ModuleRun, Run, TheoremRun
 
@@ -135,7 +135,7 @@ def run_project(
     project: Project, settings: Settings, console: Console, started: float, caches: Caches | None = None,
     pool: WorkerPool | None = None,
 ) -> Run:
-    """Prove the selected steps and show the progress; see ``session.run.run_project``.
+    """Prove the selected steps and show the progress; see ``api.checking.check_project``.
 
     caches  the caches in which the modules were looked up; by default those of the settings.
     pool    workers with the settings' options and these caches; by default they are started for this run.
@@ -149,14 +149,7 @@ def run_project(
             caches.outcomes.settle()
         return run
     shown = _Shown(settings, console, many(project.modules))
-    run = session.run_project(project, options, pool, caches, shown, started)
-    if not settings.confirm or run.interrupted:
-        return run
-    outcomes = None if caches is None else caches.outcomes
-    confirmed = confirmed_run(run, project.obligations, options, pool, outcomes)
-    if alarms := list(disagreeing(confirmed)):
-        console.diagnostics(alarms)
-    return replace(confirmed, diagnostics=(*run.diagnostics, *alarms))
+    return check_project(project, options, pool, shown, caches, settings.confirm, started).run
 
 
 def caches_of(settings: Settings, options: Options, console: Console) -> Caches | None:

@@ -6,11 +6,12 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 from typing import Final
 
+from tlaverify.api.proving import BUDGET_S, ProofRequest
+from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.proof_search.citations import Sufficient, cite
 from tlaverify.proof_search.decompose import decompositions
 from tlaverify.proof_search.facts import citable_facts
-from tlaverify.proof_search.find import find_proof
 from tlaverify.proof_search.minimisation import Minimiser
 from tlaverify.proof_search.problem import Subgoal
 from tlaverify.proof_search.prover import BudgetedProver, OutOfBudget
@@ -21,11 +22,10 @@ from tlaverify.schedule.job import Goal
 from tlaverify.semantics.program import TheoremUnit
 from tlaverify.server.state import ModuleState
 from tlaverify.session.contexts import grounds_of_proof
+from tlaverify.session.project import Project, SelectedModule
 from tlaverify.session.prove import Cancellation, Prover
 from tlaverify.session.spare import ShorterProofs
-
-_SECONDS: Final = 60.0
-"""The nominal seconds of solver work for a theorem or step."""
+from tlaverify.session.standing import Standing
 
 
 class NothingFound(Exception):
@@ -63,13 +63,23 @@ def found_proof(state: ModuleState, theorem: ProofContext, step: str, depth: int
     """
 
     def work(prover: Prover, token: Cancellation, told: Callable[[str], None]) -> str:
-        attempt = find_proof(theorem, _searcher(prover), depth, step=step)
-        left = attempt.open(step)
-        if left and (depth > 1 or step in left):
-            raise NothingFound("no proof was found")
-        if not _prove_leaves(prover, theorem, step, attempt.draft):
-            raise NothingFound("no proof was found")
-        return written(state, theorem, step, attempt.draft)
+        snapshot = state.snapshot
+        assert snapshot is not None
+        module = SelectedModule(
+            state.path, theorem.module.name, (), theorem.module, snapshot.program, outlines=snapshot.outline,
+            snapshot=snapshot, roots=snapshot.roots,
+        )
+        standing = Standing(Project((module,)), prover.options, prover.pool)
+        request = ProofRequest(module, step, prover.options, prover.pool, standing, _searcher(prover))
+        try:
+            found = request.run(theorem, depth)
+        except DiagnosticError as error:
+            raise NothingFound(error.diagnostics[0].message) from None
+        draft, left = found.attempt.draft, found.attempt.open(step)
+        split = depth == 1 and left and step not in left and _prove_leaves(prover, theorem, step, draft)
+        if not found.confirmed and not split:
+            raise NothingFound("; ".join(["no proof was found", *(d.message for d in found.diagnostics)]))
+        return written(state, theorem, step, draft)
 
     return Proposal("Proof found", work)
 
@@ -103,7 +113,7 @@ def decomposed(state: ModuleState, theorem: ProofContext, step: str, title: str)
 
 
 def _searcher(prover: Prover) -> BudgetedProver:
-    return BudgetedProver(prover.options, prover.pool, _SECONDS * prover.options.budget, prover.cache)
+    return BudgetedProver(prover.options, prover.pool, BUDGET_S * prover.options.budget, prover.cache)
 
 
 def _prove_leaves(prover: Prover, theorem: ProofContext, step: str, draft: Draft) -> bool:

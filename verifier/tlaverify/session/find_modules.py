@@ -33,7 +33,7 @@ class ModuleFile:
 
 
 @dataclass
-class Found:
+class ModuleFiles:
     """The files in the order of the selectors, those of a folder sorted, and the problems found."""
 
     files: list[ModuleFile] = field(default_factory=list)
@@ -42,7 +42,7 @@ class Found:
     modules: frozenset[str] = frozenset()  # the names of all modules, if a selector matches none
 
 
-def find_modules(selectors: Sequence[Selector], folders: Folders) -> Found:
+def find_modules(selectors: Sequence[Selector], folders: Folders) -> ModuleFiles:
     """The files that ``selectors`` lead to; without selectors, those in the configured paths, or else in the
     working directory.  If both files and ids are given, ids are sought in the files."""
     finder = _Finder(folders)
@@ -71,7 +71,7 @@ def find_modules(selectors: Sequence[Selector], folders: Folders) -> Found:
 class _Finder:
     def __init__(self, folders: Folders) -> None:
         self._folders = folders
-        self.found = Found()
+        self.found = ModuleFiles()
         self._by_path: dict[Path, ModuleFile] = {}
         self._known: list[tuple[Path, Path]] | None = None
 

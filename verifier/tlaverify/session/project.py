@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import field
+from dataclasses import field, replace
 from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Final
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Cited, Obligation
-from tlaverify.session.find_modules import ModuleFile, find_modules, unmatched_diagnostics
+from tlaverify.session.find_modules import ModuleFile, ModuleFiles, find_modules, unmatched_diagnostics
 from tlaverify.session.folders import Folders
 from tlaverify.session.internal import internal_error
 from tlaverify.session.keywords import parse_keywords
@@ -175,8 +175,24 @@ def open_project(
             raise UsageProblem(
                 f"-k {keywords!r}: {error}", "words with and, or, not and parentheses"
             ) from None
-    files = find_modules(selectors, folders)
+    project = open_files(find_modules(selectors, folders), test, find)
+    return replace(
+        project, partial=test is not None or any(not isinstance(s, PathSelector) for s in selectors)
+    )
+
+
+def open_files(
+    files: ModuleFiles, test: Callable[[str], bool] | None = None, find: Find | None = None,
+    workspace: Workspace | None = None,
+) -> Project:
+    """Read the selected parts of the files.
+
+    test       selects obligations by their ids.
+    workspace  may have texts in place of files; by default, a new one reads them all from the disk.
+    """
     opener = _Opener(test, find, files.diagnostics)
+    if workspace is not None:
+        opener.workspace = lambda: workspace
     modules = tuple(map(opener.open, files.files))
     readable = {m.path for m in modules if m.readable}
     asked = (s.text for file in files.files if file.path in readable for s in file.selectors)
@@ -185,8 +201,13 @@ def open_project(
         names = [*files.modules, *(name for m in modules for name in _names(m.outlines))]
         names += [name.partition("!")[2] for name in names if "!" in name]
         opener.diagnostics.extend(unmatched_diagnostics(unmatched, names))
-    partial = test is not None or any(not isinstance(s, PathSelector) for s in selectors)
-    return Project(modules, partial, tuple(opener.diagnostics), unmatched, workspace=opener.workspace)
+    return Project(
+        modules,
+        not all(m.whole for m in modules),
+        tuple(opener.diagnostics),
+        unmatched,
+        workspace=opener.workspace,
+    )
 
 
 def _names(steps: Iterable[StepOutline]) -> Iterator[str]:

@@ -1,9 +1,9 @@
-"""Sample the reachable states if there are too many: some near the initial states, others on random walks."""
+"""Random walks through the states of an instance. A fixed seed makes them the same in each run."""
 
 from __future__ import annotations
 
 import random
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Final
 
 from tlaverify.states.explore import Reached, State
@@ -15,26 +15,33 @@ _WASTED: Final = 12
 """Of so many successors that a walk computes, one is kept even if the walk does not go there."""
 
 
+def random_walk(state: State, length: int, step: Callable[[State], State | None]) -> Iterator[State]:
+    """Yield up to ``length`` states after ``state``. ``step`` picks a successor, or returns None."""
+    for _ in range(length):
+        if (after := step(state)) is None:
+            return
+        yield (state := after)
+
+
 def walks(instance: Instance, reached: Reached, limit: int, keep: Callable[[State], bool]) -> list[State]:
     """A quarter of the states ``reached``, and states on random walks.  The result is the same in each
     run."""
     choose = random.Random(1)
     initial = [s for s, parent in zip(reached.states, reached.parents, strict=True) if parent < 0]
-    step = max(1, 4 * len(reached.states) // limit)
-    seen = dict.fromkeys(reached.states[::step])
+    stride = max(1, 4 * len(reached.states) // limit)
+    seen = dict.fromkeys(reached.states[::stride])
     known: dict[State, list[State]] = {}
+
+    def step(state: State) -> State | None:
+        seen[state] = None
+        if (after := known.get(state)) is None:
+            every = list(instance.successors(state))
+            after = known[state] = [s for s in dict.fromkeys(every) if s != state and keep(s)]
+            seen.update(dict.fromkeys(choose.sample(after, min(len(after), len(every) // _WASTED))))
+        return choose.choice(after) if after else None
+
     for _ in range(limit // 8):
-        state = choose.choice(initial)
-        for _ in range(_LONGEST):
-            seen[state] = None
-            after = known.get(state)
-            if after is None:
-                every = list(instance.successors(state))
-                after = known[state] = [s for s in dict.fromkeys(every) if s != state and keep(s)]
-                seen.update(dict.fromkeys(choose.sample(after, min(len(after), len(every) // _WASTED))))
-            if not after:
-                break
-            state = choose.choice(after)
+        list(random_walk(choose.choice(initial), _LONGEST, step))
         if len(seen) >= limit:
             break
     return list(seen)
@@ -53,18 +60,18 @@ def spread(
     order = list(dict.fromkeys(start or instance.initial()))
     seen = set(order)
     known: dict[State, list[list[State]]] = {}
+
+    def step(state: State) -> State | None:
+        if state not in known:
+            found: dict[int, dict[State, None]] = {}
+            for action, after in instance.steps(state):
+                if after != state and keep(after):
+                    found.setdefault(action, {})[after] = None
+            known[state] = [list(states) for states in found.values()]
+        return choose.choice(choose.choice(known[state])) if known[state] else None
+
     for _ in range(limit):
-        state = choose.choice(order)
-        for _ in range(_SHORT):
-            if state not in known:
-                found: dict[int, dict[State, None]] = {}
-                for action, after in instance.steps(state):
-                    if after != state and keep(after):
-                        found.setdefault(action, {})[after] = None
-                known[state] = [list(states) for states in found.values()]
-            if not known[state]:
-                break
-            state = choose.choice(choose.choice(known[state]))
+        for state in random_walk(choose.choice(order), _SHORT, step):
             if state not in seen:
                 seen.add(state)
                 order.append(state)

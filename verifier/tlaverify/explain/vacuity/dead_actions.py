@@ -17,9 +17,11 @@ from tlaverify.kernel.mentions import mentions_next, symbols_in
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import builtin, is_builtin
 from tlaverify.states.constants import small_instances
+from tlaverify.states.explore import State
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotListed
 from tlaverify.systems.opened import all_conjuncts
+from tlaverify.states.walks import random_walk
 from tlaverify.systems.system import Action, TransitionSystem
 
 IDLE: Final = "idle-action"
@@ -110,17 +112,16 @@ def _walk(instance: Instance, idle: dict[int, bool]) -> None:
     chance = Random(0)
     count, length = _WALKS
     first = [*dict.fromkeys(islice(instance.initial(), _FIRST_STATES))]
+
+    def step(state: State) -> State | None:
+        steps = [(n, after) for n, after in instance.steps(state) if after != state]
+        for number, _ in steps:
+            idle.pop(number, None)
+        return chance.choice(steps)[1] if steps and idle else None
+
     for _ in range(count):
-        state = chance.choice(first)
-        for _ in range(length):
-            steps = [(n, after) for n, after in instance.steps(state) if after != state]
-            for number, _ in steps:
-                idle.pop(number, None)
-            if not idle:
-                return
-            if not steps:
-                break
-            state = chance.choice(steps)[1]
+        if idle:
+            list(random_walk(chance.choice(first), length, step))
 
 
 def _constants(instance: Instance) -> str:

@@ -82,32 +82,16 @@ class Lemma:
         blocks: dict[str, list[int]] = {}
         for i in order:
             blocks.setdefault(names[i], []).append(i)
-        best: tuple[Any, ...] | None = None
-        for arrangement in product(*(permutations(b) for b in blocks.values())):
+
+        def renamed(arrangement: tuple[tuple[int, ...], ...]) -> tuple[Any, ...]:
             to = {old: new for new, old in enumerate(v for block in arrangement for v in block)}
-            key = (
-                tuple(
-                    sorted(
-                        (x.atom.index, tuple(to[v] for v in x.variables), x.positive) for x in self.literals
-                    )
-                ),
-                tuple(
-                    sorted(
-                        (
-                            g.relation,
-                            *(
-                                sorted((to[g.left], to[g.right]))
-                                if g.relation == "#"
-                                else (to[g.left], to[g.right])
-                            ),
-                        )
-                        for g in self.guards
-                    )
-                ),
-            )
-            if best is None or key < best:
-                best = key
-        return (tuple(repr(self.sorts[i]) for i in order), *(best or ()))
+            literals = ((x.atom.index, tuple(to[v] for v in x.variables), x.positive) for x in self.literals)
+            sides = ((g.relation, [to[g.left], to[g.right]]) for g in self.guards)
+            guards = ((relation, *(sorted(both) if relation == "#" else both)) for relation, both in sides)
+            return tuple(sorted(literals)), tuple(sorted(guards))
+
+        best = min(map(renamed, product(*(permutations(b) for b in blocks.values()))))
+        return (tuple(repr(self.sorts[i]) for i in order), *best)
 
     @property
     def weight(self) -> tuple[float, int, str]:

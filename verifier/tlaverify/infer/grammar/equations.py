@@ -4,15 +4,17 @@ r"""Linear equations between numbers in the state, constants, and cardinalities.
 >>> # count[o] = Cardinality({c \in Client : <<c, o>> \in holds})         for o \in Object
 
 They are computed from the states of the samples.  The coefficients of the equations that hold in all states
-solve a system of linear equations.  It is solved by Gaussian elimination modulo a prime.  Source: M. Karr,
-"Affine relationships among variables of a program", 1976.
+solve a system of linear equations.  It is solved by Gaussian elimination (ADR 026).
+
+Source: M. Karr, "Affine relationships among variables of a program", 1976.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from math import lcm
-from typing import Any, Final
+from fractions import Fraction
+from math import gcd, lcm
+from typing import Final
 
 from tlaverify.infer.grammar.from_types import formulas_of_types
 from tlaverify.infer.problem.atoms import Template
@@ -41,7 +43,6 @@ from tlaverify.systems.opened import opened
 from tlaverify.systems.system import TransitionSystem
 
 _COUNT: Final = Symbol("Cardinality", Kind.DEFINED, 1, scope="FiniteSets")
-_PRIME: Final = 2**61 - 1
 _LARGE: Final = ("Nat", "Int", "Seq", "SUBSET", "\\")
 _STATES: Final = 400
 """The number of states of each sample that are used."""
@@ -150,12 +151,12 @@ def _equations(
     terms: Sequence[Term], own: _Parameter, samples: Sequence[Sample]
 ) -> Iterator[list[tuple[Term, int]]]:
     """For each equation, the terms with their coefficients; the weighted sum is zero."""
-    values = _values(terms, own, samples)
+    values = [_values(term, own, samples) for term in terms]
     known = [i for i, column in enumerate(values) if column is not None]
     rows = list(dict.fromkeys(zip(*(values[i] for i in known), strict=True)))
     some = rows[:: max(1, len(rows) // _ROWS)]
     while True:
-        found = _solutions(some, len(known))
+        found = _null_space(some, len(known))
         wrong = next(
             (row for row in rows for s in found if sum(a * b for a, b in zip(row, s, strict=True))), None
         )
@@ -168,78 +169,46 @@ def _equations(
             yield sides
 
 
-def _values(
-    terms: Sequence[Term], own: _Parameter, samples: Sequence[Sample]
-) -> list[list[int] | None]:
-    """For each term, its values in all states and for all elements; None if one of them is not a number."""
-    out: list[list[int] | None] = []
-    for term in terms:
-        column: list[int] | None = []
-        for sample in samples:
-            states = sample.states[:: max(1, len(sample.states) // _STATES)]
-            elements: Sequence[tuple[Any, ...]] = [()]
-            if own.sort is not None:
-                elements = [(e,) for e in sample.elements(own.sort)]
-            try:
-                value = sample.instance.function(term, [b.symbol for b in own.bounds])
-                new = [sample.instance.call(value, s, *e) for s in states for e in elements]
-            except NotListed:
-                column = None
-                break
-            if any(type(v) is not int for v in new):
-                column = None
-                break
-            assert column is not None
-            column += new
-        out.append(column)
-    return out
-
-
-def _solutions(rows: Sequence[Sequence[int]], width: int) -> list[list[int]]:
-    """A basis of the integer vectors that are orthogonal to all rows; vectors with large coefficients are
-    left out."""
-    reduced: dict[int, list[int]] = {}
-    for row in rows:
-        left = [v % _PRIME for v in row]
-        for pivot, known in reduced.items():
-            if left[pivot]:
-                factor = left[pivot]
-                left = [(a - factor * b) % _PRIME for a, b in zip(left, known, strict=True)]
-        first = next((i for i, v in enumerate(left) if v), None)
-        if first is None:
-            continue
-        inverse = pow(left[first], -1, _PRIME)
-        left = [v * inverse % _PRIME for v in left]
-        for pivot, known in reduced.items():
-            if known[first]:
-                factor = known[first]
-                reduced[pivot] = [(a - factor * b) % _PRIME for a, b in zip(known, left, strict=True)]
-        reduced[first] = left
-    out = []
-    for free in range(width):
-        if free not in reduced:
-            parts = {free: 1} | {p: -row[free] % _PRIME for p, row in reduced.items() if row[free]}
-            small = _small(parts)
-            if small is not None:
-                out.append([small.get(i, 0) for i in range(width)])
-    return out
-
-
-def _small(parts: Mapping[int, int]) -> dict[int, int] | None:
-    """Scale the coefficients to small integers; None if that is impossible."""
-    whole = 1
-    for value in parts.values():
-        below = next((d for d in range(1, _LARGEST + 1) if abs(_signed(value * d)) <= _LARGEST**2), None)
-        if below is None:
+def _values(term: Term, own: _Parameter, samples: Sequence[Sample]) -> list[int] | None:
+    """The term's values in some states, for all elements; None if one of them is not a number."""
+    column = []
+    for sample in samples:
+        states = sample.states[:: max(1, len(sample.states) // _STATES)]
+        elements = [()] if own.sort is None else [(e,) for e in sample.elements(own.sort)]
+        try:
+            value = sample.instance.function(term, [b.symbol for b in own.bounds])
+            column += [sample.instance.call(value, s, *e) for s in states for e in elements]
+        except NotListed:
             return None
-        whole = lcm(whole, below)
-    found = {i: _signed(v * whole) for i, v in parts.items()}
-    return found if all(abs(v) <= _LARGEST for v in found.values()) else None
+        if any(type(v) is not int for v in column):
+            return None
+    return column
 
 
-def _signed(value: int) -> int:
-    value %= _PRIME
-    return value if value <= _PRIME // 2 else value - _PRIME
+def _null_space(rows: Sequence[Sequence[int]], width: int) -> list[list[int]]:
+    """A basis of the integer vectors that are orthogonal to all rows, without those with large entries."""
+
+    def eliminated(row: Sequence[int], pivot: int, by: Sequence[int]) -> Sequence[int]:
+        if not row[pivot]:
+            return row
+        new = [a * by[pivot] - b * row[pivot] for a, b in zip(row, by, strict=True)]
+        divisor = gcd(*new) or 1
+        return [a // divisor for a in new]
+
+    reduced: dict[int, Sequence[int]] = {}
+    for row in rows:
+        for pivot, known in reduced.items():
+            row = eliminated(row, pivot, known)
+        if (first := next((i for i, v in enumerate(row) if v), None)) is not None:
+            reduced = {pivot: eliminated(known, first, row) for pivot, known in reduced.items()} | {
+                first: row
+            }
+    basis = []
+    for free in (i for i in range(width) if i not in reduced):
+        vector = {free: Fraction(1)} | {p: Fraction(-row[free], row[p]) for p, row in reduced.items()}
+        scale = lcm(*(v.denominator for v in vector.values()))
+        basis.append([int(vector.get(i, 0) * scale) for i in range(width)])
+    return [vector for vector in basis if max(map(abs, vector)) <= _LARGEST]
 
 
 def _equation(sides: Sequence[tuple[Term, int]]) -> Term:

@@ -1,0 +1,96 @@
+"""Check the proofs in a module, as ``verify all`` and ``verify check`` do."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from contextlib import AbstractContextManager, nullcontext
+from dataclasses import dataclass, replace
+
+from tlaverify.api.job import Job, Module
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.verdict import word
+from tlaverify.schedule.options import REFUTER, Options
+from tlaverify.schedule.result import Result
+from tlaverify.schedule.worker_pool import WorkerPool
+from tlaverify.session.caching import Caches
+from tlaverify.session.cited import add_cited
+from tlaverify.session.confirm import confirmed_run, disagreeing
+from tlaverify.session.project import Project, SelectedModule
+from tlaverify.session.results import Run
+from tlaverify.session.run import Observer, run_project
+
+
+@dataclass(frozen=True, slots=True)
+class CheckResult:
+    """``run`` has the result of each selected obligation, by module and theorem."""
+
+    run: Run
+
+    @property
+    def diagnostics(self) -> tuple[Diagnostic, ...]:
+        return self.run.diagnostics
+
+    @property
+    def interrupted(self) -> bool:
+        return self.run.interrupted
+
+    @property
+    def verdicts(self) -> dict[str, str]:
+        """By theorem id: proved, conditional, partial, refuted, unknown, omitted or error."""
+        return {theorem.outline.id: theorem.verdict for theorem in self.run.theorems}
+
+    @property
+    def proved(self) -> bool:
+        """Whether something was selected, all of it is proved, and it rests on nothing unproved."""
+        run = self.run
+        clean = not run.interrupted and all(d.severity != "error" for d in run.diagnostics)
+        return (
+            clean
+            and bool(run.results)
+            and all(r.proved for r in run.results)
+            and not any(t.open for t in run.theorems)
+        )
+
+
+def check(
+    module: Module, selector: str = "", *, confirm: bool = False, job: Job | None = None
+) -> CheckResult:
+    """Check the selected proofs, and the theorems that they cite. No cache is used.
+
+    selector  a theorem (``Safety``), a step (``Safety!<1>2``) or a pattern; "" selects all theorems.
+    confirm   whether another solver or encoding proves each obligation again.
+
+    Raises UsageProblem if the options are invalid.
+    """
+    job = job or Job()
+    options, project = (
+        replace(job.options, refuter=REFUTER, parts=True),
+        add_cited(job.project(module, selector)),
+    )
+    with job.workers(options) as pool:
+        return check_project(project, options, pool, _Reporter(job), confirm=confirm)
+    return CheckResult(Run((), project.diagnostics, interrupted=True))
+
+
+def check_project(
+    project: Project, options: Options, pool: WorkerPool, observer: Observer, caches: Caches | None = None,
+    confirm: bool = False, started: float | None = None,
+) -> CheckResult:
+    """Like ``check``, for any number of modules; ``session.run.run_project`` explains the arguments."""
+    run = run_project(project, options, pool, caches, observer, started)
+    if confirm and not run.interrupted:
+        confirmed = confirmed_run(
+            run, project.obligations, options, pool, caches.outcomes if caches else None
+        )
+        if alarms := list(disagreeing(confirmed)):
+            observer.warn(alarms)
+        run = replace(confirmed, diagnostics=(*run.diagnostics, *alarms))
+    return CheckResult(replace(run, interrupted=True) if pool.token and pool.token.cancelled else run)
+
+
+class _Reporter(Observer):
+    def __init__(self, job: Job) -> None:
+        self._job = job
+
+    def watch(self, batch: Sequence[SelectedModule]) -> AbstractContextManager[Callable[[Result], None]]:
+        return nullcontext(lambda result: self._job.on_progress(f"{result.id}: {word(result.verdict)}"))

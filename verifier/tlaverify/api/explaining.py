@@ -1,0 +1,111 @@
+"""Explain why steps are not proved, as ``verify explain`` does."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
+
+from tlaverify.api.job import Job, Module
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.verdict import Error, Omitted, Proved
+from tlaverify.report.explanations import conditions
+from tlaverify.report.tree import plural
+from tlaverify.schedule.options import Options
+from tlaverify.schedule.result import Result
+from tlaverify.schedule.worker_pool import WorkerPool
+from tlaverify.session.explanation import Explainer, Explanation
+from tlaverify.session.project import Project
+
+if TYPE_CHECKING:
+    from tlaverify.explain.citations.missing import Missing
+    from tlaverify.explain.claim import ClaimSearch
+
+
+@dataclass(frozen=True, slots=True)
+class ExplainResult:
+    """The results of the selected obligations, and an explanation of each refuted or unknown one.
+
+    contradictory  the ids of the obligations whose hypotheses are contradictory.
+    conditions     if all obligations are proved: a diagnostic for each unproved theorem under them.
+    vacuous        whether one of those theorems was proved from contradictory assumptions.
+    """
+
+    results: tuple[Result, ...] = ()
+    explanations: tuple[Explanation, ...] = ()
+    contradictory: tuple[str, ...] = ()
+    conditions: tuple[Diagnostic, ...] = ()
+    vacuous: bool = False
+    diagnostics: tuple[Diagnostic, ...] = ()
+    interrupted: bool = False
+
+
+class Findings:
+    """Receives each finding as soon as it is made. This class only passes on the status lines."""
+
+    def __init__(self, on_status: Callable[[str], None]) -> None:
+        self.status = on_status
+
+    def settled(self, obligation: Obligation, result: Result, claim: ClaimSearch | None) -> None:
+        """The obligation is proved, omitted or erroneous. ``claim`` says whether its theorem is false."""
+
+    def failed(self, obligation: Obligation) -> None:
+        """The explanation of the obligation begins."""
+
+    def citation(self, missing: Missing) -> None:
+        """One nearby citation proves the obligation."""
+
+    def refuted(self, explanation: Explanation) -> None:
+        """The search for a counterexample has ended."""
+
+    def explained(self, explanation: Explanation) -> None:
+        """The explanation is complete."""
+
+    def finished(self, explanations: Sequence[Explanation]) -> None:
+        """All explanations are complete."""
+
+
+def explain(module: Module, selector: str, *, job: Job | None = None) -> ExplainResult:
+    """Prove the selected steps, and look for counterexamples and missing citations where that fails.
+
+    ``selector`` is as for ``check``. A cancelled job returns no explanations.
+    """
+    job = job or Job()
+    project = job.project(module, selector)
+    result = ExplainResult(diagnostics=project.diagnostics)
+    with job.workers(replace(job.options, refuter="")) as pool:
+        result = explain_project(project, job.options, pool, Findings(job.report))
+    return replace(result, interrupted=job.token.cancelled)
+
+
+def explain_project(
+    project: Project, options: Options, pool: WorkerPool, findings: Findings, quick_citations: bool = False
+) -> ExplainResult:
+    """Like ``explain``, for any number of modules. Raises KeyboardInterrupt.
+
+    quick_citations  whether to try the nearest citations before the search for a counterexample.
+    """
+    explainer, chosen = Explainer(project, replace(options, refuter=""), pool), project.obligations
+    findings.status(f"proving {plural(len(chosen), 'obligation')}")
+    results, explanations = explainer.results(), []
+    for obligation, result in zip(chosen, results, strict=True):
+        if isinstance(result.verdict, Proved | Omitted | Error):
+            findings.settled(obligation, result, None if result.proved else explainer.claim(obligation))
+            continue
+        findings.failed(obligation)
+        findings.status("trying the nearest citations")
+        if quick := explainer.quickly(obligation, result) if quick_citations else None:
+            findings.citation(quick)
+        findings.status("looking for a counterexample")
+        findings.refuted(one := replace(explainer.refuted(obligation, result), missing=quick))
+        findings.status("looking for what is missing, and for a behaviour that breaks the theorem")
+        findings.explained(one := explainer.advised(one))
+        explanations.append(one)
+    findings.finished(explanations)
+    contradictory = tuple(explainer.contradictory())
+    run = explainer.run_dependencies(results) if results and all(r.proved for r in results) else None
+    return ExplainResult(
+        results, tuple(explanations), contradictory, tuple(conditions(run)) if run else (),
+        bool(run and run.contradictory), project.diagnostics,
+    )

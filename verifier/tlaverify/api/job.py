@@ -1,0 +1,85 @@
+"""What all functions of the interface take: a module, and the settings of the job."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from os import PathLike
+from pathlib import Path
+from typing import TYPE_CHECKING, TypeAlias
+
+from tlaverify.schedule.cancel import Cancellation
+from tlaverify.schedule.options import Options
+from tlaverify.schedule.worker_pool import WorkerPool
+from tlaverify.session.find_modules import ModuleFile, ModuleFiles
+from tlaverify.session.project import Project, open_files
+from tlaverify.session.selectors import IdSelector
+
+if TYPE_CHECKING:
+    from tlaverify.session.workspace import Workspace
+
+
+@dataclass(frozen=True, slots=True)
+class ModuleText:
+    """A module's text in place of the file ``path``, which need not exist."""
+
+    path: str | PathLike[str]
+    text: str
+
+
+Module: TypeAlias = "str | PathLike[str] | ModuleText"
+"""The path of a module's file, or its text."""
+
+
+@dataclass(frozen=True, slots=True)
+class Job:
+    """The settings of one call.
+
+    options      the workers, the solvers and their budgets. ``options.budget`` also scales the searches.
+    roots        the folders with extended and instantiated modules, apart from the module's own folder.
+    texts        the texts of other modules, in place of their files.
+    on_progress  is called in the caller's thread with one line of text at a time.
+    token        any thread may cancel it. The call then returns soon, with a partial result.
+    """
+
+    options: Options = field(default_factory=Options)
+    roots: Sequence[Path] = ()
+    texts: Sequence[ModuleText] = ()
+    on_progress: Callable[[str], None] = lambda _: None
+    token: Cancellation = field(default_factory=Cancellation)
+
+    def report(self, line: str) -> None:
+        """Report progress. Raises KeyboardInterrupt if the job is cancelled, which stops a search."""
+        self.on_progress(line)
+        if self.token.cancelled:
+            raise KeyboardInterrupt
+
+    def workspace(self, module: Module) -> tuple[Path, Workspace]:
+        """Return the module's path, and a workspace with all texts."""
+        from tlaverify.session.workspace import Workspace
+
+        workspace = Workspace()
+        for given in (*self.texts, module):
+            if isinstance(given, ModuleText):
+                workspace.edit(Path(given.path), given.text)
+        return Path(module.path if isinstance(module, ModuleText) else module), workspace
+
+    def project(self, module: Module, selector: str) -> Project:
+        """Read the module. ``selector`` is a theorem, a step or a pattern; "" selects everything."""
+        path, workspace = self.workspace(module)
+        file = ModuleFile(
+            path, not selector, [*self.roots], [IdSelector(selector, within=True)] if selector else []
+        )
+        return open_files(ModuleFiles([file]), workspace=workspace)
+
+    @contextmanager
+    def workers(self, options: Options) -> Iterator[WorkerPool]:
+        """Start workers that obey the token. Cancellation leaves the block quietly; Ctrl-C propagates."""
+        with WorkerPool(options) as pool:
+            pool.token = self.token
+            try:
+                yield pool
+            except KeyboardInterrupt:
+                if not self.token.cancelled:
+                    raise

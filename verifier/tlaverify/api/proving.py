@@ -1,0 +1,252 @@
+"""Search for proofs, as ``verify prove`` does."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, replace
+from functools import partial
+from itertools import takewhile
+from typing import Final
+
+from tlaverify.api.job import Job, Module
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
+from tlaverify.kernel.sequent import Place, Sequent
+from tlaverify.kernel.term import Level
+from tlaverify.obligations.generate import ProofContext, proof_contexts
+from tlaverify.proof_search.find import SearchResult, find_proof
+from tlaverify.proof_search.prover import BudgetedProver
+from tlaverify.proof_search.put import put_proof
+from tlaverify.proof_search.rules import cited_modules, extended, missing_rules
+from tlaverify.proofs.draft import OpenLeaf, level_below, lines
+from tlaverify.proofs.elaborate import obligations_of_draft
+from tlaverify.schedule.cache import Cache
+from tlaverify.schedule.options import Options
+from tlaverify.schedule.run import asked
+from tlaverify.schedule.worker_pool import WorkerPool
+from tlaverify.semantics.levels import level_of
+from tlaverify.semantics.program import TheoremUnit
+from tlaverify.session.certificate import Conjecture, certify
+from tlaverify.session.contexts import grounds_of_proof
+from tlaverify.session.project import Project, SelectedModule, SelectedTheorem
+from tlaverify.session.standing import Standing
+from tlaverify.session.usage import UsageProblem
+
+BUDGET_S: Final = 60.0
+"""The nominal seconds of solver work for one theorem or step."""
+
+
+@dataclass(frozen=True, slots=True)
+class FoundProof:
+    """The result of the search for one theorem or step.
+
+    step         the id of the theorem or step.
+    attempt      the proof as a tree, with its open steps.
+    confirmed    whether the whole proof passed an ordinary check.
+    unproved     the unproved theorems on which the proof rests, each with its state, such as "omitted".
+    not_written  why the proof was not written to its file, if that was requested.
+    extends      the library modules that the module must also extend.
+    diagnostics  problems with the proof's hypotheses. A proof from a contradiction is not confirmed.
+    """
+
+    theorem: ProofContext
+    step: str
+    attempt: SearchResult
+    confirmed: bool
+    unproved: tuple[tuple[str, str], ...] = ()
+    written: bool = False
+    not_written: str = ""
+    extends: tuple[str, ...] = ()
+    diagnostics: tuple[Diagnostic, ...] = ()
+
+    @property
+    def proved(self) -> bool:
+        return self.confirmed and not self.unproved
+
+    @property
+    def text(self) -> str:
+        """The proof in TLA+. Open steps are OMITTED."""
+        return "\n".join(lines(self.attempt.draft, level_below(self.step)))
+
+
+@dataclass(frozen=True, slots=True)
+class ProveResult:
+    """One proof for each selected theorem or step; fewer if the search was interrupted."""
+
+    proofs: tuple[FoundProof, ...]
+    diagnostics: tuple[Diagnostic, ...] = ()
+    interrupted: bool = False
+
+    @property
+    def proved(self) -> bool:
+        clean = not self.interrupted and all(d.severity != "error" for d in self.diagnostics)
+        return clean and bool(self.proofs) and all(proof.proved for proof in self.proofs)
+
+
+def prove(module: Module, selector: str, *, depth: int = 4, job: Job | None = None) -> ProveResult:
+    """Search for a proof of each selected theorem or step, and check it. No file is changed.
+
+    selector  as for ``check``.
+    depth     how deep steps may nest; 0 for citations only.
+
+    Raises UsageProblem if the selected step takes no proof.
+    """
+    job = job or Job()
+    project, proofs = job.project(module, selector), list[FoundProof]()
+    diagnostics = project.diagnostics
+    with job.workers(job.options) as pool:
+        try:
+            proofs.extend(prove_project(project, job.options, pool, depth, job.report))
+        except DiagnosticError as error:
+            diagnostics += tuple(error.diagnostics)
+    return ProveResult(
+        tuple(proofs), diagnostics, job.token.cancelled or any(p.attempt.interrupted for p in proofs)
+    )
+
+
+def prove_project(
+    project: Project, options: Options, pool: WorkerPool, depth: int, on_status: Callable[[str], None],
+    cache: Cache | None = None, write: bool = False,
+) -> Iterator[FoundProof]:
+    """Like ``prove``, for any number of modules. Yields each proof at once; an interrupted one is the last.
+
+    cache  serves the search only, not the final check.
+    write  whether to write confirmed proofs into the files.
+    """
+    options = replace(options, fail_fast=False)
+    standing = Standing(project, options, pool)
+    for module in project.modules:
+        for theorem, step in _theorems(module):
+            prover = BudgetedProver(options, pool, BUDGET_S * options.budget, cache)
+            request = ProofRequest(
+                module, step, options, pool, standing, prover, partial(_status, on_status, prover)
+            )
+            found = request.with_rules(theorem, depth)
+            if write and found.confirmed:
+                why = put_proof(
+                    module, found.theorem, found.step, found.attempt.draft, found.extends,
+                    lambda made: all(r.proved for r in asked(made, options, pool=pool)),
+                )
+                found = replace(found, written=not why, not_written=why)
+            yield found
+            if found.attempt.interrupted:
+                return
+
+
+def _status(on_status: Callable[[str], None], prover: BudgetedProver, step: str) -> None:
+    left = max(0.0, 1 - prover.spent / prover.budget)
+    on_status(f"looking for a proof of {step}, {left:.0%} of the budget left")
+
+
+@dataclass(frozen=True, slots=True)
+class ProofRequest:
+    """The search for a proof of the theorem or step with the id ``step``.
+
+    standing  audits the theorems that a proof cites.
+    on_step   is called with the id of each step that is searched.
+    """
+
+    module: SelectedModule
+    step: str
+    options: Options
+    pool: WorkerPool
+    standing: Standing
+    prover: BudgetedProver
+    on_step: Callable[[str], None] = lambda _: None
+
+    def with_rules(self, theorem: ProofContext, depth: int) -> FoundProof:
+        """Search for a proof, also with induction rules from modules that this one does not extend."""
+        names = missing_rules(theorem) if depth and self.step == theorem.id else ()
+        other = extended(self.module.path, self.module.roots, theorem, names) if names else None
+        if other is None:
+            return self.run(theorem, depth)
+        found = self.run(theorem, 0)
+        if found.confirmed or found.attempt.interrupted or any(found.attempt.open(self.step).values()):
+            return found
+        found = self.run(other, depth, theorem)
+        return replace(found, theorem=theorem, extends=cited_modules(found.attempt.draft, theorem, names))
+
+    def run(self, theorem: ProofContext, depth: int, original: ProofContext | None = None) -> FoundProof:
+        """Search for a proof. ``original`` is the user's theorem, if ``theorem`` has more in its EXTENDS.
+
+        A proof that depends on a refuted theorem or on a contradiction does not count.  The search is then
+        repeated without these facts.  It is also repeated if the proof depends on theorems that are not
+        proved: a proof without them is better.
+        """
+        step, asked_for = self.step, _conjecture(original or theorem)
+        _require_ptl(theorem)
+        if not any(o.omitted for o in obligations_of_draft(theorem, OpenLeaf(), step)):
+            raise UsageProblem(f"{step} takes no proof", "name a step that states something")
+        assert isinstance(theorem.unit, TheoremUnit)
+        refuted: frozenset[Place] = frozenset()
+        absurd: tuple[Diagnostic, ...] = ()
+        conditional: FoundProof | None = None
+        while True:
+            attempt = find_proof(theorem, self.prover, depth, refuted, step, self.on_step)
+            whole = not attempt.interrupted and not attempt.open(step)
+            made = obligations_of_draft(theorem, attempt.draft, step) if whole else ()
+            results = asked(made, self.options, pool=self.pool) if made else ()
+            if not made or not all(r.proved for r in results):
+                return conditional or FoundProof(theorem, step, attempt, False, diagnostics=absurd)
+            found, said = grounds_of_proof(
+                theorem.module, theorem.unit, made, results, self.options, self.pool
+            )
+            diagnostics = () if said is None else (said,)
+            certificate = certify(
+                asked_for, theorem.module, theorem.unit.statement, made, self.standing, self.module
+            )
+            if certificate.mismatch is not None:
+                why = Diagnostic("other-question", certificate.mismatch, (Annotation(theorem.unit.place),))
+                return conditional or FoundProof(theorem, step, attempt, False, diagnostics=(why,))
+            unproved = certificate.unproved
+            wrong = {fact.place for fact, state in unproved.items() if state == "refuted"}
+            wrong |= {h.place for h in found.contradictory if h.name and h.place is not None}
+            more = wrong - refuted
+            if found.contradictory:
+                absurd = diagnostics
+            if not more and found.contradictory:
+                return FoundProof(theorem, step, attempt, False, diagnostics=absurd)
+            if not more:
+                if step == theorem.id:
+                    self.standing.learn(self.module, theorem.id, next(iter(unproved.values()), ""))
+                states = tuple((fact.name, state) for fact, state in unproved.items())
+                found_now = FoundProof(theorem, step, attempt, True, states, diagnostics=diagnostics)
+                more = {fact.place for fact in unproved if fact.place is not None}
+                if conditional is not None or not more:
+                    return conditional if conditional is not None and unproved else found_now
+                conditional = found_now
+            refuted |= more
+
+
+def _theorems(module: SelectedModule) -> Iterator[tuple[ProofContext, str]]:
+    """The selected theorems, each with the id of the step if only a part of the proof is selected."""
+    chosen = {t.outline.id: t for t in module.theorems}
+    if module.info is not None:
+        for context in proof_contexts(module.info):
+            if context.id in chosen and isinstance(context.unit, TheoremUnit):
+                yield context, _selected(chosen[context.id])
+
+
+def _conjecture(theorem: ProofContext) -> Conjecture:
+    assert isinstance(theorem.unit, TheoremUnit)
+    return Conjecture(theorem.module, theorem.unit.statement)
+
+
+def _selected(theorem: SelectedTheorem) -> str:
+    """The id of the innermost theorem or step that contains everything selected."""
+    if not theorem.left_out or not theorem.obligations:
+        return theorem.outline.id
+    paths = [o.step.split("!") for o in theorem.obligations]
+    common = zip(*paths, strict=False)
+    return "!".join(names[0] for names in takewhile(lambda names: len(set(names)) == 1, common))
+
+
+def _require_ptl(theorem: ProofContext) -> None:
+    """Raise DiagnosticError for a temporal theorem in a module where PTL is not defined."""
+    unit, module = theorem.unit, theorem.module
+    assert isinstance(unit, TheoremUnit)
+    goal = unit.statement.goal if isinstance(unit.statement, Sequent) else unit.statement
+    if level_of(goal, module.definitions) is not Level.TEMPORAL or module.scope.lookup("PTL") is not None:
+        return
+    message = "proofs of temporal formulas cite PTL, which is not defined in this module"
+    hint = "add TLAPS to EXTENDS"
+    raise error_at("unknown-identifier", message, unit.place, hints=(hint,))
