@@ -20,7 +20,8 @@ def command(
     """Serve an editor: marks, diagnostics and quick fixes for proofs while one types (docs/editors.md)."""
     from tlaverify.cli.config import read_settings
     from tlaverify.cli.prove import options_of
-    from tlaverify.server.lsp import Setup, serve
+    from tlaverify.server.lsp import Setup
+    from tlaverify.server.serve import serve
     from tlaverify.session.caching import user_cache_folder
     from tlaverify.session.internal import version
 

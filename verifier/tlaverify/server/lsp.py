@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import logging
-import shutil
-import tempfile
 from collections.abc import Callable, Coroutine, Generator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -18,16 +16,11 @@ from pygls.protocol import LanguageServerProtocol, lsp_method
 from pygls.protocol.json_rpc import JsonRPCNotification
 
 from tlaverify.schedule.options import Options
-from tlaverify.server.actions import STOP
-from tlaverify.server.arguments import CHECK, line_of, lines_of, path_of, uri_of
+from tlaverify.server.arguments import path_of
 from tlaverify.server.checker import Checker
-from tlaverify.server.edits import register_edits
-from tlaverify.server.lookup import register_names
 from tlaverify.server.messages import Messages, details
 from tlaverify.server.moved import Marked
 from tlaverify.server.progress import ProgressDisplay
-from tlaverify.server.renaming import register_renaming
-from tlaverify.server.requests import register_requests
 from tlaverify.server.search_paths import SearchPaths, own_modules
 from tlaverify.server.state import ModuleState, Status
 
@@ -38,9 +31,6 @@ _REST: Final = 0.2
 _SHARE: Final = 10
 """After a slow update, the pause is this many times as long as the update."""
 
-_CURRENT: Final = "tlaplus.tlaps.currentProofStep.set.lsp"
-_MARKERS: Final = "tlaplus.tlaps.proofStepMarkers.fetch.lsp"
-_PATHS: Final = "tlaplus.tlaps.moduleSearchPaths.updated.lsp"
 _MARKS: Final = "tlaplus/tlaps/proofStepMarkers"
 
 
@@ -103,8 +93,8 @@ class Server(LanguageServer):
         self._shown: Final = folder / "behaviour.txt"
         self._page: Final = folder / "behaviour.html"
         self.command_line: Final = setup.command
-        self.display: Final = ProgressDisplay(self)
         self.checker: Final = Checker(self._news, setup.options, setup.cache, setup.roots)
+        self.display: Final = ProgressDisplay(self, self.checker)
         self.uris: Final[dict[Path, str]] = {}
         self._loop: asyncio.AbstractEventLoop | None = None
         self._dirty: Final[dict[Path, None]] = {}
@@ -296,51 +286,3 @@ def _wake(waiting: list[asyncio.Future[None]]) -> None:
         future = waiting.pop()
         if not future.done():
             future.set_result(None)
-
-
-def _commands(server: Server) -> None:
-    @server.command(CHECK)
-    def check(ls: Server, document: Any, place: Any) -> None:
-        """Prove the selected steps, or the step at a place, with all steps below them."""
-        ls.checker.check(path_of(uri_of(document)), *lines_of(place))
-
-    @server.command(STOP)
-    def stop(ls: Server) -> None:
-        ls.checker.stop()
-
-    @server.command(_CURRENT)
-    def current(ls: Server, document: Any, place: Any) -> None:
-        ls.point(uri_of(document), line_of(place))
-
-    @server.command(_MARKERS)
-    def marks(ls: Server, document: Any) -> None:
-        ls.tell(path_of(uri_of(document)))
-
-    @server.command(_PATHS)
-    def paths(ls: Server, *paths: Any) -> None:
-        ls.checker.look_in(ls.paths.folders([str(p) for p in paths]))
-
-    @server.feature(types.WINDOW_WORK_DONE_PROGRESS_CANCEL)
-    def cancelled(ls: Server, params: types.WorkDoneProgressCancelParams) -> None:
-        ls.checker.stop()
-
-
-def _end(server: Server, folder: Path) -> None:
-    @server.feature(types.SHUTDOWN)
-    def shutdown(ls: Server, params: None) -> None:
-        """Clean up here, because some editors kill the server right after this response."""
-        ls.checker.stop()
-        shutil.rmtree(folder, ignore_errors=True)
-
-
-def serve(setup: Setup) -> None:
-    """Serve one editor on standard input and output until it disconnects."""
-    with tempfile.TemporaryDirectory(prefix="tlaverify-lsp-", ignore_cleanup_errors=True) as folder:
-        server = Server(setup, Path(folder))
-        for register in (_commands, register_requests, register_edits, register_names, register_renaming):
-            register(server)
-        _end(server, Path(folder))
-        try:
-            server.start_io()
-        finally:
-            server.checker.close()

@@ -8,14 +8,17 @@ from typing import TYPE_CHECKING, Final
 from lsprotocol import types
 
 if TYPE_CHECKING:
-    from tlaverify.server.lsp import Server
+    from pygls.lsp.server import LanguageServer
+
+    from tlaverify.server.checker import Checker
 
 
 class ProgressDisplay:
     """Shows the progress of a server's checker."""
 
-    def __init__(self, server: Server) -> None:
+    def __init__(self, server: LanguageServer, checker: Checker) -> None:
         self._server: Final = server
+        self._checker: Final = checker
         self._token: str | None = None
         self._shown = (0, 0)
 
@@ -25,11 +28,11 @@ class ProgressDisplay:
         window = ls.client_capabilities.window
         if window is None or not window.work_done_progress:
             return
-        counted = ls.checker.progress
-        if ls.checker.busy and self._token is None:
+        counted = self._checker.progress
+        if self._checker.busy and self._token is None:
             self._token = token = str(uuid.uuid4())
             ls.work_done_progress.create(token, lambda *_: self._begin(token))
-        elif not ls.checker.busy and self._token is not None:
+        elif not self._checker.busy and self._token is not None:
             token, self._token = self._token, None
             if token in ls.work_done_progress.tokens:
                 ls.work_done_progress.end(token, types.WorkDoneProgressEnd())
@@ -48,7 +51,7 @@ class ProgressDisplay:
             progress.report(str(self._token), report)
 
     def _begin(self, token: str) -> None:
-        progress, counted = self._server.work_done_progress, self._server.checker.progress
+        progress, counted = self._server.work_done_progress, self._checker.progress
         begin = types.WorkDoneProgressBegin(
             "verify", cancellable=True, message=_told(counted), percentage=_percentage(counted)
         )

@@ -7,26 +7,31 @@ and ``H(n) => H(n + 1)`` by rule WF1.  Source: L. Lamport, "The Temporal Logic o
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.sequent import Hypothesis, New, Sequent
-from tlaverify.kernel.term import Apply, Kind, Level, Num, Symbol, Term, builtin, conjunction, is_builtin, ref
-from tlaverify.proof_search.problem import OPEN, Subgoal, closed, numbered
+from tlaverify.kernel.sequent import New, Sequent
+from tlaverify.kernel.term import (
+    Apply,
+    Kind,
+    Num,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    disjunction,
+    is_builtin,
+    negation,
+    ref,
+)
+from tlaverify.proof_search.problem import Subgoal, closed, numbered
+from tlaverify.proof_search.ranking.ranking import Ranking
 from tlaverify.proof_search.shapes import implication
 from tlaverify.proof_search.strategies.induction import every_number
 from tlaverify.proof_search.strategies.liveness import Fair, LeadsTo, fairness, leads_to
 from tlaverify.proof_search.strategies.strengthen import twice
 from tlaverify.proofs.draft import By, Step, Steps
 from tlaverify.systems.opened import opened
-
-
-@dataclass(frozen=True, slots=True)
-class _RankingFunction:
-    """A ranking function: ``value`` is a number between 0 and ``most``."""
-
-    value: Term
-    most: Term
 
 
 def by_ranking_function(problem: Subgoal) -> Iterator[Steps]:
@@ -36,13 +41,12 @@ def by_ranking_function(problem: Subgoal) -> Iterator[Steps]:
         return
     for fair in fairness(problem, goal.claim):
         for ranking in _ranking_functions(problem, goal.known):
-            proof = _proof(problem, goal, fair, ranking)
-            if proof is not None:
-                yield proof
+            if _decreases(problem, goal, fair, ranking):
+                yield proof_by_rank(problem, goal, ranking)
                 return
 
 
-def _ranking_functions(problem: Subgoal, known: tuple[Term, ...]) -> Iterator[_RankingFunction]:
+def _ranking_functions(problem: Subgoal, known: tuple[Term, ...]) -> Iterator[Ranking]:
     """Ranking functions from the types of variables: for ``x \\in 0..N``, these are ``N - x`` and ``x``."""
     definitions = problem.obligation.definitions
     for predicate in known:
@@ -52,58 +56,61 @@ def _ranking_functions(problem: Subgoal, known: tuple[Term, ...]) -> Iterator[_R
             value, domain = part.args[0], opened(part.args[1], definitions)
             if is_builtin(domain, ".."):
                 least, most = domain.args
-                size = most if least == Num(0) else builtin("-", most, least)
-                yield _RankingFunction(builtin("-", most, value), size)
-                yield _RankingFunction(value if least == Num(0) else builtin("-", value, least), size)
+                above = builtin("+", most if least == Num(0) else builtin("-", most, least), Num(1))
+                yield Ranking(builtin("-", most, value), above)
+                yield Ranking(value if least == Num(0) else builtin("-", value, least), above)
 
 
-def _proof(problem: Subgoal, goal: LeadsTo, fair: Fair, ranking: _RankingFunction) -> Steps | None:
-    """The proof by induction; None if one of its premises is not proved by citations."""
-    number = Symbol(problem.free("n"), Kind.CONSTANT, scope="draft")
-    n, more = ref(number), builtin("+", ref(number), Num(1))
-    inside = Hypothesis(builtin("\\in", n, builtin("Nat")), necessitable=True, under=Level.CONSTANT)
-    obligation = problem.obligation
-    inner = replace(problem, obligation=replace(
-        obligation, declared=(*obligation.declared, number), hypotheses=(*obligation.hypotheses, inside),
-    ))
-    subscript, action = fair.formula.args
-    step, known = builtin("<<>>_", action, subscript), goal.known
-    offered = (*goal.not_yet, *twice(known))
+def _decreases(problem: Subgoal, goal: LeadsTo, fair: Fair, ranking: Ranking) -> bool:
+    """Whether the fair action is provably enabled and decreases the rank, and no step raises it."""
+    step, offered = builtin("<<>>_", *reversed(fair.formula.args)), (*goal.not_yet, *twice(goal.known))
+
+    def next_rank(relation: str) -> Term:
+        stays = conjunction(
+            (builtin("'", goal.before), builtin(relation, builtin("'", ranking.value), ranking.value))
+        )
+        return builtin("\\/", stays, builtin("'", goal.after))
+
+    return (
+        problem.implied((goal.before, *goal.claim.steps, step), offered, next_rank("<")).is_proved
+        and problem.implied((goal.before, *goal.claim.steps), offered, next_rank("<=")).is_proved
+        and problem.implied((goal.before,), (*goal.not_yet, *goal.known), builtin("ENABLED", step)).is_proved
+    )
+
+
+def proof_by_rank(problem: Subgoal, goal: LeadsTo, ranking: Ranking) -> Steps:
+    """The induction over the rank. Any strategy may prove its open steps."""
+    number, rank = (Symbol(problem.free(name), Kind.CONSTANT, scope="draft") for name in ("n", "Rank"))
+    claim = Symbol(problem.free("H"), Kind.CONSTANT, 1, scope="draft")
+    n, more, top = ref(number), builtin("+", ref(number), Num(1)), ranking.above
 
     def below(bound: Term) -> Term:
-        return builtin("<", ranking.value, bound)
+        return builtin("<", ref(rank), bound)
 
-    def next_is(bound: Term) -> Term:
-        stays = conjunction((goal.before, below(bound)))
-        return builtin("\\/", builtin("'", stays), builtin("'", goal.after))
-
-    taken = inner.implied((goal.before, below(more), *goal.claim.steps, step), offered, next_is(n))
-    if not taken.is_proved:
-        return None
-    keeps = inner.implied((goal.before, below(more), *goal.claim.steps), offered, next_is(more))
-    enabled = problem.implied((goal.before,), (*goal.not_yet, *known), builtin("ENABLED", step))
-    least = problem.implied((), known, builtin("~", below(Num(0))))
-    top = builtin("+", ranking.most, Num(1))
-    bounded = problem.implied((), known, below(top))
-    if not all(s.is_proved for s in (keeps, enabled, least, bounded)):
-        return None
-    name = problem.free("H")
-    predicate = Symbol(name, Kind.CONSTANT, 1, scope="draft")
+    def leads(bound: Term, to: Term) -> Term:
+        return implication(goal.claim.assumed, builtin("~>", conjunction((goal.before, below(bound))), to))
 
     def holds(value: Term) -> Term:
-        return Apply(predicate, (value,))
+        return Apply(claim, (value,))
 
-    leads = builtin("~>", conjunction((goal.before, below(n))), goal.after)
-    define = problem.define(f"{name}({number.name})", implication(goal.claim.assumed, leads))
-    first = [] if fair.follows is None else [fair.follows]
+    types = [t for t in goal.known if is_builtin(t, "\\in") and t in problem.inferred.types]
+    wider = [t for n, t in enumerate(types) if any(u.args[0] == t.args[0] for u in types[:n])]
+    goal = replace(goal, known=tuple(t for t in goal.known if t not in wider))
+    implied = problem.hold(goal.known, ranking.bounds, quickly=True)
+    known = (*goal.known, *(b for b, ok in zip(ranking.bounds, implied, strict=True) if not ok))
+    within = conjunction((negation(below(Num(0))), below(top)))
+    nearer = disjunction((conjunction((goal.before, below(n))), goal.after))
     following = Sequent((New(number, builtin("Nat")),), builtin("=>", holds(n), holds(more)))
-    level = problem.level
-    return closed(
-        define, Step("", f"HIDE DEF {name}"),
-        problem.step(1, holds(Num(0)), closed(*numbered([least]))),
-        problem.step(2, following, closed(*numbered([*first, keeps, taken, enabled]))),
-        problem.step(3, every_number(number, holds), By((f"<{level}>1", f"<{level}>2", "NatInduction"))),
-        problem.step(4, builtin("\\in", top, builtin("Nat")), OPEN),
-        problem.step(5, holds(top), By((f"<{level}>3", f"<{level}>4"))),
-        replace(bounded, label="6"),
-    )
+    at = f"<{problem.level}>"
+    return closed(*numbered([
+        problem.step("", implication(goal.claim.assumed, builtin("[]", conjunction(known)))),
+        problem.define(rank.name, ranking.value),
+        problem.define(f"{claim.name}({number.name})", leads(n, goal.after)),
+        Step("", f"HIDE DEF {claim.name}"),
+        problem.step("", implication((*known, goal.before, *goal.not_yet), within)),
+        problem.step("", holds(Num(0)), By((f"{at}1", f"{at}2", "PTL"), (claim.name,))),
+        problem.step("", following, closed(problem.step(1, leads(more, nearer)))),
+        problem.step("", every_number(number, holds), By((f"{at}3", f"{at}4", "NatInduction"))),
+        problem.step("", builtin("\\in", top, builtin("Nat"))),
+        problem.step("", holds(top), By((f"{at}5", f"{at}6"))),
+    ]))

@@ -1,41 +1,33 @@
 r"""Prove ``P ~> Q`` by a ranking function that is found in the states of small instances.
 
-This covers a token that goes round, and phases that follow one another.  The proof is that of
-``ranking_function``, but any strategy may prove that the rank gets smaller.
+This covers a token that goes round, and phases that follow one another.
+``ranking_function`` builds the proof.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import replace
-from typing import Final
 
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.sequent import New, Sequent
 from tlaverify.kernel.term import (
     Apply,
     Bind,
     Binder,
     Kind,
-    Num,
-    Symbol,
     Term,
     builtin,
-    conjunction,
     disjunction,
     is_builtin,
     negation,
-    ref,
 )
-from tlaverify.proof_search.problem import Subgoal, closed, numbered
-from tlaverify.proof_search.ranking.ranking import ProgressGoal, Ranking, find_ranking
-from tlaverify.proof_search.shapes import implication, terms_assumed
-from tlaverify.proof_search.strategies.induction import every_number
-from tlaverify.proof_search.strategies.liveness import LeadsTo, fair_parts, leads_to
-from tlaverify.proofs.draft import By, Step, Steps
+from tlaverify.proof_search.problem import Subgoal
+from tlaverify.proof_search.ranking.ranking import ProgressGoal, find_ranking
+from tlaverify.proof_search.shapes import terms_assumed
+from tlaverify.proof_search.strategies.liveness import fair_parts, leads_to
+from tlaverify.proof_search.strategies.ranking_function import proof_by_rank
+from tlaverify.proofs.draft import Steps
 from tlaverify.systems.opened import opened
-
-_RANK: Final = "Rank"
 
 
 def in_rounds(problem: Subgoal) -> Iterator[Steps]:
@@ -65,42 +57,5 @@ def in_rounds(problem: Subgoal) -> Iterator[Steps]:
         for fair in dict.fromkeys((*actions, disjunction(actions))):
             ranking = find_ranking(system, ProgressGoal(before, goal.after, fair, parameters))
             if ranking is not None:
-                yield _proof(problem, replace(goal, before=before), ranking)
+                yield proof_by_rank(problem, replace(goal, before=before), ranking)
                 return
-
-
-def _proof(problem: Subgoal, goal: LeadsTo, ranking: Ranking) -> Steps:
-    number, rank = (Symbol(problem.free(name), Kind.CONSTANT, scope="draft") for name in ("n", _RANK))
-    claim = Symbol(problem.free("H"), Kind.CONSTANT, 1, scope="draft")
-    n, more, top = ref(number), builtin("+", ref(number), Num(1)), ranking.above
-
-    def below(bound: Term) -> Term:
-        return builtin("<", ref(rank), bound)
-
-    def leads(bound: Term, to: Term) -> Term:
-        return implication(goal.claim.assumed, builtin("~>", conjunction((goal.before, below(bound))), to))
-
-    def holds(value: Term) -> Term:
-        return Apply(claim, (value,))
-
-    types = [t for t in goal.known if is_builtin(t, "\\in") and t in problem.inferred.types]
-    wider = [t for n, t in enumerate(types) if any(u.args[0] == t.args[0] for u in types[:n])]
-    goal = replace(goal, known=tuple(t for t in goal.known if t not in wider))
-    implied = problem.hold(goal.known, ranking.bounds, quickly=True)
-    known = (*goal.known, *(b for b, ok in zip(ranking.bounds, implied, strict=True) if not ok))
-    within = conjunction((negation(below(Num(0))), below(top)))
-    nearer = disjunction((conjunction((goal.before, below(n))), goal.after))
-    following = Sequent((New(number, builtin("Nat")),), builtin("=>", holds(n), holds(more)))
-    at = f"<{problem.level}>"
-    return closed(*numbered([
-        problem.step("", implication(goal.claim.assumed, builtin("[]", conjunction(known)))),
-        problem.define(rank.name, ranking.value),
-        problem.define(f"{claim.name}({number.name})", leads(n, goal.after)),
-        Step("", f"HIDE DEF {claim.name}"),
-        problem.step("", implication((*known, goal.before, *goal.not_yet), within)),
-        problem.step("", holds(Num(0)), By((f"{at}1", f"{at}2", "PTL"), (claim.name,))),
-        problem.step("", following, closed(problem.step(1, leads(more, nearer)))),
-        problem.step("", every_number(number, holds), By((f"{at}3", f"{at}4", "NatInduction"))),
-        problem.step("", builtin("\\in", top, builtin("Nat"))),
-        problem.step("", holds(top), By((f"{at}5", f"{at}6"))),
-    ]))
