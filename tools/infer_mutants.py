@@ -18,9 +18,10 @@ from importlib import resources
 from pathlib import Path
 from typing import Any
 
+from named_problems import read_problem
+
 from tlaverify.explain.traces.trace import search_instance
 from tlaverify.infer.problem.additions import open_module
-from tlaverify.infer.question import read_problem
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Kind, Level

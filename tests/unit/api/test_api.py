@@ -19,6 +19,10 @@ THEOREM Even == \A n \in Nat : Double(n) = 2 * n
 THEOREM Small == 1 + 1 = 2 OBVIOUS
 THEOREM Wrong == \A n \in Nat : n + n = n OBVIOUS
 THEOREM Borrowed == 3 + 3 = 3 BY Wrong
+VARIABLES sent, got
+Spec == sent = 0 /\ got = 0 /\ [][sent' = sent + 1 /\ got' = sent]_<<sent, got>>
+Behind == got <= sent
+Level == got = sent
 ====
 """
 SUMS = api.ModuleText("Sums.tla", TEXT)
@@ -84,8 +88,24 @@ def test_explain_returns_a_counterexample() -> None:
     assert explanation.obligation.id == "Sums!Wrong/goal" and explanation.counterexample is not None
 
 
+def test_infer_returns_a_proof_or_a_violation() -> None:
+    found = api.infer(SUMS, "Behind", job=api.Job(ONE))
+    attempt = found.answers["Behind"].attempt
+    assert found.holds and attempt is not None and attempt.proof is not None
+    assert api.check(
+        api.ModuleText("SumsInductive.tla", attempt.proof), job=api.Job(ONE, texts=[SUMS])
+    ).proved
+    false = api.infer(SUMS, "Level", job=api.Job(ONE))
+    assert not false.holds and false.answers["Level"].violation is not None
+
+
+def claims_success(result: object) -> bool:
+    return bool(getattr(result, "proved", False) or getattr(result, "holds", False))
+
+
 CALLS: dict[str, Callable[[Any, api.Job], Any]] = {
     "check": lambda module, job: api.check(module, "Small", job=job),
+    "infer": lambda module, job: api.infer(module, "Behind", job=job),
     "prove": lambda module, job: api.prove(module, "Even", job=job),
     "explain": lambda module, job: api.explain(module, "Wrong", job=job),
 }
@@ -95,11 +115,11 @@ CALLS: dict[str, Callable[[Any, api.Job], Any]] = {
 def test_a_cancelled_call_proves_nothing(call: str) -> None:
     token = api.Cancellation()
     result = CALLS[call](SUMS, api.Job(ONE, on_progress=lambda _: token.cancel(), token=token))
-    assert result.interrupted and not getattr(result, "proved", False)
+    assert result.interrupted and not claims_success(result)
 
 
 @pytest.mark.parametrize("call", CALLS)
 @pytest.mark.parametrize("module", ["Absent.tla", api.ModuleText("Sums.tla", TEXT.replace("n + n\n", "m\n"))])
 def test_an_unreadable_module_gives_diagnostics(call: str, module: str | api.ModuleText) -> None:
     result = CALLS[call](module, api.Job(ONE))
-    assert any(d.severity == "error" for d in result.diagnostics) and not getattr(result, "proved", False)
+    assert any(d.severity == "error" for d in result.diagnostics) and not claims_success(result)

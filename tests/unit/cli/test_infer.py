@@ -13,18 +13,18 @@ from typing import Any
 
 import jsonschema
 import pytest
+from named_problems import read_problem
 
+from tlaverify.answers.answer import Conclusion
+from tlaverify.answers.output.answer_text import attempt_lines
+from tlaverify.answers.output.text import outcome_lines
+from tlaverify.answers.run import Listener, answer_question
+from tlaverify.answers.subject import Question
 from tlaverify.cli.start import run
-from tlaverify.infer.answer import Conclusion
 from tlaverify.infer.certify.check import ProofChecker
 from tlaverify.infer.outcome import Inconclusive, Inference, Synthesised
-from tlaverify.infer.output.answer_text import attempt_lines
-from tlaverify.infer.output.text import outcome_lines
 from tlaverify.infer.problem.additions import open_module
-from tlaverify.infer.question import read_problem
-from tlaverify.infer.run import Listener, answer_question
 from tlaverify.infer.stages import infer
-from tlaverify.infer.subject import Question
 from tlaverify.schedule.options import Options
 from tlaverify.session.prove import Prover
 from tlaverify.session.workspace import Workspace
@@ -101,7 +101,7 @@ def asked(capsys: pytest.CaptureFixture[str], *words: str) -> tuple[int, dict[st
     """The exit code and the document, which fits its schema."""
     code = run(["infer", *words, "--json", "--jobs", "1"])
     found = json.loads(capsys.readouterr().out)
-    schema = json.loads(resources.files("tlaverify.infer").joinpath("infer.schema.json").read_text())
+    schema = json.loads(resources.files("tlaverify.answers").joinpath("infer.schema.json").read_text())
     jsonschema.Draft202012Validator(schema).validate(found)
     assert found["exit"] == code
     return code, found

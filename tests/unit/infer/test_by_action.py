@@ -6,11 +6,11 @@ import json
 from pathlib import Path
 
 import pytest
+from named_problems import read_problem
 
 from tlaverify.cli.start import run
 from tlaverify.infer.certify.plan import ProofPlan, StepKey, invariant_of
 from tlaverify.infer.certify.proof import build_proof
-from tlaverify.infer.question import read_problem
 from tlaverify.semantics.load import load_module
 
 MODULE = r"""---- MODULE Counters ----

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from named_problems import read_problem
+
 from tlaverify.infer.learn.strategy import STRATEGIES
 from tlaverify.infer.learn.synthesis import Synthesis
 from tlaverify.infer.problem.atoms import Atom
-from tlaverify.infer.question import read_problem
 from tlaverify.infer.samples.columns import Columns
 from tlaverify.infer.samples.sample import Sample
 from tlaverify.kernel.term import Bind, Binder, Bound, Kind, Num, Symbol, Term, builtin, ref

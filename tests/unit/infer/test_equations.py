@@ -5,12 +5,12 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from named_problems import read_problem
 
 from tlaverify.cli.start import run
 from tlaverify.infer.grammar.elements import formulas_of_elements
 from tlaverify.infer.learn.strategy import STRATEGIES
 from tlaverify.infer.learn.synthesis import Synthesis
-from tlaverify.infer.question import read_problem
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import show
 from tlaverify.systems.read import read_system

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 from infer_orders import reordered
+from named_problems import read_goal, read_problem
 
 from tlaverify.cli.start import run
 from tlaverify.infer.clauses.lemma import Lemma, Literal
@@ -18,7 +19,6 @@ from tlaverify.infer.learn.directed import violating_state
 from tlaverify.infer.problem.atoms import Atom
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.problem.types import INDICES
-from tlaverify.infer.question import read_goal, read_problem
 from tlaverify.infer.samples.bounds import StateBounds
 from tlaverify.infer.samples.sample import Sample
 from tlaverify.semantics.load import load_module

@@ -40,7 +40,7 @@ def asked(capsys: pytest.CaptureFixture[str], *words: str) -> dict[str, Any]:
     """What the command prints for programs, which fits its schema."""
     code = run(["infer", *words, "--json", "--jobs", "1"])
     found: dict[str, Any] = json.loads(capsys.readouterr().out)
-    schema = json.loads(resources.files("tlaverify.infer").joinpath("infer.schema.json").read_text())
+    schema = json.loads(resources.files("tlaverify.answers").joinpath("infer.schema.json").read_text())
     jsonschema.Draft202012Validator(schema).validate(found)
     assert found["exit"] == code
     return found

@@ -5,11 +5,11 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from named_problems import read_problem
 
 from tlaverify.infer.learn.strategy import STRATEGIES
 from tlaverify.infer.learn.synthesis import Synthesis
 from tlaverify.infer.problem.problem import Problem
-from tlaverify.infer.question import read_problem
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import show

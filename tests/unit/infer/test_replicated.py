@@ -5,12 +5,12 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from named_problems import read_problem
 
 from tlaverify.cli.start import run
 from tlaverify.infer.cti.steps import parts_of_step
 from tlaverify.infer.grammar.families import facts_of_families
 from tlaverify.infer.learn.strategy import STRATEGIES
-from tlaverify.infer.question import read_problem
 from tlaverify.infer.samples.instances import Instances
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import show

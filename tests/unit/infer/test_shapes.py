@@ -5,10 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from named_problems import read_problem
 
 from tlaverify.infer.premises.types_from_states import read_typing
 from tlaverify.infer.problem.types import find_typing
-from tlaverify.infer.question import read_problem
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import show
 from tlaverify.systems.read import read_system

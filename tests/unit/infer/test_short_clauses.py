@@ -6,13 +6,13 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from named_problems import read_problem
 
 from tlaverify.cli.start import run
 from tlaverify.infer.cti.oracle import Consecution
 from tlaverify.infer.learn.proof_graph import ProofGraph
 from tlaverify.infer.learn.strategy import STRATEGIES
 from tlaverify.infer.learn.synthesis import Synthesis
-from tlaverify.infer.question import read_problem
 from tlaverify.semantics.load import load_module
 
 PAUSED_AT_ONCE = replace(STRATEGIES["general"], first_rounds=0)  # as if the general search were long

@@ -5,8 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from named_problems import read_problem
 
-from tlaverify.infer.question import read_problem
 from tlaverify.infer.samples.instances import Instances
 from tlaverify.semantics.load import load_module
 

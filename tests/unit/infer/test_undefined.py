@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from named_problems import read_problem
+
 from tlaverify.infer.learn.strategy import STRATEGIES
 from tlaverify.infer.learn.synthesis import Synthesis
-from tlaverify.infer.question import read_problem
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import show
 from tlaverify.states.constants import small_instances

@@ -8,10 +8,10 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 import pytest
+from named_problems import read_goal
 
 from tlaverify.explain.render.picture import Message, Picture, picture_of
 from tlaverify.explain.traces.trace import find_trace
-from tlaverify.infer.question import read_goal
 from tlaverify.report.html.behaviour import behaviour_picture
 from tlaverify.semantics.load import load_module
 from tlaverify.states.constants import small_instances

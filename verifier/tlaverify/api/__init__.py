@@ -17,19 +17,21 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from tlaverify.api.checking import CheckResult, check
     from tlaverify.api.explaining import ExplainResult, explain
+    from tlaverify.api.inferring import InferResult, infer
     from tlaverify.api.job import Job, ModuleText
     from tlaverify.api.proving import FoundProof, ProveResult, prove
     from tlaverify.schedule.cancel import Cancellation
     from tlaverify.schedule.options import Options
 
 __all__ = [
-    "Cancellation", "CheckResult", "ExplainResult", "FoundProof", "Job", "ModuleText", "Options",
-    "ProveResult", "check", "explain", "prove",
+    "Cancellation", "CheckResult", "ExplainResult", "FoundProof", "InferResult", "Job", "ModuleText",
+    "Options", "ProveResult", "check", "explain", "infer", "prove",
 ]
 
 _HOMES = {
     "api.checking": ("CheckResult", "check"),
     "api.explaining": ("ExplainResult", "explain"),
+    "api.inferring": ("InferResult", "infer"),
     "api.job": ("Job", "ModuleText"),
     "api.proving": ("FoundProof", "ProveResult", "prove"),
     "schedule.cancel": ("Cancellation",),

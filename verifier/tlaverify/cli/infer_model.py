@@ -8,17 +8,18 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final, Literal
 
+from tlaverify.answers.answer import Answer, Conclusion, InferReport
+from tlaverify.answers.output.answer_text import attempt_lines, violation_lines
+from tlaverify.answers.output.table import summary, table_lines, title
+from tlaverify.answers.run import InferOptions, Listener
+from tlaverify.answers.subject import Question, read_subject
+from tlaverify.api.inferring import infer_question
 from tlaverify.cli.config import Settings, UsageProblem
 from tlaverify.cli.console import Console
 from tlaverify.cli.exits import Exit, first_of
 from tlaverify.cli.prove import options_of
 from tlaverify.cli.traces import write_trace
 from tlaverify.explain.render.trace_text import trace_lines
-from tlaverify.infer.answer import Answer, Conclusion, InferReport
-from tlaverify.infer.output.answer_text import attempt_lines, violation_lines
-from tlaverify.infer.output.table import summary, table_lines, title
-from tlaverify.infer.run import InferOptions, Listener, answer_question
-from tlaverify.infer.subject import Question, read_subject
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.term import Apply, Term
 from tlaverify.modelcheck.results import CheckKind, Status
@@ -29,8 +30,6 @@ from tlaverify.session.workspace import Workspace
 
 if TYPE_CHECKING:
     from tlaverify.cli.infer import InferFlags
-    from tlaverify.infer.certify.check import Checked
-    from tlaverify.proofs.draft import Draft
 
 _WIDTH: Final = 96
 _EXITS: Final = {
@@ -62,16 +61,10 @@ def answer_model(file: Path, flags: InferFlags, settings: Settings, console: Con
         if flags.write is not None:
             _require_one_invariant(question, workspace, settings)
         with Prover(options_of(settings)) as prover:
-
-            def complete(checked: Checked) -> Mapping[str, Draft] | None:
-                from tlaverify.proof_search.complete import completed
-
-                return completed(checked, prover)
-
-            options = InferOptions(
-                settings.folders.roots, settings.budget, flags.max_states, flags.write, complete
-            )
-            report = answer_question(question, prover, options, printer.listener(), workspace)
+            options = InferOptions(settings.folders.roots, settings.budget, flags.max_states, flags.write)
+            result = infer_question(question, prover, options, printer.listener(), workspace)
+        if (report := result.report) is None:
+            raise DiagnosticError(result.diagnostics)
     except DiagnosticError as error:
         from tlaverify.session.grounds import CONTRADICTORY
 
@@ -91,7 +84,7 @@ def answer_model(file: Path, flags: InferFlags, settings: Settings, console: Con
         write_reports(flags.reports, report, check_table(report), settings, code, console, printer.command())
     if settings.output_format != "json":
         return ModelResult(code, check_table(report))
-    from tlaverify.infer.output.json_object import report_object
+    from tlaverify.answers.output.json_object import report_object
 
     return ModelResult(code, check_table(report), {**report_object(report), "written": written})
 

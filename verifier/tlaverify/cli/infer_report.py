@@ -6,6 +6,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
+from tlaverify.answers.answer import InferReport
+from tlaverify.answers.output.text import goal_name
 from tlaverify.audit.dependencies import DependencyGraph
 from tlaverify.cli.config import Settings
 from tlaverify.cli.console import Console
@@ -14,10 +16,8 @@ from tlaverify.cli.last_run import circumstances
 from tlaverify.cli.reports import ENDINGS, PICTURE, formats_of, write_report
 from tlaverify.explain.render.picture import picture_of
 from tlaverify.explain.traces.trace import Trace
-from tlaverify.infer.answer import InferReport
 from tlaverify.infer.clauses.sentence import sentence
 from tlaverify.infer.outcome import Synthesised
-from tlaverify.infer.output.text import goal_name
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.modelcheck.results import CheckKind

@@ -34,7 +34,7 @@ def without_theorems(modules: Sequence[SelectedModule]) -> list[str]:
 
 def _property_hint(module: SelectedModule, info: ModuleInfo) -> str:
     """The command that examines the module's properties; empty if it specifies no behaviours."""
-    from tlaverify.infer.subject import state_predicates
+    from tlaverify.answers.subject import state_predicates
     from tlaverify.kernel.diagnostic import DiagnosticError
     from tlaverify.kernel.mentions import symbols_in
     from tlaverify.modelcheck.model import find_model

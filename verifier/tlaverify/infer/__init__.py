@@ -12,8 +12,9 @@ proof, so nothing in this package is trusted. Each subpackage imports only those
     learn     the synthesis loop and its learners
     premises  type invariants and assumptions about the constants
     certify   the proof for all values of the constants
+    stages    the order in which proofs and strategies are tried
 
-``stages`` runs these in order, ``ask`` answers a user's question, and ``output`` prints the answer.
+``stages.infer`` is the entry point. ``strategies.toml`` configures the search.
 
 Source: Schultz, Dardik and Tripakis, "Plain and simple inductive invariant inference for distributed
 protocols in TLA+" (FMCAD 2022).

@@ -20,8 +20,8 @@ from tlaverify.states.constants import small_instances
 from tlaverify.states.explore import State
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotListed
-from tlaverify.systems.opened import all_conjuncts
 from tlaverify.states.walks import random_walk
+from tlaverify.systems.opened import all_conjuncts
 from tlaverify.systems.system import Action, TransitionSystem
 
 IDLE: Final = "idle-action"

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -10,14 +9,18 @@ from typing import Final
 
 from tlaverify.infer.problem.fresh_names import unused_name
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import Term, builtin, is_builtin
+from tlaverify.obligations.context import Fact
+from tlaverify.obligations.context import assumed as assumption
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.semantics.scope import Defined
 from tlaverify.session.workspace import Workspace
+from tlaverify.systems.system import TransitionSystem
 
 _FINITE: Final = ("Cardinality", "IsFiniteSet")
-_NUMBERS: Final = {"Nat": "Naturals", "Int": "Integers"}
-"""The modules of the sets that an assumption from a TLC configuration may mention."""
+_HOMES: Final = {"Nat": "Naturals", "Int": "Integers", **dict.fromkeys(_FINITE, "FiniteSets")}
+"""The standard modules that define the operators in added assumptions."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,13 +41,12 @@ class Additions:
 
 def open_module(
     workspace: Workspace, file: Path, roots: Sequence[Path], assumed: Sequence[str], hints: Sequence[str],
-    told: Sequence[str] = (), teller: str = "",
+    using: Sequence[Term] = (),
 ) -> tuple[ModuleInfo, Additions]:
-    """The module in ``file``.  If there are additions, the result is a module that extends it and contains
-    them.
+    """Read the module in ``file``. If there are additions, return a module that extends it with them.
 
     assumed, hints  formulas in the module's scope, from the command line.
-    told            further assumptions; ``teller`` is their origin.
+    using           formulas for ``with_assumptions``, whose standard operators must be in scope.
 
     Raises DiagnosticError for a module or formula that cannot be read.
     """
@@ -52,20 +54,19 @@ def open_module(
     if snapshot.program is None:
         raise DiagnosticError(snapshot.diagnostics)
     module = snapshot.program.main
-    if not assumed and not hints and not told:
+    operators = {s.name for formula in using for s in symbols_in(formula)}
+    operators |= {name for name in _FINITE for text in (*assumed, *hints) if name in text}
+    extends = tuple(
+        dict.fromkeys(m for n, m in _HOMES.items() if n in operators and not module.scope.lookup(n))
+    )
+    if not assumed and not hints and not extends:
         return module, Additions(module.name)
-    extends: tuple[str, ...] = ()
-    if any(w in text for w in _FINITE for text in (*assumed, *told, *hints)):
-        extends = ("FiniteSets",)
-    words = {word for text in told for word in re.findall(r"\w+", text)}
-    extends += tuple(m for name, m in _NUMBERS.items() if name in words and module.scope.lookup(name) is None)
     name, taken = f"{module.name}_with", module.scope.names
-    formulas = (*assumed, *told)
-    names = tuple(unused_name(f"Assumed{i}", taken) for i in range(1, len(formulas) + 1))
+    names = tuple(unused_name(f"Assumed{i}", taken) for i in range(1, len(assumed) + 1))
     own = tuple(unused_name(f"Hint{i}", taken) for i in range(1, len(hints) + 1))
     lines = [f"---- MODULE {name} ----", f"EXTENDS {', '.join([module.name, *extends])}"]
     begins: dict[int, str] = {}
-    given = [("--assume", f"ASSUME {n} ==", f) for n, f in zip(names, formulas, strict=True)]
+    given = [("--assume", f"ASSUME {n} ==", f) for n, f in zip(names, assumed, strict=True)]
     given += [("--hint", f"{n} ==", f) for n, f in zip(own, hints, strict=True)]
     for flag, head, formula in given:
         begins[len(lines) + 1] = f"{flag} {formula}"
@@ -73,17 +74,29 @@ def open_module(
     text = "\n".join([*lines, "===="])
     wider = workspace.change(file.with_name(f"{name}.tla"), text, (file.parent, *roots))
     if wider.program is None:
-        raise DiagnosticError([_told(d, begins) for d in wider.diagnostics[:1]])
+        raise DiagnosticError([_on_command_line(d, begins) for d in wider.diagnostics[:1]])
     found = wider.program.main
     bodies = [found.exports[n] for n in own]
     terms = tuple(b.definition.body for b in bodies if isinstance(b, Defined))
-    said = dict(zip(names, (*("--assume" for _ in assumed), *(teller for _ in told)), strict=True))
-    return found, Additions(module.name, said, terms, extends)
+    return found, Additions(module.name, dict.fromkeys(names, "--assume"), terms, extends)
 
 
-def _told(diagnostic: Diagnostic, begins: Mapping[int, str]) -> Diagnostic:
-    """A diagnostic for a formula of the command line.  It repeats the formula, because that has no place in a
-    file.
+def with_assumptions(
+    system: TransitionSystem, additions: Additions, formulas: Sequence[Term], origin: str
+) -> tuple[TransitionSystem, Additions]:
+    """Add constant formulas to the system's assumptions. ``origin`` is the name of the TLC configuration."""
+    origins, facts = dict(additions.assumed), list(system.assumptions)
+    for formula in formulas:
+        name = unused_name(f"Assumed{len(origins) + 1}", {*system.module.scope.names, *origins})
+        origins[name] = origin
+        if is_builtin(formula, "\\notin"):  # the parser's form, in which the written proof will have it
+            formula = builtin("~", builtin("\\in", *formula.args))
+        facts.append(Fact(assumption(formula, system.definitions, name, system.place), usable=True))
+    return replace(system, assumptions=tuple(facts)), replace(additions, assumed=origins)
+
+
+def _on_command_line(diagnostic: Diagnostic, begins: Mapping[int, str]) -> Diagnostic:
+    """Rewrite a diagnostic for a formula of the command line: quote the formula, which is in no file.
 
     begins  for each formula, the line of the generated module on which it begins.
     """

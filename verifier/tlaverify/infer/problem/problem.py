@@ -45,8 +45,8 @@ class Problem:
     @property
     def from_model(self) -> tuple[Term, ...]:
         """The assumptions that come from a TLC configuration."""
-        told = {n for n, teller in self.additions.assumed.items() if teller != "--assume"}
-        found = (f.hypothesis for f in self.system.assumptions if f.hypothesis.name in told)
+        added = {n for n, origin in self.additions.assumed.items() if origin != "--assume"}
+        found = (f.hypothesis for f in self.system.assumptions if f.hypothesis.name in added)
         return tuple(h.statement for h in found if isinstance(h.statement, Term))
 
     @property

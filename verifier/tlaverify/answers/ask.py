@@ -10,23 +10,22 @@ from itertools import count
 from pathlib import Path
 from typing import Final
 
-from tlaverify.infer.answer import ProofAttempt
+from tlaverify.answers.answer import ProofAttempt
+from tlaverify.answers.subject import Question, Subject
 from tlaverify.infer.certify.check import Checked, ProofChecker
 from tlaverify.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
 from tlaverify.infer.premises.missing_assumptions import likely_assumptions
 from tlaverify.infer.premises.model_assumptions import choices, holds_in_model, model_assumptions
-from tlaverify.infer.problem.additions import Additions, open_module
+from tlaverify.infer.problem.additions import Additions, open_module, with_assumptions
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.problem.types import Typing
 from tlaverify.infer.question import SafetyGoal, goal_of, problem_of, typed
 from tlaverify.infer.stages import infer
-from tlaverify.infer.subject import Question, Subject
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.modelcheck.results import Violation
 from tlaverify.proofs.draft import Draft
-from tlaverify.semantics.printing import ONE_LINE, show
 from tlaverify.session.certificate import Conjecture, certify_module
 from tlaverify.session.grounds import nothing_satisfies
 from tlaverify.session.prove import Prover
@@ -181,11 +180,12 @@ class Asker:
         question, model = self.question, self.subject.model
         module, additions = open_module(
             self.workspace, self._file, tuple(r for r in self.checker.roots if r != self._file.parent),
-            question.assumed, question.hints, [show(formula, ONE_LINE) for formula in from_model],
-            "" if model is None else model.name,
+            question.assumed, question.hints, from_model,
         )
         system = in_module(self.subject.system, module)
-        return system if model is None else model.examples(system), additions
+        if model is None:
+            return system, additions
+        return with_assumptions(model.examples(system), additions, from_model, model.name)
 
     def _assuming(self, problem: Problem, goal: SafetyGoal, more: list[Term]) -> Problem | None:
         """The problem with more assumptions from the TLC model; None if there are none."""

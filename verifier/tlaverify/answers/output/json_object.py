@@ -4,18 +4,18 @@ from __future__ import annotations
 
 from typing import Any
 
+from tlaverify.answers.answer import Answer, InferReport, ProofAttempt
+from tlaverify.answers.output.missing import missing_assumptions
+from tlaverify.answers.output.table import summary
+from tlaverify.answers.output.text import goal_name, said
 from tlaverify.evaluate.values import to_text
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.json_object import counterexample_object
 from tlaverify.explain.render.trace_text import trace_object
-from tlaverify.infer.answer import Answer, InferReport, ProofAttempt
 from tlaverify.infer.certify.plan import Conjunct
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.open_step import OpenStep
 from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
-from tlaverify.infer.output.missing import missing_assumptions
-from tlaverify.infer.output.table import summary
-from tlaverify.infer.output.text import goal_name, said
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Refuted, Unknown

@@ -7,12 +7,12 @@ from collections.abc import Iterator, MutableSet, Sequence
 from shlex import quote
 from typing import Final
 
+from tlaverify.answers.output.missing import missing_assumptions
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.trace_text import way_lines
 from tlaverify.infer.certify.plan import Conjunct
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
-from tlaverify.infer.output.missing import missing_assumptions
 from tlaverify.infer.premises.model_assumptions import instantiated
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.kernel.term import Term, builtin, is_builtin

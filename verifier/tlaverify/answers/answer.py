@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from enum import Enum
 from typing import TYPE_CHECKING
 
-from tlaverify.infer.subject import Question, Subject
+from tlaverify.answers.subject import Question, Subject
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.term import Term
 from tlaverify.modelcheck.results import Check, CheckKind, Finding, Status, Violation

@@ -5,9 +5,9 @@ from __future__ import annotations
 import textwrap
 from collections.abc import Iterator, MutableSet
 
+from tlaverify.answers.answer import Answer
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.trace_text import fields_of, way_lines
-from tlaverify.infer.answer import Answer
 from tlaverify.kernel.term import Term
 from tlaverify.modelcheck.results import CheckKind, Violation
 from tlaverify.semantics.naming import NamesAt
@@ -76,7 +76,7 @@ def attempt_lines(
 
     For ``command``, ``quiet`` and ``shown`` see ``outcome_lines``.
     """
-    from tlaverify.infer.output.text import outcome_lines
+    from tlaverify.answers.output.text import outcome_lines
 
     name, finding, attempt = answer.check.name, answer.finding, answer.attempt
     assert attempt is not None

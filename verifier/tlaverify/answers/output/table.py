@@ -6,8 +6,8 @@ import textwrap
 from collections.abc import Iterator
 from typing import Final
 
+from tlaverify.answers.answer import Answer, InferReport
 from tlaverify.explain.render.trace_text import loop_phrase
-from tlaverify.infer.answer import Answer, InferReport
 from tlaverify.modelcheck.results import ASSUMPTIONS, CheckKind, Coverage, Status
 from tlaverify.semantics.printing import ONE_LINE, show
 

@@ -13,9 +13,9 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from tlaverify.infer.answer import Answer, InferReport, ProofAttempt
+from tlaverify.answers.answer import Answer, InferReport, ProofAttempt
+from tlaverify.answers.subject import Question, Subject, read_subject
 from tlaverify.infer.problem.additions import open_module
-from tlaverify.infer.subject import Question, Subject, read_subject
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.term import builtin
 from tlaverify.modelcheck.checker import ModelChecker
@@ -37,7 +37,7 @@ from tlaverify.session.workspace import Workspace
 from tlaverify.systems.read import in_module
 
 if TYPE_CHECKING:
-    from tlaverify.infer.ask import Asker
+    from tlaverify.answers.ask import Asker
     from tlaverify.infer.certify.check import Checked
     from tlaverify.proofs.draft import Draft
 
@@ -231,7 +231,7 @@ class _Session:
 
     @cached_property
     def _asker(self) -> Asker:
-        from tlaverify.infer.ask import Asker
+        from tlaverify.answers.ask import Asker
 
         options, listener = self._options, self._listener
         return Asker(

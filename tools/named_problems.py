@@ -1,0 +1,30 @@
+"""Problems for ``tlaverify.infer`` from the names in a module, for tools and tests."""
+
+from __future__ import annotations
+
+from tlaverify.answers.subject import named_check
+from tlaverify.infer.problem.additions import Additions
+from tlaverify.infer.problem.problem import Problem
+from tlaverify.infer.question import SafetyGoal, goal_of, problem_of, typed
+from tlaverify.semantics.program import ModuleInfo
+from tlaverify.systems.read import read_system
+
+
+def read_goal(module: ModuleInfo, name: str) -> SafetyGoal:
+    """The state predicate P for the name of P, of ``[]P`` or of a theorem ``Spec => []P``."""
+    formula = named_check(module, name)[0].formula
+    assert formula is not None
+    return goal_of(module, formula)
+
+
+def read_problem(
+    module: ModuleInfo,
+    name: str,
+    specification: str = "",
+    typing: str = "",
+    additions: Additions | None = None,
+) -> Problem:
+    """The problem for a property. Empty names of the specification and the type invariant mean: find them."""
+    claimed = None if specification else named_check(module, name)[1]
+    system = claimed or read_system(module, specification)
+    return problem_of(system, read_goal(module, name), typed(system, typing, additions), additions)

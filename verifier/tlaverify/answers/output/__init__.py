@@ -1,0 +1,1 @@
+"""Print the answers as text for a terminal, or as JSON (``infer.schema.json``)."""

@@ -1,0 +1,92 @@
+"""Check a TLC model and prove its invariants, as ``verify infer`` does."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from tlaverify.answers.answer import Answer, Conclusion, InferReport
+from tlaverify.answers.run import MAX_STATES, InferOptions, Listener, answer_question
+from tlaverify.answers.subject import Question
+from tlaverify.api.job import Job, Module
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.schedule.options import REFUTER, Options
+from tlaverify.session.prove import Prover
+from tlaverify.session.workspace import Workspace
+
+if TYPE_CHECKING:
+    from tlaverify.infer.certify.check import Checked
+    from tlaverify.proofs.draft import Draft
+    from tlaverify.schedule.job import Goal
+    from tlaverify.schedule.result import Result
+
+
+@dataclass(frozen=True, slots=True)
+class InferResult:
+    """``report`` is None if the input cannot be read, or its assumptions are contradictory."""
+
+    report: InferReport | None
+    diagnostics: tuple[Diagnostic, ...] = ()
+
+    @property
+    def answers(self) -> dict[str, Answer]:
+        """The answers by the names of the checks. ``attempt.proof`` is the text of an invariant's proof."""
+        return {answer.check.name: answer for answer in self.report.answers} if self.report else {}
+
+    @property
+    def holds(self) -> bool:
+        """Whether all selected properties are proved, and all other selected checks are settled."""
+        return self.report is not None and self.report.conclusion is Conclusion.HOLDS
+
+    @property
+    def interrupted(self) -> bool:
+        return self.report is not None and self.report.interrupted
+
+
+def infer(
+    module: Module, *properties: str, specification: str = "", types: str = "", assume: Sequence[str] = (),
+    hints: Sequence[str] = (), configuration: Path | None = None, max_states: int = MAX_STATES,
+    job: Job | None = None,
+) -> InferResult:
+    """Explore the TLC model, and search for proofs of the invariants. No file is written.
+
+    The arguments are those of ``verify infer``. Without ``properties``, all checks of the configuration are
+    answered, or else the first theorem without a proof.
+    """
+    job = job or Job()
+    path, workspace = job.workspace(module)
+    question = Question(path, properties, specification, types, tuple(assume), tuple(hints), configuration)
+    settings = InferOptions(tuple(job.roots), job.options.budget, max_states)
+    with _CancellableProver(replace(job.options, refuter=REFUTER)) as prover:
+        prover.pool.token = job.token
+        return infer_question(question, prover, settings, Listener(job.report, job.report), workspace)
+
+
+def infer_question(
+    question: Question, prover: Prover, settings: InferOptions, listener: Listener, workspace: Workspace
+) -> InferResult:
+    """Like ``infer``, with the caller's workers, and with a callback for each kind of event."""
+
+    def complete(checked: Checked) -> Mapping[str, Draft] | None:
+        from tlaverify.proof_search.complete import completed  # few runs need it
+
+        return completed(checked, prover)
+
+    try:
+        report = answer_question(question, prover, replace(settings, complete=complete), listener, workspace)
+    except DiagnosticError as error:
+        return InferResult(None, tuple(error.diagnostics))
+    return InferResult(report, report.warnings)
+
+
+class _CancellableProver(Prover):
+    """Turns the cancellation of its pool's token into a KeyboardInterrupt, which ends the inference."""
+
+    def results(self, goals: Iterable[Goal], options: Options | None = None) -> Iterator[tuple[int, Result]]:
+        token = self.pool.token
+        for result in super().results((replace(goal, token=token) for goal in goals), options):
+            if token is not None and token.cancelled:
+                raise KeyboardInterrupt
+            yield result

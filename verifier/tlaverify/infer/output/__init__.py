@@ -1,1 +1,0 @@
-"""Print an ``Answer`` or an ``Outcome`` as text for a terminal, or as JSON (``infer.schema.json``)."""
