@@ -63,6 +63,7 @@ lint: .venv/.dev-stamp
 	$(BIN)/ruff check verifier encodings obligations tests tools bench
 	$(BIN)/mypy
 	$(BIN)/lint-imports
+	$(BIN)/python tools/lint_binders.py
 
 bench: .venv/.dev-stamp
 	$(BIN)/python bench/bench.py $(BENCH_ARGS)

@@ -13,6 +13,8 @@ from collections.abc import Callable, Iterator
 from importlib import resources
 from pathlib import Path
 
+os.environ["TLAVERIFY_LINT"] = "1"  # before the program is imported: check terms after each trusted pass
+
 import kept_answers
 import preloaded
 import pytest

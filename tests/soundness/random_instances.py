@@ -15,10 +15,11 @@ from typing import Final
 
 from tlaverify.evaluate.evaluate import Interpretation, Operator, evaluate, truth
 from tlaverify.evaluate.values import ORDER, Boolean, Function, Model, Undefined, Value, boolean, function
-from tlaverify.kernel.rewrite import substitute
+from tlaverify.kernel.binders import forall, fresh, instantiate
+from tlaverify.kernel.rewrite import with_symbols
 from tlaverify.kernel.sequent import Definition, New, Sequent
 from tlaverify.kernel.term import Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
-from tlaverify.obligations.replace import generalise, symbols_of
+from tlaverify.obligations.replace import symbols_of
 
 __all__ = ["Claim", "claims", "meanings"]
 
@@ -66,14 +67,15 @@ def _formula(sequent: Sequent) -> Term | None:
         elif element.domain is not None:
             facts.append(builtin("\\in", ref(element.symbol), element.domain))
     body = builtin("=>", builtin("/\\", *facts), sequent.goal) if facts else sequent.goal
-    (body,), names = generalise((body,), [n.symbol for n in news])
+    names = {n.symbol: fresh(n.symbol.name) for n in news}
+    body = with_symbols(body, names)
     # a bound that mentions no other symbol of the sequent makes the quantifier a bounded one
     bounds = [
         Bound(names[n.symbol], n.domain if n.domain is not None and not _mentions(n.domain, news) else None)
         for n in news
     ]
     for bound in reversed(bounds):
-        body = Bind(Binder.FORALL, (bound,), body)
+        body = forall((bound,), body)
     return body
 
 
@@ -94,9 +96,7 @@ def _conjuncts(goal: Term) -> Iterator[tuple[tuple[New | Term, ...], Term]]:
             New(Symbol(b.symbol.name, Kind.CONSTANT, b.symbol.arity, scope="drawn"), b.domain)
             for b in goal.bounds
         ]
-        body = substitute(
-            goal.body, {b.symbol: ref(n.symbol) for b, n in zip(goal.bounds, news, strict=True)}
-        )
+        body = instantiate(goal, [ref(n.symbol) for n in news])
         for facts, part in _conjuncts(body):
             yield (*news, *facts), part
     else:

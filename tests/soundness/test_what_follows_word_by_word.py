@@ -28,7 +28,7 @@ from tlaverify.encodings.sequent import Goal, Splitting, split
 from tlaverify.encodings.witnesses import witness_denials
 from tlaverify.evaluate.evaluate import Interpretation, Operator, truth
 from tlaverify.evaluate.values import Undefined, Value, boolean
-from tlaverify.kernel.rewrite import substitute, subterms, with_symbols
+from tlaverify.kernel.rewrite import replace_terms, subterms, with_symbols
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -41,6 +41,7 @@ from tlaverify.kernel.term import (
     Symbol,
     Term,
     builtin,
+    negation,
     ref,
 )
 
@@ -145,7 +146,7 @@ class Sequents:
 
     def instance(self, part: Term) -> Term:
         """The part with other terms for its variables."""
-        return substitute(part, {s: self.number(1, ()) for s in part.free})
+        return replace_terms(part, {ref(s): self.number(1, ()) for s in part.free})
 
     def hypothesis(self) -> Term:
         match self.rng.randrange(6):
@@ -169,7 +170,7 @@ class Sequents:
             case 2:  # what a hypothesis says of some value that depends on what exists
                 part = self.rng.choice([p for h in hypotheses for p in _inside(h)])
                 name = self.rng.choice(NAMES)
-                said = substitute(part, {s: self.number(1, (name,)) for s in part.free})
+                said = replace_terms(part, {ref(s): self.number(1, (name,)) for s in part.free})
                 goal = Bind(Binder.EXISTS, (Bound(name, self.set(1, ())),), said)
             case _:
                 goal = self.instance(self.rng.choice([p for h in hypotheses for p in _inside(h)]))
@@ -254,15 +255,16 @@ def test_what_is_added_follows() -> None:
             key=lambda found: len(found[1]),
         )
         said = truth(goal, meaning)
-        added, changed = rewritten(hypotheses, goal)
+        facts, denied = rewritten(hypotheses, goal)
+        added, changed = [f.term for f in facts], negation(denied.term)
         found["rewritten"] += bool(added)
         found["goal rewritten"] += changed != goal
         assert [h for h in added if truth(h, meaning) is False] == [], (hypotheses, meaning)
         assert {said, truth(changed, meaning)} != {True, False}, (hypotheses, goal, meaning)
-        lemmas = lemma_instances(hypotheses, goal)
+        lemmas = [f.term for f in lemma_instances(hypotheses, goal)]
         found["instances"] += len(lemmas)
         assert [h for h in lemmas if truth(h, meaning) is False] == [], (hypotheses, goal, meaning)
-        denials = witness_denials(hypotheses, goal)
+        denials = [f.term for f in witness_denials(hypotheses, goal)]
         found["denials"] += len(denials)
         assert _closed((*added, changed, *lemmas, *denials)), (hypotheses, goal)
         if said is False:
@@ -288,7 +290,7 @@ def test_a_lemma_and_the_goal_may_bind_one_name() -> None:
         goal = Bind(Binder.EXISTS, (Bound(name, ref(U)),), Apply(P, (Apply(F, (ref(name),)),)))
         meaning = made.interpretation(0)
         if truth(lemma, meaning) is True:
-            instances = lemma_instances([lemma], goal)
+            instances = [f.term for f in lemma_instances([lemma], goal)]
             found += bool(instances)
             assert [h for h in instances if truth(h, meaning) is False] == [], meaning
     assert found > SEQUENTS // 10

@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from itertools import product
 from typing import Final, TypeAlias
 
-from tlaverify.encodings.literal import computed
+from tlaverify.kernel.compute import computed
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Num, Symbol, Term, builtin, ref
 
 Value: TypeAlias = object

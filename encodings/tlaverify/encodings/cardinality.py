@@ -13,8 +13,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import combinations, islice, permutations
 from typing import Final
 
+from tlaverify.kernel.binders import bind, exists, forall, fresh, fresh_like, instantiate, open_bind
 from tlaverify.kernel.operators import SET_OPERATIONS
-from tlaverify.kernel.rewrite import substitute, subterms
+from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -137,17 +138,17 @@ def _at_most_one(s: Term) -> Iterator[Term]:
 
     From FS_EmptySet, FS_Singleton.
     """
-    x, y = (Symbol(f"{name}$c", Kind.BOUND) for name in "xy")
-    same = Bind(Binder.FORALL, (Bound(x, s), Bound(y, s)), builtin("=", ref(x), ref(y)))
+    x, y = (fresh(name) for name in "xy")
+    same = forall((Bound(x, s), Bound(y, s)), builtin("=", ref(x), ref(y)))
     yield _given((finite(s),), builtin("<=>", builtin("<=", _count(s), Num(1)), same))
     yield _given((same,), finite(s))
 
 
 def _two(s: Term) -> Term:
     """A set with two elements is ``{x, y}`` with ``x # y``.  From FS_Singleton, FS_RemoveElement."""
-    x, y = (Symbol(f"{name}$c", Kind.BOUND) for name in "xy")
+    x, y = (fresh(name) for name in "xy")
     pair = _both(builtin("~", builtin("=", ref(x), ref(y))), builtin("=", s, builtin("{}", ref(x), ref(y))))
-    both = Bind(Binder.EXISTS, (Bound(x, s), Bound(y, s)), pair)
+    both = exists((Bound(x, s), Bound(y, s)), pair)
     return _given((finite(s), builtin("=", _count(s), Num(2))), both)
 
 
@@ -164,7 +165,7 @@ def _measured(term: Term) -> Iterator[Term]:
         elif is_builtin(t, "\\in") and not t.args[0].free and isinstance(t.args[1], Bind):
             family = t.args[1]
             if family.binder is Binder.FILTER:
-                yield from _measured(substitute(family.body, {family.bounds[0].symbol: t.args[0]}))
+                yield from _measured(instantiate(family, t.args[:1]))
 
 
 def _is_combination(t: Term) -> bool:
@@ -347,13 +348,13 @@ def _last_of(domain: Term | None) -> Iterator[Term]:
 
 def _differing(a: Term, b: Term, element: Term) -> Term:
     """The sizes of sets that agree on all other elements.  From FS_AddElement, FS_RemoveElement."""
-    x = Symbol("x$c", Kind.BOUND)
+    x = fresh("x")
     alike = builtin("<=>", builtin("\\in", ref(x), a), builtin("\\in", ref(x), b))
     others = builtin("=>", builtin("~", builtin("=", ref(x), element)), alike)
     inside = {s: builtin("IF", builtin("\\in", element, s), Num(1), Num(0)) for s in (a, b)}
     same = builtin("=", builtin("+", _count(a), inside[b]), builtin("+", _count(b), inside[a]))
     both = _both(builtin("<=>", finite(a), finite(b)), builtin("=>", finite(a), same))
-    return builtin("=>", Bind(Binder.FORALL, (Bound(x, None),), others), both)
+    return builtin("=>", forall((Bound(x, None),), others), both)
 
 
 def _changed_by_one(hypotheses: Sequence[Term]) -> dict[Term, Apply]:
@@ -377,14 +378,14 @@ def _size_of_filter(s: Term, changed: Mapping[Term, Apply]) -> Iterator[Term]:
     """
     if not isinstance(s, Bind) or s.binder is not Binder.FILTER or s.bounds[0].domain is None:
         return
-    (bound,) = s.bounds
+    (bound,), body = open_bind(s)
     domain = changed.get(s.bounds[0].domain, s.bounds[0].domain)
     if not isinstance(domain, Apply) or not _adds_or_removes_one(domain):
         return
     rest, one = domain.args
     (element,) = one.args  # type: ignore[attr-defined]
-    others = Bind(Binder.FILTER, (Bound(bound.symbol, rest),), s.body)
-    holds = substitute(s.body, {bound.symbol: element})
+    others = bind(Binder.FILTER, (Bound(bound.symbol, rest),), body)
+    holds = instantiate(s, (element,))
     inside = builtin("\\in", element, rest)
     if domain.op.name == "\\":
         size = builtin("-", _count(others), builtin("IF", builtin("/\\", inside, holds), Num(1), Num(0)))
@@ -404,9 +405,9 @@ def _size_of_comprehension(s: Bind) -> Iterator[Term]:
         return
     yield _given((finite(domain),), _both(finite(s), builtin("<=", _count(s), _count(domain))))
     if s.binder is Binder.MAP:
-        (bound,) = s.bounds
-        other = Symbol(f"{bound.symbol.name.split('$')[0]}$c", Kind.BOUND)
-        same = builtin("=", s.body, substitute(s.body, {bound.symbol: ref(other)}))
+        (bound,), value = open_bind(s)
+        other = fresh_like(bound.symbol)
+        same = builtin("=", value, instantiate(s, (ref(other),)))
         one = builtin("=>", same, builtin("=", ref(bound.symbol), ref(other)))
-        injective = Bind(Binder.FORALL, (Bound(bound.symbol, domain), Bound(other, domain)), one)
+        injective = forall((Bound(bound.symbol, domain), Bound(other, domain)), one)
         yield _given((finite(domain), injective), builtin("=", _count(s), _count(domain)))

@@ -14,8 +14,9 @@ from collections.abc import Iterator, Sequence
 from itertools import combinations, islice
 from typing import Final
 
-from tlaverify.kernel.rewrite import substitute, subterms
-from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, fresh, ref
+from tlaverify.kernel.binders import bind, forall, fresh_like, instantiate, open_bind
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, ref
 
 _MOST: Final = 4
 """The largest number of CHOOSE terms, those of the goal first."""
@@ -25,11 +26,11 @@ def choice_facts(hypotheses: Sequence[Term], goal: Term) -> Iterator[Term]:
     """Instances of both axioms for the closed CHOOSE terms in the sequent."""
     choices = closed_choices(hypotheses, goal)
     for c in choices:
-        yield builtin("=>", Bind(Binder.EXISTS, c.bounds, c.body), _may_be(c, c))
+        yield builtin("=>", bind(Binder.EXISTS, *open_bind(c)), _may_be(c, c))
     for a, b in combinations(choices, 2):
-        x = fresh(a.bounds[0].symbol, b.body.free | a.body.free)
+        x = fresh_like(a.bounds[0].symbol)
         same = builtin("<=>", _may_be(a, ref(x)), _may_be(b, ref(x)))
-        yield builtin("=>", Bind(Binder.FORALL, (Bound(x, None),), same), builtin("=", a, b))
+        yield builtin("=>", forall((Bound(x, None),), same), builtin("=", a, b))
 
 
 def closed_choices(hypotheses: Sequence[Term], goal: Term) -> list[Bind]:
@@ -42,5 +43,5 @@ def closed_choices(hypotheses: Sequence[Term], goal: Term) -> list[Bind]:
 def _may_be(choice: Bind, value: Term) -> Term:
     """The formula that says that ``value`` satisfies the predicate of the CHOOSE."""
     (bound,) = choice.bounds
-    body = substitute(choice.body, {bound.symbol: value})
+    body = instantiate(choice, (value,))
     return body if bound.domain is None else builtin("/\\", builtin("\\in", value, bound.domain), body)

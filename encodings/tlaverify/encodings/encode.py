@@ -10,7 +10,6 @@ from typing import Final
 from tlaverify.encodings import smt
 from tlaverify.encodings.confine import Options
 from tlaverify.encodings.encoder import Unsupported
-from tlaverify.encodings.separate import separate
 from tlaverify.encodings.sequent import Goal, Splitting, split
 from tlaverify.encodings.shared_prefix import SharedPrefix
 from tlaverify.encodings.statement import MOST_TEXT, TooLong
@@ -19,6 +18,8 @@ from tlaverify.encodings.uninterpreted import without_values
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.exact import exact_queries
 from tlaverify.kernel.garbage import uncollected
+from tlaverify.kernel.lint import check_first_order
+from tlaverify.kernel.rules import separate
 from tlaverify.kernel.sequent import Definition, Obligation
 from tlaverify.kernel.term import Symbol
 from tlaverify.kernel.verdict import NotApplicable, Query, text_digest
@@ -27,7 +28,7 @@ from tlaverify.obligations.prepare import MOST_STEPS, Prepared, prepare
 
 __all__ = ["STRATEGIES", "VERSION", "NotApplicable", "encode", "encode_named", "form_digest", "hypotheses_of"]
 
-VERSION: Final = "29"
+VERSION: Final = "30"
 """The version of the encodings. It must change whenever the text of some query may change."""
 
 
@@ -159,6 +160,7 @@ def _sequents(work: _Work, strategy: str) -> list[Goal]:
         with at_most(MOST_STEPS, "match the facts with the goal; cite fewer facts"):
             goals = split(given.hypotheses, given.goal, s.splitting, given.recursive if unfolds else ())
         work.sequents[strategy] = [without_values(g) for g in goals] if s.uninterpreted else goals
+        check_first_order(t for g in work.sequents[strategy] for t in (*g.hypotheses, g.goal))
     return work.sequents[strategy]
 
 

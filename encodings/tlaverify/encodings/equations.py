@@ -5,9 +5,6 @@ After:  ``f(s)`` in the goal is replaced by the function, with ``1..n`` as domai
 
 A solver could find this by congruence, if the encoder did not encode equal terms differently: ``Len(g(s))``
 depends on whether ``g(s)`` is known to be a sequence, and explicit functions are compared value by value.
-
-The rewriting is sound: only terms without free variables are replaced, and all operators that are left in a
-sequent are functions of their arguments' values (docs/adr/004).
 """
 
 from __future__ import annotations
@@ -15,8 +12,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from tlaverify.kernel.rewrite import map_children, subterms
-from tlaverify.kernel.term import Apply, Bind, Kind, Term, is_builtin
+from tlaverify.encodings.instances import new_facts
+from tlaverify.kernel import rules
+from tlaverify.kernel.rewrite import children, subterms
+from tlaverify.kernel.rules import Fact
+from tlaverify.kernel.term import Apply, Bind, Kind, Term, builtin, is_builtin
 
 _MOST: Final = 32
 """The largest number of rewrite rules made; a rule that others have simplified counts again."""
@@ -27,59 +27,40 @@ _LARGEST: Final = 1000
 _WRITTEN_OUT: Final = frozenset(("<<>>", "REC", "{}", "EXCEPT", ".."))
 
 
-def rewritten(hypotheses: Sequence[Term], goal: Term) -> tuple[list[Term], Term]:
-    """The hypotheses that the equations change, in their new form, and the rewritten goal."""
-    rules = _rules(hypotheses)
-    if not rules:
-        return [], goal
-    out: dict[Term, None] = {}
-    for h in hypotheses:
-        now = _using(rules, h)
-        if now != h and not _trivial(now):
-            out[now] = None
-    return list(out), _using(rules, goal)
+def rewritten(hypotheses: Sequence[Term], goal: Term) -> tuple[list[Fact], Fact]:
+    """The hypotheses that the equations change, in their new form, and the rewritten negation of the goal."""
+    equations = _oriented(hypotheses)
+    denied = rules.assume(builtin("~", goal))
+    if not equations:
+        return [], denied
+    pairs = ((h, rules.rewrite(rules.assume(h), equations)) for h in hypotheses)
+    changed = (now for h, now in pairs if now.term != h and not _trivial(now.term))
+    return new_facts(changed), rules.rewrite(denied, equations)
 
 
-def _rules(hypotheses: Sequence[Term]) -> dict[Term, Term]:
-    """The rewrite rules, from left to right sides; no left side occurs in any other side."""
-    rules: dict[Term, Term] = {}
-    todo = [h.args for h in hypotheses if is_builtin(h, "=")]
+def _oriented(hypotheses: Sequence[Term]) -> list[Fact]:
+    """The equations as rewrite rules, from left to right; no left side occurs in any other side."""
+    done: list[Fact] = []
+    todo = [rules.assume(h) for h in hypotheses if is_builtin(h, "=")]
     for _ in range(_MOST):
         if not todo:
             break
-        a, b = (_using(rules, side) for side in todo.pop(0))
-        left, right = (a, b) if _rank(a) >= _rank(b) else (b, a)
-        if a == b or not _serves(left, right):
+        new = rules.rewrite(todo.pop(0), done)
+        if not is_builtin(new.term, "=") or _trivial(new.term):
             continue
-        now = {left: right}
-        for known, value in list(rules.items()):
-            less = _using(now, value)
-            if _using(now, known) != known:  # the new rule applies to its left side: orient it again
-                del rules[known]
-                todo.append((known, value))
-            elif less is not value and _rank(less)[1] > _LARGEST:
-                del rules[known]
-            else:
-                rules[known] = less
-        rules[left] = right
-    return rules
-
-
-def _using(rules: dict[Term, Term], term: Term) -> Term:
-    """The term with left sides replaced by right sides, larger ones first."""
-    made: dict[Term, Term] = {}
-
-    def use(t: Term) -> Term:
-        found = made.get(t)
-        if found is None:
-            value = rules.get(t)
-            found = map_children(t, use) if value is None else value
-            if found is not t and value is None:  # rewriting its parts may have made it a left side
-                found = rules.get(found, found)
-            made[t] = found
-        return found
-
-    return use(term)
+        if _rank(new.term.args[0]) < _rank(new.term.args[1]):
+            new = rules.symmetric(new)
+        if not _serves(*children(new.term)):
+            continue
+        kept = []
+        for old in done:
+            now = rules.rewrite(old, (new,))
+            if not is_builtin(now.term, "=") or now.term.args[0] != next(children(old.term)):
+                todo.append(old)  # the new rule applies to its left side: orient it again
+            elif now is old or _rank(now.term.args[1])[1] <= _LARGEST:
+                kept.append(now)
+        done = [*kept, new]
+    return done
 
 
 def _rank(t: Term) -> tuple[int, int]:

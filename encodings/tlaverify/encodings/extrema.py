@@ -15,20 +15,9 @@ from collections.abc import Iterator, Sequence
 
 from tlaverify.encodings.cardinality import finite
 from tlaverify.encodings.choices import closed_choices
-from tlaverify.kernel.rewrite import substitute, subterms
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Kind,
-    Symbol,
-    Term,
-    builtin,
-    conjunction,
-    is_builtin,
-    ref,
-)
+from tlaverify.kernel.binders import exists, forall, fresh, open_bind
+from tlaverify.kernel.rewrite import children, substitute, subterms
+from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Term, builtin, conjunction, is_builtin, ref
 
 
 def extremum_facts(hypotheses: Sequence[Term], goal: Term) -> Iterator[Term]:
@@ -47,26 +36,26 @@ def _facts(choice: Bind, counts: bool) -> Iterator[Term]:
 
     counts  whether the sequent mentions finite sets; only then their finiteness can be known.
     """
-    (bound,) = choice.bounds
-    every = choice.body
+    (bound,), every = open_bind(choice)
     if bound.domain is None or not isinstance(every, Bind) or every.binder is not Binder.FORALL:
         return
     if len(every.bounds) != 1 or every.bounds[0].domain != bound.domain or not is_builtin(every.body, "<="):
         return
-    x, y = bound.symbol, every.bounds[0].symbol
-    less, more = every.body.args
+    (other,), comparison = open_bind(every)
+    x, y = bound.symbol, other.symbol
+    less, more = children(comparison)
     least, greatest = more == substitute(less, {x: ref(y)}), less == substitute(more, {x: ref(y)})
     if least == greatest or y in (less if least else more).free:
         return
     value = less if least else more
-    there_is = Bind(Binder.EXISTS, choice.bounds, every)
-    some = Bind(Binder.EXISTS, choice.bounds, builtin("TRUE"))
+    there_is = exists((bound,), every)
+    some = exists((bound,), builtin("TRUE"))
     if least:
         yield builtin("=>", conjunction([some, _all(bound, value, "Nat")]), there_is)
     else:
-        limit = Symbol(f"{x.name}$limit", Kind.BOUND)
-        below = Bind(Binder.FORALL, choice.bounds, builtin("<=", value, ref(limit)))
-        bounded = Bind(Binder.EXISTS, (Bound(limit, builtin("Int")),), below)
+        limit = fresh(f"{x.name}$limit")
+        below = forall((bound,), builtin("<=", value, ref(limit)))
+        bounded = exists((Bound(limit, builtin("Int")),), below)
         yield builtin("=>", conjunction([some, _all(bound, value, "Int"), bounded]), there_is)
     if counts:
         yield builtin("=>", conjunction([some, _all(bound, value, "Int"), finite(bound.domain)]), there_is)
@@ -74,4 +63,4 @@ def _facts(choice: Bind, counts: bool) -> Iterator[Term]:
 
 def _all(bound: Bound, value: Term, kind: str) -> Term:
     """``\\A x \\in S : value \\in kind``."""
-    return Bind(Binder.FORALL, (bound,), builtin("\\in", value, builtin(kind)))
+    return forall((bound,), builtin("\\in", value, builtin(kind)))

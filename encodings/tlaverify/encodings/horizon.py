@@ -17,27 +17,27 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice
 from typing import Final
 
-from tlaverify.encodings.separate import separate
+from tlaverify.kernel import rules
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.rewrite import substitute
+from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Term, is_builtin, is_builtin_of
 
 _MOST: Final = 64
 """The largest number of instances of one fact; one with more stays as it is."""
 
 
-def within_horizon(hypotheses: Sequence[Term]) -> tuple[Term, ...]:
+def within_horizon(hypotheses: Sequence[Term]) -> list[Fact]:
     """The hypotheses, with instances in the place of the universal ones that claim that something exists."""
-    members: dict[Term, list[Term]] = {}
+    members: dict[Term, list[tuple[Term, Fact]]] = {}
     for h in hypotheses:
         if is_builtin(h, "\\in") and _is_constant(h.args[0]) and _is_sort(h.args[1]):
-            members.setdefault(h.args[1], []).append(h.args[0])
-    out: list[Term] = []
-    for h in hypotheses:
-        for part in separate((h,)) if _claims_existence(h) else (h,):
+            members.setdefault(h.args[1], []).append((h.args[0], rules.assume(h)))
+    out: list[Fact] = []
+    for fact in map(rules.assume, hypotheses):
+        for part in rules.split(fact) if _claims_existence(fact.term) else (fact,):
             found = list(islice(_instances(part, members), _MOST + 1))
             out += found if len(found) <= _MOST else [part]
-    return tuple(out)
+    return out
 
 
 def _is_constant(term: Term) -> bool:
@@ -49,19 +49,19 @@ def _is_sort(domain: Term) -> bool:
     return not any(s.kind is Kind.VARIABLE or s.name == "SUBSET" for s in symbols_in(domain))
 
 
-def _instances(fact: Term, members: Mapping[Term, Sequence[Term]]) -> Iterator[Term]:
+def _instances(fact: Fact, members: Mapping[Term, Sequence[tuple[Term, Fact]]]) -> Iterator[Fact]:
     """A variable stays bound if no constant is known to be in its domain."""
-    if not isinstance(fact, Bind) or fact.binder is not Binder.FORALL or not _claims_existence(fact.body):
-        yield fact
-        return
-    bound = next((b for b in fact.bounds if b.domain in members), None)
-    if bound is None or bound.domain is None:
-        yield from (Bind(fact.binder, fact.bounds, inner) for inner in _instances(fact.body, members))
-        return
-    others = tuple(b for b in fact.bounds if b is not bound)
-    rest = Bind(fact.binder, others, fact.body) if others else fact.body
-    for value in members[bound.domain]:
-        yield from _instances(substitute(rest, {bound.symbol: value}), members)
+    term = fact.term
+    skipped: list[Term | None] = []
+    while isinstance(term, Bind) and term.binder is Binder.FORALL and _claims_existence(term.body):
+        for bound in term.bounds:
+            if bound.domain is not None and bound.domain in members:
+                for value, membership in members[bound.domain]:
+                    yield from _instances(rules.instantiate(fact, (*skipped, value), (membership,)), members)
+                return
+            skipped.append(None)
+        term = term.body
+    yield fact
 
 
 def _claims_existence(formula: Term, positive: bool = True) -> bool:

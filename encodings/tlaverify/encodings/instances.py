@@ -12,32 +12,22 @@ proofs do not need them.  So only the strategy ``typed-inst`` adds them, when ot
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from itertools import islice
 from typing import Final
 
-from tlaverify.encodings.literal import computed
 from tlaverify.encodings.named import is_written_out
-from tlaverify.kernel.rewrite import substitute, subterms
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Kind,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    is_builtin_of,
-)
+from tlaverify.kernel import rules
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rules import Fact
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_builtin, is_builtin_of
 
 _FORMS: Final = ("Seq", "[->]", "SUBSET", "\\X")
 _MOST: Final = 4
 _SUBSETS: Final = 6
 
 
-def instances(hypotheses: Sequence[Term], goal: Term) -> list[Term]:
+def instances(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
     """Instances of the hypotheses that quantify over all values, or over all subsets of a set.
 
     They are instantiated with sets that occur in the sequent, and follow from the hypotheses.
@@ -51,26 +41,28 @@ def instances(hypotheses: Sequence[Term], goal: Term) -> list[Term]:
         for part in subterms(t):
             if isinstance(part, Apply) and not part.free and (_is_form(part) or _is_about_a_set(part)):
                 present[part] = None
-    found = dict.fromkeys(subsets)
-    for h in sought:
-        for values in _matches(h, present):
-            found[computed(instance(h, values))] = None
-    return [f for f in found if f not in hypotheses]
+    made = (instance(rules.assume(h), values) for h in sought for values in _matches(h, present))
+    return new_facts((*subsets, *map(rules.compute, made)), hypotheses)
 
 
-def _for_subsets(hypotheses: Sequence[Term], goal: Term) -> list[Term]:
+def new_facts(facts: Iterable[Fact], hypotheses: Container[Term] = ()) -> list[Fact]:
+    """The facts in their order, without repetitions and without those that are among ``hypotheses``."""
+    return [f for term, f in {f.term: f for f in facts}.items() if term not in hypotheses]
+
+
+def _for_subsets(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
     """Instances of ``\\A K \\in SUBSET D : P(K)`` for the explicit sets in the sequent, first the goal's.
 
     The encoder describes these sets by their elements only, so that a solver has no term for them.
     """
-    bounds = ((h, b.symbol, b.domain) for h in hypotheses for b in _chain(h))
+    bounds = ((h, b.symbol, b.domain) for h in hypotheses for b in rules.prefix(h)[0])
     over = [(h, s) for h, s, domain in bounds if domain is not None and is_builtin(domain, "SUBSET")]
     if not over:
         return []
     parts = (t for whole in (goal, *hypotheses) for t in subterms(whole))
     sets = dict.fromkeys(t for t in parts if not t.free and is_written_out(t) and not _is_function(t))
-    made = (instance(h, {symbol: s}) for h, symbol in over for s in islice(sets, _SUBSETS))
-    return [h for h in dict.fromkeys(made) if h not in hypotheses]
+    made = (instance(rules.assume(h), {symbol: s}) for h, symbol in over for s in islice(sets, _SUBSETS))
+    return new_facts(made, hypotheses)
 
 
 def _is_function(t: Term) -> bool:
@@ -90,22 +82,6 @@ def _is_known_by_its_elements(t: Term) -> bool:
     return is_written_out(t) or (is_builtin(t, "{}") and bool(t.args))
 
 
-def _chain(h: Term) -> list[Bound]:
-    """The variables of the universal quantifiers at the start of a hypothesis.
-
-    Premises may stand between the quantifiers: ``\\A S : P(S) => (\\A T : P(T) => ..)``.
-    """
-    bounds: list[Bound] = []
-    while True:
-        if is_builtin(h, "=>"):
-            h = h.args[1]
-        elif isinstance(h, Bind) and h.binder is Binder.FORALL:
-            bounds.extend(h.bounds)
-            h = h.body
-        else:
-            return bounds
-
-
 def _patterns(h: Term) -> Iterator[tuple[Apply, set[Symbol]]]:
     """The subterms of a hypothesis to look for in the sequent, and the variables that a match determines.
 
@@ -113,7 +89,7 @@ def _patterns(h: Term) -> Iterator[tuple[Apply, set[Symbol]]]:
     domain of a quantifier or the argument of a defined operator; and defined operators applied to any of the
     variables.
     """
-    bounds = _chain(h)
+    bounds = rules.prefix(h)[0]
     free = {b.symbol for b in bounds if b.domain is None}
     every = {b.symbol for b in bounds}
     if not every:
@@ -157,24 +133,6 @@ def _match(pattern: Apply, t: Apply, variables: set[Symbol]) -> dict[Symbol, Ter
     return values
 
 
-def instance(h: Term, values: Mapping[Symbol, Term]) -> Term:
-    """The hypothesis with closed values in place of some variables of its outer quantifiers.
-
-    The other variables stay quantified.  That the values are in the domains becomes a premise.
-    """
-    if is_builtin(h, "=>"):
-        return builtin("=>", substitute(h.args[0], values), instance(h.args[1], values))
-    if not (isinstance(h, Bind) and h.binder is Binder.FORALL):
-        return substitute(h, values)
-    bounds = tuple(
-        Bound(b.symbol, None if b.domain is None else substitute(b.domain, values))
-        for b in h.bounds
-        if b.symbol not in values
-    )
-    inner = {s: v for s, v in values.items() if s not in {b.symbol for b in bounds}}
-    body = instance(h.body, inner)
-    made = Bind(h.binder, bounds, body) if bounds else body
-    for b in reversed(h.bounds):
-        if b.symbol in values and b.domain is not None:
-            made = builtin("=>", builtin("\\in", values[b.symbol], substitute(b.domain, values)), made)
-    return made
+def instance(fact: Fact, values: Mapping[Symbol, Term]) -> Fact:
+    """The fact with values for some variables of its outer quantifiers (``rules.instantiate``)."""
+    return rules.instantiate(fact, [values.get(b.symbol) for b in rules.prefix(fact.term)[0]])

@@ -18,9 +18,11 @@ from itertools import islice
 from typing import Final
 
 from tlaverify.encodings.instances import instance
-from tlaverify.encodings.literal import computed
-from tlaverify.kernel.rewrite import conjuncts, replace_terms, substitute, subterms
-from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Symbol, Term, builtin, fresh, is_builtin, ref
+from tlaverify.kernel import rules
+from tlaverify.kernel.binders import open_bind
+from tlaverify.kernel.rewrite import conjuncts, replace_terms, subterms
+from tlaverify.kernel.rules import Fact
+from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Symbol, Term, builtin, is_builtin, ref
 
 MOST: Final = 4
 """The largest number of instances of one lemma per round, and of witnesses for one goal."""
@@ -77,74 +79,58 @@ def _match(
     return p == t
 
 
-def lemma_instances(hypotheses: Sequence[Term], goal: Term) -> list[Term]:
+def lemma_instances(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
     """Instances of the universal hypotheses whose conclusion occurs in the goal.
 
-    The premises of each instance are treated as further goals.  All instances follow from the hypotheses,
-    whatever values were found.
+    The premises of each instance are treated as further goals.
     """
-    lemmas = [(part, stages) for h in hypotheses for part in _parts(h) if (stages := list(_stages(part)))]
-    found: dict[Term, None] = {}
+    parts = (part for h in hypotheses for part in _parts(rules.assume(h)))
+    lemmas = [(part, stages) for part in parts if (stages := list(_stages(part.term)))]
+    found: dict[Term, Fact] = {}
     goals, seen = [goal], {goal}
     for _ in range(_STEPS):
         sought = dict.fromkeys(part for g in goals for part in (g, *conjuncts(g)))
         rewritable = goals
-        exist = [t for t in sought if isinstance(t, Bind) and t.binder is Binder.EXISTS]
+        exist = [open_bind(t) for t in sought if isinstance(t, Bind) and t.binder is Binder.EXISTS]
         goals = []
         for h, stages in lemmas if sought else ():
             for values in _fitting(stages, sought):
                 partial = instance(h, values)
-                for made in map(computed, (partial, *_completed(partial, hypotheses))):
-                    if made not in found and made not in hypotheses:
-                        found[made] = None
-                        goals.extend(_premises(made))
+                for made in map(rules.compute, (partial, *_completed(partial, hypotheses))):
+                    if made.term not in found and made.term not in hypotheses:
+                        found[made.term] = made
+                        goals.extend(_premises(made.term))
             for g in rewritable:
                 for made, changed in _rewriting(h, stages, g):
-                    if made not in hypotheses:
-                        found[made] = None
+                    if made.term not in hypotheses:
+                        found[made.term] = made
                     if changed not in seen:
                         seen.add(changed)
                         goals.append(changed)
-            for t in (_apart(t, h) for t in exist):  # instances for an arbitrary witness of the goal
-                for values in _fitting(stages, list(conjuncts(t.body))):
-                    found[Bind(Binder.FORALL, t.bounds, computed(instance(h, values)))] = None
-    return list(found)
+            for bounds, body in exist:  # instances for an arbitrary witness of the goal
+                for values in _fitting(stages, list(conjuncts(body))):
+                    made = rules.generalise(rules.compute(instance(h, values)), bounds)
+                    found[made.term] = made
+    return list(found.values())
 
 
-def _apart(t: Bind, lemma: Term) -> Bind:
-    """Rename the variables of the formula so that the lemma does not use their names.
-
-    Then values that contain these variables can be substituted inside the lemma's quantifiers.
-    """
-    taken = {b.symbol for part in subterms(lemma) if isinstance(part, Bind) for b in part.bounds}
-    names: dict[Symbol, Symbol] = {}
-    for b in t.bounds:
-        names[b.symbol] = fresh(b.symbol, taken | t.body.free)
-        taken.add(names[b.symbol])
-    bounds = tuple(Bound(names[b.symbol], b.domain) for b in t.bounds)
-    return Bind(t.binder, bounds, substitute(t.body, {old: ref(new) for old, new in names.items()}))
-
-
-def _parts(h: Term) -> Iterator[Term]:
+def _parts(h: Fact) -> Iterator[Fact]:
     """The hypothesis itself, and one for each universally quantified conjunct of its conclusion."""
     yield h
-    yield from islice((p for p in _by_conjunct(h) if p != h), MOST)
+    yield from islice((p for p in _by_conjunct(h) if p is not h), MOST)
 
 
-def _by_conjunct(h: Term) -> Iterator[Term]:
-    if isinstance(h, Bind) and h.binder is Binder.FORALL:
-        yield from (Bind(h.binder, h.bounds, body) for body in _by_conjunct(h.body))
-    elif is_builtin(h, "=>"):
-        yield from (builtin("=>", h.args[0], conclusion) for conclusion in _by_conjunct(h.args[1]))
-    elif is_builtin(h, "/\\"):
-        for a in conjuncts(h):
-            if is_builtin(a, "=>") or (isinstance(a, Bind) and a.binder is Binder.FORALL):
-                yield from _by_conjunct(a)
-    else:
+def _by_conjunct(h: Fact) -> Iterator[Fact]:
+    _, conclusion = rules.prefix(h.term)
+    if not is_builtin(conclusion, "/\\"):
         yield h
+        return
+    for n, a in enumerate(conjuncts(conclusion)):
+        if is_builtin(a, "=>") or (isinstance(a, Bind) and a.binder is Binder.FORALL):
+            yield from _by_conjunct(rules.conjunct(h, n))
 
 
-def _rewriting(h: Term, stages: Sequence[_Stage], goal: Term) -> Iterator[tuple[Term, Term]]:
+def _rewriting(h: Fact, stages: Sequence[_Stage], goal: Term) -> Iterator[tuple[Fact, Term]]:
     """Rewrite the goal with ``\\A x \\in S : f(x) = g(x)``; yields the instance and the new goal."""
     parts = [t for t in dict.fromkeys(subterms(goal)) if isinstance(t, Apply) and not t.free]
     done = 0
@@ -158,19 +144,20 @@ def _rewriting(h: Term, stages: Sequence[_Stage], goal: Term) -> Iterator[tuple[
             for t in parts:
                 values = match(left, t, variables, {}) if t.op == left.op else None
                 if values and right.free <= values.keys():
-                    yield computed(instance(h, values)), replace_terms(goal, {t: substitute(right, values)})
+                    value = replace_terms(right, {ref(v): e for v, e in values.items()})
+                    yield rules.compute(instance(h, values)), replace_terms(goal, {t: value})
                     done += 1
                     if done == MOST:
                         return
 
 
-def _completed(h: Term, hypotheses: Sequence[Term]) -> list[Term]:
+def _completed(h: Fact, hypotheses: Sequence[Term]) -> list[Fact]:
     """Instances of a universal hypothesis for values that turn parts of its premises into hypotheses."""
-    stages = list(_stages(h))
+    stages = list(_stages(h.term))
     if not stages:
         return []
     every = stages[-1][0]
-    parts = [p for p in _conditions(h) if not p.free.isdisjoint(every)]
+    parts = [p for p in _conditions(h.term) if not p.free.isdisjoint(every)]
     parts.sort(key=lambda p: -len(p.free & every))
     variables = every & frozenset[Symbol]().union(*(p.free for p in parts))
     found = covers(parts, hypotheses, variables, {}, iter(range(TRIES))) if variables else iter(())

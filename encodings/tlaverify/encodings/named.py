@@ -15,6 +15,7 @@ from collections.abc import Callable
 from typing import Final
 
 from tlaverify.kernel.operators import SET_OPERATIONS
+from tlaverify.kernel.rewrite import with_body
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_builtin, is_builtin_of
 
 NAMED_EQUAL: Final = Symbol("= by name", Kind.BUILTIN, 2)
@@ -46,8 +47,7 @@ def _marked(t: Term, mark: Callable[[Apply], Term]) -> Term:
     if isinstance(t, Bind):
         if t.binder not in (Binder.FORALL, Binder.EXISTS):
             return t
-        body = _marked(t.body, mark)
-        return t if body is t.body else Bind(t.binder, t.bounds, body)
+        return with_body(t, _marked(t.body, mark))
     if not isinstance(t, Apply):
         return t
     if is_builtin(t, "="):

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 from itertools import islice
 from typing import Final
 
-from tlaverify.encodings.literal import computed
+from tlaverify.kernel.compute import computed
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Num, Term, builtin, is_builtin
 

@@ -17,8 +17,9 @@ from functools import lru_cache
 from typing import Final, TypeAlias
 
 from tlaverify.encodings.encoder import Unsupported
-from tlaverify.encodings.separate import separate
+from tlaverify.kernel.branch import SKOLEM
 from tlaverify.kernel.dataclass import dataclass
+from tlaverify.kernel.rules import separate
 from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term
 
 Digests: TypeAlias = frozenset[str]
@@ -109,6 +110,6 @@ def digest(hypothesis: Term) -> str:
 
 
 def _name(symbol: Symbol) -> str:
-    if symbol.kind is Kind.BOUND or symbol.scope == "skolem":
+    if symbol.kind is Kind.BOUND or symbol.scope == SKOLEM:
         return symbol.name.split("$")[0].rstrip("0123456789_")
     return symbol.name

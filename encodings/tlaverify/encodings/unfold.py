@@ -8,15 +8,16 @@ With the universal law itself, a solver would make terms without end: Sum(k), Su
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import combinations, islice
 from typing import Final
 
-from tlaverify.encodings.instances import instance
-from tlaverify.encodings.literal import computed, is_literal
 from tlaverify.encodings.matching import match
-from tlaverify.kernel.rewrite import replace_terms, subterms
-from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, is_builtin
+from tlaverify.kernel import rules
+from tlaverify.kernel.compute import is_literal
+from tlaverify.kernel.rewrite import children, subterms
+from tlaverify.kernel.rules import Fact
+from tlaverify.kernel.term import Apply, Symbol, Term, is_builtin
 from tlaverify.obligations.recursion import Law, Unfolding
 
 _MOST: Final = 24
@@ -25,35 +26,33 @@ _STEPS: Final = 60
 """The largest number of further instances, for arguments that are explicit numbers, tuples or sets."""
 
 
-def unfolded(recursive: Sequence[Unfolding], hypotheses: Sequence[Term], goal: Term) -> Iterator[Term]:
-    """Instances of the laws for the closed terms in the sequent.
+def unfolded(unfolding: Unfolding, hypotheses: Sequence[Term], goal: Term) -> tuple[Fact, ...]:
+    """Instances of a definition's laws for the closed terms in the sequent.
 
     These instances contain new terms.  They are only unfolded further if their arguments are literals or
     occur in the sequent; otherwise only laws about the type of their values are instantiated.
     """
-    for unfolding in recursive:
-        found: dict[Term, None] = {}
-        own = _terms((goal, *hypotheses))
-        several = any(len(_arguments(law.pattern, True)) > 2 for law in unfolding.laws)
-        given = frozenset((t.op, n, a) for t in own for n, a in enumerate(_arguments(t, several)))
-        for term in own:
-            if len(found) < _MOST:
-                found |= dict.fromkeys(_law_instances(unfolding.laws, term))
-        kinds = tuple(law for law in unfolding.laws if not law.unfolds)
-        todo = list(found)
-        for statement in todo:  # the loop appends to the list
-            for term in _terms((statement,)):
-                if len(todo) > _MOST + _STEPS:
-                    break
-                args = enumerate(_arguments(term, several))
-                ends = all(is_literal(a) or (term.op, n, a) in given for n, a in args)
-                laws = unfolding.laws if ends else kinds
-                new = [s for s in _law_instances(laws, term) if s not in found]
-                found |= dict.fromkeys(new)
-                todo.extend(s for s in new if laws is not kinds)
-        found |= dict.fromkeys(islice(_of_pairs(unfolding.laws, own), _MOST))
-        if found:
-            yield unfolding.under(tuple(found))
+    found: dict[Term, Fact] = {}
+    own = _terms((goal, *hypotheses))
+    several = any(len(_arguments(law.pattern, True)) > 2 for law in unfolding.laws)
+    given = frozenset((t.op, n, a) for t in own for n, a in enumerate(_arguments(t, several)))
+    for term in own:
+        if len(found) < _MOST:
+            found |= {f.term: f for f in _law_instances(unfolding.laws, term)}
+    kinds = tuple(law for law in unfolding.laws if not law.unfolds)
+    todo = list(found)
+    for statement in todo:  # the loop appends to the list
+        for term in _terms((statement,)):
+            if len(todo) > _MOST + _STEPS:
+                break
+            args = enumerate(_arguments(term, several))
+            ends = all(is_literal(a) or (term.op, n, a) in given for n, a in args)
+            laws = unfolding.laws if ends else kinds
+            new = {f.term: f for f in _law_instances(laws, term) if f.term not in found}
+            found |= new
+            todo.extend(s for s in new if laws is not kinds)
+    found |= {f.term: f for f in islice(_of_pairs(unfolding.laws, own), _MOST)}
+    return tuple(found.values())
 
 
 def _arguments(term: Term, several: bool) -> tuple[Term, ...]:
@@ -74,34 +73,37 @@ def _terms(statements: Sequence[Term]) -> dict[Apply, None]:
     return dict.fromkeys(t for t in parts if isinstance(t, Apply) and t.args and not t.free)
 
 
-def _law_instances(laws: Sequence[Law], term: Apply) -> Iterator[Term]:
+def _law_instances(laws: Sequence[Law], term: Apply) -> Iterator[Fact]:
     """The instances of the laws for one term."""
     for law in laws:
         if not isinstance(law.pattern, Apply) or law.pattern.op != term.op or law.other is not None:
             continue
-        yield from map(computed, _instances(law, term))
+        yield from map(rules.compute, _instances(law, term))
         for n, arg in enumerate(term.args):  # read {a, b, c} as {a, b} \\cup {c}
             if is_builtin(arg, "{}") and arg.args:
-                *others, last = arg.args
-                two = builtin("\\cup", builtin("{}", *others), builtin("{}", last))
-                split = Apply(term.op, (*term.args[:n], two, *term.args[n + 1 :]))
-                yield from (replace_terms(i, {two: arg}) for i in _instances(law, split))
+                equation = rules.enumeration(arg.args)
+                split = Apply(term.op, (*term.args[:n], next(children(equation.term)), *term.args[n + 1 :]))
+                yield from (rules.rewrite(i, (equation,)) for i in _instances(law, split))
 
 
-def _instances(law: Law, term: Term) -> Iterator[Term]:
-    variables = frozenset(_variables(law.statement))
+def _instances(law: Law, term: Term) -> Iterator[Fact]:
+    variables = frozenset(law.variables)
     values = match(law.pattern, term, variables, {})
     if values is not None and values.keys() == variables:
-        yield instance(law.statement, values)
+        yield _instance(law, values)
 
 
-def _of_pairs(laws: Sequence[Law], terms: Iterable[Apply]) -> Iterator[Term]:
+def _instance(law: Law, values: Mapping[Symbol, Term]) -> Fact:
+    return rules.instantiate(rules.assume(law.statement), [values[v] for v in law.variables])
+
+
+def _of_pairs(laws: Sequence[Law], terms: Iterable[Apply]) -> Iterator[Fact]:
     """The instances of the laws about two terms, for each two different ones of ``terms``."""
     places = dict.fromkeys(t.args[1] for t in terms if is_builtin(t, "EXCEPT"))
     for law in laws:
         if law.other is None:
             continue
-        variables = frozenset(_variables(law.statement)).difference(law.changed)
+        variables = frozenset(law.variables).difference(law.changed)
         for one in terms:
             values = match(law.pattern, one, variables, {})
             for other in terms if values is not None else ():
@@ -109,16 +111,4 @@ def _of_pairs(laws: Sequence[Law], terms: Iterable[Apply]) -> Iterator[Term]:
                 if both is not None and both.keys() == variables:
                     for at in combinations(places, len(law.changed)):
                         chosen = dict(zip(law.changed, at, strict=True))
-                        yield computed(instance(law.statement, {**both, **chosen}))
-
-
-def _variables(law: Term) -> Iterator[Symbol]:
-    """The variables of the outer quantifiers of a law, which all occur in its pattern."""
-    while True:
-        if isinstance(law, Bind) and law.binder is Binder.FORALL:
-            yield from (b.symbol for b in law.bounds)
-            law = law.body
-        elif is_builtin(law, "=>") and isinstance(law.args[1], Bind):
-            law = law.args[1]
-        else:
-            return
+                        yield rules.compute(_instance(law, {**both, **chosen}))

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.rewrite import map_children
 from tlaverify.kernel.term import Apply, Kind, Term, builtin, conjunction, is_builtin
 
 
+@checked_pass()
 def expand_actions(term: Term) -> Term:
     """Expand action notation at every depth ("Specifying Systems", 16.2.3).
 

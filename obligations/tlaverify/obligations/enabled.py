@@ -8,29 +8,20 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from tlaverify.kernel.binders import fresh
+from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.operators import OPERATOR_LEVEL
 from tlaverify.kernel.rewrite import map_children, replace_terms, subterms
+from tlaverify.kernel.rigidity import is_modal
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Kind,
-    Lambda,
-    Let,
-    Level,
-    Symbol,
-    Term,
-    free_name,
-    is_builtin,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, is_builtin, ref
 from tlaverify.obligations.actions import expand_actions
 from tlaverify.obligations.expand import Expander
 from tlaverify.obligations.one_point import eliminate
 from tlaverify.obligations.prime import distribute_prime
 
 
+@checked_pass()
 def expand_enabled(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
     """Replace each ENABLED in ``term``, innermost first, by a quantifier over the values in the next state.
 
@@ -47,15 +38,12 @@ def expand_enabled(term: Term, definitions: Mapping[Symbol, Definition]) -> Term
     action = _written_out(out.args[0], definitions)
     if not _is_known(action):
         return out
-    used = {s.name for t in subterms(action) for s in _names(t)}
     next_values: dict[Term, Term] = {}
     symbols: list[Symbol] = []
     for part in subterms(action):
         if is_builtin(part, "'") and part not in next_values:
             assert isinstance(part, Apply) and isinstance(part.args[0], Apply)
-            name = free_name(f"{part.args[0].op.name}_next", used.__contains__)
-            used.add(name)
-            symbol = Symbol(name, Kind.BOUND)
+            symbol = fresh(f"{part.args[0].op.name}_next")
             next_values[part] = ref(symbol)
             symbols.append(symbol)
     return eliminate(symbols, replace_terms(action, next_values))
@@ -80,13 +68,13 @@ def _is_known(action: Term) -> bool:
     An unexpanded operator of level STATE only depends on the present state and on its arguments.
     """
     for part in subterms(action):
-        if isinstance(part, (Let, Lambda)):
-            return False
-        if isinstance(part, Bind) and part.binder in (Binder.TEMPORAL_EXISTS, Binder.TEMPORAL_FORALL):
-            return False
         if not isinstance(part, Apply):
+            if is_modal(part):
+                return False
             continue
         op = part.op
+        if not op.rigid:  # a parameter may stand for an action
+            return False
         if is_builtin(part, "'"):
             inner = part.args[0]
             if not isinstance(inner, Apply) or inner.op.kind is not Kind.VARIABLE:
@@ -100,11 +88,3 @@ def _is_known(action: Term) -> bool:
         ):
             return False
     return True
-
-
-def _names(term: Term) -> tuple[Symbol, ...]:
-    if isinstance(term, Bind):
-        return tuple(b.symbol for b in term.bounds)
-    if isinstance(term, Apply) and term.op.kind is Kind.BOUND:
-        return (term.op,)
-    return ()

@@ -8,6 +8,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Set
 from typing import Final
 
+from tlaverify.kernel.binders import lambda_, let, open_let
+from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.rewrite import beta, map_children, substitute
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Kind, Lambda, Let, LetDef, Symbol, Term
@@ -21,7 +23,7 @@ WRITE_OUT: Final = "write out the definitions; cite fewer of them after DEF"
 class Expander:
     """Expands the operators in ``visible`` and all non-recursive LETs, at every depth of terms.
 
-    >>> # with P(x) == \\E y : x = y visible, P(y) becomes \\E y$1 : y = y$1
+    With ``P(x) == \\E y : x = y`` visible, ``P(y)`` becomes ``\\E y$1 : y = y$1``.
     """
 
     def __init__(self, definitions: Mapping[Symbol, Definition], visible: Set[Symbol]) -> None:
@@ -30,6 +32,7 @@ class Expander:
         self._done: dict[Term, Term] = {}
         self._bodies: dict[Symbol, Lambda | None] = {}
 
+    @checked_pass()
     def expand(self, term: Term) -> Term:
         """Raises OutOfWork if this takes more than ``MOST_STEPS`` steps, counted for this term alone."""
         before, self._done = self._done, {}
@@ -66,23 +69,19 @@ class Expander:
         if definition is None or definition.recursive or symbol not in self._visible:
             self._bodies[symbol] = None
             return None
-        body = Lambda(definition.params, self.expand(definition.body))
+        body = self.expand(definition.operator)
+        assert isinstance(body, Lambda)
         self._bodies[symbol] = body
         return body
 
     def _expand_let(self, term: Let) -> Term:
         """Expand ``LET F(a) == e IN b``: in b, F is replaced by the operator LAMBDA a: e."""
+        defs, body = open_let(term)
         values: dict[Symbol, Term] = {}
-        for n, d in enumerate(term.defs):
+        for n, d in enumerate(defs):
+            value = substitute(self._known(d.body), values)
             if d.recursive:  # this LET stays, with all later definitions inside it
-                rest = Let(term.defs[n + 1 :], term.body) if n + 1 < len(term.defs) else term.body
-                own = LetDef(d.symbol, d.params, self._known(d.body), True)
-                return substitute(Let((own,), self._known(rest)), values)
-            value = self._known(d.body)
-            if values:
-                value = substitute(Lambda(d.params, value), values)
-                assert isinstance(value, Lambda)
-                values[d.symbol] = value if d.params else value.body
-            else:
-                values[d.symbol] = Lambda(d.params, value) if d.params else value
-        return substitute(self._known(term.body), values)
+                rest = substitute(self._known(let(defs[n + 1 :], body)), values)
+                return let((LetDef(d.symbol, d.params, value, True),), rest)
+            values[d.symbol] = lambda_(d.params, value) if d.params else value
+        return substitute(self._known(body), values)

@@ -10,8 +10,9 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from tlaverify.kernel.binders import forall, fresh, open_bind
 from tlaverify.kernel.dataclass import dataclass
-from tlaverify.kernel.rewrite import replace_terms
+from tlaverify.kernel.rewrite import replace_terms, with_symbols
 from tlaverify.kernel.sequent import New, Sequent
 from tlaverify.kernel.term import (
     Bind,
@@ -26,7 +27,7 @@ from tlaverify.kernel.term import (
     is_builtin,
     ref,
 )
-from tlaverify.obligations.replace import generalise, symbols_of
+from tlaverify.obligations.replace import symbols_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -132,16 +133,11 @@ def _forall(declared: New, body: Term) -> Term:
         symbols.remove(symbol)
     if not symbols:
         return body
-    (new,), names = generalise((body,), symbols)
-    bounds = tuple(
-        Bound(names[s], declared.domain if s is symbol else None) for s in symbols
-    )
-    if isinstance(new, Bind) and new.binder is Binder.FORALL and not _domains_use(new, names.values()):
-        bounds += new.bounds
-        new = new.body
-    return Bind(Binder.FORALL, bounds, new)
-
-
-def _domains_use(term: Bind, symbols: object) -> bool:
-    names = set(symbols)  # type: ignore[call-overload]
-    return any(b.domain is not None and not names.isdisjoint(b.domain.free) for b in term.bounds)
+    names = {s: fresh(s.name) for s in symbols}
+    bounds = tuple(Bound(names[s], declared.domain if s is symbol else None) for s in symbols)
+    body = with_symbols(body, names)
+    if isinstance(body, Bind) and body.binder is Binder.FORALL:
+        inner, matrix_ = open_bind(body)
+        if all(b.domain is None or b.domain.free.isdisjoint(names.values()) for b in inner):
+            return forall((*bounds, *inner), matrix_)
+    return forall(bounds, body)

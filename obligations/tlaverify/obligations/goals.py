@@ -9,15 +9,16 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
+from tlaverify.kernel.binders import fresh_like, instantiate
 from tlaverify.kernel.diagnostic import error_at
+from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.operators import OPERATOR_LEVEL
-from tlaverify.kernel.rewrite import children, expand_call, substitute
+from tlaverify.kernel.rewrite import children, expand_call, map_children
 from tlaverify.kernel.sequent import Definition, Hypothesis, Place
 from tlaverify.kernel.term import (
     Apply,
     Bind,
     Binder,
-    Bound,
     Kind,
     Lambda,
     Level,
@@ -35,6 +36,7 @@ from tlaverify.semantics.levels import level_of
 from tlaverify.syntax import ast
 
 
+@checked_pass()
 def expose(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
     """Expand the definition at the top of ``term`` until a built-in operator is there.
 
@@ -55,10 +57,7 @@ def expose(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
 
 def _primed(inner: Term, term: Term) -> Term:
     if isinstance(inner, Bind) and inner.binder in (Binder.FORALL, Binder.EXISTS):
-        bounds = tuple(
-            Bound(b.symbol, None if b.domain is None else builtin("'", b.domain)) for b in inner.bounds
-        )
-        return Bind(inner.binder, bounds, builtin("'", inner.body))
+        return map_children(inner, lambda part: builtin("'", part))
     if is_builtin(inner, "=>"):
         return builtin("=>", *(builtin("'", a) for a in inner.args))
     return term
@@ -95,7 +94,7 @@ def take(context: Context, node: ast.Take, step: str, name: str | None, emitter:
             goal = expose(goal, context.definitions)
             if not isinstance(goal, Bind) or goal.binder is not Binder.FORALL:
                 raise error_at("proof-goal", "TAKE needs a goal that is a universal formula", place)
-            bound, goal = _peel(goal, values[variable])
+            bound, goal = goal.bounds[0], instantiate(goal, (values[variable],))
             own = domains[variable]
             if (own is None) != (bound.domain is None):
                 raise error_at(
@@ -115,22 +114,6 @@ def take(context: Context, node: ast.Take, step: str, name: str | None, emitter:
         ]
         context = replace(context.assume(facts), scope=introduced.scope)
     return replace(context, goal=goal)
-
-
-def _peel(goal: Bind, value: Term) -> tuple[Bound, Term]:
-    """The bound of the first variable of a quantifier, and its body for the closed ``value``."""
-    first, rest = goal.bounds[0], goal.bounds[1:]
-    body: Term = goal.body
-    if rest:
-        if first.symbol in {b.symbol for b in rest}:
-            return first, Bind(goal.binder, rest, body)
-        # the domains of the rest are outside the scope of the first variable
-        plain = Bind(goal.binder, tuple(Bound(b.symbol, None) for b in rest), body)
-        inner = substitute(plain, {first.symbol: value})
-        assert isinstance(inner, Bind)
-        bounds = tuple(Bound(i.symbol, b.domain) for i, b in zip(inner.bounds, rest, strict=True))
-        return first, Bind(goal.binder, bounds, inner.body)
-    return first, substitute(body, {first.symbol: value})
 
 
 def witness(context: Context, node: ast.Witness, step: str, emitter: Emitter) -> Context:
@@ -161,7 +144,7 @@ def witness(context: Context, node: ast.Witness, step: str, emitter: Emitter) ->
             if own != domain:
                 emitter.support(context, step, "domain", place, builtin("\\subseteq", own, domain))
         context, value = _rigid(context, goal, value, f"{step}/{number}", place)
-        _, goal = _peel(goal, value)
+        goal = instantiate(goal, (value,))
     return replace(context, goal=goal)
 
 
@@ -170,8 +153,8 @@ def _rigid(context: Context, goal: Bind, value: Term, origin: str, place: Place)
     variable = goal.bounds[0].symbol
     if level_of(value, context.definitions) is Level.CONSTANT:
         return context, value
-    rest = Bind(goal.binder, goal.bounds[1:], goal.body) if goal.bounds[1:] else goal.body
-    if _transparent(rest, variable, context.definitions):
+    opened = fresh_like(variable)
+    if _transparent(instantiate(goal, (ref(opened),)), opened, context.definitions):
         return context, value
     symbol = Symbol(variable.name.replace("$", "_"), Kind.CONSTANT, 0, Level.CONSTANT, origin)
     scope = replace(context.scope, declared=(*context.scope.declared, symbol))
@@ -194,6 +177,6 @@ def _transparent(term: Term, variable: Symbol, definitions: Mapping[Symbol, Defi
                 return False
             if term.op.kind is Kind.OPAQUE and term.op.level is not Level.CONSTANT:
                 return False  # NEW STATE P(_) may stand for ``P(e) == e' = 0``
-    elif not isinstance(term, Bind) or term.binder in (Binder.TEMPORAL_EXISTS, Binder.TEMPORAL_FORALL):
+    elif not isinstance(term, Bind) or term.binder.temporal:
         return False
     return all(_transparent(c, variable, definitions) for c in children(term))

@@ -12,8 +12,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from tlaverify.kernel.binders import bind, map_body, open_bind
+from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.operators import is_formula
-from tlaverify.kernel.rewrite import bound_apart, map_children, substitute
+from tlaverify.kernel.rewrite import free_variables, map_children, substitute
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -34,18 +36,21 @@ _MOST = 64  # the largest number of disjuncts; beyond that, the quantifier stays
 def eliminate(variables: Sequence[Symbol], body: Term) -> Term:
     """A formula equivalent to ``\\E variables : body`` (unbounded), with as few quantifiers as possible.
 
-    >>> # \\E u, v : u = x + 1 /\\ (P(u) \\/ v \\in S)   becomes   P(x + 1) \\/ \\E v : v \\in S
+    ``\\E u, v : u = x + 1 /\\ (P(u) \\/ v \\in S)`` becomes ``P(x + 1) \\/ \\E v : v \\in S``.
+    The variables are fresh.
     """
     out = _Elimination().exists(frozenset(variables), [body])
     # a quantified formula is Boolean, but the result of the elimination need not be: \E v : v = x /\ v
     return out if is_formula(out) else builtin("/\\", builtin("TRUE"), out)
 
 
+@checked_pass()
 def eliminate_all(term: Term) -> Term:
     """``eliminate`` for all unbounded existential quantifiers of a first-order term, innermost first."""
     out = map_children(term, eliminate_all)
     if isinstance(out, Bind) and out.binder is Binder.EXISTS and all(b.domain is None for b in out.bounds):
-        return eliminate([b.symbol for b in out.bounds], out.body)
+        bounds, body = open_bind(out)
+        return eliminate([b.symbol for b in bounds], body)
     return out
 
 
@@ -86,13 +91,12 @@ class _Elimination:
                 domains = frozenset(s for b in c.bounds if b.domain is not None for s in b.domain.free)
                 if variables.isdisjoint(domains):
                     return self._into(variables, c, rest)
-        symbols = sorted(variables, key=lambda s: s.name)
-        return Bind(Binder.EXISTS, tuple(Bound(s, None) for s in symbols), conjunction(inside))
+        body = conjunction(inside)
+        return bind(Binder.EXISTS, (Bound(s, None) for s in free_variables(body) if s in variables), body)
 
     def _into(self, variables: frozenset[Symbol], term: Bind, rest: list[Term]) -> Term:
         """``\\E v : (\\E i \\in S : P) /\\ Q`` as ``\\E i \\in S : \\E v : P /\\ Q``."""
-        bounds, body = bound_apart(term, variables.union(*(c.free for c in rest)))
-        return Bind(Binder.EXISTS, bounds, self.exists(variables, [body, *rest]))
+        return map_body(term, lambda body: self.exists(variables, [body, *rest]))
 
 
 def _flatten(parts: list[Term]) -> list[Term] | None:

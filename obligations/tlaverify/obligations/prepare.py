@@ -5,9 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final
 
+from tlaverify.kernel.binders import forall, fresh, lambda_
 from tlaverify.kernel.dataclass import dataclass
+from tlaverify.kernel.lint import check_first_order
+from tlaverify.kernel.rewrite import replace_symbols
 from tlaverify.kernel.sequent import New, Obligation, Sequent
-from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Lambda, Symbol, Term, builtin, is_builtin
+from tlaverify.kernel.term import Apply, Bound, Lambda, Symbol, Term, builtin, is_builtin
 from tlaverify.kernel.work import at_most
 from tlaverify.obligations.distributed import Distributor
 from tlaverify.obligations.formula import Schema, close, has_schema, matrix
@@ -15,7 +18,7 @@ from tlaverify.obligations.one_point import eliminate_all
 from tlaverify.obligations.opaque import Opaque
 from tlaverify.obligations.prime import distribute_prime
 from tlaverify.obligations.recursion import Specialiser, Unfolding, recursive_facts
-from tlaverify.obligations.replace import replace_symbols, symbols_of, terms_of
+from tlaverify.obligations.replace import symbols_of, terms_of
 from tlaverify.obligations.schema import instances, is_constant
 
 MOST_STEPS: Final = 4_000_000
@@ -107,6 +110,7 @@ class _Preparation:
         )
         terms.extend(r.always for r in recursive if not r.unused)
         names.extend(r.name for r in recursive if not r.unused)
+        check_first_order((*terms, goal, *(law.statement for r in recursive for law in r.laws)))
         return Prepared(tuple(terms), goal, tuple(names), recursive)
 
     def _instances(self, schema: Schema) -> Iterator[Term]:
@@ -117,7 +121,7 @@ class _Preparation:
             if isinstance(h.statement, Term)
         ]
         goal = self.distributed(self._obligation.goal)
-        for instance, later in instances(schema, goal, facts, self._operators()):
+        for instance, later, variables in instances(schema, goal, facts, self._operators()):
             values = {symbol: self._again(value) for symbol, value in later.items()}
             elements: list[New | Term] = []
             for e in instance.elements:
@@ -131,12 +135,8 @@ class _Preparation:
                     elements.append(builtin("\\in", values[e.symbol], domain))
             conclusion = replace_symbols(self._again(instance.goal), values)
             formula = close(Schema((), tuple(elements), conclusion), self._opaque.hidden_in)
-            if formula is None:
-                continue
-            if formula.free:  # the matched term was inside quantifiers of the obligation
-                bounds = tuple(Bound(s, None) for s in sorted(formula.free, key=lambda s: s.name))
-                formula = Bind(Binder.FORALL, bounds, formula)
-            yield formula
+            if formula is not None:
+                yield forall((Bound(v, None) for v in variables if v in formula.free), formula)
 
     def _again(self, term: Term) -> Term:
         """The first-order form of an instance: the substitution may have put a rigid term under a prime."""
@@ -155,13 +155,13 @@ class _Preparation:
                 continue
             if any(p.arity for p in definition.params):
                 continue
-            params = tuple(Symbol(f"{p.name}$$", Kind.BOUND) for p in definition.params)
+            params = tuple(fresh(p.name) for p in definition.params)
             body = self.distributed(Apply(symbol, tuple(Apply(p, ()) for p in params)))
-            out.append(Lambda(params, body))
+            out.append(lambda_(params, body))
         for symbol in self._obligation.declared:
             if "!" in symbol.scope and symbol in mentioned and symbol.arity:
-                params = tuple(Symbol(f"p{n}$$", Kind.BOUND) for n in range(symbol.arity))
-                out.append(Lambda(params, Apply(symbol, tuple(Apply(p, ()) for p in params))))
+                params = tuple(fresh(f"p{n}") for n in range(symbol.arity))
+                out.append(lambda_(params, Apply(symbol, tuple(Apply(p, ()) for p in params))))
         return out
 
 

@@ -18,8 +18,18 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from tlaverify.kernel.binders import bind, fresh, lambda_, open_bind, open_lambda, release
 from tlaverify.kernel.operators import OPERATOR_LEVEL
-from tlaverify.kernel.rewrite import beta, replace_terms, substitute, subterms
+from tlaverify.kernel.rewrite import (
+    beta,
+    canonical,
+    children,
+    replace_symbols,
+    replace_terms,
+    subterms,
+    with_symbols,
+)
+from tlaverify.kernel.rigidity import is_rigid
 from tlaverify.kernel.sequent import New
 from tlaverify.kernel.term import (
     Apply,
@@ -32,13 +42,11 @@ from tlaverify.kernel.term import (
     Symbol,
     Term,
     builtin,
-    fresh,
     is_builtin,
     ref,
 )
 from tlaverify.obligations.formula import Schema
-from tlaverify.obligations.opaque import is_rigid
-from tlaverify.obligations.replace import replace_symbols, symbols_of
+from tlaverify.obligations.replace import symbols_of
 
 _LIMIT = 8
 _CANDIDATES = 400
@@ -62,7 +70,7 @@ def _is_constant(part: Term) -> bool:
     if isinstance(part, Let):
         return False
     if isinstance(part, Bind):
-        return part.binder not in (Binder.TEMPORAL_EXISTS, Binder.TEMPORAL_FORALL)
+        return not part.binder.temporal
     if not isinstance(part, Apply):
         return True
     if part.op.kind is Kind.BUILTIN:
@@ -72,26 +80,37 @@ def _is_constant(part: Term) -> bool:
 
 def instances(
     schema: Schema, goal: Term, facts: Sequence[Term], operators: Sequence[Lambda]
-) -> list[tuple[Schema, dict[Symbol, Term]]]:
+) -> list[tuple[Schema, dict[Symbol, Term], tuple[Symbol, ...]]]:
     """At most ``_LIMIT`` instances of a schema of constant level, the most promising first.
 
-    They contain no declared operators.  They may have free BOUND symbols, if the matching term was inside
-    quantifiers of the obligation.  Each comes with the flexible values for its remaining declared symbols,
-    which are to be substituted after the conversion to first-order logic.
+    The instances contain no declared operators.  Each comes with two things.  First, the flexible values for
+    its remaining declared symbols, which the caller substitutes after the conversion to first-order logic.
+    Second, fresh rigid variables, for all values of which the instance holds.  They replace the variables of
+    the obligation's binders around the matching term.
     """
-    out: list[tuple[Schema, dict[Symbol, Term]]] = []
+    out: list[tuple[Schema, dict[Symbol, Term], tuple[Symbol, ...]]] = []
     seen: set[tuple[object, ...]] = set()
     for solution in _solutions(schema, goal, facts, operators):
         instance = _instantiate(schema, solution)
-        later = {s: v for s, v in solution.items() if not s.arity and not is_rigid(v)}
         parts = (e if isinstance(e, Term) else e.symbol for e in instance.elements)
-        key = (*parts, instance.goal, *later.items())
-        if key not in seen:
-            seen.add(key)
-            out.append((instance, later))
-            if len(out) == _LIMIT:
-                break
+        key = (*parts, instance.goal, *_flexible(solution).items())
+        if key in seen:
+            continue
+        seen.add(key)
+        variables, values = release(builtin("<<>>", *solution.values()))
+        if any(v.arity for v in variables):
+            continue
+        if variables:
+            solution = dict(zip(solution, children(values), strict=True))
+            instance = _instantiate(schema, solution)
+        out.append((instance, _flexible(solution), variables))
+        if len(out) == _LIMIT:
+            break
     return out
+
+
+def _flexible(solution: dict[Symbol, Term]) -> dict[Symbol, Term]:
+    return {s: v for s, v in solution.items() if not s.arity and not is_rigid(v)}
 
 
 def _solutions(
@@ -259,7 +278,7 @@ class _Match:
         return self._values if self._match(pattern, term, {}) else None
 
     def _match(self, pattern: Term, term: Term, pairs: dict[Symbol, Symbol]) -> bool:
-        """``pairs`` maps the variables that are bound around the pattern to those around the term."""
+        """``pairs`` maps the variables that are bound around the pattern to fresh ones in the term."""
         if isinstance(pattern, Apply):
             if pattern.op in self._metas:
                 return self._solve(pattern, term, pairs)
@@ -273,8 +292,8 @@ class _Match:
         if isinstance(pattern, Lambda):
             if not isinstance(term, Lambda) or len(term.params) != len(pattern.params):
                 return False
-            inner = pairs | dict(zip(pattern.params, term.params, strict=True))
-            return self._match(pattern.body, term.body, inner)
+            params, body = open_lambda(term)
+            return self._match(pattern.body, body, pairs | dict(zip(pattern.params, params, strict=True)))
         return pattern == term
 
     def _match_bind(self, pattern: Bind, term: Bind, pairs: dict[Symbol, Symbol]) -> bool:
@@ -284,14 +303,14 @@ class _Match:
             pattern, term = _unmerge(pattern), _unmerge(term)
         if len(pattern.bounds) != len(term.bounds):
             return False
-        inner = dict(pairs)
         for p, t in zip(pattern.bounds, term.bounds, strict=True):
             if (p.domain is None) != (t.domain is None):
                 return False
             if p.domain is not None and t.domain is not None and not self._match(p.domain, t.domain, pairs):
                 return False
-            inner[p.symbol] = t.symbol
-        return self._match(pattern.body, term.body, inner)
+        bounds, body = open_bind(term)
+        inner = {p.symbol: t.symbol for p, t in zip(pattern.bounds, bounds, strict=True)}
+        return self._match(pattern.body, body, pairs | inner)
 
     def _solve(self, pattern: Apply, term: Term, pairs: dict[Symbol, Symbol]) -> bool:
         op = pattern.op
@@ -308,7 +327,7 @@ class _Match:
             if not params:
                 self._values[op] = term
                 return True
-            return self._agree(op, Lambda(params, term))
+            return self._agree(op, lambda_(params, term))
         if params and distinct and (term.free & local) <= frozenset(params):
             return self._abstract(pattern, term, names, pairs)
         return self._imitate(pattern, term, pairs)
@@ -326,18 +345,16 @@ class _Match:
             args = [self._value(a, pairs) for a in pattern.args]
             values = tuple(a for a in args if a is not None)
             return len(values) == len(args) and beta(known, values) == term
-        taken = set(term.free) | {n for n in names if n is not None}
         params: list[Symbol] = []
         constants: dict[Symbol, Term] = {}
         for name, arg in zip(names, pattern.args, strict=True):
             if name is None:
-                name = fresh(Symbol("p", Kind.BOUND), taken)
-                taken.add(name)
+                name = fresh("p")
                 value = self._values.get(arg.op) if isinstance(arg, Apply) and not arg.args else None
                 if isinstance(value, Apply) and not value.args and value.op.kind is Kind.CONSTANT:
                     constants.setdefault(value.op, ref(name))
             params.append(name)
-        self._values[pattern.op] = Lambda(tuple(params), replace_symbols(term, constants))
+        self._values[pattern.op] = lambda_(params, replace_symbols(term, constants))
         return True
 
     def _value(self, arg: Term, pairs: dict[Symbol, Symbol]) -> Term | None:
@@ -352,19 +369,14 @@ class _Match:
         known = self._values.setdefault(op, value)
         if known is value:
             return True
-        if not isinstance(known, Lambda):
-            return False
-        args: dict[Symbol, Term] = {
-            p: Apply(q, ()) for p, q in zip(known.params, value.params, strict=True)
-        }
-        return substitute(known.body, args) == value.body
+        return canonical(known) == canonical(value)
 
     def _imitate(self, pattern: Apply, term: Term, pairs: dict[Symbol, Symbol]) -> bool:
         """Solve ``P(e) = Q(f)``: P is Q, and e is f.  Otherwise, if e is known, abstract it from the term."""
         op = pattern.op
-        params = tuple(Symbol(f"p{n}", Kind.BOUND) for n in range(op.arity))
+        params = tuple(fresh(f"p{n}") for n in range(op.arity))
         if isinstance(term, Apply) and term.op.kind is not Kind.BUILTIN and len(term.args) == op.arity:
-            value = Lambda(params, Apply(term.op, tuple(Apply(p, ()) for p in params)))
+            value = lambda_(params, Apply(term.op, tuple(Apply(p, ()) for p in params)))
             if self._agree(op, value):
                 return all(self._match(p, t, pairs) for p, t in zip(pattern.args, term.args, strict=True))
             return False
@@ -375,19 +387,14 @@ class _Match:
         symbols = [v.op for v in values if isinstance(v, Apply) and not v.args and v.op.kind is Kind.CONSTANT]
         if len(symbols) != len(values) or len(set(symbols)) != len(symbols) or pairs:
             return False
-        fresh = {s: Symbol(f"{s.name}$$", Kind.BOUND) for s in symbols}
-        body = replace_symbols(term, {s: Apply(b, ()) for s, b in fresh.items()})
-        self._values[op] = Lambda(tuple(fresh[s] for s in symbols), body)
+        own = {s: fresh(s.name) for s in symbols}
+        self._values[op] = lambda_(tuple(own.values()), with_symbols(term, own))
         return True
 
 
 def _unmerge(term: Bind) -> Bind:
-    """Split ``\\A x \\in S, y \\in T : P`` into ``\\A x \\in S : \\A y \\in T : P``, if T does not use x."""
+    """Split ``\\A x \\in S, y \\in T : P`` into ``\\A x \\in S : \\A y \\in T : P``."""
     if len(term.bounds) == 1:
         return term
-    first, rest = term.bounds[0], term.bounds[1:]
-    if any(b.domain is not None and first.symbol in b.domain.free for b in rest):
-        return term
-    if first.symbol in {b.symbol for b in rest}:
-        return term
-    return Bind(term.binder, (first,), Bind(term.binder, rest, term.body))
+    bounds, body = open_bind(term)
+    return bind(term.binder, bounds[:1], bind(term.binder, bounds[1:], body))

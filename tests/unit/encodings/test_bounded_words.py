@@ -26,13 +26,13 @@ def test_equations_that_build_on_one_another_do_not_make_huge_terms(seed):
     if seed:
         random.Random(seed).shuffle(equations)
     added, goal = rewritten(equations, builtin("\\in", f(31), S))
-    assert sum(sum(1 for _ in subterms(t)) for t in (*added, goal)) < 100_000
+    assert sum(sum(1 for _ in subterms(f.term)) for f in (*added, goal)) < 100_000
 
 
 def test_short_equations_are_used_one_after_the_other():
     equations = [builtin("=", f(n + 1), builtin("<<>>", f(n), Num(n))) for n in range(20)]
     _, goal = rewritten(equations, builtin("\\in", f(20), S))
-    assert not any(isinstance(t, Apply) and t.op == F and t != f(0) for t in subterms(goal))
+    assert not any(isinstance(t, Apply) and t.op == F and t != f(0) for t in subterms(goal.term))
 
 
 def test_the_search_for_witnesses_ends_where_one_is_missing():

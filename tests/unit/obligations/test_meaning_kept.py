@@ -30,8 +30,9 @@ from tlaverify.obligations.prime import distribute_prime
 
 X, Y = (Symbol(n, Kind.VARIABLE, 0, Level.STATE, "M") for n in "xy")
 C = Symbol("c", Kind.CONSTANT, 0, Level.CONSTANT, "M")
-B1, B2, P = (Symbol(n, Kind.BOUND) for n in ("i", "j", "p"))
-F = Symbol("f", Kind.BOUND, 1)
+B1, B2 = (Symbol(n, Kind.BOUND) for n in ("i", "j"))
+P = Symbol("p", Kind.BOUND, rigid=False)
+F = Symbol("f", Kind.BOUND, 1, rigid=False)
 
 TWO = builtin("{}", Num(0), Num(1))
 

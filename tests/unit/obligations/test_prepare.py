@@ -32,7 +32,8 @@ x = Symbol("x", Kind.VARIABLE, 0, Level.STATE, "M")
 y = Symbol("y", Kind.VARIABLE, 0, Level.STATE, "M")
 c = Symbol("c", Kind.CONSTANT, 0, Level.CONSTANT, "M")
 b = Symbol("b", Kind.BOUND)
-p = Symbol("p", Kind.BOUND)
+p = Symbol("p", Kind.BOUND, rigid=False)
+q = Symbol("q", Kind.BOUND, rigid=False)
 HERE = Place("M.tla", 1, 1, 1, 2)
 
 
@@ -80,7 +81,7 @@ def test_expansion_avoids_capture() -> None:
 
 
 def test_let_is_expanded_in_order() -> None:
-    f, g = Symbol("f", Kind.BOUND, 1), Symbol("g", Kind.BOUND)
+    f, g = Symbol("f", Kind.BOUND, 1, rigid=False), Symbol("g", Kind.BOUND, rigid=False)
     let = Let(
         (LetDef(f, (p,), eq(ref(p), ref(x))), LetDef(g, (), Apply(f, (Num(1),)))), Apply(g)
     )
@@ -211,10 +212,10 @@ def test_schema_without_a_match_is_left_out() -> None:
 
 
 def test_operator_argument_is_part_of_the_atom() -> None:
-    F = Symbol("F", Kind.BOUND, 1)
+    F = Symbol("F", Kind.BOUND, 1, rigid=False)
     d = define("D", (F,), Apply(F, (Num(1),)), Level.CONSTANT)
     out = run(
-        Apply(d.symbol, (Lambda((b,), eq(ref(b), ref(x))),)),
+        Apply(d.symbol, (Lambda((q,), eq(ref(q), ref(x))),)),
         Apply(d.symbol, (Lambda((p,), eq(ref(p), ref(x))),)),
         Apply(d.symbol, (Lambda((p,), eq(ref(p), ref(y))),)),
         definitions=(d,),
@@ -280,7 +281,7 @@ def test_primed_constant_operator_takes_its_arguments_primed() -> None:
 
 def test_prime_under_lambda_parameter_stays_with_it() -> None:
     """``D(LAMBDA p: p')`` hidden: the prime on the parameter must not be dropped."""
-    F = Symbol("F", Kind.BOUND, 1)
+    F = Symbol("F", Kind.BOUND, 1, rigid=False)
     d = define("D", (F,), Apply(F, (ref(x),)), Level.STATE)
     primed = Apply(d.symbol, (Lambda((p,), prime(ref(p))),))
     plain = Apply(d.symbol, (Lambda((p,), ref(p)),))
@@ -331,7 +332,7 @@ def test_finite_set_induction_by_a_hidden_operator() -> None:
 
 
 def second_order(name: str) -> Definition:
-    F = Symbol("F", Kind.BOUND, 1)
+    F = Symbol("F", Kind.BOUND, 1, rigid=False)
     return define(name, (F,), eq(Apply(F, (Num(0),)), Num(0)), Level.CONSTANT)
 
 
@@ -344,7 +345,7 @@ def test_schema_reaches_operators_that_stand_as_arguments() -> None:
     )
 
     def hidden(t: Term) -> Term:
-        return Apply(hid.symbol, (Lambda((b,), eq(ref(b), t)),))
+        return Apply(hid.symbol, (Lambda((q,), eq(ref(q), t)),))
 
     out = run(eq(eq(Num(0), ref(x)), Num(0)), hidden(ref(x)), hidden(ref(y)), schema, definitions=(hid,))
     of_x, of_y = out.hypotheses[:2]

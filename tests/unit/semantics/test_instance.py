@@ -233,7 +233,7 @@ def test_enabled_inside_enabled(load: Load) -> None:
         "VARIABLE u\nI == INSTANCE In WITH x <- <<u>>",
         In="VARIABLE x\nA == ENABLED (x' = 2 /\\ (ENABLED (x' = x))')",
     )
-    assert body(program, "I", "A") == "\\E x_next2 : x_next2 = 2 /\\ (\\E x_next1 : x_next1 = x_next2)"
+    assert body(program, "I", "A") == "\\E x_next1 : x_next1 = 2 /\\ (\\E x_1 : x_1 = x_next1)"
 
 
 def test_let_around_enabled(load: Load) -> None:
@@ -335,7 +335,7 @@ def test_enabled_around_an_instance_that_was_written_out(load: Load) -> None:
         Mid="VARIABLE x\nJ == INSTANCE In WITH x <- <<x>>\nE == ENABLED (x' = 1 /\\ J!E')",
         In="VARIABLE x\nE == ENABLED (x' = x)",
     )
-    assert body(program, "I", "E") == "\\E x_next2 : x_next2 = 1 /\\ (\\E x_next1 : x_next1 = <<x_next2>>)"
+    assert body(program, "I", "E") == "\\E x_next1 : x_next1 = 1 /\\ (\\E x_1 : x_1 = <<x_next1>>)"
 
 
 @pytest.mark.parametrize(

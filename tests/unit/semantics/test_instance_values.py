@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from tlaverify.evaluate.evaluate import Interpretation, evaluate
 from tlaverify.evaluate.values import Undefined, Value
-from tlaverify.kernel.rewrite import substitute
+from tlaverify.kernel.rewrite import expand_call
 from tlaverify.kernel.term import Num, Symbol, builtin
 from tlaverify.semantics.load import KnownModules, load_module
 from tlaverify.semantics.scope import Defined, InstanceEntry, Scope
@@ -122,8 +122,8 @@ def test_values(data: st.DataObject, tmp_path_factory: pytest.TempPathFactory) -
     )
     results = []
     for scope, name, interpretation in ((outer.scope, "I", there), (inner.scope, "Op", here)):
-        entry, param = value_of(scope, name)
+        entry, _ = value_of(scope, name)
         number = Num(n) if n >= 0 else builtin("-.", Num(-n))
-        results.append(evaluate(substitute(entry.definition.body, {param: number}), interpretation))
+        results.append(evaluate(expand_call(entry.definition, (number,)), interpretation))
     if not any(isinstance(r, Undefined) for r in results):
         assert results[0] == results[1]

@@ -7,10 +7,11 @@ import itertools
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from tlaverify.kernel.binders import bind, fresh
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Level, Num, Symbol, Term, builtin, ref
 from tlaverify.obligations.one_point import eliminate, eliminate_all
 
-u, v, w, i, j = (Symbol(n, Kind.BOUND) for n in "uvwij")
+u, v, w, i, j = map(fresh, "uvwij")
 x = ref(Symbol("x", Kind.VARIABLE, 0, Level.STATE, "M"))
 P = Symbol("P", Kind.CONSTANT, 1, Level.CONSTANT, "M")
 DOMAIN = (0, 1, 2)
@@ -86,8 +87,8 @@ def formulas() -> st.SearchStrategy[Term]:
             inner.map(lambda a: builtin("~", a)),
             st.builds(lambda a, b: builtin("=>", a, b), inner, inner),
             st.builds(lambda a, b, c: builtin("IF", a, b, c), inner, inner, inner),
-            st.builds(lambda a, s: Bind(Binder.EXISTS, (Bound(s, SET),), a), inner, st.sampled_from([i, u])),
-            st.builds(lambda a: Bind(Binder.EXISTS, (Bound(i, builtin("{}", ref(u))),), a), inner),
+            st.builds(lambda a, s: bind(Binder.EXISTS, (Bound(s, SET),), a), inner, st.sampled_from([i, u])),
+            st.builds(lambda a: bind(Binder.EXISTS, (Bound(i, builtin("{}", ref(u))),), a), inner),
         )
 
     return st.recursive(atoms, extend, max_leaves=7)
@@ -96,7 +97,7 @@ def formulas() -> st.SearchStrategy[Term]:
 @settings(max_examples=400, deadline=None)
 @given(formulas())
 def test_elimination_is_an_equivalence(body: Term) -> None:
-    plain = Bind(Binder.EXISTS, (Bound(u, None), Bound(v, None)), body)
+    plain = bind(Binder.EXISTS, (Bound(u, None), Bound(v, None)), body)
     out = eliminate([u, v], body)
     assert not {u, v} & out.free
     for k in DOMAIN:
@@ -111,12 +112,12 @@ def test_an_equation_replaces_its_variable() -> None:
 
 def test_a_variable_is_not_replaced_by_a_term_that_it_occurs_in() -> None:
     body = eq(ref(u), builtin("+", ref(u), Num(1)))
-    assert eliminate([u], body) == Bind(Binder.EXISTS, (Bound(u, None),), body)
+    assert eliminate([u], body) == bind(Binder.EXISTS, (Bound(u, None),), body)
 
 
 def test_bounded_quantifiers_do_not_capture() -> None:
     """\\E u : (\\E i : u = i) /\\ P(i)  is not  \\E i : P(i)."""
-    inner = Bind(Binder.EXISTS, (Bound(i, SET),), eq(ref(u), ref(i)))
+    inner = bind(Binder.EXISTS, (Bound(i, SET),), eq(ref(u), ref(i)))
     out = eliminate([u], builtin("/\\", inner, Apply(P, (builtin("+", ref(u), ref(i)),))))
     assert out.free == {i}
     assert isinstance(out, Bind)
@@ -125,8 +126,8 @@ def test_bounded_quantifiers_do_not_capture() -> None:
 
 
 def test_a_domain_with_the_variable_keeps_the_quantifier_outside() -> None:
-    inner = Bind(Binder.EXISTS, (Bound(i, builtin("{}", ref(u))),), Apply(P, (ref(i),)))
-    assert eliminate([u], inner) == Bind(Binder.EXISTS, (Bound(u, None),), inner)
+    inner = bind(Binder.EXISTS, (Bound(i, builtin("{}", ref(u))),), Apply(P, (ref(i),)))
+    assert eliminate([u], inner) == bind(Binder.EXISTS, (Bound(u, None),), inner)
 
 
 def test_the_result_is_boolean_where_the_quantifier_was() -> None:
@@ -137,9 +138,9 @@ def test_the_result_is_boolean_where_the_quantifier_was() -> None:
 
 def test_quantifiers_at_any_depth() -> None:
     body = builtin("/\\", eq(ref(u), ref(i)), eq(ref(u), x))
-    inner = Bind(Binder.EXISTS, (Bound(u, None), Bound(v, None)), body)
-    outer = Bind(Binder.FORALL, (Bound(i, SET),), builtin("=>", inner, eq(ref(i), Num(0))))
-    expected = Bind(Binder.FORALL, (Bound(i, SET),), builtin("=>", eq(ref(i), x), eq(ref(i), Num(0))))
+    inner = bind(Binder.EXISTS, (Bound(u, None), Bound(v, None)), body)
+    outer = bind(Binder.FORALL, (Bound(i, SET),), builtin("=>", inner, eq(ref(i), Num(0))))
+    expected = bind(Binder.FORALL, (Bound(i, SET),), builtin("=>", eq(ref(i), x), eq(ref(i), Num(0))))
     assert eliminate_all(outer) == expected
-    bounded = Bind(Binder.EXISTS, (Bound(i, SET),), eq(ref(i), x))
+    bounded = bind(Binder.EXISTS, (Bound(i, SET),), eq(ref(i), x))
     assert eliminate_all(bounded) == bounded

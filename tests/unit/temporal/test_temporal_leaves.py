@@ -7,22 +7,10 @@ from dataclasses import replace
 
 import pytest
 
+from tlaverify.kernel.binders import fresh, lambda_
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Definition, Hypothesis, New, Obligation, Place, Sequent
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Kind,
-    Lambda,
-    Level,
-    Num,
-    Symbol,
-    Term,
-    builtin,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Level, Num, Symbol, Term, builtin, ref
 from tlaverify.kernel.verdict import ClosedTableau, Proved, prove_temporal
 from tlaverify.obligations.ptl import Closed, Exhausted, Open, decide, holds
 from tlaverify.obligations.temporal import abstract_obligation, persists, refute
@@ -490,9 +478,9 @@ def test_choose_and_functions_are_compared_up_to_names() -> None:
 
 def test_operator_arguments() -> None:
     higher = Symbol("Fold", Kind.DEFINED, 1, Level.CONSTANT, "M")
-    one = Apply(higher, (Lambda((z,), builtin("+", ref(z), x)),))
-    other = Symbol("w", Kind.BOUND)
-    two = Apply(higher, (Lambda((other,), builtin("+", ref(other), x)),))
+    one = Apply(higher, (lambda_((own := fresh("z"),), builtin("+", ref(own), x)),))
+    other = fresh("w")
+    two = Apply(higher, (lambda_((other,), builtin("+", ref(other), x)),))
     assert proves(eq(one, y), now=[eq(two, y)])
 
 

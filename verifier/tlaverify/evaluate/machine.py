@@ -24,6 +24,7 @@ from tlaverify.evaluate.values import (
     to_text,
 )
 from tlaverify.evaluate.work import Work
+from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Decimal, Kind, Lambda, Let, Num, Str, Symbol, Term
 
@@ -140,7 +141,7 @@ class Machine:
             given = env.get(arg.op)
             if isinstance(given, Closure):
                 return given
-            params = tuple(Symbol(f"arg!{i}", Kind.BOUND) for i in range(param.arity))
+            params = tuple(fresh(f"arg{i}") for i in range(param.arity))
             return Closure(params, Apply(arg.op, tuple(Apply(p) for p in params)), env)
         if isinstance(arg, Apply) and not arg.args and arg.op.kind is Kind.BOUND:
             given = env.get(arg.op)

@@ -1,212 +1,178 @@
-"""Substitution and traversal of terms."""
+"""Traverse and rewrite terms.
+
+A traversal sees the variables of the binders that it has entered.  It may read them, and keep them where
+they are.  It cannot move them: each function here either renames a binder that would capture, or raises
+``ScopeError``.  To take a variable out of its binder, open the binder (``kernel.binders``).
+"""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Set
 from typing import TYPE_CHECKING, Final
 
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Bound,
-    Kind,
-    Lambda,
-    Let,
-    LetDef,
-    Symbol,
-    Term,
-    fresh,
-    is_builtin,
-)
+from tlaverify.kernel.substitution import ScopeError, applied, fresh, map_scoped, replaced, require_fresh
+from tlaverify.kernel.term import Apply, Bind, Bound, Kind, Lambda, Let, LetDef, Symbol, Term, is_builtin, ref
 from tlaverify.kernel.work import spend
 
 if TYPE_CHECKING:
     from tlaverify.kernel.sequent import Definition
 
-_AT_ONCE: Final = 1024
-"""The number of subterms that are counted as work in one call."""
+_WORK_BATCH: Final = 1024
+"""``subterms`` charges the work budget once for this many subterms."""
 
 
 def substitute(term: Term, values: Mapping[Symbol, Term]) -> Term:
-    """Replace free BOUND symbols, renaming binders where they would capture.
+    """Replace fresh variables by values.  A binder that would capture a variable of a value is renamed.
 
-    A symbol of arity 0 is replaced by a term; one of arity n by a Lambda with n
-    parameters, which is applied at each occurrence (beta-reduced).
+    The value of an operator is a Lambda, which is applied at each occurrence (beta reduction).
 
-    >>> # \\E y : x = y   with x := y   becomes   \\E y$1 : y = y$1
+    Raises ScopeError if a key is the variable of a binder: only ``binders.instantiate`` knows its scope.
     """
-    live = {s: v for s, v in values.items() if s in term.free}
-    return _subst(term, live) if live else term
+    require_fresh(values)
+    return replaced(term, values)
 
 
 def beta(fn: Lambda, args: tuple[Term, ...]) -> Term:
-    """``(LAMBDA params: body)(args)``."""
-    if len(fn.params) != len(args):
-        raise ValueError(f"operator of {len(fn.params)} parameters applied to {len(args)} arguments")
-    return substitute(fn.body, dict(zip(fn.params, args, strict=True)))
+    """``(LAMBDA params: body)(args)``.  Raises ValueError for a wrong number of arguments."""
+    return applied(fn, args)
 
 
 def expand_call(definition: Definition, args: tuple[Term, ...]) -> Term:
-    """The application of a defined operator, replaced by its body."""
-    return substitute(definition.body, dict(zip(definition.params, args, strict=True)))
-
-
-def _subst(term: Term, values: dict[Symbol, Term]) -> Term:
-    if not any(s in values for s in term.free):
-        return term
-    spend()
-    if isinstance(term, Apply):
-        args = tuple(_subst(a, values) for a in term.args)
-        if term.op.kind is Kind.BOUND:
-            value = values.get(term.op)
-            if value is not None:
-                if not args and term.op.arity == 0:
-                    return value
-                if isinstance(value, Lambda):
-                    return beta(value, args)
-                if isinstance(value, Apply) and not value.args:
-                    return Apply(value.op, args)
-                raise ValueError(f"{term.op.name} of arity {term.op.arity} replaced by a term")
-        return Apply(term.op, args)
-    if isinstance(term, Lambda):
-        params, body = _under(term.params, term.body, values)
-        return Lambda(params, body)
-    if isinstance(term, Bind):
-        domains = [None if b.domain is None else _subst(b.domain, values) for b in term.bounds]
-        symbols, body = _under(tuple(b.symbol for b in term.bounds), term.body, values)
-        return Bind(term.binder, tuple(Bound(s, d) for s, d in zip(symbols, domains, strict=True)), body)
-    if isinstance(term, Let):
-        return _subst_let(term, values)
-    return term
-
-
-def _subst_let(term: Let, values: dict[Symbol, Term]) -> Term:
-    incoming = {f for v in values.values() for f in v.free}
-    taken = incoming | {d.symbol for d in term.defs} | term.body.free
-    taken |= {f for d in term.defs for f in d.body.free}
-    live = dict(values)
-    defs: list[LetDef] = []
-    for d in term.defs:
-        symbol = fresh(d.symbol, taken) if d.symbol in incoming else d.symbol
-        taken.add(symbol)
-        inner = dict(live)
-        if d.recursive:
-            inner.pop(d.symbol, None)
-            if symbol != d.symbol:
-                inner[d.symbol] = Apply(symbol, ())
-        params, body = _under(d.params, d.body, inner)
-        live.pop(d.symbol, None)
-        if symbol != d.symbol:
-            live[d.symbol] = Apply(symbol, ())
-        defs.append(LetDef(symbol, params, body, d.recursive))
-    return Let(tuple(defs), _subst(term.body, live))
-
-
-def _under(
-    symbols: tuple[Symbol, ...], body: Term, values: dict[Symbol, Term]
-) -> tuple[tuple[Symbol, ...], Term]:
-    """Substitute in the scope of ``symbols``, which are renamed if a value mentions them."""
-    inner = {s: v for s, v in values.items() if s not in symbols and s in body.free}
-    if not inner:
-        return symbols, body
-    incoming = {f for v in inner.values() for f in v.free}
-    out: list[Symbol] = []
-    for s in symbols:
-        if s in incoming:
-            new = fresh(s, incoming | body.free | set(symbols) | set(out))
-            inner[s] = Apply(new, ())
-            out.append(new)
-        else:
-            out.append(s)
-    return tuple(out), _subst(body, inner)
-
-
-def with_constants(term: Bind, constant: Callable[[Symbol], Symbol]) -> tuple[tuple[Bound, ...], Term]:
-    """Replace the bound variables of ``term`` by declared symbols.  Returns their bounds and the body.
-
-    >>> # \\A x \\in S : P(x)   becomes   c \\in S   and   P(c)
-
-    constant  gives the symbol for a variable.
-    """
-    new = tuple(Bound(constant(b.symbol), b.domain) for b in term.bounds)
-    values = {old.symbol: Apply(b.symbol, ()) for old, b in zip(term.bounds, new, strict=True)}
-    return new, substitute(term.body, values)
-
-
-def bound_apart(term: Bind, avoid: Iterable[Symbol]) -> tuple[tuple[Bound, ...], Term]:
-    """The bounds and the body of ``term``, with other names for the variables that are in ``avoid``."""
-    taken = set(avoid)
-    names: dict[Symbol, Symbol] = {}
-    for b in term.bounds:
-        names[b.symbol] = fresh(b.symbol, taken | (term.body.free - {b.symbol}))
-        taken.add(names[b.symbol])
-    bounds = tuple(Bound(names[b.symbol], b.domain) for b in term.bounds)
-    return bounds, substitute(term.body, {old: Apply(new) for old, new in names.items() if new != old})
+    """The body of a definition with ``args`` for its parameters."""
+    return replaced(definition.body, dict(zip(definition.params, args, strict=True)))
 
 
 def map_children(term: Term, fn: Callable[[Term], Term]) -> Term:
-    """The term with ``fn`` applied to each immediate subterm (binders are left as they are)."""
+    """The term with ``fn`` applied to each immediate subterm; the term itself if none changes.
+
+    Raises ScopeError if ``fn`` brings the variable of a binder into a subterm that did not contain it.
+    """
+    if not isinstance(term, Apply):
+        return map_scoped(term, lambda child, _: _in_place(child, fn(child)))
     spend()
-    if isinstance(term, Apply):
-        if not term.args:
-            return term
-        args = tuple(fn(a) for a in term.args)
-        return term if all(a is b for a, b in zip(args, term.args, strict=True)) else Apply(term.op, args)
-    if isinstance(term, Lambda):
-        body = fn(term.body)
-        return term if body is term.body else Lambda(term.params, body)
-    if isinstance(term, Bind):
-        domains = [None if b.domain is None else fn(b.domain) for b in term.bounds]
-        body = fn(term.body)
-        if body is term.body and all(d is b.domain for d, b in zip(domains, term.bounds, strict=True)):
-            return term
-        bounds = tuple(Bound(b.symbol, d) for b, d in zip(term.bounds, domains, strict=True))
-        return Bind(term.binder, bounds, body)
-    if isinstance(term, Let):
-        defs = tuple(LetDef(d.symbol, d.params, fn(d.body), d.recursive) for d in term.defs)
-        return Let(defs, fn(term.body))
-    return term
+    changed = False
+    args = []
+    for arg in term.args:
+        new = fn(arg)
+        if new is not arg:
+            changed = True
+            _in_place(arg, new)
+        args.append(new)
+    return Apply(term.op, tuple(args)) if changed else term
+
+
+def with_body(term: Bind, body: Term) -> Bind:
+    """The binder with a body that was made from its own.  Raises ScopeError as ``map_children`` does."""
+    return term if body is term.body else Bind(term.binder, term.bounds, _in_place(term.body, body))
+
+
+def _in_place(old: Term, new: Term) -> Term:
+    """``new``, to replace ``old``.  Raises ScopeError if a binder could capture one of its variables."""
+    if new.free and not new.free <= old.free:
+        for variable in new.free - old.free:
+            if not variable.is_fresh:
+                raise ScopeError(f"{variable.name} was taken out of its binder")
+    return new
+
+
+def replace_terms(term: Term, values: Mapping[Term, Term]) -> Term:
+    """Replace whole subterms, outer ones first, without capture.
+
+    A key does not match below a binder that rebinds one of its variables.
+    """
+    holes = {key: fresh("hole") for key, value in values.items() if _has_loose_variable(value)}
+
+    def visit(t: Term, keys: Mapping[Term, Term]) -> Term:
+        found = keys.get(t)
+        if found is not None:
+            return found
+        return map_scoped(t, lambda child, bound: visit(child, _outside(keys, bound) if bound else keys))
+
+    out = visit(term, {**values, **{key: ref(hole) for key, hole in holes.items()}})
+    return replaced(out, {hole: values[key] for key, hole in holes.items()})
+
+
+def _outside(keys: Mapping[Term, Term], bound: Set[Symbol]) -> Mapping[Term, Term]:
+    return {key: value for key, value in keys.items() if key.free.isdisjoint(bound)}
+
+
+def _has_loose_variable(term: Term) -> bool:
+    return any(not variable.is_fresh for variable in term.free)
+
+
+def replace_symbols(term: Term, values: Mapping[Symbol, Term]) -> Term:
+    """Replace declared and defined symbols by values, without capture.
+
+    The value of an operator is a Lambda or an operator reference (an Apply without arguments).
+
+    Raises ScopeError for a BOUND key.
+    """
+    if any(symbol.kind is Kind.BOUND for symbol in values):
+        raise ScopeError("bound variables are replaced by substitute")
+    if not values:
+        return term
+    holes = {symbol: fresh(symbol.name, symbol.arity) for symbol in values}
+    done: dict[int, Term] = {}
+
+    def visit(t: Term) -> Term:
+        out = done.get(id(t))
+        if out is None:
+            out = map_children(t, visit)
+            if isinstance(out, Apply) and out.op in holes:
+                out = Apply(holes[out.op], out.args)
+            done[id(t)] = out
+        return out
+
+    return replaced(visit(term), {hole: values[symbol] for symbol, hole in holes.items()})
+
+
+def with_symbols(term: Term, new: Mapping[Symbol, Symbol]) -> Term:
+    """Replace declared and defined symbols by other symbols, without capture."""
+    return replace_symbols(term, {old: ref(symbol) for old, symbol in new.items()})
 
 
 def canonical(term: Term) -> Term:
-    """Rename the bound variables of the term by their depth, so that alpha-equivalent terms become equal.
-
-    The term must not contain LET or LAMBDA.
-    """
-    return _by_depth(term, {}, 0)
+    """The term with its bound variables numbered by depth.  Alpha-equivalent terms become equal."""
+    taken = (int(s.name[1:]) for s in term.free if s.name[:1] == "?" and s.name[1:].isdigit())
+    return _by_depth(term, {}, 1 + max(taken, default=-1))
 
 
 def _by_depth(term: Term, names: Mapping[Symbol, Symbol], depth: int) -> Term:
     if isinstance(term, Apply):
-        args = tuple(_by_depth(a, names, depth) for a in term.args)
-        return Apply(names.get(term.op, term.op), args)
-    if not isinstance(term, Bind):
-        return term
-    inner = dict(names)
-    for n, b in enumerate(term.bounds, depth):
-        inner[b.symbol] = Symbol(f"?{n}", Kind.BOUND, b.symbol.arity)
-    bounds = tuple(
-        Bound(inner[b.symbol], None if b.domain is None else _by_depth(b.domain, names, depth))
-        for b in term.bounds
+        return Apply(names.get(term.op, term.op), tuple(_by_depth(a, names, depth) for a in term.args))
+    if isinstance(term, Bind):
+        new, inner = _numbered(tuple(b.symbol for b in term.bounds), names, depth)
+        domains = (None if b.domain is None else _by_depth(b.domain, names, depth) for b in term.bounds)
+        body = _by_depth(term.body, inner, depth + len(new))
+        return Bind(term.binder, tuple(map(Bound, new, domains)), body)
+    if isinstance(term, Lambda):
+        new, inner = _numbered(term.params, names, depth)
+        return Lambda(new, _by_depth(term.body, inner, depth + len(new)))
+    if isinstance(term, Let):
+        defs = []
+        for d in term.defs:
+            (symbol,), after = _numbered((d.symbol,), names, depth)
+            depth += 1
+            new, inner = _numbered(d.params, after if d.recursive else names, depth)
+            defs.append(LetDef(symbol, new, _by_depth(d.body, inner, depth + len(new)), d.recursive))
+            names = after
+        return Let(tuple(defs), _by_depth(term.body, names, depth))
+    return term
+
+
+def _numbered(
+    symbols: tuple[Symbol, ...], names: Mapping[Symbol, Symbol], depth: int
+) -> tuple[tuple[Symbol, ...], dict[Symbol, Symbol]]:
+    new = tuple(
+        Symbol(f"?{n}", Kind.BOUND, s.arity, s.level, rigid=s.rigid) for n, s in enumerate(symbols, depth)
     )
-    return Bind(term.binder, bounds, _by_depth(term.body, inner, depth + len(bounds)))
+    return new, {**names, **dict(zip(symbols, new, strict=True))}
 
 
-def replace_terms(term: Term, values: Mapping[Term, Term]) -> Term:
-    """Replace whole subterms, outer ones first.
-
-    Bound variables are not renamed: no variable in ``values`` may be bound in the term.
-    """
-    found = values.get(term)
-    return map_children(term, lambda t: replace_terms(t, values)) if found is None else found
-
-
-def with_symbols(term: Term, new: Mapping[Symbol, Symbol]) -> Term:
-    """Replace declared and defined symbols by others."""
-    out = map_children(term, lambda t: with_symbols(t, new))
-    if isinstance(out, Apply) and out.op in new:
-        return Apply(new[out.op], out.args)
-    return out
+def free_variables(term: Term) -> tuple[Symbol, ...]:
+    """``term.free`` sorted by name.  Variables with one name keep the order of the text."""
+    found = (t.op for t in subterms(term) if isinstance(t, Apply) and t.op in term.free) if term.free else ()
+    return tuple(sorted(dict.fromkeys(found), key=lambda s: s.name))
 
 
 def conjuncts(term: Term) -> Iterator[Term]:
@@ -242,8 +208,8 @@ def subterms(term: Term) -> Iterator[Term]:
     while stack:
         t = stack.pop()
         count += 1
-        if not count % _AT_ONCE:
-            spend(_AT_ONCE)
+        if not count % _WORK_BATCH:
+            spend(_WORK_BATCH)
         yield t
         if isinstance(t, Apply):
             stack.extend(reversed(t.args))

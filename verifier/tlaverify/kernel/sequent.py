@@ -7,7 +7,7 @@ from dataclasses import field
 from typing import Protocol
 
 from tlaverify.kernel.dataclass import dataclass
-from tlaverify.kernel.term import Apply, Level, Symbol, Term
+from tlaverify.kernel.term import Apply, Lambda, Level, Symbol, Term
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,6 +39,11 @@ class Definition:
     recursive: bool = False
     place: Place | None = field(default=None, compare=False)
     hides: tuple[Term, ...] = ()
+
+    @property
+    def operator(self) -> Lambda:
+        """``LAMBDA params : body``."""
+        return Lambda(self.params, self.body)
 
     @property
     def opaque(self) -> bool:

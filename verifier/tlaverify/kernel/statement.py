@@ -100,7 +100,8 @@ def _written(value: object, symbols: dict[Symbol, None]) -> list[str]:
             case Symbol():
                 if node.kind is Kind.DEFINED:
                     symbols[node] = None
-                out.append(f"{node.kind.value} {node.arity} {int(node.level)} {node.name!r} {node.scope!r}")
+                kind = f"{node.kind.value} {node.arity} {int(node.level)} {int(node.rigid)}"
+                out.append(f"{kind} {node.name!r} {node.scope!r}")
                 continue
             case Term() | Bound() | LetDef():
                 parts = node.__reduce__()[1]

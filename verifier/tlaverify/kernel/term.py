@@ -7,6 +7,9 @@ of ``builtin`` express parentheses, labels, junction lists, ``#``, ``\\notin``, 
 and multiple EXCEPT updates.
 
 Equality and hash are structural, ignore spans, and are cached, so that terms can be used as keys.
+
+Only the kernel calls the constructors of ``Bind``, ``Lambda``, ``Let`` and BOUND symbols.  All other code
+uses ``kernel.binders`` (ADR 030).
 """
 
 from __future__ import annotations
@@ -43,21 +46,33 @@ class Symbol:
 
     ``name`` is the name in the text (``I!Op`` for an operator of an instance).  ``scope`` distinguishes
     symbols with the same name: it is the module that declares the symbol, or the theorem and step for a
-    symbol of a proof; it is empty for builtins and bound variables.  ``level`` is the symbol's own level; for
-    a DEFINED symbol, that of its body if its parameters are constants.
+    symbol of a proof.  It is empty for builtins and for the variables of binders, and it is the identity of a
+    fresh variable.  ``level`` is the symbol's own level; for a DEFINED symbol, that of its body if its
+    parameters are constants.
+
+    ``rigid`` says of a BOUND symbol that it has the same value in all states.  The variables of ``\\A``,
+    ``\\E``, CHOOSE and the set and function constructors are rigid.  Parameters, the operators of a LET and
+    the variables of ``\\AA`` and ``\\EE`` are not.
     """
 
-    __slots__ = ("_hash", "arity", "kind", "level", "name", "scope")
+    __slots__ = ("_hash", "arity", "kind", "level", "name", "rigid", "scope")
 
     def __init__(
-        self, name: str, kind: Kind, arity: int = 0, level: Level = Level.CONSTANT, scope: str = ""
+        self, name: str, kind: Kind, arity: int = 0, level: Level = Level.CONSTANT, scope: str = "",
+        rigid: bool = True,
     ) -> None:
         self.name: Final = name
         self.kind: Final = kind
         self.arity: Final = arity
         self.level: Final = level
         self.scope: Final = scope
-        self._hash: Final = hash((name, kind.value, arity, scope))
+        self.rigid: Final = rigid
+        self._hash: Final = hash((name, kind.value, arity, scope, rigid))
+
+    @property
+    def is_fresh(self) -> bool:
+        """Whether ``binders.fresh`` made this variable.  No binder binds a fresh variable."""
+        return self.kind is Kind.BOUND and bool(self.scope)
 
     def __hash__(self) -> int:
         return self._hash
@@ -72,19 +87,20 @@ class Symbol:
             and self.kind is other.kind
             and self.arity == other.arity
             and self.scope == other.scope
+            and self.rigid == other.rigid
         )
 
     def __repr__(self) -> str:
         return f"<{self.kind.value} {self.name}/{self.arity}>"
 
     def __reduce__(self) -> tuple[object, ...]:
-        return (_symbol, (self.name, self.kind.value, self.arity, int(self.level), self.scope))
+        return (_symbol, (self.name, self.kind.value, self.arity, int(self.level), self.scope, self.rigid))
 
 
 @lru_cache(1024)
-def _symbol(name: str, kind: str, arity: int, level: int, scope: str) -> Symbol:
+def _symbol(name: str, kind: str, arity: int, level: int, scope: str, rigid: bool) -> Symbol:
     """Restore a pickled symbol: the same object for all messages that contain it."""
-    return Symbol(name, Kind(kind), arity, Level(level), scope)
+    return Symbol(name, Kind(kind), arity, Level(level), scope, rigid)
 
 
 _NONE: Final[frozenset[Symbol]] = frozenset()
@@ -220,6 +236,11 @@ class Binder(Enum):
     FUNCTION = "fn"  # [x \in S, ... |-> body]; several bounds: a function on tuples
     TEMPORAL_FORALL = "\\AA"
     TEMPORAL_EXISTS = "\\EE"
+
+    @property
+    def temporal(self) -> bool:
+        """Whether the binder is ``\\AA`` or ``\\EE``, whose variables are flexible."""
+        return self is Binder.TEMPORAL_FORALL or self is Binder.TEMPORAL_EXISTS
 
 
 class Bound:
@@ -367,14 +388,11 @@ def ref(symbol: Symbol) -> Apply:
     return Apply(symbol, ())
 
 
-def fresh(symbol: Symbol, avoid: frozenset[Symbol] | set[Symbol]) -> Symbol:
-    """A BOUND symbol like ``symbol`` that is not in ``avoid``.  Its name depends on these arguments only."""
-    if symbol not in avoid:
-        return symbol
-    taken = {s.name for s in avoid}
-    base = symbol.name.split("$")[0]
-    name = free_name(base, lambda n: n == base or n in taken, "$")
-    return Symbol(name, Kind.BOUND, symbol.arity, symbol.level)
+def declared_symbol(name: str, kind: Kind, arity: int, level: Level, scope: str = "") -> Symbol:
+    """A symbol whose kind is computed.  Raises ValueError for BOUND: ``kernel.binders`` makes those."""
+    if kind is Kind.BOUND:
+        raise ValueError(f"{name} cannot be declared as a bound variable")
+    return Symbol(name, kind, arity, level, scope)
 
 
 def free_name(name: str, taken: Callable[[str], bool], sign: str = "", first: int = 1) -> str:

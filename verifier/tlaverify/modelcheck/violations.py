@@ -12,7 +12,18 @@ from tlaverify.evaluate.values import Undefined, Value
 from tlaverify.explain.counterexample.action import ActionTaken
 from tlaverify.explain.traces.trace import Trace, action_between
 from tlaverify.kernel.rewrite import with_symbols
-from tlaverify.kernel.term import Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, negation
+from tlaverify.kernel.term import (
+    Bind,
+    Binder,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    declared_symbol,
+    is_builtin,
+    negation,
+)
 from tlaverify.modelcheck.liveness import Lasso
 from tlaverify.modelcheck.model import FiniteModel
 from tlaverify.modelcheck.results import Violation
@@ -143,8 +154,9 @@ def unconfirmed(space: StateSpace, lasso: Lasso, formula: Ltl) -> str | None:
     system, meaning = instance.system, instance.interpretation()
     # The evaluator has its own rule for Nat, so a replaced built-in operator needs another symbol.
     given = (*meaning.constants, *meaning.definitions)
+    kind = {True: Kind.DEFINED, False: Kind.CONSTANT}
     new = {
-        s: Symbol(f"{s.name}!replaced", Kind.DEFINED if s in meaning.definitions else Kind.CONSTANT, s.arity)
+        s: declared_symbol(f"{s.name}!replaced", kind[s in meaning.definitions], s.arity, Level.CONSTANT)
         for s in given if s.kind is not Kind.DEFINED and (s.kind is Kind.BUILTIN or s in meaning.definitions)
     }
     if new:

@@ -11,7 +11,8 @@ from dataclasses import dataclass, replace
 from itertools import islice, permutations
 from typing import Final
 
-from tlaverify.kernel.rewrite import substitute, subterms
+from tlaverify.kernel.binders import bind, fresh, instantiate
+from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition, Obligation
 from tlaverify.kernel.term import (
     Apply,
@@ -34,8 +35,8 @@ from tlaverify.systems.opened import opened
 _MAX_PARTS: Final = 3
 """The largest number of functions, images and existence facts that are used."""
 
-_X: Final = Symbol("x", Kind.BOUND)
-_Y: Final = Symbol("y", Kind.BOUND)
+_X: Final = fresh("x")
+_Y: Final = fresh("y")
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,7 +87,7 @@ class Material:
     def _sets(self, over: Term) -> Iterator[Term]:
         x = ref(_X)
         for image in (*(builtin("APPLY", f, x) for f in self.functions), x):
-            yield Bind(Binder.FILTER, (Bound(_X, over),), builtin("~", builtin("\\in", x, image)))
+            yield bind(Binder.FILTER, (Bound(_X, over),), builtin("~", builtin("\\in", x, image)))
         yield over
         yield builtin("{}")
 
@@ -94,23 +95,25 @@ class Material:
         x, y = ref(_X), ref(_Y)
 
         def made(value: Term) -> Term:
-            return Bind(Binder.FUNCTION, (Bound(_X, over),), value)
+            return bind(Binder.FUNCTION, (Bound(_X, over),), value)
 
         for image in self.images:
             if len(image.bounds) == 1 and image.bounds[0].domain == over:
-                yield made(substitute(image.body, {image.bounds[0].symbol: x}))
+                yield made(instantiate(image, (x,)))
         for fact in self.exist:
             inner = fact.body
             assert isinstance(inner, Bind)
             if len(fact.bounds) == len(inner.bounds) == 1 and fact.bounds[0].domain == over:
-                holds = substitute(inner.body, {fact.bounds[0].symbol: x, inner.bounds[0].symbol: y})
-                yield made(Bind(Binder.CHOOSE, (Bound(_Y, inner.bounds[0].domain),), holds))
+                inner = instantiate(fact, (x,))
+                assert isinstance(inner, Bind)
+                holds = instantiate(inner, (y,))
+                yield made(bind(Binder.CHOOSE, (Bound(_Y, inner.bounds[0].domain),), holds))
         for f in self.functions:
             for g in self.functions:
                 if f != g:
                     yield made(builtin("APPLY", g, builtin("APPLY", f, x)))
         for f in self.functions:
-            yield made(Bind(Binder.CHOOSE, (Bound(_Y, to),), builtin("=", builtin("APPLY", f, y), x)))
+            yield made(bind(Binder.CHOOSE, (Bound(_Y, to),), builtin("=", builtin("APPLY", f, y), x)))
         yield made(x)
 
 

@@ -12,7 +12,8 @@ from functools import partial
 from itertools import islice
 from typing import Final
 
-from tlaverify.kernel.rewrite import conjuncts, substitute
+from tlaverify.kernel.binders import instantiate
+from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
 from tlaverify.kernel.term import Bind, Binder, Level, Term, builtin, is_builtin
 from tlaverify.proof_search.problem import Subgoal, closed
@@ -62,7 +63,7 @@ def _of_goal(obligation: Obligation) -> Iterator[Decomposition]:
         (bound,) = shown.bounds
         for value in _members(obligation, bound.domain):
             title = f"Prove that {_short(value, obligation)} is a witness"
-            formula = substitute(shown.body, {bound.symbol: value})
+            formula = instantiate(shown, (value,))
             yield Decomposition(title, partial(_each, (formula,)))
 
 

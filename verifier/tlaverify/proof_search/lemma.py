@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.binders import open_bind, placeholder
+from tlaverify.kernel.rewrite import conjuncts, replace_symbols
 from tlaverify.kernel.sequent import Sequent
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, ref
-from tlaverify.obligations.replace import replace_symbols
+from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, is_builtin, ref
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,7 +32,7 @@ def lemma_of(statement: Term | Sequent) -> HornClause | None:
             continue
         if element.symbol.arity:
             return None
-        variable = Symbol(f"?{element.symbol.name}", Kind.BOUND)
+        variable = placeholder(f"?{element.symbol.name}")
         if element.domain is not None:
             premises.append(builtin("\\in", ref(variable), replace_symbols(element.domain, variables)))
         variables[element.symbol] = ref(variable)
@@ -43,12 +43,10 @@ def lemma_of(statement: Term | Sequent) -> HornClause | None:
             premises.extend(conjuncts(goal.args[0]))
             goal = goal.args[1]
         elif isinstance(goal, Bind) and goal.binder is Binder.FORALL:
-            for b in goal.bounds:
-                if b.symbol in bound or b.symbol.arity:
-                    return None
+            bounds, goal = open_bind(goal)
+            for b in bounds:
                 bound.add(b.symbol)
                 if b.domain is not None:
                     premises.append(builtin("\\in", ref(b.symbol), b.domain))
-            goal = goal.body
         else:
             return HornClause(frozenset(bound), tuple(premises), tuple(conjuncts(goal)))

@@ -8,9 +8,10 @@ from itertools import count
 from typing import Final, TypeAlias
 
 from tlaverify.explain.citations.missing import definitions_around, with_additions
-from tlaverify.kernel.rewrite import conjuncts, substitute
+from tlaverify.kernel.binders import bind, fresh, open_bind
+from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
-from tlaverify.kernel.term import Bind, Binder, Bound, Kind, Level, Symbol, Term, free_name, is_builtin, ref
+from tlaverify.kernel.term import Bind, Binder, Level, Term, free_name, is_builtin
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.proof_search.citations import Premises, Sufficient, cite
 from tlaverify.proof_search.facts import Citable
@@ -155,10 +156,8 @@ class Subgoal:
 
     def pick(self, formula: Bind, names: Sequence[str]) -> Step:
         """PICK values that exist by the formula ``\\E ..``, under the given names."""
-        new = [Symbol(name, Kind.BOUND) for name in names]
-        bounds = tuple(Bound(s, b.domain) for s, b in zip(new, formula.bounds, strict=True))
-        values = {b.symbol: ref(s) for s, b in zip(new, formula.bounds, strict=True)}
-        named = Bind(Binder.EXISTS, bounds, substitute(formula.body, values))
+        left = iter(names)
+        named = bind(Binder.EXISTS, *open_bind(formula, lambda _: fresh(next(left))))
         text = Writer(self.obligation.names).formula(named, 2)
         return Step("", "PICK " + text.removeprefix("\\E "), OPEN)
 

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from functools import partial
 
+from tlaverify.kernel.binders import map_body, open_bind
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.operators import CONNECTIVES
-from tlaverify.kernel.rewrite import conjuncts, with_constants
+from tlaverify.kernel.rewrite import conjuncts, with_body
 from tlaverify.kernel.sequent import Definition, Hypothesis, New, Obligation, Sequent
 from tlaverify.kernel.term import (
     Apply,
@@ -109,7 +111,7 @@ def exposed(term: Term, definitions: Definitions) -> Term:
         # a prime also applies to a domain that is not constant: such a goal stays as it is
         domains = [b.domain for b in inner.bounds if b.domain is not None]
         if all(level_of(d, definitions) is Level.CONSTANT for d in domains):
-            return Bind(inner.binder, inner.bounds, builtin("'", inner.body))
+            return with_body(inner, builtin("'", inner.body))
     return term
 
 
@@ -118,7 +120,7 @@ def existential(formula: Term, definitions: Definitions) -> Bind | None:
     shown = exposed(formula, definitions)
     image = opened(shown.args[1], definitions) if is_builtin(shown, "\\in") else None
     if is_builtin(shown, "\\in") and isinstance(image, Bind) and image.binder is Binder.MAP:
-        shown = Bind(Binder.EXISTS, image.bounds, builtin("=", shown.args[0], image.body))
+        shown = map_body(image, partial(builtin, "=", shown.args[0]), Binder.EXISTS)
     if isinstance(shown, Bind) and shown.binder is Binder.EXISTS and len(shown.bounds) == 1:
         return shown
     return None
@@ -142,7 +144,7 @@ def peeled(
     while True:
         shown = exposed(goal, definitions) if primed or not is_builtin(goal, "'") else goal
         if isinstance(shown, Bind) and shown.binder is Binder.FORALL:
-            new, goal = with_constants(shown, lambda s: _constant(s, taken, used))
+            new, goal = open_bind(shown, lambda s: _constant(s, taken, used))
             context.extend(New(b.symbol, b.domain) for b in new)
         elif is_builtin(shown, "=>"):
             context.extend(conjuncts(shown.args[0]))
@@ -152,7 +154,7 @@ def peeled(
             if not isinstance(denied, Bind) or denied.binder is not Binder.EXISTS:
                 context.extend(conjuncts(shown.args[0]))
                 return Sequent(tuple(context), builtin("FALSE"))
-            goal = Bind(Binder.FORALL, denied.bounds, builtin("~", denied.body))
+            goal = map_body(denied, partial(builtin, "~"), Binder.FORALL)
         else:
             return Sequent(tuple(context), goal)
 

@@ -2,11 +2,11 @@
 
 A pattern over a product becomes bounds over its factors.  Other patterns are expanded:
 
->>> # \\A <<x, y>> \\in A \\X B : P    is  \\A x \\in A, y \\in B : P
->>> # \\A <<x, y>> \\in S : P          is  \\A x, y : <<x, y>> \\in S => P
->>> # {<<x, y>> \\in S : P}            is  {p \\in S : p = <<p[1], p[2]>> /\\ P}   (p[i] for the names in P)
->>> # {e : <<x, y>> \\in S}            is  {e : p \\in {p \\in S : p = <<p[1], p[2]>>}}
->>> # [<<x, y>> \\in S |-> e]          is  [p \\in S |-> IF p = <<p[1], p[2]>> THEN e ELSE anything(p)]
+    \\A <<x, y>> \\in A \\X B : P    is  \\A x \\in A, y \\in B : P
+    \\A <<x, y>> \\in S : P          is  \\A x, y : <<x, y>> \\in S => P
+    {<<x, y>> \\in S : P}            is  {p \\in S : p = <<p[1], p[2]>> /\\ P}   (p[i] for the names in P)
+    {e : <<x, y>> \\in S}            is  {e : p \\in {p \\in S : p = <<p[1], p[2]>>}}
+    [<<x, y>> \\in S |-> e]          is  [p \\in S |-> IF p = <<p[1], p[2]>> THEN e ELSE anything(p)]
 
 If S contains elements that are not such tuples, TLA+ does not define the function's values for them.  The
 term must not define them either, so it uses another undefined value: ``anything(p)`` is p applied outside its
@@ -19,19 +19,18 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from tlaverify.kernel.binders import bind, fresh
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import (
     Bind,
     Binder,
     Bound,
-    Kind,
     Num,
     Symbol,
     Term,
     builtin,
     conjunction,
-    fresh,
     is_builtin,
     ref,
 )
@@ -77,60 +76,45 @@ def quantify(binder: Binder, groups: Iterable[Group], body: Term) -> Bind:
         guard = conjunction(guards)
         forall = binder in (Binder.FORALL, Binder.TEMPORAL_FORALL)
         body = builtin("=>", guard, body) if forall else builtin("/\\", guard, body)
-    return Bind(binder, tuple(bounds), body)
+    return bind(binder, bounds, body)
 
 
-def _projected(
-    group: Group, body: Term, beside: frozenset[Symbol] = frozenset()
-) -> tuple[Symbol, Term, Term]:
-    """A symbol p for the tuple, ``p = <<p[1], ..., p[n]>>``, and the body with p[i] for the names.
-
-    ``beside`` are the other variables of the same binder.  p differs from all of them.
-    """
-    name = "_".join(s.name for s in group.symbols) + "_"
-    avoid = body.free | frozenset(group.symbols) | beside
-    if group.domain is not None:
-        avoid |= group.domain.free
-    p = fresh(Symbol(name, Kind.BOUND), avoid)
+def _projected(group: Group, body: Term) -> tuple[Symbol, Term, Term]:
+    """A fresh variable p for the tuple, ``p = <<p[1], ..., p[n]>>``, and the body with p[i] for the names."""
+    p = fresh("_".join(s.name for s in group.symbols) + "_")
     parts = tuple(builtin("APPLY", ref(p), Num(i + 1)) for i in range(len(group.symbols)))
     shape = builtin("=", ref(p), builtin("<<>>", *parts))
     return p, shape, substitute(body, dict(zip(group.symbols, parts, strict=True)))
 
 
-def _named(groups: Iterable[Group]) -> frozenset[Symbol]:
-    return frozenset(s for group in groups for s in group.symbols)
-
-
 def filter_set(group: Group, body: Term) -> Bind:
     """``{x \\in S : P}``."""
     if not group.tupled:
-        return Bind(Binder.FILTER, (Bound(group.symbols[0], group.domain),), body)
+        return bind(Binder.FILTER, (Bound(group.symbols[0], group.domain),), body)
     p, shape, inner = _projected(group, body)
     inner = inner if group.bounds() is not None else builtin("/\\", shape, inner)
-    return Bind(Binder.FILTER, (Bound(p, group.domain),), inner)
+    return bind(Binder.FILTER, (Bound(p, group.domain),), inner)
 
 
 def choose(group: Group, body: Term) -> Bind:
     """``CHOOSE x \\in S : P``."""
     if not group.tupled:
-        return Bind(Binder.CHOOSE, (Bound(group.symbols[0], group.domain),), body)
+        return bind(Binder.CHOOSE, (Bound(group.symbols[0], group.domain),), body)
     p, shape, inner = _projected(group, body)
-    return Bind(Binder.CHOOSE, (Bound(p, group.domain),), builtin("/\\", shape, inner))
+    return bind(Binder.CHOOSE, (Bound(p, group.domain),), builtin("/\\", shape, inner))
 
 
 def map_set(groups: tuple[Group, ...], body: Term) -> Bind:
     """``{e : x \\in S, ...}``."""
-    beside = _named(groups)
     bounds: list[Bound] = []
     for group in groups:
         plain = group.bounds()
         if plain is not None:
             bounds.extend(plain)
             continue
-        p, shape, body = _projected(group, body, beside)
-        beside |= {p}
-        bounds.append(Bound(p, Bind(Binder.FILTER, (Bound(p, group.domain),), shape)))
-    return Bind(Binder.MAP, tuple(bounds), body)
+        p, shape, body = _projected(group, body)
+        bounds.append(Bound(p, bind(Binder.FILTER, (Bound(p, group.domain),), shape)))
+    return bind(Binder.MAP, bounds, body)
 
 
 def function(groups: tuple[Group, ...], body: Term) -> Bind:
@@ -138,21 +122,19 @@ def function(groups: tuple[Group, ...], body: Term) -> Bind:
     if len(groups) == 1:
         plain = groups[0].bounds()
         if plain is not None:
-            return Bind(Binder.FUNCTION, plain, body)
-    beside = _named(groups)
+            return bind(Binder.FUNCTION, plain, body)
     bounds: list[Bound] = []
     for group in groups:
         if not group.tupled:
             bounds.extend(Bound(s, group.domain) for s in group.symbols)
             continue
         # A pattern over a product is projected, too: the tuple is one of several arguments.
-        p, shape, inner = _projected(group, body, beside)
-        beside |= {p}
+        p, shape, inner = _projected(group, body)
         if group.bounds() is None:
-            v = Symbol("v", Kind.BOUND)
+            v = fresh("v")
             outside = builtin("~", builtin("\\in", ref(v), builtin("DOMAIN", ref(p))))
-            anything = builtin("APPLY", ref(p), Bind(Binder.CHOOSE, (Bound(v, None),), outside))
+            anything = builtin("APPLY", ref(p), bind(Binder.CHOOSE, (Bound(v, None),), outside))
             inner = builtin("IF", shape, inner, anything)
         body = inner
         bounds.append(Bound(p, group.domain))
-    return Bind(Binder.FUNCTION, tuple(bounds), body)
+    return bind(Binder.FUNCTION, bounds, body)

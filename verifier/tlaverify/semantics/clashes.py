@@ -6,7 +6,6 @@ from collections.abc import Iterator
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Lambda
 from tlaverify.semantics.instance import same_meaning
 from tlaverify.semantics.meaning import statement_digest
 from tlaverify.semantics.program import ModuleInfo, Program
@@ -53,4 +52,4 @@ def _module_of(definition: Definition) -> str:
 
 
 def _digest(definition: Definition, module: ModuleInfo) -> str:
-    return statement_digest(Lambda(definition.params, definition.body), module.definitions.get)
+    return statement_digest(definition.operator, module.definitions.get)

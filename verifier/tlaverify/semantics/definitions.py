@@ -6,8 +6,9 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, TypeVar
 
+from tlaverify.kernel.binders import bind, fresh, lambda_, with_level
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Bind, Binder, Bound, Kind, LetDef, Level, Symbol, Term, builtin, ref
+from tlaverify.kernel.term import Binder, Bound, Kind, LetDef, Symbol, Term, builtin, ref
 from tlaverify.semantics.instance import instantiate_in_let
 from tlaverify.semantics.levels import info_of
 from tlaverify.semantics.pragmas import builtin_name, prover_names
@@ -42,10 +43,12 @@ def define_operator(
         if name is not None:
             known = Interpreted(name, len(unit.params), scope.module, scope.place(unit.span))
             return scope.bind(unit.name, known), known
-    params, body, text = _body(elab, unit, scope, Kind.DEFINED)
+    params, body, text = _body(elab, unit, scope, None)
     info = info_of(elab.levels.of(body), params)
     symbol = Symbol(unit.name, Kind.DEFINED, len(params), info.level, scope.origin)
-    definition = Definition(symbol, params, body, info.leibniz, forward is not None, scope.place(unit.span))
+    closed = lambda_(params, body)
+    recursive, place = forward is not None, scope.place(unit.span)
+    definition = Definition(symbol, closed.params, closed.body, info.leibniz, recursive, place)
     backend = None
     if isinstance(unit, ast.OpDef):
         provers = prover_names(unit.pragma)
@@ -75,24 +78,24 @@ def _forward(elab: Elaborator, unit: DefinitionUnit, scope: Scope) -> Forward | 
 
 
 def _body(
-    elab: Elaborator, unit: DefinitionUnit, scope: Scope, kind: Kind
+    elab: Elaborator, unit: DefinitionUnit, scope: Scope, local: Symbol | None
 ) -> tuple[tuple[Symbol, ...], Term, Text]:
+    """The fresh parameters, the body and the text of a definition; ``local`` is its symbol in a LET."""
     if isinstance(unit, ast.OpDef):
         inner, params = elab.parameters(unit.params, scope)
         body = elab.body(unit.body, inner)
         return params, body, Text(unit.body, scope, tuple((p.name, p) for p in params))
     # f[x \in S] == e means CHOOSE f : f = [x \in S |-> e]; if f does not occur in e, this is the function
     # itself.
-    f = Symbol(unit.name, Kind.BOUND)
+    f = fresh(unit.name)
     node = ast.FnCons(unit.binds, unit.body, span=unit.span)
     recursive = isinstance(scope.lookup(unit.name), Forward)
     function = elab.body(node, scope if recursive else scope.bind(unit.name, Declared(f)))
-    origin = scope.origin if kind is Kind.DEFINED else ""
     level = elab.levels.level(function)
-    named = scope.bind(unit.name, Declared(Symbol(unit.name, kind, 0, level, origin)))
-    text = Text(node, named)
+    own = with_level(local, level) if local else Symbol(unit.name, Kind.DEFINED, 0, level, scope.origin)
+    text = Text(node, scope.bind(unit.name, Declared(own)))
     if f in function.free:
-        function = Bind(Binder.CHOOSE, (Bound(f, None),), builtin("=", ref(f), function))
+        function = bind(Binder.CHOOSE, (Bound(f, None),), builtin("=", ref(f), function))
     return (), function, text
 
 
@@ -119,12 +122,7 @@ def run_units(
             continue
         end, ops = _section(units, i, scope)
         arities = _arities(units[i : end + 1], ops)
-        assumed = {
-            op.name: OperatorInfo(
-                Level.CONSTANT, (False,) * op.arity, (Level.TEMPORAL,) * op.arity, (True,) * op.arity
-            )
-            for op in ops
-        }
+        assumed = {op.name: OperatorInfo.least(op.arity) for op in ops}
         while True:
             inner = scope
             for op in ops:
@@ -137,7 +135,7 @@ def run_units(
                     inner, result = step(u, inner)
                     results.append(result)
             found = {
-                op.name: _weaker(assumed[op.name], _found(inner, op.name, assumed[op.name])) for op in ops
+                op.name: assumed[op.name].joined(_found(inner, op.name, assumed[op.name])) for op in ops
             }
             if found == assumed:
                 break
@@ -192,15 +190,6 @@ def _found(scope: Scope, name: str, assumed: OperatorInfo) -> OperatorInfo:
     return entry.info if isinstance(entry, (Defined, LetDefined)) else assumed
 
 
-def _weaker(a: OperatorInfo, b: OperatorInfo) -> OperatorInfo:
-    return OperatorInfo(
-        max(a.level, b.level),
-        tuple(x or y for x, y in zip(a.weights, b.weights, strict=True)),
-        tuple(min(x, y) for x, y in zip(a.limits, b.limits, strict=True)),
-        tuple(x and y for x, y in zip(a.leibniz, b.leibniz, strict=True)),
-    )
-
-
 @contextmanager
 def let_definitions(
     elab: Elaborator, units: Sequence[ast.Unit], scope: Scope
@@ -212,7 +201,7 @@ def let_definitions(
         saved.append((symbol, elab.levels.enter(symbol, info)))
 
     def forward(op: ast.Arity, arities: tuple[int, ...], info: OperatorInfo, inner: Scope) -> Forward:
-        symbol = Symbol(op.name, Kind.BOUND, op.arity, info.level)
+        symbol = fresh(op.name, op.arity, level=info.level, rigid=False)
         known(symbol, info)
         return Forward(symbol, info, arities, inner.place(op.span))
 
@@ -223,8 +212,10 @@ def let_definitions(
             raise refuse(
                 "not-a-definition", "only definitions and INSTANCE are allowed in LET", inner, unit.span
             )
-        recursive = _forward(elab, unit, inner) is not None
-        params, body, text = _body(elab, unit, inner, Kind.BOUND)
+        declared = _forward(elab, unit, inner)
+        arity = len(unit.params) if isinstance(unit, ast.OpDef) else 0
+        symbol = fresh(unit.name, arity, rigid=False) if declared is None else declared.symbol
+        params, body, text = _body(elab, unit, inner, symbol)
         own = [s for s in body.free if s.name != unit.name and scope.lookup(s.name) is None]
         waiting = [s for s in own if isinstance(inner.lookup(s.name), Forward)]
         if waiting:
@@ -236,10 +227,10 @@ def let_definitions(
                 unit.span,
             )
         info = info_of(elab.levels.of(body), params)
-        symbol = Symbol(unit.name, Kind.BOUND, len(params), info.level)
+        symbol = with_level(symbol, info.level)
         known(symbol, info)
         entry = LetDefined(symbol, info, tuple(p.arity for p in params), text, inner.place(unit.span))
-        return inner.bind(unit.name, entry), LetDef(symbol, params, body, recursive)
+        return inner.bind(unit.name, entry), LetDef(symbol, params, body, declared is not None)
 
     inner, results = run_units(units, scope, step, forward)
     try:

@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any, Final
 
+from tlaverify.kernel.binders import fresh, let
+from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.sequent import Sequent
-from tlaverify.kernel.term import Binder, Decimal, Kind, Let, Level, Num, Str, Symbol, Term, builtin
+from tlaverify.kernel.term import Binder, Decimal, Kind, Level, Num, Str, Term, builtin
 from tlaverify.semantics import binders, paths
 from tlaverify.semantics.binders import Group
 from tlaverify.semantics.definitions import let_definitions
@@ -32,6 +34,7 @@ class Elaborator(Names):
     def expression(self, node: ast.Expr, scope: Scope) -> Term:
         return _RULES[type(node)](self, node, scope)
 
+    @checked_pass()
     def body(self, node: ast.Expr, scope: Scope) -> Term:
         """The term of a whole definition or statement.  Its labels are numbered from here."""
         return self._numbered_from(scope, node, scope)
@@ -53,7 +56,7 @@ class Elaborator(Names):
         return paths.select(self, node, entry, used, args, scope)
 
     def groups(
-        self, binds: Sequence[ast.BindGroup], scope: Scope, level: Level = Level.CONSTANT
+        self, binds: Sequence[ast.BindGroup], scope: Scope, *, flexible: bool = False
     ) -> tuple[Scope, tuple[Group, ...]]:
         """Bind the variables of a quantifier or constructor.  Domains do not see these variables."""
         out = []
@@ -67,7 +70,7 @@ class Elaborator(Names):
             for i, name in enumerate(bind.names):
                 span = bind.name_spans[i] if i < len(bind.name_spans) else bind.span
                 self.check_new(name, inner, span)
-                symbol = Symbol(name, Kind.BOUND, 0, level)
+                symbol = fresh(name, level=Level.STATE, rigid=False) if flexible else fresh(name)
                 inner = inner.bind(name, Declared(symbol, scope.place(span)))
                 symbols.append(symbol)
             out.append(Group(tuple(symbols), domain, bind.tupled))
@@ -85,8 +88,7 @@ class Elaborator(Names):
         return self.connective(node.op, self.all(node.items, scope), node, scope)
 
     def _quant(self, node: ast.Quant, scope: Scope) -> Term:
-        level = Level.STATE if node.kind in ("\\AA", "\\EE") else Level.CONSTANT
-        inner, groups = self.groups(node.binds, scope, level)
+        inner, groups = self.groups(node.binds, scope, flexible=_QUANTIFIERS[node.kind].temporal)
         body = self.expression(node.body, inner)
         if self.levels.level(body) is Level.TEMPORAL:
             for bind, group in zip(node.binds, groups, strict=True):
@@ -191,8 +193,7 @@ class Elaborator(Names):
 
     def _let(self, node: ast.Let, scope: Scope) -> Term:
         with let_definitions(self, node.units, scope) as (inner, defs):
-            body = self.expression(node.body, inner)
-            return Let(defs, body) if defs else body
+            return let(defs, self.expression(node.body, inner))
 
     def _label(self, node: ast.Label, scope: Scope) -> Term:
         if isinstance(node.body, ast.AssumeProve):

@@ -1,9 +1,7 @@
 """INSTANCE: import the names of a module, with expressions substituted for its parameters.
 
-The substitution works on terms.  First, each parameter becomes a BOUND placeholder.  Then
-``kernel.rewrite.substitute`` replaces the placeholders without capturing variables.  Operators whose meaning
-does not change keep their symbols: ``F == INSTANCE FiniteSets`` uses the same Cardinality.  For ENABLED, WF_,
-SF_, \\cdot and -+->, see ``instantiation``.
+Operators whose meaning does not change keep their symbols: ``F == INSTANCE FiniteSets`` uses the same
+Cardinality.  ``instantiation`` has the substitution on terms.
 
 Source: "Specifying Systems", sections 17.5 and 17.6.
 """
@@ -13,11 +11,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING
 
+from tlaverify.kernel.binders import lambda_, open_lambda
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.sequent import Sequent
-from tlaverify.kernel.term import Lambda, Symbol, Term, builtin, conjunction
-from tlaverify.semantics.instantiation import Instantiation, NotCarried, map_terms, renamed
-from tlaverify.semantics.names import eta
+from tlaverify.kernel.term import Symbol, Term, builtin, conjunction
+from tlaverify.semantics.instantiation import Instantiation, NotCarried, map_terms
 from tlaverify.semantics.problems import refuse
 from tlaverify.semantics.scope import (
     Broken,
@@ -148,23 +146,20 @@ class _Instance(Instantiation):
         if text is None:
             return None
         before = text.transform
-        prefix = self.set_apart(text.prefix)
 
         def work(term: Term) -> Term:
-            term = substitute(term if before is None else before(term), _renaming(text.prefix, prefix))
+            term = term if before is None else before(term)
             try:
-                return self.operator(term) if isinstance(term, Lambda) else self.term(term)
+                return self.term(term)
             except NotCarried as error:
                 raise refuse("unsupported", str(error), self.scope, self.node.span) from None
 
-        return Text(text.body, text.scope, text.params, work, (*self.params, *prefix), text.inner)
+        return Text(text.body, text.scope, text.params, work, (*self.params, *text.prefix), text.inner)
 
     def _fact(self, entry: FactEntry) -> FactEntry:
         statement = entry.statement
         if entry.theorem:
             statement = _under(tuple(a.statement for a in self.module.assumes if not a.params), statement)
-        params = self.set_apart(entry.params)
-        statement = put(statement, _renaming(entry.params, params))
         symbol = (
             None
             if entry.symbol is None
@@ -178,7 +173,7 @@ class _Instance(Instantiation):
             self.statement(statement),
             symbol,
             entry.place,
-            (*self.params, *params),
+            (*self.params, *entry.params),
             self.limits + entry.limits,
             False,
             entry.theorem,
@@ -207,9 +202,9 @@ class _Inlined(Mapping[str, Entry]):
             )
         if d.symbol not in work.touched:
             return entry
-        apart = work.apart(d)
+        own, body = open_lambda(d.operator)
         try:
-            body = expand_all(renamed(d, apart), work.module.scope.definitions)
+            body = expand_all(body, work.module.scope.definitions)
         except CannotUnfold as error:
             raise refuse(
                 "unsupported",
@@ -218,11 +213,11 @@ class _Inlined(Mapping[str, Entry]):
                 self._node.span,
             ) from None
         try:
-            new = work.operator(Lambda(apart, body))
+            body = work.term(body)
         except NotCarried as error:
             return Unsupported(name, str(error))
-        params = (*work.params, *new.params)
-        return Meaning(Lambda(params, new.body) if params else new.body, len(params))
+        params = (*work.params, *own)
+        return Meaning(lambda_(params, body) if params else body, len(params))
 
     def __iter__(self) -> Iterator[str]:
         return (
@@ -233,12 +228,8 @@ class _Inlined(Mapping[str, Entry]):
         return sum(1 for _ in self)
 
 
-def _renaming(old: tuple[Symbol, ...], new: tuple[Symbol, ...]) -> dict[Symbol, Term]:
-    return {a: eta(b) for a, b in zip(old, new, strict=True) if a != b}
-
-
 def put(statement: Statement, values: Mapping[Symbol, Term]) -> Statement:
-    """Replace free BOUND symbols of the statement by values."""
+    """Replace fresh variables of the statement by values."""
     return map_terms(statement, lambda t: substitute(t, values))
 
 

@@ -1,7 +1,7 @@
 """The substitution of an INSTANCE, on terms and definitions.
 
-First, each parameter becomes a BOUND placeholder.  Then ``kernel.rewrite.substitute`` replaces the
-placeholders without capturing variables.  Operators whose meaning does not change keep their symbols.
+First, each parameter becomes a fresh variable.  Then ``kernel.rewrite.substitute`` replaces these
+variables without capture.  Operators whose meaning does not change keep their symbols.
 
 ENABLED, WF_, SF_, \\cdot and -+-> refer to states outside the behaviour.  In those states, the module's
 variables are still independent, even if one expression replaces two of them.  So ENABLED, WF_ and SF_ are
@@ -17,27 +17,14 @@ from collections.abc import Callable, Collection, Iterator
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from tlaverify.kernel.binders import eta, fresh, fresh_like, lambda_, let, open_lambda, open_let, with_level
+from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.rewrite import expand_call, map_children, substitute, subterms
+from tlaverify.kernel.rewrite import expand_call, free_variables, map_children, substitute, subterms
 from tlaverify.kernel.sequent import Definition, New, Sequent
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Bound,
-    Kind,
-    Lambda,
-    Let,
-    LetDef,
-    Level,
-    Symbol,
-    Term,
-    builtin,
-    fresh,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Kind, Let, LetDef, Level, Symbol, Term, builtin, ref
 from tlaverify.semantics.instance_values import parameter_limits, substituted_values
 from tlaverify.semantics.levels import Analysis, info_of
-from tlaverify.semantics.names import eta
 from tlaverify.semantics.problems import refuse
 from tlaverify.semantics.scope import ModuleEntry, OperatorInfo, Scope, Statement
 from tlaverify.semantics.unfold import CannotUnfold, angle_action, enabled, expand_all, without_let
@@ -109,15 +96,9 @@ class Instantiation:
         self.touched = self._find_touched()
         self._declared = frozenset(self.module.scope.declared)
         self._opaque: dict[Term, Symbol] = {}
-        self._place: dict[Symbol, Symbol] = {
-            p: Symbol(f"{p.name}$of{i}", Kind.BOUND, p.arity)
-            for i, p in enumerate((*self.values, *self.params))
-        }
+        self._place = {p: fresh(p.name, p.arity, rigid=False) for p in self.values}
         self._final: dict[Symbol, Term] = {self._place[p]: v for p, v in self.values.items()}
-        for p in self.params:
-            self._final[self._place[p]] = eta(p)
         self._renaming = self._only_renames_variables()
-        self._formal: frozenset[Symbol] = frozenset()
         self.risky = frozenset() if self._renaming else self._find_risky()
 
     def _lookup(self, symbol: Symbol) -> OperatorInfo | None:
@@ -183,21 +164,12 @@ class Instantiation:
         known = all(s.kind is not Kind.OPAQUE or s.level is Level.CONSTANT for s in named)
         return known and self._keeps_apart([s for s in named if s.kind is Kind.VARIABLE])
 
+    @checked_pass(keeps_level=False)
     def term(self, term: Term) -> Term:
         """Apply the substitution to the term.  The instance's parameters are free in the result."""
         if not self.touched and not self.values:
             return term
         return substitute(self._walk(term), self._final)
-
-    def operator(self, term: Lambda) -> Lambda:
-        """Apply the substitution to an operator.  Its parameters may have any values."""
-        saved, self._formal = self._formal, frozenset(term.params)
-        try:
-            new = self.term(term)
-        finally:
-            self._formal = saved
-        assert isinstance(new, Lambda)
-        return new
 
     def statement(self, statement: Statement) -> Statement:
         """Apply the substitution to a formula or ASSUME/PROVE."""
@@ -222,14 +194,6 @@ class Instantiation:
                 return Apply(self.symbol(op), tuple(self._own_params()) + args)
             same = all(a is b for a, b in zip(args, term.args, strict=True))
             return term if same else Apply(op, args)
-        if isinstance(term, Bind):
-            body = self._walk(term.body)
-            bounds = tuple(
-                b if b.domain is None or (s := self._walk(b.domain)) is b.domain else Bound(b.symbol, s)
-                for b in term.bounds
-            )
-            same = body is term.body and all(a is b for a, b in zip(bounds, term.bounds, strict=True))
-            return term if same else Bind(term.binder, bounds, body)
         if isinstance(term, Let):
             if not self._renaming and any(
                 _binds_next(t) or _operator(t) in self.risky for t in subterms(term)
@@ -242,38 +206,27 @@ class Instantiation:
                         f"a recursive operator `{error}` of a LET contains ENABLED"
                     ) from None
             return self._walk_let(term)
-        if isinstance(term, Lambda):
-            saved, self._formal = self._formal, self._formal | frozenset(term.params)
-            try:
-                return Lambda(term.params, self._walk(term.body))
-            finally:
-                self._formal = saved
         return map_children(term, self._walk)
 
     def _walk_let(self, term: Let) -> Term:
-        """Apply the substitution to a LET.  Its operators get the levels of their new bodies."""
-        renamed: dict[Symbol, Term] = {}
-        defs: list[LetDef] = []
+        """Apply the substitution to a LET.  Its operators get an upper bound for their new levels."""
+        out = map_children(term, self._walk)
         top = self._top_level()
-        for d in term.defs:
-            body = self._walk(d.body)
-            symbol = d.symbol
-            if body is not d.body and symbol.level < top:
-                # An upper bound: it does not matter which of the values occurs.
-                symbol = Symbol(symbol.name, symbol.kind, symbol.arity, top, symbol.scope)
-                renamed[d.symbol] = ref(symbol)
-            defs.append(LetDef(symbol, d.params, substitute(body, renamed) if renamed else body, d.recursive))
-        body = self._walk(term.body)
-        return Let(tuple(defs), substitute(body, renamed) if renamed else body)
+        if not isinstance(out, Let) or out is term or all(d.symbol.level >= top for d in out.defs):
+            return out
+        defs, body = open_let(out)
+        for n, d in enumerate(raised := list(defs)):
+            raised[n] = LetDef(with_level(d.symbol, max(d.symbol.level, top)), d.params, d.body, d.recursive)
+        return let(raised, body)
 
     def _own_params(self) -> Iterator[Term]:
         for p in self.params:
-            yield eta(self._place[p])
+            yield eta(p)
 
     def _binding_next(self, term: Apply) -> Term:
         name = term.op.name
         known = self.module.scope.definitions
-        if any(s in self._formal or s.level is not Level.CONSTANT for s in term.free):
+        if any(not s.rigid for s in term.free):
             raise NotCarried(f"a parameter occurs under {name}, and variables are replaced by expressions")
         try:
             if name == "ENABLED":
@@ -297,7 +250,7 @@ class Instantiation:
         new = [s for s in symbols_in(term) if self._is_new(s)]
         if new:
             raise NotCarried(f"`{min(s.name for s in new)}` occurs under {term.op.name}, and is NEW")
-        free = sorted(term.free, key=lambda s: (s.name, s.arity))
+        free = free_variables(term)
         symbol = self._opaque.get(term)
         if symbol is None:
             level = {"ENABLED": Level.STATE, "\\cdot": Level.ACTION}.get(term.op.name, Level.TEMPORAL)
@@ -337,22 +290,23 @@ class Instantiation:
 
     def _opaque_definition(self, old: Symbol) -> Symbol:
         d = self.module.scope.definitions[old]
-        params = (*self.params, *self.apart(d))
+        params = (*self.params, *map(fresh_like, d.params))
         name, scope = self.prefix + old.name, f"{self.scope.origin}/{old.scope}"
         symbol = Symbol(name, Kind.DEFINED, len(params), max(old.level, self._top_level()), scope)
         self._new[old] = symbol
         self.infos[symbol] = OperatorInfo(
             symbol.level, (True,) * len(params), self.limits + self.infos[old].limits, (False,) * len(params)
         )
-        body = Apply(symbol, tuple(eta(p) for p in params))
+        closed = lambda_(params, Apply(symbol, tuple(eta(p) for p in params)))
         self.definitions[symbol] = Definition(
-            symbol, params, body, self.infos[symbol].leibniz, True, d.place, self._hidden(d)
+            symbol, closed.params, closed.body, self.infos[symbol].leibniz, True, d.place, self._hidden(d)
         )
         return symbol
 
     def _hidden(self, d: Definition) -> tuple[Term, ...]:
         """The terms that determine the meaning of ``d`` in this instance, if its new body does not."""
-        return (*d.hides, Lambda(d.params, d.body), *self.values.values())
+        values = (lambda_(free_variables(v), v) if v.free else v for v in self.values.values())
+        return (*d.hides, d.operator, *values)
 
     def _top_level(self) -> Level:
         """The maximal level of the substituted values."""
@@ -370,19 +324,20 @@ class Instantiation:
             self.infos[symbol] = OperatorInfo(
                 symbol.level, (True,) * arity, self.limits + info.limits, (False,) * n + info.leibniz
             )
-        apart = self.apart(d)
-        new = self.operator(Lambda(apart, renamed(d, apart)))
-        params = (*self.params, *new.params)
+        own, body = open_lambda(d.operator)
+        body = self.term(body)
+        params = (*self.params, *own)
         if d.recursive:
             symbol = self._new[old]
         else:
-            info = info_of(self._analysis.of(new.body), params)
+            info = info_of(self._analysis.of(body), params)
             symbol = Symbol(name, Kind.DEFINED, arity, info.level, scope)
             self._new[old] = symbol
             self.infos[symbol] = replace(info, limits=self._lowered(info.limits))
-        complete = not any(isinstance(t, Apply) and _is_unspecified(t.op) for t in subterms(new.body))
+        complete = not any(isinstance(t, Apply) and _is_unspecified(t.op) for t in subterms(body))
+        closed = lambda_(params, body)
         self.definitions[symbol] = Definition(
-            symbol, params, new.body, self.infos[symbol].leibniz, d.recursive, d.place,
+            symbol, closed.params, closed.body, self.infos[symbol].leibniz, d.recursive, d.place,
             () if complete else self._hidden(d),
         )
         return symbol
@@ -391,40 +346,10 @@ class Instantiation:
         n = len(self.params)
         return tuple(min(a, b) for a, b in zip(self.limits, limits[:n], strict=True)) + limits[n:]
 
-    def set_apart(self, params: tuple[Symbol, ...]) -> tuple[Symbol, ...]:
-        """Rename the parameters of an inner instance so that they differ from those of this one."""
-        taken = set(self.params).union(*(v.free for v in self.values.values()))
-        out: list[Symbol] = []
-        for p in params:
-            out.append(fresh(p, taken.union(params, out)) if p in taken else p)
-        return tuple(out)
-
-    def apart(self, d: Definition) -> tuple[Symbol, ...]:
-        """Rename the definition's parameters so that they differ from those of the instance."""
-        taken = set(self.params)
-        if not any(p in taken for p in d.params):
-            return d.params
-        avoid = taken | set(d.params) | d.body.free | {s for t in subterms(d.body) for s in t.free}
-        out: list[Symbol] = []
-        for p in d.params:
-            new = fresh(p, avoid) if p in taken else p
-            avoid = avoid | {new}
-            out.append(new)
-        return tuple(out)
-
 
 def _module(node: ast.InstanceDef, scope: Scope) -> ModuleInfo:
     entry = scope.lookup(f"MODULE {node.module}")
     if isinstance(entry, ModuleEntry):
         return entry.module
     raise refuse("missing-module", f"there is no module {node.module}", scope, node.span)
-
-
-def renamed(d: Definition, params: tuple[Symbol, ...]) -> Term:
-    changed: dict[Symbol, Term] = {
-        old: eta(new)
-        for old, new in zip(d.params, params, strict=True)
-        if old != new
-    }
-    return substitute(d.body, changed) if changed else d.body
 

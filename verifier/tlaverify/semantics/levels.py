@@ -15,7 +15,7 @@ from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.operators import OPERATOR_LEVEL, OPERATORS
 from tlaverify.kernel.rewrite import expand_call, subterms
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Let, Level, Symbol, Term
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Let, LetDef, Level, Symbol, Term
 from tlaverify.semantics.scope import OperatorInfo
 
 _GREATEST: Final = {"state": Level.STATE, "action": Level.ACTION}
@@ -180,7 +180,7 @@ class Analysis:
             if term.binder not in _QUANTIFIERS:
                 body = _value(body)
             info = _join([*domains, _without(body, [b.symbol for b in term.bounds])])
-            if term.binder in (Binder.TEMPORAL_EXISTS, Binder.TEMPORAL_FORALL):
+            if term.binder.temporal:
                 return Info(Level.TEMPORAL, info.params, info.limits, info.params | info.fragile)
             return info
         if isinstance(term, Let):
@@ -191,7 +191,7 @@ class Analysis:
         saved: list[tuple[Symbol, OperatorInfo | None]] = []
         free: list[Info] = []
         for d in term.defs:
-            body = self.of(d.body)
+            body = self._recursive(d) if d.recursive else self.of(d.body)
             saved.append((d.symbol, self.enter(d.symbol, info_of(body, d.params))))
             # An upper bound: the definition's free symbols count even if the definition is not used.
             free.append(_without(Info(Level.CONSTANT, body.params, body.limits, body.fragile), d.params))
@@ -199,6 +199,18 @@ class Analysis:
         for symbol, old in reversed(saved):
             self.leave(symbol, old)
         return _without(info, [d.symbol for d in term.defs])
+
+    def _recursive(self, d: LetDef) -> Info:
+        """The information of a recursive definition's body: the least fixed point."""
+        assumed = OperatorInfo.least(len(d.params))
+        while True:
+            inner = Analysis(self.lookup)
+            inner._lets = {**self._lets, d.symbol: assumed}
+            body = inner.of(d.body)
+            found = assumed.joined(info_of(body, d.params))
+            if found == assumed:
+                return body
+            assumed = found
 
     def _apply(self, term: Apply) -> Info:
         op = term.op

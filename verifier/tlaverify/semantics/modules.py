@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Definition, Sequent
-from tlaverify.kernel.term import Kind, Level, Symbol, Term
+from tlaverify.kernel.term import Kind, Level, Symbol, Term, declared_symbol
 from tlaverify.semantics import statements
 from tlaverify.semantics.definitions import define_operator, run_units
 from tlaverify.semantics.expressions import Elaborator
@@ -285,7 +285,7 @@ class _Module:
         for op in unit.ops if isinstance(unit, ast.ConstantDecl) else unit.names:
             span = op.span if op.span.line else unit.span
             self.elab.check_new(op.name, scope, span)
-            symbol = Symbol(op.name, kind, op.arity, level, scope.origin)
+            symbol = declared_symbol(op.name, kind, op.arity, level, scope.origin)
             scope = scope.declare(op.name, symbol, scope.place(span))
             (self.constants if constant else self.variables)[symbol] = None
             symbols.append(symbol)

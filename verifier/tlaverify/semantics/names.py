@@ -6,11 +6,12 @@ from abc import abstractmethod
 from collections.abc import Sequence
 from typing import Any, Final
 
+from tlaverify.kernel.binders import eta, fresh, lambda_
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.operators import OPERATORS
 from tlaverify.kernel.rewrite import beta, expand_call
 from tlaverify.kernel.sequent import Sequent
-from tlaverify.kernel.term import Apply, Kind, Lambda, Level, Symbol, Term, builtin, ref
+from tlaverify.kernel.term import Apply, Lambda, Level, Symbol, Term, builtin, ref
 from tlaverify.semantics.level_checks import LEVEL_WORDS, LevelChecks
 from tlaverify.semantics.levels import ARGUMENT_LIMITS, TEMPORAL_ARGUMENTS
 from tlaverify.semantics.problems import already_told, did_you_mean, refuse
@@ -48,7 +49,7 @@ BUILTIN_ARITY: Final[dict[str, int]] = {
 def normalised(name: str, args: Sequence[Term]) -> Term:
     """Apply a built-in or interpreted operator, and rewrite derived forms.
 
-    >>> # a # b   is  ~(a = b);   a >= b   is  b <= a
+    ``a # b`` becomes ``~(a = b)``, and ``a >= b`` becomes ``b <= a``.
     """
     if name == "#":
         return builtin("~", builtin("=", *args))
@@ -101,13 +102,13 @@ class Names(LevelChecks):
 
     def lambda_(self, node: ast.Lambda, scope: Scope) -> Lambda:
         inner, params = self.parameters(node.params, scope)
-        return Lambda(params, self.expression(node.body, inner))
+        return lambda_(params, self.expression(node.body, inner))
 
     def parameters(self, params: Sequence[ast.Arity], scope: Scope) -> tuple[Scope, tuple[Symbol, ...]]:
         symbols = []
         for p in params:
             self.check_new(p.name, scope, p.span)
-            symbol = Symbol(p.name, Kind.BOUND, p.arity)
+            symbol = fresh(p.name, p.arity, rigid=False)
             scope = scope.bind(p.name, Declared(symbol, scope.place(p.span)))
             symbols.append(symbol)
         return scope, tuple(symbols)
@@ -362,7 +363,7 @@ class Names(LevelChecks):
             if first.args or BUILTIN_ARITY[first.name] != arity:
                 return None
             params = anonymous((0,) * arity)
-            return Lambda(params, normalised(first.name, [ref(p) for p in params]))
+            return lambda_(params, normalised(first.name, [ref(p) for p in params]))
         entry, used, args = self.resolve(node, scope)
         if used < len(node.path):
             term = self.select(node, entry, used, args, scope)
@@ -380,20 +381,12 @@ class Names(LevelChecks):
             return None
         params = anonymous(arities)
         refs: tuple[Term, ...] = tuple(eta(p) for p in params)
-        return Lambda(params, self.applied(entry, refs, [node.span] * arity, node, scope))
+        return lambda_(params, self.applied(entry, refs, [node.span] * arity, node, scope))
 
 
 def anonymous(arities: Sequence[int]) -> tuple[Symbol, ...]:
-    """Parameters whose names are no identifiers, so that they cannot capture other symbols."""
-    return tuple(Symbol(f"e${i + 1}", Kind.BOUND, a) for i, a in enumerate(arities))
-
-
-def eta(symbol: Symbol) -> Term:
-    """The symbol as a value.  If it takes arguments, this is a LAMBDA that applies it."""
-    if symbol.arity == 0:
-        return ref(symbol)
-    inner = anonymous((0,) * symbol.arity)
-    return Lambda(inner, Apply(symbol, tuple(ref(i) for i in inner)))
+    """Fresh parameters with these arities."""
+    return tuple(fresh(f"e${i + 1}", a, rigid=False) for i, a in enumerate(arities))
 
 
 def _is_name(component: ast.Name | ast.Select | ast.Args, op: str) -> bool:

@@ -12,6 +12,7 @@ from collections.abc import Callable, Mapping, Sequence
 from itertools import groupby
 from typing import Final
 
+from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.operators import STANDARD_MODULE
 from tlaverify.kernel.sequent import Path
 from tlaverify.kernel.term import (
@@ -339,7 +340,7 @@ class OneLine:
 
 def _kept(names: Sequence[str]) -> Names:
     """Reserve names that are in use although no visible symbol has them."""
-    return {Symbol(name, Kind.BOUND, scope="out of sight"): name for name in names}
+    return {fresh(name): name for name in names}
 
 
 def declared(symbols: Sequence[Symbol], shown: Sequence[str]) -> list[str]:

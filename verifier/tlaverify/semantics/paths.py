@@ -13,10 +13,11 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
+from tlaverify.kernel.binders import lambda_, let, open_lambda
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.rewrite import beta
 from tlaverify.kernel.sequent import Sequent
-from tlaverify.kernel.term import Lambda, Let, LetDef, Symbol, Term, builtin, ref
+from tlaverify.kernel.term import Lambda, LetDef, Symbol, Term, builtin, ref
 from tlaverify.semantics.definitions import let_definitions
 from tlaverify.semantics.names import anonymous
 from tlaverify.semantics.operands import Binding, bare, binds, nodes, operands, subexpressions
@@ -347,10 +348,10 @@ class _Walker:
         self, at: _Position, part: ast.Name, rest: list[Component], node: ast.OpApp
     ) -> Term | Sequent | _Position:
         """``!op(args)`` after a LET expression: the operator ``op`` that the LET defines."""
-        let = bare(at.node)
-        if at.operands or not isinstance(let, ast.Let):
+        local = bare(at.node)
+        if at.operands or not isinstance(local, ast.Let):
             raise self._refuse(f"`!{part.name}` is a name, but the expression reached is no LET", part.span)
-        with let_definitions(self.elab, let.units, at.scope) as (at.scope, defs):
+        with let_definitions(self.elab, local.units, at.scope) as (at.scope, defs):
             at.lets.append(defs)
             entry = at.scope.lookup(part.name)
             if not isinstance(entry, LetDefined) or entry.symbol not in {d.symbol for d in at.lets[-1]}:
@@ -400,26 +401,24 @@ class _Walker:
                 )
             return builtin("\\in", ref(entry.symbol), self.elab.quoted(body.domain, at.scope))
         if isinstance(body, ast.Lambda):
-            inner = self.elab.lambda_(body, at.scope)
-            at.params.extend(inner.params)
+            params, inner = open_lambda(self.elab.lambda_(body, at.scope))
+            at.params.extend(params)
             at.operator = True
-            return self._close(at, inner.body, node)
+            return self._close(at, inner, node)
         return self._close(at, self.elab.quoted(body, at.scope), node)
 
     def _close(self, at: _Position, term: Term, node: ast.OpApp) -> Term:
         for defs in reversed(at.lets):
-            term = Let(defs, term)
+            term = let(defs, term)
         params = (*self.text.prefix, *at.params)
         if len(params) == 0:
             return term if self.text.transform is None else self.text.transform(term)
         # The instance's parameters are free in the result of ``transform``; the others are bound here.
-        result: Term = Lambda(tuple(at.params), term) if at.params else term
+        result: Term = lambda_(at.params, term) if at.params else term
         if self.text.transform is not None:
             result = self.text.transform(result)
-        if isinstance(result, Lambda) and at.params:
-            operator = Lambda((*self.text.prefix, *result.params), result.body)
-        else:
-            operator = Lambda(self.text.prefix, result)
+        own, body = open_lambda(result) if isinstance(result, Lambda) and at.params else ((), result)
+        operator = lambda_((*self.text.prefix, *own), body)
         if not self.args:
             return operator
         if len(self.args) != len(params):

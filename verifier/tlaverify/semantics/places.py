@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
+from tlaverify.kernel.binders import lambda_, release
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import Symbol, Term
@@ -44,7 +45,7 @@ class Places:
             return None if definition is None else definition.place
         if symbol not in self._found:
             self._found[symbol] = self._parts(symbol)
-        return self._found[symbol].get(part) or (None if definition is None else definition.place)
+        return self._found[symbol].get(_key(part)) or (None if definition is None else definition.place)
 
     def _parts(self, symbol: Symbol) -> Mapping[Term, Place]:
         if self._texts is None:
@@ -59,9 +60,13 @@ class Places:
         # without places of parts, the caller uses the place of the definition
         except DiagnosticError:
             return {}
-        if text.transform is None:
-            return recorder.places
-        return {text.transform(term): place for term, place in recorder.places.items()}
+        transform = text.transform or (lambda term: term)
+        return {_key(transform(term)): place for term, place in reversed(recorder.places.items())}
+
+
+def _key(part: Term) -> Term:
+    """The part, closed over its free variables.  Each elaboration of a text makes other variables."""
+    return lambda_(*release(part)) if part.free else part
 
 
 def _texts(entries: Iterable[Entry]) -> Iterator[tuple[Symbol, Text]]:

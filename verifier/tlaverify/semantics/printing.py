@@ -9,11 +9,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from tlaverify.kernel.binders import fresh, let, open_lambda
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.operators import STANDARD_MODULE
 from tlaverify.kernel.rewrite import subterms, with_symbols
 from tlaverify.kernel.sequent import Definition, Naming, New, Path, Sequent
-from tlaverify.kernel.term import Apply, Kind, Let, LetDef, Symbol, Term
+from tlaverify.kernel.term import Apply, Kind, LetDef, Symbol, Term
 from tlaverify.semantics.many_lines import ManyLines
 from tlaverify.semantics.one_line import Names, declared, plain
 
@@ -143,9 +144,12 @@ class Writer:
         visit(term)
         if not found:
             return term
-        own = {s: Symbol(s.name.rpartition("!")[2], Kind.BOUND, s.arity, s.level, s.scope) for s in found}
-        defs = (LetDef(own[s], d.params, with_symbols(d.body, own), d.recursive) for s, d in found.items())
-        return Let(tuple(defs), with_symbols(term, own))
+        own = {s: fresh(s.name.rpartition("!")[2], s.arity, level=s.level, rigid=False) for s in found}
+        defs = []
+        for symbol, d in found.items():
+            params, body = open_lambda(d.operator)
+            defs.append(LetDef(own[symbol], params, with_symbols(body, own), d.recursive))
+        return let(defs, with_symbols(term, own))
 
 
 _MODULES = frozenset(STANDARD_MODULE.values())

@@ -38,6 +38,20 @@ class OperatorInfo:
     limits: tuple[Level, ...] = ()
     leibniz: tuple[bool, ...] = ()
 
+    @staticmethod
+    def least(arity: int) -> OperatorInfo:
+        """The start of the fixed-point iteration for a recursive operator."""
+        return OperatorInfo(Level.CONSTANT, (False,) * arity, (Level.TEMPORAL,) * arity, (True,) * arity)
+
+    def joined(self, other: OperatorInfo) -> OperatorInfo:
+        """The strongest information that follows from each of the two."""
+        return OperatorInfo(
+            max(self.level, other.level),
+            tuple(x or y for x, y in zip(self.weights, other.weights, strict=True)),
+            tuple(min(x, y) for x, y in zip(self.limits, other.limits, strict=True)),
+            tuple(x and y for x, y in zip(self.leibniz, other.leibniz, strict=True)),
+        )
+
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Text:

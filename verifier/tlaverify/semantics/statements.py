@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from tlaverify.kernel.sequent import New, Sequent
-from tlaverify.kernel.term import Kind, Level, Symbol, Term
+from tlaverify.kernel.term import Kind, Level, Term, declared_symbol
 from tlaverify.semantics.problems import refuse
 from tlaverify.semantics.scope import Scope, Text
 from tlaverify.syntax import ast
@@ -30,7 +30,7 @@ def declare(elab: Elaborator, node: ast.NewDecl, scope: Scope) -> tuple[New, Sco
     if node.domain is not None:
         domain = elab.expression(node.domain, scope)
         elab.require(domain, Level.ACTION, node.domain.span, scope, "a set")
-    symbol = Symbol(node.op.name, kind, node.op.arity, level, scope.origin)
+    symbol = declared_symbol(node.op.name, kind, node.op.arity, level, scope.origin)
     return New(symbol, domain), scope.declare(node.op.name, symbol, scope.place(node.span))
 
 

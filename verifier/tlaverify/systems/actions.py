@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
 
+from tlaverify.kernel.binders import open_bind, placeholder
 from tlaverify.kernel.mentions import mentions_next
-from tlaverify.kernel.rewrite import bound_apart, conjuncts
+from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import (
     Apply,
@@ -17,6 +18,7 @@ from tlaverify.kernel.term import (
     Level,
     Symbol,
     Term,
+    free_name,
     is_builtin,
 )
 from tlaverify.semantics.places import Places
@@ -115,6 +117,13 @@ class _Splitter:
         return isinstance(body, Apply) and body.op.kind is Kind.DEFINED and body.op.level is Level.ACTION
 
     def _bound(self, term: Bind, bounds: tuple[Bound, ...], inside: Symbol | None) -> Iterator[Action]:
-        """Split the body of \\E, after renaming variables that an enclosing \\E already uses."""
-        own, body = bound_apart(term, [b.symbol for b in bounds])
+        """Split the body of \\E.  The parameters of an action get different names."""
+        taken = {b.symbol.name for b in bounds}
+
+        def parameter(variable: Symbol) -> Symbol:
+            name = free_name(variable.name, taken.__contains__, "$")
+            taken.add(name)
+            return placeholder(name)
+
+        own, body = open_bind(term, parameter)
         yield from self.split(body, (*bounds, *own), inside)

@@ -5,9 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
+from itertools import groupby
 
+from tlaverify.kernel.binders import exists
 from tlaverify.kernel.sequent import Definition, Place
-from tlaverify.kernel.term import Bind, Binder, Bound, Symbol, Term, builtin, ref
+from tlaverify.kernel.term import Bound, Symbol, Term, builtin, ref
 from tlaverify.obligations.context import Fact
 from tlaverify.semantics.load import library_modules
 from tlaverify.semantics.program import ModuleInfo
@@ -20,8 +22,8 @@ class Action:
 
     name        the innermost definition that contains it: ``Phase1a``, or ``Next`` for a formula without a
                 name of its own.
-    parameters  the variables of the enclosing \\E, outermost first, each with its domain.  They are free in
-                ``formula`` and in later domains.
+    parameters  the variables of the enclosing \\E, outermost first, each with its domain.  They are fresh
+                variables, free in ``formula`` and in later domains.
     formula     as the module writes it: ``Phase1a(b)``.
     place       the place of the definition, or of the formula if it has no name.
     """
@@ -35,13 +37,11 @@ class Action:
     def closed(self) -> Term:
         """``\\E b \\in Ballot : Phase1a(b)``: the action with its parameters bound."""
         term = self.formula
-        for bound in reversed(self.parameters):
-            inner = term.bounds if isinstance(term, Bind) and term is not self.formula else ()
-            if bound.domain is None and inner and inner[0].domain is None:  # bound by one tuple pattern
-                assert isinstance(term, Bind)
-                term = Bind(Binder.EXISTS, (bound, *inner), term.body)
-            else:
-                term = Bind(Binder.EXISTS, (bound,), term)
+        # neighbours without a domain come from one tuple pattern
+        for unbounded, group in groupby(reversed(self.parameters), lambda b: b.domain is None):
+            inwards = list(group)
+            for bounds in [inwards[::-1]] if unbounded else [[b] for b in inwards]:
+                term = exists(bounds, term)
         return term
 
 

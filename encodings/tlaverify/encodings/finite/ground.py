@@ -23,6 +23,7 @@ from tlaverify.evaluate.rules import STRICT
 from tlaverify.evaluate.show import tabulate
 from tlaverify.evaluate.values import LazySet, Undefined, Value
 from tlaverify.evaluate.work import OutOfWork, Work
+from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Let, Num, Str, Symbol, Term, is_builtin
@@ -262,7 +263,7 @@ class Grounder:
             given = env.get(arg.op)
             if isinstance(given, Closure):
                 return given
-            params = tuple(Symbol(f"arg!{i}", Kind.BOUND) for i in range(param.arity))
+            params = tuple(fresh(f"arg{i}") for i in range(param.arity))
             return Closure(params, Apply(arg.op, tuple(Apply(p) for p in params)), env)
         if isinstance(arg, Apply) and not arg.args and arg.op.kind is Kind.BOUND:
             given = env.get(arg.op)

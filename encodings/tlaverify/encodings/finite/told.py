@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Iterator, Mapping
 from typing import Final
 
+from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.operators import OPERATORS
 from tlaverify.kernel.rewrite import conjuncts, expand_call, subterms
@@ -101,10 +102,10 @@ class Told:
         for fact in facts:
             if not isinstance(fact, Bind) or fact.binder is not Binder.FORALL or len(fact.bounds) != 1:
                 continue
-            bound = fact.bounds[0]
+            (bound,), body = open_bind(fact)
             if bound.domain is None:
                 continue
-            for part in conjuncts(fact.body):
+            for part in conjuncts(body):
                 if not is_builtin(part, "\\in"):
                     continue
                 left, right = part.args
@@ -113,7 +114,7 @@ class Told:
                 if not is_symbol(left.args[0], symbol):
                     continue
                 if is_symbol(left.args[1], bound.symbol) and symbol not in self.symbols_of([right]):
-                    return "pointwise", Bind(Binder.FUNCTION, (bound,), right)
+                    return "pointwise", bind(Binder.FUNCTION, (bound,), right)
         return None
 
     def symbols_of(self, terms: Iterable[Term]) -> set[Symbol]:

@@ -18,7 +18,7 @@ from tlaverify.encodings.finite.symbolic import Symbolic, SymbolicFunction, Symb
 from tlaverify.encodings.finite.told import Told
 from tlaverify.evaluate.values import FALSE, TRUE, Boolean, Model, Value
 from tlaverify.kernel.mentions import mentions_next
-from tlaverify.kernel.rewrite import substitute, subterms
+from tlaverify.kernel.rewrite import expand_call, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
     Apply,
@@ -101,8 +101,7 @@ class Said:
             if definition is None or definition.recursive:
                 return self._variables([term])
             if definition.symbol.level >= Level.ACTION:
-                values = dict(zip(definition.params, term.args, strict=True))
-                return self._of(substitute(definition.body, values), each, depth + 1)
+                return self._of(expand_call(definition, term.args), each, depth + 1)
         return parts(*term.args)
 
     def _variables(self, terms: Iterable[Term]) -> frozenset[Symbol]:

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
+from tlaverify.kernel.binders import forall, open_bind
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.operators import OPERATOR_LEVEL
-from tlaverify.kernel.rewrite import map_children, substitute, subterms
+from tlaverify.kernel.rewrite import map_children, subterms
 from tlaverify.kernel.term import (
     Apply,
     Bind,
-    Binder,
     Bound,
     Kind,
     Lambda,
@@ -70,7 +70,6 @@ def calls_in(body: Term, operator: Symbol) -> tuple[Call, ...]:
 class _Walk:
     def __init__(self, operator: Symbol) -> None:
         self._operator = operator
-        self._count = 0
 
     def _calls(self, term: Term) -> bool:
         return any(isinstance(t, Apply) and t.op == self._operator for t in subterms(term))
@@ -129,22 +128,19 @@ class _Walk:
                 yield from self.walk(b.domain, given, inner)
         if not self._calls(term.body):
             return
-        if term.binder in (Binder.TEMPORAL_EXISTS, Binder.TEMPORAL_FORALL):
+        if term.binder.temporal:
             raise NotFounded("it is called in another state")
-        names: dict[Symbol, Term] = {}
-        for b in term.bounds:
+        bounds, body = open_bind(term)
+        for b in bounds:
             if b.domain is None:
                 raise NotFounded(f"it is called for all {b.symbol.name}, without a bound")
             if b.symbol.arity:
                 raise NotFounded("it is called for all operators")
-            self._count += 1
-            own = Symbol(f"{b.symbol.name.split('$')[0]}$r{self._count}", Kind.BOUND)
-            names[b.symbol] = ref(own)
-            inner = (*inner, own)
-            given = self._under(given, builtin("\\in", ref(own), b.domain))
+            inner = (*inner, b.symbol)
+            given = self._under(given, builtin("\\in", ref(b.symbol), b.domain))
         if any(map(self._calls, (b.domain for b in term.bounds if b.domain is not None))):
             raise NotFounded("it is called for all elements of a value of its own")
-        yield from self.walk(substitute(term.body, names), given, inner)
+        yield from self.walk(body, given, inner)
 
 
 def with_calls(term: Term, operator: Symbol, value: Callable[[Apply], Term]) -> Term:
@@ -157,7 +153,7 @@ def with_calls(term: Term, operator: Symbol, value: Callable[[Apply], Term]) -> 
 def every(bounds: tuple[Bound, ...], given: tuple[Term, ...], conclusion: Term) -> Term:
     """``\\A bounds : given => conclusion``."""
     body = builtin("=>", conjoined(given), conclusion) if given else conclusion
-    return Bind(Binder.FORALL, bounds, body) if bounds else body
+    return forall(bounds, body)
 
 
 def conjoined(terms: tuple[Term, ...]) -> Term:

@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import replace
 from typing import Final
 
+from tlaverify.kernel import rules
+from tlaverify.kernel.binders import fresh, fresh_like
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rewrite import substitute
-from tlaverify.kernel.term import Apply, Bound, Kind, Num, Symbol, Term, builtin, ref
+from tlaverify.kernel.rules import Fact
+from tlaverify.kernel.term import Apply, Bound, Num, Symbol, Term, builtin, ref
 from tlaverify.obligations.recursion.calls import Call, conjoined, every
 from tlaverify.obligations.recursion.order import ByInclusion, Order
 
-ELEMENT: Final = Symbol("x$r", Kind.BOUND)
+ELEMENT: Final = fresh("x")
 """The element that a summand is about."""
 
 
@@ -20,6 +23,7 @@ ELEMENT: Final = Symbol("x$r", Kind.BOUND)
 class Law:
     """A law that holds for all values of a recursive operator.
 
+    variables  fresh variables for those of the statement's outer quantifiers, in their order.
     pattern  the term that the law is about; it contains all variables of the outer quantifiers.
     unfolds  whether the law mentions the operator's value for other arguments, which may need the law again.
     other    a second term that the law is about, if any; then the variables are in both together.
@@ -27,10 +31,28 @@ class Law:
     """
 
     pattern: Term
+    variables: tuple[Symbol, ...]
     statement: Term
     unfolds: bool = False
     other: Term | None = None
     changed: tuple[Symbol, ...] = ()
+
+    @staticmethod
+    def of(
+        pattern: Term, bounds: tuple[Bound, ...], given: tuple[Term, ...], conclusion: Term, *,
+        unfolds: bool = False,
+    ) -> Law:
+        """The law ``\\A bounds : given => conclusion`` about ``pattern``."""
+        return Law(pattern, (), conclusion, unfolds).under(bounds, given)
+
+    def under(self, bounds: tuple[Bound, ...], given: tuple[Term, ...]) -> Law:
+        """The law with more outer variables and premises."""
+        variables = (*(b.symbol for b in bounds), *self.variables)
+        return replace(self, variables=variables, statement=every(bounds, given, self.statement))
+
+    def mapped(self, change: Callable[[Term], Term]) -> Law:
+        """The law with ``change`` applied to its pattern and its statement."""
+        return replace(self, pattern=change(self.pattern), statement=change(self.statement))
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,8 +83,8 @@ class Sum:
         return replace(self, bounds=(*bounds, *self.bounds), given=(*given, *self.given))
 
     def renamed(self) -> Sum:
-        """The same sum with names for its parameters that no module and no other sum has."""
-        names = {b.symbol: ref(Symbol(f"{b.symbol.name}$o", Kind.BOUND)) for b in self.bounds}
+        """The same sum with fresh variables for its parameters."""
+        names = {b.symbol: ref(fresh_like(b.symbol)) for b in self.bounds}
         changed = self.mapped(lambda t: substitute(t, names))
         bounds = tuple(Bound(names[b.symbol].op, b.domain) for b in changed.bounds)
         return replace(changed, bounds=bounds)
@@ -91,9 +113,13 @@ class Unfolding:
     unused: str = ""
     sum: Sum | None = None
 
-    def under(self, laws: tuple[Term, ...]) -> Term:
-        """The given instances of the laws, under the premise that the recursion ends."""
-        return builtin("=>", self.ends, conjoined(laws))
+    def under(self, instances: Iterable[Fact]) -> Term:
+        """The instances under the premise that the recursion ends.
+
+        Raises RuleError if one of them does not follow from the laws.
+        """
+        statements = {law.statement for law in self.laws}
+        return builtin("=>", self.ends, conjoined(tuple(rules.consequence(i, statements) for i in instances)))
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,22 +10,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from typing import Final
 
-from tlaverify.kernel.rewrite import map_children, substitute, subterms
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Kind,
-    Lambda,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    ref,
-)
+from tlaverify.kernel.binders import bind, fresh, lambda_, open_bind
+from tlaverify.kernel.rewrite import map_children, substitute
+from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.obligations.recursion.calls import NotFounded, calls_in, conjoined, every
 from tlaverify.obligations.recursion.definition import Law, Recursion, Unfolding, bounded
 from tlaverify.obligations.recursion.folds import folds, unions
@@ -40,24 +28,29 @@ def facts_of_operator(
 ) -> Unfolding:
     """The laws of a RECURSIVE operator.
 
+    params  fresh rigid variables.
     body    its definition, in which everything except the operator itself is expanded.
     finite  the operator IsFiniteSet, if it is defined.
 
     Raises NotFounded if no order is known along which the recursion descends.
     """
-    params, body = _apart(params, body)
     calls = calls_in(body, operator)
     if not calls:
         applied = Apply(operator, tuple(map(ref, params)))
-        equation = every(tuple(Bound(p, None) for p in params), (), builtin("=", applied, body))
-        return _unfolding(operator.name, builtin("TRUE"), [Law(applied, equation, True)], [])
+        bounds = tuple(Bound(p, None) for p in params)
+        law = Law.of(applied, bounds, (), builtin("=", applied, body), unfolds=True)
+        return _unfolding(operator.name, builtin("TRUE"), [law], [])
     order = find_order(params, calls, finite)
     recursion = Recursion(operator, params, body, calls, order, *bounded(params, order.within()))
-    equation = every(recursion.bounds, recursion.within, builtin("=", recursion.applied, body))
-    laws = [Law(recursion.applied, equation, True), *results(recursion), *folds(recursion)]
+    laws = [_equation(recursion), *results(recursion), *folds(recursion)]
     total = sum_of(recursion)
     more = [*longer(recursion), *unions(recursion), *(() if total is None else (natural(total),))]
     return replace(_unfolding(operator.name, recursion.ends(), laws, more), sum=total)
+
+
+def _equation(recursion: Recursion) -> Law:
+    equation = builtin("=", recursion.applied, recursion.body)
+    return Law.of(recursion.applied, recursion.bounds, recursion.within, equation, unfolds=True)
 
 
 def _unfolding(
@@ -67,34 +60,6 @@ def _unfolding(
     said = tuple(law.statement for law in laws)
     always = said if whole is None else (whole, *said[1:])
     return Unfolding(name, ends, builtin("=>", ends, conjoined(always)), (*laws, *more))
-
-
-def _apart(params: tuple[Symbol, ...], body: Term) -> tuple[tuple[Symbol, ...], Term]:
-    """Rename the parameters to names that are not bound again inside the body."""
-    own = tuple(Symbol(f"{p.name.split('$')[0]}$p", Kind.BOUND) for p in params)
-    if len(set(own)) < len(own):
-        raise NotFounded("two of its parameters have one name")
-    return own, substitute(body, dict(zip(params, map(ref, own), strict=True)))
-
-
-def with_outer_names(choice: Bind) -> Bind:
-    """Rename the free variables of a recursive function, so that they differ from the variables in its laws.
-
-    ``g`` in ``LET g[n \\in Nat] == IF n = 0 THEN x ELSE g[n - 1] IN g[x]`` has the free variable x.  In the
-    laws of another definition with a parameter n, this x could be called n$p, which is also a variable of the
-    laws for g.
-    """
-    if not choice.free:
-        return choice
-    found = (t.op for t in subterms(choice) if isinstance(t, Apply) and t.op in choice.free)
-    names = {s: ref(_outer(s, n)) for n, s in enumerate(dict.fromkeys(found))}
-    out = substitute(choice, names)
-    assert isinstance(out, Bind)
-    return out
-
-
-def _outer(symbol: Symbol, number: int) -> Symbol:
-    return Symbol(f"{symbol.name.split('$')[0]}$o{number}", Kind.BOUND, symbol.arity)
 
 
 def is_recursive_function(term: Term) -> bool:
@@ -109,14 +74,10 @@ def is_recursive_function(term: Term) -> bool:
     )
 
 
-_FUNCTION: Final = "recursive function"
-
-
 def facts_of_function(choice: Bind, finite: Symbol | None) -> Unfolding:
     """The laws of a recursive function, a term for which ``is_recursive_function`` holds.
 
-    Its free variables must have the names from ``with_outer_names``, because the laws have variables of their
-    own.
+    Its free variables are fresh.
 
     Side condition: the domain does not depend on the function, and the function only occurs in applications.
     Then ``[x \\in S |-> e]`` only depends on the function's values for its calls.  If these descend
@@ -124,15 +85,15 @@ def facts_of_function(choice: Bind, finite: Symbol | None) -> Unfolding:
 
     Raises NotFounded if no order is known along which the recursion descends.
     """
-    assert isinstance(choice.body, Apply)
-    function = choice.body.args[1]
+    (chosen,), equation = open_bind(choice)
+    assert isinstance(equation, Apply)
+    own, function = chosen.symbol, equation.args[1]
     assert isinstance(function, Bind)
-    own = choice.bounds[0].symbol
     if any(b.domain is not None and own in b.domain.free for b in function.bounds):
         raise NotFounded("its domain depends on itself")
-    params, body = _apart(tuple(b.symbol for b in function.bounds), function.body)
-    bounds = tuple(Bound(p, b.domain) for p, b in zip(params, function.bounds, strict=True))
-    operator = Symbol(_FUNCTION, Kind.BOUND, len(params))
+    bounds, body = open_bind(function)
+    params = tuple(b.symbol for b in bounds)
+    operator = fresh("recursive function", len(params))
     body = _applications(body, own, operator)
     if own in body.free:
         raise NotFounded("it is used as a whole, not only applied")
@@ -142,25 +103,22 @@ def facts_of_function(choice: Bind, finite: Symbol | None) -> Unfolding:
     ends = recursion.ends()
     if isinstance(order, ByInclusion):
         ends = builtin("/\\", _finite(bounds, order), ends)
-    values = {operator: Lambda(params, builtin("APPLY", choice, _argument(params)))}
+    values = {operator: lambda_(params, builtin("APPLY", choice, _argument(params)))}
 
     def said(laws: Iterable[Law]) -> list[Law]:
-        return [
-            Law(substitute(w.pattern, values), substitute(w.statement, values), w.unfolds) for w in laws
-        ]
+        return [law.mapped(lambda t: substitute(t, values)) for law in laws]
 
-    equation = every(bounds, (), builtin("=", recursion.applied, body))
-    laws = said([Law(recursion.applied, equation, True), *results(recursion), *folds(recursion)])
+    laws = said([_equation(recursion), *results(recursion), *folds(recursion)])
     whole = builtin("=", choice, substitute(function, {own: choice}))
     total = sum_of(recursion)
-    more = [*said(longer(recursion)), *said(unions(recursion)), *_on_less(choice, function, order)]
+    more = [*said(longer(recursion)), *said(unions(recursion)), *_on_less(choice, own, function, order)]
     if total is not None:
         total = total.mapped(lambda t: substitute(t, values))
         more.append(natural(total))
     return replace(_unfolding(own.name, substitute(ends, values), laws, more, whole), sum=total)
 
 
-def _on_less(choice: Bind, function: Bind, order: Order) -> Iterator[Law]:
+def _on_less(choice: Bind, own: Symbol, function: Bind, order: Order) -> Iterator[Law]:
     """For T in SUBSET S, a function on ``SUBSET S`` has the same value at T as the one on ``SUBSET T``.
 
     So ``LET f[T \\in SUBSET S] == .. IN f[S]`` can be treated as an operator with the parameter S.
@@ -169,17 +127,16 @@ def _on_less(choice: Bind, function: Bind, order: Order) -> Iterator[Law]:
     Then all calls that start from a subset of T are for subsets of T, where both functions have the same
     equation.
     """
-    (bound,) = choice.bounds
     domain = function.bounds[0].domain
     if not isinstance(order, ByInclusion) or len(function.bounds) > 1 or not is_builtin(domain, "SUBSET"):
         return
-    part = Symbol("T$r", Kind.BOUND)
-    smaller = Bound(function.bounds[0].symbol, builtin("SUBSET", ref(part)))
-    less = Bind(function.binder, (smaller,), function.body)
-    other = Bind(choice.binder, choice.bounds, builtin("=", ref(bound.symbol), less))
+    part = fresh("T")
+    (argument,), body = open_bind(function)
+    less = bind(function.binder, (Bound(argument.symbol, builtin("SUBSET", ref(part))),), body)
+    other = bind(choice.binder, (Bound(own, None),), builtin("=", ref(own), less))
     value = builtin("APPLY", choice, ref(part))
     same = builtin("=", value, builtin("APPLY", other, ref(part)))
-    yield Law(value, every((Bound(part, domain),), (), same))
+    yield Law.of(value, (Bound(part, domain),), (), same)
 
 
 def _finite(bounds: tuple[Bound, ...], order: ByInclusion) -> Term:

@@ -12,28 +12,17 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
+from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rewrite import replace_terms, substitute
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Kind,
-    Num,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Num, Term, builtin, is_builtin, ref
 from tlaverify.obligations.recursion.calls import conjoined, every
 from tlaverify.obligations.recursion.definition import ELEMENT, Law, Recursion
 from tlaverify.obligations.recursion.order import ByInclusion, ByLength, ByNumber, Order
 
-_CALL = Symbol("v$r", Kind.BOUND)
-_OTHER = Symbol("y$r", Kind.BOUND)
-_OTHER_SET = Symbol("U$r", Kind.BOUND)
+_CALL = fresh("v")
+_OTHER = fresh("y")
+_OTHER_SET = fresh("U")
 _INT = builtin("Int")
 _EMPTY_SET, _EMPTY_SEQUENCE = builtin("{}"), builtin("<<>>")
 _NEUTRAL: Final[dict[str, Term]] = {"+": Num(0), "*": Num(1), "\\cup": _EMPTY_SET}
@@ -73,10 +62,13 @@ class Fold:
         assert isinstance(self.own, Apply)
         return substitute(self.recursion.applied, {self.own.op: value})
 
-    def every(self, more: tuple[Bound, ...], given: tuple[Term, ...], conclusion: Term) -> Term:
-        """``conclusion`` for all values of the parameters and of the variables ``more``."""
+    def law(
+        self, pattern: Term, more: tuple[Bound, ...], given: tuple[Term, ...], conclusion: Term,
+        unfolds: bool = False,
+    ) -> Law:
+        """The law ``conclusion`` for all values of the parameters and of the variables ``more``."""
         known = (*self.recursion.within, *self.fits(self.first), *given)
-        return every((*self.recursion.bounds, *more), known, conclusion)
+        return Law.of(pattern, (*self.recursion.bounds, *more), known, conclusion, unfolds=unfolds)
 
 
 def folds(recursion: Recursion) -> Iterator[Law]:
@@ -107,16 +99,16 @@ def _of_sets(fold: Fold, domain: Term | None) -> Iterator[Law]:
     own, element = fold.own, ref(ELEMENT)
     each = tuple(every((Bound(_OTHER, own),), (), t) for t in fold.at(ref(_OTHER)))
     if each:
-        yield Law(fold.of(own), fold.every((), each, builtin("\\in", fold.of(own), _INT)))
+        yield fold.law(fold.of(own), (), each, builtin("\\in", fold.of(own), _INT))
     bound = (Bound(ELEMENT, None),)
     bigger, smaller = (builtin(op, own, builtin("{}", element)) for op in ("\\cup", "\\"))
     outside = (builtin("~", builtin("\\in", element, own)), *fold.at(element))
     inside = () if domain is None else (builtin("\\in", bigger, domain),)
     added = fold.sum(fold.of(bigger), fold.of(own), fold.summand)
-    yield Law(fold.of(bigger), fold.every(bound, (*each, *outside, *inside), added), True)
+    yield fold.law(fold.of(bigger), bound, (*each, *outside, *inside), added, True)
     within = (builtin("\\in", element, own), *fold.at(element))
     removed = fold.sum(fold.of(own), fold.of(smaller), fold.summand)
-    yield Law(fold.of(smaller), fold.every(bound, (*each, *within), removed))
+    yield fold.law(fold.of(smaller), bound, (*each, *within), removed)
 
 
 def unions(recursion: Recursion) -> Iterator[Law]:
@@ -138,8 +130,7 @@ def unions(recursion: Recursion) -> Iterator[Law]:
     inside = () if domain is None else (builtin("\\in", whole, domain),)
     apart = every((Bound(_OTHER, own),), (), builtin("~", builtin("\\in", ref(_OTHER), more)))
     both = fold.sum(fold.of(whole), fold.of(own), fold.of(more))
-    statement = fold.every((Bound(_OTHER_SET, None),), (*other, *inside, apart, *each), both)
-    yield Law(fold.of(whole), statement, True)
+    yield fold.law(fold.of(whole), (Bound(_OTHER_SET, None),), (*other, *inside, apart, *each), both, True)
 
 
 def _of_sequences(fold: Fold, domain: Term | None) -> Iterator[Law]:
@@ -161,18 +152,18 @@ def _of_sequences(fold: Fold, domain: Term | None) -> Iterator[Law]:
         return tuple(every((Bound(_OTHER, places),), (), t) for t in fold.at(item))
 
     if each(own):
-        yield Law(fold.of(own), fold.every((), each(own), builtin("\\in", fold.of(own), _INT)))
+        yield fold.law(fold.of(own), (), each(own), builtin("\\in", fold.of(own), _INT))
     longer = builtin("Append", own, element)
     added = fold.sum(fold.of(longer), fold.of(own), fold.summand)
     bound = (Bound(ELEMENT, None),)
     known = (*inside(longer), *each(own), *fold.at(element))
-    yield Law(fold.of(longer), fold.every(bound, known, added), True)
+    yield fold.law(fold.of(longer), bound, known, added, True)
     if fold.first == _NEUTRAL[fold.operator]:
         assert isinstance(own, Apply)
         other = (*(substitute(t, {own.op: element}) for t in fold.recursion.within), *inside(element))
         whole = fold.of(builtin("\\o", own, element))
         both = fold.sum(whole, fold.of(own), fold.of(element))
-        yield Law(whole, fold.every(bound, (*other, *each(own), *each(element)), both), True)
+        yield fold.law(whole, bound, (*other, *each(own), *each(element)), both, True)
 
 
 def fold_of(recursion: Recursion) -> Fold | None:

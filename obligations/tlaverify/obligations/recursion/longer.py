@@ -12,13 +12,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Final
 
+from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.rewrite import replace_terms, substitute
-from tlaverify.kernel.term import Apply, Bound, Kind, Num, Symbol, Term, builtin, ref
-from tlaverify.obligations.recursion.calls import every
+from tlaverify.kernel.term import Apply, Bound, Num, Term, builtin, ref
 from tlaverify.obligations.recursion.definition import Law, Recursion
 from tlaverify.obligations.recursion.order import IS_SEQUENCE, ByLength
 
-_MORE: Final = ref(Symbol("t$r", Kind.BOUND))
+_MORE: Final = ref(fresh("t"))
 _EMPTY: Final = builtin("<<>>")
 _FALSE: Final = builtin("FALSE")
 
@@ -54,8 +54,7 @@ def longer(recursion: Recursion) -> Iterator[Law]:
     joined = substitute(recursion.applied, {order.parameter: builtin("\\o", own, _MORE)})
     plain = substitute(recursion.applied, {order.parameter: _MORE})
     nothing = (*more, builtin("=", own, _EMPTY))  # the empty sequence is a sequence
-    same = every((*recursion.bounds, Bound(_MORE.op, None)), nothing, builtin("=", joined, plain))
-    yield Law(joined, same)
+    yield Law.of(joined, (*recursion.bounds, Bound(_MORE.op, None)), nothing, builtin("=", joined, plain))
 
 
 def _known(whole: Term, head: Term, tail: Term) -> dict[Term, Term]:
@@ -77,5 +76,4 @@ def _equation(
     inside = () if domain is None else (builtin("\\in", whole, domain),)
     bounds = (*recursion.bounds, Bound(_MORE.op, None))
     known_of = (*recursion.within, *recursion.of_kind(), *given, *inside)
-    equation = every(bounds, known_of, builtin("=", applied, body))
-    return Law(applied, equation, True)
+    return Law.of(applied, bounds, known_of, builtin("=", applied, body), unfolds=True)

@@ -7,23 +7,20 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Final
 
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.binders import open_lambda, placeholder, release
+from tlaverify.kernel.rewrite import canonical, replace_terms, subterms
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Bind, Bound, Kind, Lambda, Level, Symbol, Term, builtin
+from tlaverify.kernel.term import Apply, Bind, Bound, Kind, Lambda, Level, Symbol, Term, builtin, ref
 from tlaverify.kernel.work import OutOfWork, at_most
 from tlaverify.obligations.distributed import Distributor
 from tlaverify.obligations.opaque import Opaque
 from tlaverify.obligations.prime import distribute_prime
 from tlaverify.obligations.recursion.calls import NotFounded, every
-from tlaverify.obligations.recursion.definition import Law, Unfolding
-from tlaverify.obligations.recursion.facts import (
-    facts_of_function,
-    facts_of_operator,
-    is_recursive_function,
-    with_outer_names,
-)
+from tlaverify.obligations.recursion.definition import Unfolding
+from tlaverify.obligations.recursion.facts import facts_of_function, facts_of_operator, is_recursive_function
 from tlaverify.obligations.recursion.specialise import Specialiser
 from tlaverify.obligations.recursion.sums import with_differences
+from tlaverify.obligations.temporal.distribute import distribute_modalities
 
 MOST_SUBTERMS: Final = 1_000_000
 """The largest number of subterms of one term with all definitions expanded.
@@ -49,13 +46,14 @@ def recursive_facts(
     Raises TooManySubterms.
     """
     out: list[Unfolding] = []
-    seen: set[Symbol | Bind] = set()
+    seen: set[Symbol | Term] = set()
     todo = list(terms)
     for term in todo:  # the loop appends to the list
         for part in _mentioned(term):
-            if part in seen:
+            key = part if isinstance(part, Symbol) else _up_to_names(part)
+            if key in seen:
                 continue
-            seen.add(part)
+            seen.add(key)
             if isinstance(part, Bind):
                 found = _function(part, definitions)
             else:
@@ -67,12 +65,18 @@ def recursive_facts(
     return tuple(with_differences(out))
 
 
+def _up_to_names(term: Term) -> Term:
+    """The same term for all terms that differ only in the names of their variables."""
+    first = dict.fromkeys(t.op for t in subterms(term) if isinstance(t, Apply) and t.op in term.free)
+    return canonical(replace_terms(term, {ref(s): ref(placeholder(f"?o{n}")) for n, s in enumerate(first)}))
+
+
 def _unused(name: str, why: str) -> Unfolding:
     return Unfolding(name, builtin("TRUE"), builtin("TRUE"), (), why)
 
 
 def _mapped(unfolding: Unfolding, change: Callable[[Term], Term]) -> Unfolding:
-    laws = tuple(Law(change(w.pattern), change(w.statement), w.unfolds) for w in unfolding.laws)
+    laws = tuple(w.mapped(change) for w in unfolding.laws)
     total = None if unfolding.sum is None else unfolding.sum.mapped(change)
     return replace(
         unfolding, ends=change(unfolding.ends), always=change(unfolding.always), laws=laws, sum=total
@@ -95,7 +99,7 @@ def _mentioned(term: Term) -> tuple[Symbol | Bind, ...]:
                     found[t.op] = None
             elif is_recursive_function(t):
                 assert isinstance(t, Bind)
-                found[with_outer_names(t)] = None
+                found[t] = None
     return tuple(found)
 
 
@@ -108,14 +112,16 @@ def _function(choice: Bind, definitions: Mapping[Symbol, Definition]) -> Unfoldi
     name = choice.bounds[0].symbol.name
     if any(s.arity for s in choice.free):
         return None
-    bounds = tuple(Bound(s, None) for s in sorted(choice.free, key=lambda s: s.name))
+    variables, opened = release(choice)
+    assert isinstance(opened, Bind)
+    bounds = tuple(Bound(s, None) for s in variables)
     try:
-        found = facts_of_function(choice, _finite(definitions))
+        found = facts_of_function(opened, _finite(definitions))
     except NotFounded as problem:
         return _unused(name, str(problem))
     if not bounds:
         return found
-    laws = tuple(replace(w, statement=every(bounds, (found.ends,), w.statement)) for w in found.laws)
+    laws = tuple(w.under(bounds, (found.ends,)) for w in found.laws)
     total = None if found.sum is None else found.sum.under(bounds, (found.ends,))
     return Unfolding(found.name, builtin("TRUE"), every(bounds, (), found.always), laws, sum=total)
 
@@ -135,7 +141,12 @@ def _operator(
         return None
     if symbol.level > Level.STATE:
         return None
-    body = distributor.distribute(definition.body)
+    operator = distributor.distribute(definition.operator)
+    assert isinstance(operator, Lambda)
+    if any(p.arity for p in operator.params):
+        return None  # its first-order forms have the laws
+    params, body = open_lambda(operator, rigid=True)
+    body = distribute_modalities(distribute_prime(body, definitions))
     if any(
         isinstance(t, Apply) and t.op.kind is Kind.DEFINED and t.op != symbol
         and distributor.reaches(Apply(t.op), origin)
@@ -146,7 +157,7 @@ def _operator(
         return _unused(symbol.name, "it is called inside an operator that is passed on")
     body = specialiser.specialise(body)
     try:
-        found = facts_of_operator(symbol, definition.params, body, _finite(definitions))
+        found = facts_of_operator(symbol, params, body, _finite(definitions))
     except NotFounded as problem:
         return _unused(symbol.name, str(problem))
     return _mapped(found, lambda t: distribute_prime(builtin("'", t), definitions)) if later else found

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from tlaverify.kernel.binders import fresh, fresh_like
 from tlaverify.kernel.operators import NUMBERS, SEQUENCES
 from tlaverify.kernel.rewrite import substitute, subterms
 from tlaverify.kernel.term import (
@@ -43,7 +44,7 @@ def _opened(recursion: Recursion) -> tuple[Term, tuple[Symbol, ...]]:
     values: dict[Term, Symbol] = {}
 
     def value(call: Apply) -> Term:
-        return ref(values.setdefault(call, Symbol(f"v$r{len(values)}", Kind.BOUND)))
+        return ref(values.setdefault(call, fresh("v")))
 
     body = with_calls(recursion.body, recursion.operator, value)
     return body, tuple(values.values())
@@ -60,8 +61,8 @@ def _sequences(recursion: Recursion) -> Law:
     known = tuple(Apply(IS_SEQUENCE, (ref(v),)) for v in values)
     bounds = (*recursion.bounds, *(Bound(v, None) for v in values))
     premise = every(bounds, (*recursion.within, *known), Apply(IS_SEQUENCE, (body,)))
-    result = every(recursion.bounds, recursion.within, Apply(IS_SEQUENCE, (recursion.applied,)))
-    return Law(recursion.applied, builtin("=>", premise, result))
+    result = Apply(IS_SEQUENCE, (recursion.applied,))
+    return Law.of(recursion.applied, recursion.bounds, recursion.within, result).under((), (premise,))
 
 
 def _numbers(recursion: Recursion) -> Iterator[Law]:
@@ -72,17 +73,14 @@ def _numbers(recursion: Recursion) -> Iterator[Law]:
         inside = builtin("\\in", body, kind)
         result = builtin("\\in", recursion.applied, kind)
         if isinstance(recursion.order, ByLength):
-            law = _of_sequences(recursion, recursion.order, known, inside, result, kind)
+            yield _of_sequences(recursion, recursion.order, known, inside, result, kind)
         elif isinstance(recursion.order, ByNumber):
-            law = _of_numbers(recursion, recursion.order, known, inside, result)
-        else:
-            return
-        yield Law(recursion.applied, law)
+            yield _of_numbers(recursion, recursion.order, known, inside, result)
 
 
 def _of_numbers(
     recursion: Recursion, order: ByNumber, known: tuple[Bound, ...], inside: Term, result: Term
-) -> Term:
+) -> Law:
     """The law for numbers, in one of two forms.
 
     If the body only consists of built-in operators on numbers, the premise is about all arguments at once.
@@ -100,21 +98,21 @@ def _of_numbers(
     )
     if plain and not recursion.fixed:
         premise = every((*recursion.bounds, *known), recursion.within, inside)
-        return builtin("=>", premise, every(recursion.bounds, recursion.within, result))
+        return Law.of(recursion.applied, recursion.bounds, recursion.within, result).under((), (premise,))
     fixed = recursion.fixed
     moving = (p for p in recursion.params if p not in fixed)
-    below = {p: ref(Symbol(f"{p.name.split('$')[0]}$b", Kind.BOUND)) for p in moving}
+    below = {p: ref(fresh_like(p)) for p in moving}
     bounds = tuple(Bound(below[b.symbol].op, b.domain) for b in recursion.bounds if b.symbol not in fixed)
     smaller = builtin("<=", substitute(order.measure, below), order.measure)
     integers = recursion.of_kind()
     within = (*(substitute(t, below) for t in (*recursion.within, *integers)), smaller)
     premise = every((*bounds, *known), within, substitute(inside, below))
-    return every(recursion.bounds, (*recursion.within, *integers, premise), result)
+    return Law.of(recursion.applied, recursion.bounds, (*recursion.within, *integers, premise), result)
 
 
 def _of_sequences(
     recursion: Recursion, order: ByLength, known: tuple[Bound, ...], inside: Term, result: Term, kind: Term
-) -> Term:
+) -> Law:
     """The law for sequences of numbers, if all calls are for such sequences.
 
     Side condition: the argument is in ``Seq(kind)``, both in the premises and in the conclusion.  The
@@ -134,7 +132,7 @@ def _of_sequences(
     premises += [
         every(moving, (*within, *c.given), builtin("\\in", c.args[n], domain)) for c in recursion.calls
     ]
-    return every(fixed, tuple(premises), every(moving, within, result))
+    return Law.of(recursion.applied, moving, within, result).under(fixed, tuple(premises))
 
 
 def _leaves(term: Term) -> Iterator[Term]:

@@ -12,25 +12,17 @@ are equal if f and S do not change.
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import Final
 
+from tlaverify.kernel.binders import abstract_subterms, fresh, lambda_, open_lambda
+from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.rewrite import canonical, map_children, substitute, subterms
+from tlaverify.kernel.rigidity import is_rigid
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Kind,
-    Lambda,
-    LetDef,
-    Level,
-    Symbol,
-    Term,
-    is_builtin,
-    ref,
-)
-from tlaverify.obligations.opaque import is_rigid
+from tlaverify.kernel.term import Apply, Kind, Lambda, LetDef, Level, Symbol, Term, is_builtin, ref
 from tlaverify.obligations.prime import distribute_prime
+
+_NAMES: Final = (Kind.VARIABLE, Kind.CONSTANT, Kind.BOUND)
 
 
 class Specialiser:
@@ -47,6 +39,7 @@ class Specialiser:
         self._known: dict[Term, Symbol] = {}
         self._needed = any(d.recursive and any(p.arity for p in d.params) for d in definitions.values())
 
+    @checked_pass()
     def specialise(self, term: Term) -> Term:
         """The term with first-order forms where they exist; its definitions must have been expanded."""
         if not self._needed:
@@ -62,27 +55,31 @@ class Specialiser:
         return self._first_order(out, definition) or out
 
     def _first_order(self, call: Apply, definition: Definition) -> Term | None:
-        values: dict[Term, Symbol] = {}
-        args = tuple(_lifted(a, values, frozenset()) if isinstance(a, Lambda) else a for a in call.args)
-        given = [a for a in args if isinstance(a, Lambda)]
-        found = for_given_operators(definition, args) if all(is_rigid(a.body) for a in given) else None
+        given = Apply(call.op, tuple(a for a in call.args if isinstance(a, Lambda)))
+        lifted, values = abstract_subterms(given, _is_name)
+        more, operators = open_lambda(lifted, rigid=True)
+        assert isinstance(operators, Apply)
+        if lifted.free or not all(map(_is_function_of_values, operators.args)):
+            return None
+        left = iter(operators.args)
+        found = for_given_operators(
+            definition, tuple(next(left) if isinstance(a, Lambda) else a for a in call.args)
+        )
         if found is None:
             return None
         own, others = found
-        more = tuple(values.values())
-        if not own.body.free <= {own.symbol, *own.params, *more}:
-            return None
-        # operators that differ only in the names of their parameters share one form
-        key = Apply(call.op, tuple(canonical(_closed(a)) for a in given))
+        key = canonical(lifted)  # operators that differ only in the names of their parameters share one form
         symbol = self._known.get(key)
         if symbol is None:
             name = f"{call.op.name}${len(self._known) + 1}"
             symbol = Symbol(name, Kind.DEFINED, len(more) + len(own.params), Level.CONSTANT, call.op.scope)
             self._known[key] = symbol
             self.origins[symbol] = call.op
-            body = _handing_on(own.body, own.symbol, symbol, tuple(map(ref, more)))
             params = (*more, *own.params)
-            self.definitions[symbol] = Definition(symbol, params, body, (True,) * len(params), True)
+            itself = lambda_(own.params, Apply(symbol, tuple(map(ref, params))))
+            body = substitute(own.body, {own.symbol: itself if own.params else itself.body})
+            closed, leibniz = lambda_(params, body), (True,) * len(params)
+            self.definitions[symbol] = Definition(symbol, closed.params, closed.body, leibniz, True)
         return Apply(symbol, (*values, *others))
 
 
@@ -91,20 +88,20 @@ def for_given_operators(
 ) -> tuple[LetDef, tuple[Term, ...]] | None:
     """The recursive operator for the operators among ``args``, and the arguments that remain.
 
+    The operator's symbol and parameters are fresh variables.
+
     None if a call inside the definition does not hand them on unchanged.
     """
-    operator, params = definition.symbol, definition.params
-    calls = [t for t in subterms(definition.body) if isinstance(t, Apply) and t.op == operator]
+    operator = definition.symbol
+    params, body = open_lambda(definition.operator)
+    calls = [t for t in subterms(body) if isinstance(t, Apply) and t.op == operator]
     if not all(len(c.args) == len(params) and all(map(_is, c.args, params)) for c in calls):
         return None
-    own = Symbol(f"{operator.name}$", Kind.BOUND, sum(not p.arity for p in params), operator.level)
-    # names that cannot occur in the given operators
-    kept = {p: Symbol(f"{p.name}$r", Kind.BOUND) for p in params if not p.arity}
-    values: dict[Symbol, Term] = {p: a for p, a in zip(params, args, strict=True) if p.arity}
-    values |= {p: ref(new) for p, new in kept.items()}
-    body = substitute(_with_values_alone(definition.body, operator, own), values)
+    kept = tuple(p for p in params if not p.arity)
+    own = fresh(operator.name, len(kept), level=operator.level, rigid=False)
+    values = {p: a for p, a in zip(params, args, strict=True) if p.arity}
     return (
-        LetDef(own, tuple(kept.values()), body, True),
+        LetDef(own, kept, substitute(_with_values_alone(body, operator, own), values), True),
         tuple(a for p, a in zip(params, args, strict=True) if not p.arity),
     )
 
@@ -116,8 +113,9 @@ def _is(arg: Term, param: Symbol) -> bool:
     return isinstance(arg, Lambda) and arg.body == Apply(param, tuple(map(ref, arg.params)))
 
 
-def _closed(operator: Lambda) -> Term:
-    return Bind(Binder.FORALL, tuple(Bound(p, None) for p in operator.params), operator.body)
+def _is_function_of_values(operator: Term) -> bool:
+    assert isinstance(operator, Lambda)
+    return is_rigid(open_lambda(operator, rigid=True)[1])
 
 
 def _with_values_alone(term: Term, operator: Symbol, own: Symbol) -> Term:
@@ -128,26 +126,7 @@ def _with_values_alone(term: Term, operator: Symbol, own: Symbol) -> Term:
     return out
 
 
-def _handing_on(term: Term, own: Symbol, symbol: Symbol, more: tuple[Term, ...]) -> Term:
-    """Replace each call of ``own`` by one of ``symbol``, which has more arguments."""
-    out = map_children(term, lambda t: _handing_on(t, own, symbol, more))
-    return Apply(symbol, (*more, *out.args)) if isinstance(out, Apply) and out.op == own else out
-
-
-def _lifted(term: Term, values: dict[Term, Symbol], bound: frozenset[Symbol]) -> Term:
-    """Replace constants, variables of the specification, primed or not, and variables bound outside by
-    parameters.
-
-    values  the parameter for each of them; new ones are added.
-    """
-    inner = term.args[0] if isinstance(term, Apply) and is_builtin(term, "'") else term
-    if isinstance(inner, Apply) and not inner.args and (
-        inner.op.kind in (Kind.VARIABLE, Kind.CONSTANT)
-        or (inner.op.kind is Kind.BOUND and inner.op not in bound)
-    ):
-        return ref(values.setdefault(term, Symbol(f"v${len(values) + 1}", Kind.BOUND)))
-    if isinstance(term, Lambda):
-        bound |= frozenset(term.params)
-    elif isinstance(term, Bind):
-        bound |= frozenset(b.symbol for b in term.bounds)
-    return map_children(term, lambda t: _lifted(t, values, bound))
+def _is_name(term: Term) -> bool:
+    """Whether the term is a constant, a variable or a bound variable, primed or not."""
+    inner = term.args[0] if is_builtin(term, "'") else term
+    return isinstance(inner, Apply) and not inner.op.arity and inner.op.kind in _NAMES

@@ -13,15 +13,16 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.rewrite import substitute
-from tlaverify.kernel.term import Apply, Bound, Kind, Num, Symbol, Term, builtin, is_builtin_of, ref
+from tlaverify.kernel.term import Apply, Bound, Num, Term, builtin, is_builtin_of, ref
 from tlaverify.obligations.recursion.calls import conjoined, every
 from tlaverify.obligations.recursion.definition import ELEMENT, Law, Recursion, Sum, Unfolding
 from tlaverify.obligations.recursion.folds import fold_of
 from tlaverify.obligations.recursion.order import ByInclusion, ByNumber
 
-_ONE = Symbol("d$r", Kind.BOUND)
-_TWO = Symbol("e$r", Kind.BOUND)
+_ONE = fresh("d")
+_TWO = fresh("e")
 _INT = builtin("Int")
 
 
@@ -61,7 +62,7 @@ def natural(one: Sum) -> Law:
     zeros = every(d, (), builtin("=", one.at(_ONE), Num(0)))
     nothing = builtin("=>", zeros, builtin("=", one.applied, one.first))
     conclusion = conjoined((builtin("\\in", one.applied, nat), least, nothing))
-    return Law(one.applied, every(one.bounds, given, conclusion))
+    return Law.of(one.applied, one.bounds, given, conclusion)
 
 
 def differences(one: Sum, other: Sum) -> Iterator[Law]:
@@ -87,13 +88,13 @@ def differences(one: Sum, other: Sum) -> Iterator[Law]:
         alike = every((Bound(ELEMENT, one.places),), outside, equal)
         bounds = (*one.bounds, *other.bounds, *(Bound(p, None) for p in changed))
         conclusion = builtin("=", other.applied, total)
-        statement = every(bounds, (*given, *inside, *distinct, alike), conclusion)
-        yield Law(one.applied, statement, other=other.applied, changed=changed)
+        law = Law.of(one.applied, bounds, (*given, *inside, *distinct, alike), conclusion)
+        yield replace(law, other=other.applied, changed=changed)
     for less, more in ((one, other), (other, one)):
         smaller = every((Bound(ELEMENT, one.places),), (), builtin("<=", less.at(ELEMENT), more.at(ELEMENT)))
         total = builtin("<=", less.applied, builtin("+", more.applied, builtin("-", less.first, more.first)))
-        statement = every((*one.bounds, *other.bounds), (*given, smaller), total)
-        yield Law(one.applied, statement, other=other.applied)
+        law = Law.of(one.applied, (*one.bounds, *other.bounds), (*given, smaller), total)
+        yield replace(law, other=other.applied)
 
 
 def with_differences(found: Sequence[Unfolding]) -> Iterator[Unfolding]:

@@ -30,13 +30,13 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Definition, Obligation, Sequent
 from tlaverify.kernel.term import (
     Apply,
     Bind,
     Binder,
-    Bound,
     Kind,
     Level,
     Symbol,
@@ -222,37 +222,25 @@ class Abstractor:
         """
         if self._levels.of(term) is not Level.TEMPORAL or term.binder not in (Binder.FORALL, Binder.EXISTS):
             return self._atom(term)
-        body = term.body
+        bounds, body = open_bind(term)
         constant = all(b.domain is None or self._levels.of(b.domain) is Level.CONSTANT for b in term.bounds)
         junction, modality = ("/\\", "[]") if term.binder is Binder.FORALL else ("\\/", "<>")
         if is_builtin(body, junction):
-            parts = [self._walk(Bind(term.binder, term.bounds, a)) for a in body.args]
+            parts = [self._walk(bind(term.binder, bounds, a)) for a in body.args]
             return conj(parts) if junction == "/\\" else disj(parts)
         if constant and is_builtin(body, modality):
-            inner = self._walk(Bind(term.binder, term.bounds, body.args[0]))
+            inner = self._walk(bind(term.binder, bounds, body.args[0]))
             return always(inner) if modality == "[]" else eventually(inner)
         if isinstance(body, Bind) and body.binder is term.binder and len(term.bounds) == 1:
-            merged = self._merge(term, body)
-            if merged is not None:
-                return self._walk(merged)
+            more, inside = open_bind(body)
+            if all(b.domain is None or bounds[0].symbol not in b.domain.free for b in more):
+                return self._walk(bind(term.binder, (*bounds, *more), inside))
         if constant and is_builtin_of(body, ("[]", "<>")):
-            inner = self._walk(Bind(term.binder, term.bounds, body.args[0]))
+            inner = self._walk(bind(term.binder, bounds, body.args[0]))
             if term.binder is Binder.EXISTS:
                 return conj((self._atom(term), always(inner)))
             return disj((self._atom(term), eventually(inner)))
         return self._atom(term)
-
-    def _merge(self, outer: Bind, inner: Bind) -> Bind | None:
-        """Merge ``\\A x \\in S : \\A y \\in T : P`` to one quantifier; None if T depends on x."""
-        symbols = {b.symbol for b in outer.bounds}
-        taken = any(b.symbol in symbols for b in inner.bounds)
-        if taken or any(b.domain is not None and not symbols.isdisjoint(b.domain.free) for b in inner.bounds):
-            return None
-        outer_free = {s for b in outer.bounds if b.domain is not None for s in b.domain.free}
-        if not outer_free.isdisjoint(b.symbol for b in inner.bounds):
-            return None
-        bounds = (*(Bound(b.symbol, b.domain) for b in outer.bounds), *inner.bounds)
-        return Bind(outer.binder, bounds, inner.body)
 
     def _atom(self, term: Term) -> Formula:
         """The atom for a formula that is not a connective; a normal form that is one is translated."""

@@ -14,7 +14,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from tlaverify.kernel.rewrite import conjuncts, substitute, with_constants
+from tlaverify.kernel.binders import instantiate, open_bind
+from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import (
     Bind,
@@ -55,7 +56,7 @@ def for_arbitrary_constants(obligation: Obligation) -> Obligation | None:
             return goal
         if any(b.symbol.arity for b in goal.bounds) or levels.of(goal.body) is not Level.TEMPORAL:
             return goal
-        bounds, body = with_constants(goal, constant)
+        bounds, body = open_bind(goal, constant)
         inside = [builtin("\\in", ref(b.symbol), b.domain) for b in bounds if b.domain is not None]
         body = opened(body)
         return builtin("=>", conjunction(inside), body) if inside else body
@@ -81,7 +82,7 @@ def _instances(fact: Term, constants: Sequence[Symbol]) -> list[Term]:
     (bound,) = fact.bounds
     out = []
     for constant in () if bound.symbol.arity else constants:
-        body = substitute(fact.body, {bound.symbol: ref(constant)})
+        body = instantiate(fact, (ref(constant),))
         inside = None if bound.domain is None else builtin("\\in", ref(constant), bound.domain)
         out.append(body if inside is None else builtin("=>", inside, body))
     return out

@@ -8,7 +8,9 @@ If S may change and Q is temporal, ``[](\\A i \\in S : Q)`` becomes ``\\A i : []
 
 from __future__ import annotations
 
-from tlaverify.kernel.rewrite import bound_apart, map_children
+from tlaverify.kernel.binders import bind, map_body, open_bind
+from tlaverify.kernel.lint import checked_pass
+from tlaverify.kernel.rewrite import map_children
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -25,6 +27,7 @@ from tlaverify.kernel.term import (
 from tlaverify.obligations.temporal.levels import Levels
 
 
+@checked_pass()
 def distribute_modalities(term: Term) -> Term:
     """Move the temporal operators in ``term`` inwards; visible definitions must already be expanded."""
     levels = Levels()
@@ -61,11 +64,10 @@ class _Distributor:
         if is_builtin(body, junction):
             return builtin(junction, *(self._modal(op, junction, binder, a) for a in body.args))
         if isinstance(body, Bind) and body.binder is binder and self._is_constant(body):
-            return Bind(binder, body.bounds, self._modal(op, junction, binder, body.body))
-        if op == "[]" and isinstance(body, Bind) and body.binder is binder:
-            outside = unbounded(body) if self._levels.of(body.body) is Level.TEMPORAL else None
-            if outside is not None:
-                return Bind(binder, outside.bounds, self._modal(op, junction, binder, outside.body))
+            return map_body(body, lambda inner: self._modal(op, junction, binder, inner))
+        quantified = op == "[]" and isinstance(body, Bind) and body.binder is binder
+        if quantified and isinstance(body, Bind) and self._levels.of(body.body) is Level.TEMPORAL:
+            return map_body(unbounded(body), lambda inner: self._modal(op, junction, binder, inner))
         return builtin(op, body)
 
     def _lift(self, term: Apply) -> Term:
@@ -75,25 +77,22 @@ class _Distributor:
             return term
         if not self._is_constant(premise):
             return term
-        bounds, body = bound_apart(premise, conclusion.free)
-        return Bind(Binder.FORALL, bounds, self._lift(builtin("=>", body, conclusion)))
+        return map_body(premise, lambda body: self._lift(builtin("=>", body, conclusion)), Binder.FORALL)
 
     def _is_constant(self, term: Bind) -> bool:
         return all(b.domain is None or self._levels.of(b.domain) is Level.CONSTANT for b in term.bounds)
 
 
-def unbounded(term: Bind) -> Bind | None:
-    """``\\A i : i \\in S => P`` for ``\\A i \\in S : P``; None if S uses the name of a bound variable."""
-    own = {b.symbol for b in term.bounds}
-    if any(b.domain is not None and own & b.domain.free for b in term.bounds):
-        return None
-    inside = [builtin("\\in", ref(b.symbol), b.domain) for b in term.bounds if b.domain is not None]
-    body = builtin("=>", conjunction(inside), term.body) if inside else term.body
-    return Bind(term.binder, tuple(Bound(b.symbol, None) for b in term.bounds), body)
+def unbounded(term: Bind) -> Bind:
+    """``\\A i : i \\in S => P`` for ``\\A i \\in S : P``."""
+    bounds, body = open_bind(term)
+    inside = [builtin("\\in", ref(b.symbol), b.domain) for b in bounds if b.domain is not None]
+    guarded = builtin("=>", conjunction(inside), body) if inside else body
+    return bind(term.binder, (Bound(b.symbol, None) for b in bounds), guarded)
 
 
 def _has_rigid_variables(term: Term) -> bool:
     """Whether the variables that ``term`` binds are rigid; those of ``\\EE`` and of operators are not."""
     if isinstance(term, Bind):
-        return term.binder not in (Binder.TEMPORAL_FORALL, Binder.TEMPORAL_EXISTS)
+        return not term.binder.temporal
     return isinstance(term, Apply)

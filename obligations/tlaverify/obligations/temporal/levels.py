@@ -5,11 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from tlaverify.kernel.operators import OPERATOR_LEVEL
-from tlaverify.kernel.rewrite import children
+from tlaverify.kernel.rewrite import children, map_children
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Level, Symbol, Term, is_builtin
-
-_TEMPORAL_BINDERS = (Binder.TEMPORAL_FORALL, Binder.TEMPORAL_EXISTS)
+from tlaverify.kernel.term import Apply, Bind, Kind, Level, Symbol, Term, is_builtin
 
 
 class Levels:
@@ -33,7 +31,7 @@ class Levels:
                 return OPERATOR_LEVEL.get(op.name, inner)
             own = Level.STATE if op.kind is Kind.VARIABLE else op.level
             return max(own, inner)
-        if isinstance(term, Bind) and term.binder in _TEMPORAL_BINDERS:
+        if isinstance(term, Bind) and term.binder.temporal:
             return Level.TEMPORAL
         return inner
 
@@ -63,14 +61,11 @@ class _Unprimer:
                 return None
             args = self._all(term.args)
             return None if args is None else Apply(term.op, args)
-        if isinstance(term, Bind) and term.binder not in _TEMPORAL_BINDERS:
-            domains = self._all(tuple(b.domain for b in term.bounds if b.domain is not None))
-            body = self.visit(term.body)
-            if domains is None or body is None:
-                return None
-            left = iter(domains)
-            bounds = (Bound(b.symbol, None if b.domain is None else next(left)) for b in term.bounds)
-            return Bind(term.binder, tuple(bounds), body)
+        if isinstance(term, Bind) and not term.binder.temporal:
+            parts = tuple(children(term))
+            before = self._all(parts)
+            if before is not None:
+                return map_children(term, dict(zip(parts, before, strict=True)).__getitem__)
         return None  # a Lambda or a recursive LET
 
     def _all(self, terms: tuple[Term, ...]) -> tuple[Term, ...] | None:

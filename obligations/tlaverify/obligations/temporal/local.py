@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from tlaverify.kernel.binders import forall, fresh
+from tlaverify.kernel.rewrite import with_symbols
 from tlaverify.kernel.sequent import New, Sequent
-from tlaverify.kernel.term import Bind, Binder, Bound, Kind, Level, Term, builtin
-from tlaverify.obligations.replace import generalise
+from tlaverify.kernel.term import Bound, Kind, Level, Term, builtin
 
 
 def local_formula(sequent: Sequent) -> Term | None:
@@ -21,8 +22,8 @@ def local_formula(sequent: Sequent) -> Term | None:
             symbol = element.symbol
             if symbol.kind is not Kind.CONSTANT or symbol.arity or symbol.level is not Level.CONSTANT:
                 return None
-            (out,), names = generalise((out,), (symbol,))
-            out = Bind(Binder.FORALL, (Bound(names[symbol], element.domain),), out)
+            variable = fresh(symbol.name)
+            out = forall((Bound(variable, element.domain),), with_symbols(out, {symbol: variable}))
         elif isinstance(element, Sequent):
             inner = local_formula(element)
             if inner is None:

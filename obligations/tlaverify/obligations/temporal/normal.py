@@ -12,9 +12,12 @@ not ("Specifying Systems", 16.1.3, the liberal interpretation).
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 
+from tlaverify.kernel.binders import bind, fresh_like, instantiate, lambda_, let, open_let
+from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.operators import OPERATORS, is_formula
+from tlaverify.kernel.rewrite import beta, substitute
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -31,6 +34,7 @@ from tlaverify.kernel.term import (
     Term,
     builtin,
     is_builtin,
+    ref,
 )
 
 _QUANTIFIERS = {Binder.FORALL: Binder.EXISTS, Binder.EXISTS: Binder.FORALL}
@@ -39,63 +43,62 @@ _FORMULA_ARGUMENTS = frozenset(
     o.name for o in OPERATORS.values() if o.level is not None and {*o.takes} <= {"formula", "action"}
 )
 
-Names = Mapping[Symbol, Symbol]
-
 
 class Normaliser:
     """Computes and caches the normal forms of terms."""
 
     def __init__(self) -> None:
         self._digests: dict[Term, bytes] = {}
-        self._known: dict[tuple[object, ...], Term] = {}
+        self._known: dict[tuple[Term, bool], Term] = {}
+        self._depths: dict[Symbol, int] = {}
 
+    @checked_pass()
     def formula(self, term: Term) -> Term:
         """The normal form of a term in a place where a formula is expected."""
-        return self._formula(term, False, {})
+        return self._formula(term, False)
 
-    def _formula(self, term: Term, negated: bool, names: Names) -> Term:
-        names = {s: n for s, n in names.items() if s in term.free}
-        key = (term, negated, tuple(sorted((s.name, s.arity, n.name) for s, n in names.items())))
+    def _formula(self, term: Term, negated: bool) -> Term:
+        key = (term, negated)
         known = self._known.get(key)
         if known is None:
-            known = self._known[key] = self._formula_of(term, negated, names)
+            known = self._known[key] = self._formula_of(term, negated)
         return known
 
-    def _formula_of(self, term: Term, negated: bool, names: Names) -> Term:
+    def _formula_of(self, term: Term, negated: bool) -> Term:
         if isinstance(term, Bind) and term.binder in _QUANTIFIERS:
             binder = _QUANTIFIERS[term.binder] if negated else term.binder
-            return self._quantifier(binder, term, negated, names)
+            return self._quantifier(binder, term, negated)
         if isinstance(term, Apply) and term.op.kind is Kind.BUILTIN:
             args = term.args
             match term.op.name:
                 case "TRUE" | "FALSE":
                     return builtin("TRUE" if (term.op.name == "TRUE") != negated else "FALSE")
                 case "~":
-                    return self._formula(args[0], not negated, names)
+                    return self._formula(args[0], not negated)
                 case "/\\":
-                    return self._junction("\\/" if negated else "/\\", args, negated, names)
+                    return self._junction("\\/" if negated else "/\\", args, negated)
                 case "\\/":
-                    return self._junction("/\\" if negated else "\\/", args, negated, names)
+                    return self._junction("/\\" if negated else "\\/", args, negated)
                 case "=>":
-                    left = self._formula(args[0], not negated, names)
-                    right = self._formula(args[1], negated, names)
+                    left = self._formula(args[0], not negated)
+                    right = self._formula(args[1], negated)
                     return self._join("/\\" if negated else "\\/", (left, right))
                 case "<=>":
-                    sides = (self._formula(args[0], negated, names), self._formula(args[1], False, names))
+                    sides = (self._formula(args[0], negated), self._formula(args[1], False))
                     return builtin("<=>", *sorted(sides, key=self.digest))
                 case "IF":
                     yes = self._join(
-                        "/\\", (self._formula(args[0], False, names), self._formula(args[1], negated, names))
+                        "/\\", (self._formula(args[0], False), self._formula(args[1], negated))
                     )
                     no = self._join(
-                        "/\\", (self._formula(args[0], True, names), self._formula(args[2], negated, names))
+                        "/\\", (self._formula(args[0], True), self._formula(args[2], negated))
                     )
                     return self._join("\\/", (yes, no))
-        out = self._term(term, names)
+        out = self._term(term)
         return builtin("~", out) if negated else out
 
-    def _junction(self, op: str, args: Iterable[Term], negated: bool, names: Names) -> Term:
-        return self._join(op, (self._formula(a, negated, names) for a in args))
+    def _junction(self, op: str, args: Iterable[Term], negated: bool) -> Term:
+        return self._join(op, (self._formula(a, negated) for a in args))
 
     def _join(self, op: str, args: Iterable[Term]) -> Term:
         unit, zero = ("TRUE", "FALSE") if op == "/\\" else ("FALSE", "TRUE")
@@ -111,48 +114,45 @@ class Normaliser:
             return builtin(unit)
         return next(iter(flat)) if len(flat) == 1 else builtin(op, *sorted(flat, key=self.digest))
 
-    def _quantifier(self, binder: Binder, term: Bind, negated: bool, names: Names) -> Term:
+    def _quantifier(self, binder: Binder, term: Bind, negated: bool) -> Term:
         """Split ``Q x \\in S, y : P`` into ``Q $0 \\in S : Q $1 : P``."""
-        domains = [None if b.domain is None else self._term(b.domain, names) for b in term.bounds]
-        symbols, inner = self._bind([b.symbol for b in term.bounds], names)
-        out = self._formula(term.body, negated, inner)
-        for symbol, domain in zip(reversed(symbols), reversed(domains), strict=True):
-            out = Bind(binder, (Bound(symbol, domain),), out)
+        bounds, body = self._opened(term)
+        out = self._formula(body, negated)
+        for bound in reversed(bounds):
+            out = bind(binder, (bound,), out)
         return out
 
-    def _term(self, term: Term, names: Names) -> Term:
+    def _term(self, term: Term) -> Term:
         """The normal form of a term in a place where any value is allowed."""
         if isinstance(term, Apply):
-            return self._apply(term, names)
+            return self._apply(term)
         if isinstance(term, Bind):
             if term.binder in _QUANTIFIERS:
-                return self._formula(term, False, names)
-            domains = [None if b.domain is None else self._term(b.domain, names) for b in term.bounds]
-            symbols, inner = self._bind([b.symbol for b in term.bounds], names)
+                return self._formula(term, False)
+            bounds, body = self._opened(term)
             formula = term.binder in _FORMULA_BODIES
-            body = self._formula(term.body, False, inner) if formula else self._term(term.body, inner)
-            return Bind(term.binder, tuple(map(Bound, symbols, domains)), body)
+            return bind(term.binder, bounds, self._formula(body, False) if formula else self._term(body))
         if isinstance(term, Lambda):
-            params, inner = self._bind(term.params, names)
-            return Lambda(tuple(params), self._term(term.body, inner))
+            params = self._variables(term.params, term)
+            return lambda_(params, self._term(beta(term, tuple(map(ref, params)))))
         if isinstance(term, Let):
-            return self._let(term, names)
+            return self._let(term)
         return term
 
-    def _apply(self, term: Apply, names: Names) -> Term:
+    def _apply(self, term: Apply) -> Term:
         op, args = term.op, term.args
         if op.kind is not Kind.BUILTIN:
-            return Apply(names.get(op, op), tuple(self._term(a, names) for a in args))
+            return Apply(op, tuple(self._term(a) for a in args))
         name = op.name
         if name in ("/\\", "\\/", "~", "=>", "<=>"):
-            out = self._formula(term, False, names)
+            out = self._formula(term, False)
             return out if is_formula(out) else builtin("/\\", out)
         if name in _FORMULA_ARGUMENTS or (name == "'" and is_formula(args[0])):
-            return builtin(name, *(self._formula(a, False, names) for a in args))
+            return builtin(name, *(self._formula(a, False) for a in args))
         if name in ("WF_", "SF_", "[]_", "<<>>_"):
             formula_at = 1 if name in ("WF_", "SF_") else 0
             parts = [
-                self._formula(a, False, names) if i == formula_at else self._term(a, names)
+                self._formula(a, False) if i == formula_at else self._term(a)
                 for i, a in enumerate(args)
             ]
             return builtin(name, *parts)
@@ -162,39 +162,42 @@ class Normaliser:
             return builtin(
                 name,
                 *(
-                    self._formula(a, False, names) if i in tests else self._term(a, names)
+                    self._formula(a, False) if i in tests else self._term(a)
                     for i, a in enumerate(args)
                 ),
             )
-        parts = [self._term(a, names) for a in args]
+        parts = [self._term(a) for a in args]
         if name == "=":
             parts.sort(key=self.digest)
         return builtin(name, *parts)
 
-    def _let(self, term: Let, names: Names) -> Term:
+    def _let(self, term: Let) -> Term:
         """The normal form of a recursive LET; all others have been expanded."""
-        defs: list[LetDef] = []
-        for d in term.defs:
-            (symbol,), with_it = self._bind([d.symbol], names)
-            params, inner = self._bind(d.params, with_it if d.recursive else names)
-            defs.append(LetDef(symbol, tuple(params), self._term(d.body, inner), d.recursive))
-            names = with_it
-        return Let(tuple(defs), self._term(term.body, names))
+        defs, body = open_let(term)
+        old = [s for d in defs for s in (d.symbol, *d.params)]
+        new = dict(zip(old, self._variables(old, term), strict=True))
+        values = {s: ref(v) for s, v in new.items()}
+        normal = []
+        for d in defs:
+            params = tuple(new[p] for p in d.params)
+            normal.append(LetDef(new[d.symbol], params, self._term(substitute(d.body, values)), d.recursive))
+        return let(normal, self._term(substitute(body, values)))
 
-    def _bind(self, symbols: Iterable[Symbol], names: Names) -> tuple[list[Symbol], dict[Symbol, Symbol]]:
-        """New canonical symbols for bound variables, with the next free numbers."""
-        inner = dict(names)
-        depth = 1 + max((int(n.name[1:]) for n in names.values()), default=-1)
-        out = []
-        for s in symbols:
-            new = Symbol(f"${depth}", Kind.BOUND, s.arity, s.level)
-            depth += 1
-            out.append(new)
-            inner[s] = new
-        return out, inner
+    def _opened(self, term: Bind) -> tuple[tuple[Bound, ...], Term]:
+        """The bounds, with domains in normal form, and the body of a binder."""
+        variables = self._variables([b.symbol for b in term.bounds], term)
+        domains = [None if b.domain is None else self._term(b.domain) for b in term.bounds]
+        return tuple(map(Bound, variables, domains)), instantiate(term, tuple(map(ref, variables)))
+
+    def _variables(self, symbols: Iterable[Symbol], term: Term) -> list[Symbol]:
+        """Fresh variables for those that ``term`` binds, named after the next unused numbers."""
+        start = 1 + max((self._depths.get(s, -1) for s in term.free), default=-1)
+        new = {fresh_like(s, f"${depth}"): depth for depth, s in enumerate(symbols, start)}
+        self._depths |= new
+        return list(new)
 
     def digest(self, term: Term) -> bytes:
-        """A hash that only depends on the term.  It is used to sort terms; equal hashes mean equal terms."""
+        """A hash that only depends on the text of the term.  It is used to sort terms."""
         known = self._digests.get(term)
         if known is None:
             known = self._digests[term] = hashlib.sha256(self._digest(term)).digest()
@@ -228,4 +231,4 @@ class Normaliser:
 
 
 def _label(symbol: Symbol) -> str:
-    return repr((symbol.kind.value, symbol.name, symbol.arity, symbol.scope))
+    return repr((symbol.kind.value, symbol.name, symbol.arity, "" if symbol.is_fresh else symbol.scope))

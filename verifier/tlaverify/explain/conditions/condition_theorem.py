@@ -13,14 +13,13 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
 from tlaverify.explain.counterexample.focus import FailingCase
+from tlaverify.kernel.binders import bind, fresh
 from tlaverify.kernel.rewrite import conjuncts, subterms, with_symbols
 from tlaverify.kernel.sequent import Definition, Hypothesis, Naming, New, Obligation, Path, Sequent
 from tlaverify.kernel.term import (
     Apply,
-    Bind,
     Binder,
     Bound,
-    Kind,
     Symbol,
     Term,
     builtin,
@@ -109,8 +108,8 @@ def _some(constants: Sequence[Symbol], facts: Sequence[Term]) -> Term:
         bounds.append((symbol, domain))
     out = conjunction(left)
     for symbol, domain in reversed(bounds):
-        bound = Symbol(symbol.name, Kind.BOUND, scope="case")
-        out = Bind(Binder.EXISTS, (Bound(bound, domain),), with_symbols(out, {symbol: bound}))
+        bound = fresh(symbol.name)
+        out = bind(Binder.EXISTS, (Bound(bound, domain),), with_symbols(out, {symbol: bound}))
     return out
 
 

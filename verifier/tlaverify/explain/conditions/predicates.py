@@ -26,7 +26,7 @@ from tlaverify.explain.conditions.samples import CaseSample
 from tlaverify.explain.counterexample.focus import FailingCase
 from tlaverify.explain.counterexample.names import reached_in
 from tlaverify.kernel.operators import NUMBERS
-from tlaverify.kernel.rewrite import map_children, substitute, subterms
+from tlaverify.kernel.rewrite import map_children, replace_terms, subterms
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -94,7 +94,7 @@ def _instances_of(term: Term, values: Sequence[Term], loosely: bool = False) -> 
     if loosely and not all(columns):
         columns = [list(values) for _ in free]
     for row in islice(product(*columns), _MAX_INSTANCES):
-        yield substitute(term, dict(zip(free, row, strict=True)))
+        yield replace_terms(term, dict(zip(map(ref, free), row, strict=True)))
 
 
 def _called(term: Term) -> str:

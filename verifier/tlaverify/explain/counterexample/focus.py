@@ -18,8 +18,9 @@ from tlaverify.evaluate.values import Value
 from tlaverify.explain.counterexample.blame import rows
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of
 from tlaverify.explain.counterexample.machine import machine_of
+from tlaverify.kernel.binders import instantiate
 from tlaverify.kernel.mentions import mentions_next
-from tlaverify.kernel.rewrite import expand_call, substitute, subterms
+from tlaverify.kernel.rewrite import expand_call, subterms
 from tlaverify.kernel.sequent import Definition, Hypothesis, Obligation, Sequent
 from tlaverify.kernel.term import (
     Apply,
@@ -198,7 +199,7 @@ class _Opening:
         )
         if found is None:
             return None
-        values: dict[Symbol, Term] = {}
+        values: list[Term] = []
         for bound in term.bounds:
             symbol = Symbol(self._name(bound.symbol.name), Kind.CONSTANT, scope="case")
             value = found[bound.symbol]
@@ -206,12 +207,12 @@ class _Opening:
             self.constants[symbol] = value
             self.values.append((symbol, value))
             new.append((symbol, bound.domain))
-            values[bound.symbol] = ref(symbol)
+            values.append(ref(symbol))
             if bound.domain is not None:
                 later = primed and not _rigid(bound.domain)
                 domain = builtin("'", bound.domain) if later else bound.domain
                 self._add(builtin("\\in", ref(symbol), domain), origin, False)
-        return substitute(term.body, values)
+        return instantiate(term, values)
 
     def _breadth(self, hypothesis: Hypothesis) -> int:
         """The number of actions that the hypothesis mentions."""

@@ -15,10 +15,11 @@ from tlaverify.explain.counterexample.forgotten import Forgotten, forgotten
 from tlaverify.explain.counterexample.machine import machine_of
 from tlaverify.explain.counterexample.names import chosen_names, field_order, models_of, renamed
 from tlaverify.explain.layout import Layout
+from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import mentions_next
-from tlaverify.kernel.rewrite import conjuncts, substitute
+from tlaverify.kernel.rewrite import conjuncts, replace_terms
 from tlaverify.kernel.sequent import Naming, Obligation
-from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, is_builtin
+from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, is_builtin, ref
 from tlaverify.semantics.printing import show
 
 Values = tuple[tuple[str, Value], ...]
@@ -167,8 +168,8 @@ def _named_action(action: ActionTaken, names: Mapping[str, str]) -> ActionTaken:
 
 def _apart(reason: Blame, declared: set[str]) -> Blame:
     """Rename bound variables that have the name of a constant or of an action's variable."""
-    clashing = [s for s in reason.term.free if s.name in declared]
-    other = {s: Symbol(f"{s.name}_1", Kind.BOUND, s.arity, s.level) for s in clashing}
+    clashing = [s for s in reason.term.free if s.name in declared and not s.arity]
+    other = {s: placeholder(f"{s.name}_1") for s in clashing}
     each = tuple((_with_names(t, other), _apart(r, declared)) for t, r in reason.each)
     if not other:
         return replace(reason, each=each)
@@ -181,7 +182,7 @@ def _apart(reason: Blame, declared: set[str]) -> Blame:
 
 
 def _with_names(term: Term, other: Mapping[Symbol, Symbol]) -> Term:
-    return substitute(term, {s: Apply(o) for s, o in other.items()})
+    return replace_terms(term, {ref(s): ref(o) for s, o in other.items()})
 
 
 def _named(reason: Blame, names: Mapping[str, str]) -> Blame:

@@ -9,7 +9,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from itertools import count
 
-from tlaverify.kernel.rewrite import expand_call, with_constants
+from tlaverify.kernel.binders import open_bind
+from tlaverify.kernel.rewrite import expand_call
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, ref
 
@@ -39,7 +40,7 @@ def open_goal(goal: Term, definitions: Mapping[Symbol, Definition]) -> Opened:
 
     while True:
         if isinstance(goal, Bind) and goal.binder is Binder.FORALL:
-            new, goal = with_constants(goal, constant)
+            new, goal = open_bind(goal, constant)
             symbols += [b.symbol for b in new]
             stated += [builtin("\\in", ref(b.symbol), b.domain) for b in new if b.domain is not None]
         elif is_builtin(goal, "=>"):

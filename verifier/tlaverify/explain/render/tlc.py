@@ -23,9 +23,10 @@ from tlaverify.explain.counterexample.names import chosen_names, field_order, mo
 from tlaverify.explain.counterexample.reading import read_counterexample
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.tlc_names import TlcNames, is_infix
+from tlaverify.kernel.binders import fresh_like, instantiate
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.operators import PARTIAL
-from tlaverify.kernel.rewrite import map_children, substitute, subterms, with_symbols
+from tlaverify.kernel.rewrite import children, expand_call, map_children, subterms, with_symbols
 from tlaverify.kernel.sequent import Definition, Obligation
 from tlaverify.kernel.term import (
     Apply,
@@ -41,6 +42,7 @@ from tlaverify.kernel.term import (
     free_name,
     is_builtin,
     is_builtin_of,
+    ref,
 )
 from tlaverify.semantics.printing import show
 
@@ -271,10 +273,9 @@ class _Writer:
         function = _function(definition)
         if function is not None:
             # recursive calls in the body must use the function's name
-            body = function.body
-            own = definition.body.bounds[0].symbol  # type: ignore[attr-defined]
-            body = substitute(body, {own: Apply(definition.symbol)})
-            whole = self._renamed(Bind(function.binder, function.bounds, body))
+            assert isinstance(definition.body, Bind)
+            _, whole = children(instantiate(definition.body, (ref(definition.symbol),)))
+            whole = self._renamed(whole)
             bounds, _, text = show(whole, 100_000, 0, known)[1:-1].partition(" |-> ")
             yield f"{symbol.name}[{bounds}] =="
             yield f"  {text}"
@@ -282,8 +283,8 @@ class _Writer:
         # parameters are printed like bound variables, so their names must be unique
         inside = subterms(definition.body)
         taken = known | {t.op.name for t in inside if isinstance(t, Apply) and t.op.kind is Kind.BOUND}
-        new = {p: Symbol(_free_name(p.name, known, taken), Kind.BOUND, p.arity) for p in definition.params}
-        body = substitute(definition.body, {p: Apply(n) for p, n in new.items() if p.name != n.name})
+        new = {p: fresh_like(p, _free_name(p.name, known, taken)) for p in definition.params}
+        body = expand_call(definition, tuple(map(ref, new.values())))
         params = [f"{n.name}({', '.join('_' * n.arity)})" if n.arity else n.name for n in new.values()]
         if definition.recursive:
             places = f"({', '.join('_' * len(params))})" if params else ""

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
-from tlaverify.kernel.term import Symbol
+from tlaverify.kernel.term import Symbol, declared_symbol
 
 _WORD = re.compile(r"\w*[A-Za-z]\w*\Z")
 
@@ -37,4 +37,4 @@ class TlcNames:
             self._taken.add(old.name)
             return old
         plain = old.name if not is_infix(old) and _WORD.match(old.name.replace("!", "_")) else "Op"
-        return Symbol(self.new(plain), old.kind, old.arity, old.level)
+        return declared_symbol(self.new(plain), old.kind, old.arity, old.level)

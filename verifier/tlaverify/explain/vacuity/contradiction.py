@@ -20,6 +20,7 @@ from collections.abc import Set as AbstractSet
 from dataclasses import replace
 from typing import Final
 
+from tlaverify.kernel.binders import map_body
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Hypothesis, New, Obligation, Place, Sequent
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, builtin, is_builtin
@@ -122,7 +123,7 @@ def of_anything(goal: Term) -> Term:
     r"""Replace the body of the goal's universal quantifiers by FALSE: ``\A x \in S : P(x)`` becomes
     ``\A x \in S : FALSE``."""
     if isinstance(goal, Bind) and goal.binder is Binder.FORALL:
-        return Bind(goal.binder, goal.bounds, of_anything(goal.body))
+        return map_body(goal, of_anything)
     return builtin("FALSE")
 
 

@@ -7,12 +7,11 @@ from typing import Final
 
 from tlaverify.evaluate.values import ORDER, Boolean, Function, Value
 from tlaverify.infer.problem.problem import Problem
+from tlaverify.kernel.binders import bind, fresh
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import (
-    Bind,
     Binder,
     Bound,
-    Kind,
     Num,
     Str,
     Symbol,
@@ -83,7 +82,7 @@ def _function(value: Function) -> Term:
     keys = list(ORDER.sorted(frozenset(value)))
     if all(isinstance(k, str) for k in keys):
         return builtin("REC", *(part for k in keys for part in (Str(str(k)), _term(value[k]))))
-    argument = Symbol("a", Kind.BOUND)
+    argument = fresh("a")
     tests = ((builtin("=", ref(argument), _term(k)), _term(value[k])) for k in keys)
     bounds = (Bound(argument, builtin("{}", *map(_term, keys))),)
-    return Bind(Binder.FUNCTION, bounds, builtin("CASE", *(part for case in tests for part in case)))
+    return bind(Binder.FUNCTION, bounds, builtin("CASE", *(part for case in tests for part in case)))

@@ -9,13 +9,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
 
+from tlaverify.kernel.binders import bind, forall, fresh, instantiate, open_bind
 from tlaverify.kernel.rewrite import conjuncts, substitute
 from tlaverify.kernel.term import (
     Apply,
     Bind,
     Binder,
     Bound,
-    Kind,
     Str,
     Symbol,
     Term,
@@ -37,10 +37,10 @@ def of_elements(formula: Term, holds: Callable[[Term], bool], taken: Iterable[st
     """
     if not isinstance(formula, Bind) or formula.binder is not Binder.FORALL:
         return formula
-    body = formula.body
+    variables, body = open_bind(formula)
     if not is_builtin_of(body, ("=>", "~")):
         return formula
-    bounds = {b.symbol: b.domain for b in formula.bounds}
+    bounds = {b.symbol: b.domain for b in variables}
     given = list(_without_exists(body.args[0], bounds))
     records = [t for t in given if _is_record_in_set(t, bounds)]
     if not records:
@@ -53,35 +53,35 @@ def of_elements(formula: Term, holds: Callable[[Term], bool], taken: Iterable[st
         assert isinstance(said, Apply)
         record, whole = said.args
         assert isinstance(record, Apply)
-        element = Bound(Symbol(name, Kind.BOUND), whole)
+        element = Bound(fresh(name), whole)
         parts, domains = _parts(element, record, bounds, meaning)
         elements.append(element)
         conditions += parts
         conditions += [d for d in domains if not holds(_always(element, parts, d))]
     rest = [substitute(t, meaning) for t in given if t not in records]
-    left = (Bound(symbol, domain) for symbol, domain in bounds.items() if symbol not in meaning)
+    left = (Bound(s, d and substitute(d, meaning)) for s, d in bounds.items() if s not in meaning)
     premises = [*conditions, *rest]
     conclusion = (substitute(body.args[1], meaning),) if is_builtin(body, "=>") else ()
     if premises:
         said = Apply(body.op, (conjunction(premises), *conclusion))
     else:
         said = conclusion[0] if conclusion else builtin("FALSE")
-    return Bind(Binder.FORALL, (*elements, *left), said)
+    return forall((*elements, *left), said)
 
 
 def _without_exists(premise: Term, bounds: dict[Symbol, Term | None]) -> Iterator[Term]:
     """The conjuncts of a premise without existential quantifiers: their variables are added to ``bounds``."""
     for part in conjuncts(premise):
         if isinstance(part, Bind) and part.binder is Binder.EXISTS:
-            names: dict[Symbol, Term] = {}
+            values: list[Term] = []
             for bound in part.bounds:
                 name = bound.symbol.name
                 while any(s.name == name for s in bounds):
                     name += "_"
-                new = Symbol(name, Kind.BOUND)
-                bounds[new] = None if bound.domain is None else substitute(bound.domain, names)
-                names[bound.symbol] = ref(new)
-            yield from _without_exists(substitute(part.body, names), bounds)
+                new = fresh(name)
+                bounds[new] = bound.domain
+                values.append(ref(new))
+            yield from _without_exists(instantiate(part, values), bounds)
         else:
             yield part
 
@@ -130,4 +130,4 @@ def _always(element: Bound, parts: list[Term], condition: Term) -> Term:
     """The formula that the condition holds for all elements with the same constant fields."""
     plain = [t for t in parts if t.free <= {element.symbol}]
     body = builtin("=>", conjunction(plain), condition) if plain else condition
-    return Bind(Binder.FORALL, (element,), body)
+    return bind(Binder.FORALL, (element,), body)

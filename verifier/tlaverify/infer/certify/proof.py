@@ -9,8 +9,9 @@ from typing import Final
 from tlaverify.infer.certify.finite_sets import corollaries
 from tlaverify.infer.certify.plan import THEOREMS, Conjunct, ProofPlan, StepKey
 from tlaverify.infer.problem.fresh_names import unused_name
+from tlaverify.kernel.binders import instantiate
 from tlaverify.kernel.mentions import reached, symbols_in
-from tlaverify.kernel.rewrite import substitute, subterms
+from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -231,7 +232,7 @@ class _Builder:
                     continue
                 if not inside.args[1].free and (name := called(symbol, self._names)):
                     theorem = unused_name(f"{name.replace('!', '')}IsOutside", self._taken)
-                    yield symbol, (theorem, substitute(body.body, {value: ref(symbol)}))
+                    yield symbol, (theorem, instantiate(body, (ref(symbol),)))
 
     def _above_actions(self) -> Iterable[Symbol]:
         """The definitions to unfold in order to see that a step is one of the actions."""

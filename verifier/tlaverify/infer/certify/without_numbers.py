@@ -8,6 +8,7 @@ is trusted.
 from collections.abc import Callable
 
 from tlaverify.infer.clauses.statement import implication
+from tlaverify.kernel.binders import forall, map_body, open_bind
 from tlaverify.kernel.rewrite import conjuncts, substitute
 from tlaverify.kernel.term import (
     Bind,
@@ -34,13 +35,13 @@ def without_numbers(formula: Term, holds: Callable[[Term], bool]) -> Term:
     """
     if not isinstance(formula, Bind) or formula.binder is not Binder.FORALL:
         return formula
-    body = formula.body
+    variables, body = open_bind(formula)
     if not is_builtin_of(body, ("=>", "~")):
         return formula
     given = list(conjuncts(body.args[0]))
     shown = [d for t in body.args[1:] for d in (t.args if is_builtin(t, "\\/") else (t,))]
-    bounds = list(formula.bounds)
-    for bound in formula.bounds:
+    bounds = list(variables)
+    for bound in variables:
         if not is_builtin_of(bound.domain, ("Nat", "Int")):
             continue
         if found := _at_bound(bound.symbol, given, shown) or _greatest(bound.symbol, given, shown):
@@ -48,7 +49,7 @@ def without_numbers(formula: Term, holds: Callable[[Term], bool]) -> Term:
             bounds.remove(bound)
     shown = [conjunction([c for c in conjuncts(t) if c not in given]) for t in shown]
     said = implication(list(dict.fromkeys(given)), shown)
-    said = Bind(Binder.FORALL, tuple(bounds), said) if bounds else said
+    said = forall(bounds, said)
     return said if len(bounds) == len(formula.bounds) or holds(said) else formula
 
 
@@ -93,7 +94,7 @@ def _greatest(number: Symbol, given: list[Term], shown: list[Term]) -> _Clause |
 
     def strict(premise: Term) -> Term:
         if isinstance(premise, Bind) and premise.binder in (Binder.FORALL, Binder.EXISTS):
-            return Bind(premise.binder, premise.bounds, strict(premise.body))
+            return map_body(premise, strict)
         lower = _lower_bound(number, premise)
         return premise if lower is None else builtin("<", lower, term)
 

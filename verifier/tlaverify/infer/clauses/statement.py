@@ -7,13 +7,13 @@ from collections.abc import Iterable
 from typing import Final
 
 from tlaverify.infer.clauses.lemma import Lemma
-from tlaverify.kernel.rewrite import map_children, substitute
+from tlaverify.kernel.binders import bind, fresh, fresh_like, instantiate
+from tlaverify.kernel.rewrite import map_children
 from tlaverify.kernel.term import (
     Apply,
     Bind,
     Binder,
     Bound,
-    Kind,
     Symbol,
     Term,
     builtin,
@@ -52,7 +52,7 @@ def statement(lemma: Lemma, taken: Iterable[str] = ()) -> Term:
     body = with_plain_names(implication(given, shown), used)
     if not symbols:
         return body
-    return Bind(Binder.FORALL, tuple(Bound(s, d) for s, d in zip(symbols, lemma.sorts, strict=True)), body)
+    return bind(Binder.FORALL, tuple(Bound(s, d) for s, d in zip(symbols, lemma.sorts, strict=True)), body)
 
 
 def implication(given: list[Term], shown: list[Term]) -> Term:
@@ -72,7 +72,7 @@ def _variables(lemma: Lemma, taken: set[str]) -> tuple[Symbol, ...]:
         while name in taken:
             name += "_"
         taken.add(name)
-        out.append(Symbol(name, Kind.BOUND))
+        out.append(fresh(name))
     return tuple(out)
 
 
@@ -80,18 +80,18 @@ def with_plain_names(term: Term, taken: set[str]) -> Term:
     r"""Rename the variables of generated quantifiers after their domains: ``\E q \in Quorum`` instead of
     ``\E a0``."""
     if isinstance(term, Bind):
-        bounds, body = [], term.body
+        taken = set(taken)
+        bounds = []
         for bound in term.bounds:
-            symbol = bound.symbol
-            if _MADE.match(symbol.name) and bound.domain is not None:
+            name = bound.symbol.name
+            if _MADE.match(name) and bound.domain is not None:
                 name = _letter(bound.domain)
                 while name in taken:
                     name += "_"
-                symbol = Symbol(name, Kind.BOUND)
-                body = substitute(body, {bound.symbol: ref(symbol)})
-            bounds.append(Bound(symbol, bound.domain))
-            taken = taken | {symbol.name}
-        return Bind(term.binder, tuple(bounds), with_plain_names(body, taken))
+            bounds.append(Bound(fresh_like(bound.symbol, name), bound.domain))
+            taken.add(name)
+        body = instantiate(term, [ref(b.symbol) for b in bounds])
+        return bind(term.binder, bounds, with_plain_names(body, taken))
     return map_children(term, lambda t: with_plain_names(t, taken))
 
 

@@ -6,8 +6,9 @@ from collections.abc import Container, Iterator, Mapping
 from typing import Any, Final
 
 from tlaverify.infer.samples.columns import UNDEFINED
+from tlaverify.kernel.binders import instantiate, placeholder
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, free_name, is_builtin, ref
 from tlaverify.states.explore import State
 from tlaverify.states.instance import Instance
 from tlaverify.systems.opened import opened
@@ -87,8 +88,8 @@ def _parts(reader: _Reader, formula: Term, values: Values) -> Iterator[tuple[Ter
 
 
 def _witness(reader: _Reader, term: Bind, domain: Term, values: Values) -> Iterator[tuple[Term, Values]]:
-    symbol, rest = term.bounds[0].symbol, term.bounds[1:]
-    inner = Bind(Binder.EXISTS, rest, term.body) if rest else term.body
+    symbol = placeholder(free_name(term.bounds[0].symbol.name, {s.name for s in values}.__contains__, "$"))
+    inner = instantiate(term, (ref(symbol),))
     for value in reader.elements(domain, values):
         given = {**values, symbol: value}
         if reader.holds(inner, given):

@@ -13,6 +13,7 @@ from dataclasses import replace
 from tlaverify.infer.grammar.variants import with_parameters
 from tlaverify.infer.problem.atoms import Template, read_off
 from tlaverify.infer.problem.type_structure import TypeStructure
+from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Bind, Binder, Symbol, Term, is_builtin, ref
@@ -40,9 +41,10 @@ def _conjuncts(formula: Term, definitions: Mapping[Symbol, Definition]) -> Itera
         for part in term.args:
             yield from _conjuncts(part, definitions)
     elif isinstance(term, Bind) and term.binder in (Binder.FORALL, Binder.EXISTS):
-        for part in _conjuncts(term.body, definitions):
-            bounds = tuple(b for b in term.bounds if b.symbol in part.free)
-            yield Bind(term.binder, bounds, part) if bounds else part
+        every, body = open_bind(term)
+        for part in _conjuncts(body, definitions):
+            bounds = [b for b in every if b.symbol in part.free]
+            yield bind(term.binder, bounds, part) if bounds else part
     elif not mentions_next(formula, definitions) and not _is_member(formula):
         yield formula
 

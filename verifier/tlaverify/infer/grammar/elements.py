@@ -11,18 +11,19 @@ from typing import Final
 
 from tlaverify.infer.problem.atoms import Template, read_off
 from tlaverify.infer.problem.type_structure import TypeStructure
+from tlaverify.kernel.binders import exists, open_bind, placeholder
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.operators import RELATIONS
 from tlaverify.kernel.term import (
     Apply,
     Bind,
-    Binder,
     Bound,
     Kind,
     Let,
     Symbol,
     Term,
     builtin,
+    free_name,
     is_builtin,
     is_builtin_of,
     ref,
@@ -75,7 +76,9 @@ class _Reader:
             yield from self.read(without_let(term), sorts, chosen)
         elif isinstance(term, Bind):
             inner = dict(sorts)
-            for bound in term.bounds:
+            taken = {s.name for s in term.free} | {b.symbol.name for b in chosen}
+            bounds, body = open_bind(term, lambda s: placeholder(free_name(s.name, taken.__contains__, "$")))
+            for bound in bounds:
                 if bound.domain is None:
                     continue
                 yield from self.read(bound.domain, inner, chosen)
@@ -83,7 +86,7 @@ class _Reader:
                     chosen = (*chosen, bound)
                 else:
                     inner[bound.symbol] = bound.domain
-            yield from self.read(term.body, inner, chosen)
+            yield from self.read(body, inner, chosen)
         elif isinstance(term, Apply):
             yield from self._read(term, sorts, chosen)
 
@@ -98,7 +101,7 @@ class _Reader:
             for said in _both_ways(term):
                 used = _used(said, chosen)
                 if len(used) <= _MAX_CHOSEN:
-                    whole = Bind(Binder.EXISTS, used, said) if used else said
+                    whole = exists(used, said)
                     yield from read_off(whole, sorts, self._definitions)
         for part in term.args:
             yield from self.read(part, sorts, chosen)

@@ -21,11 +21,11 @@ from tlaverify.infer.problem.atoms import Template
 from tlaverify.infer.problem.counting import counts_state
 from tlaverify.infer.problem.type_structure import TypeStructure
 from tlaverify.infer.samples.sample import Sample
+from tlaverify.kernel.binders import bind, placeholder
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import substitute, subterms
 from tlaverify.kernel.term import (
     Apply,
-    Bind,
     Binder,
     Bound,
     Kind,
@@ -92,7 +92,7 @@ class _Parameter:
     """The parameter of an equation, which ranges over ``sort``; there is none if that is None."""
 
     def __init__(self, sort: Term | None) -> None:
-        self.symbol: Final = Symbol("p", Kind.BOUND)
+        self.symbol: Final = placeholder("p")
         self.sort: Final = sort
         self.bounds: Final = () if sort is None else (Bound(self.symbol, sort),)
 
@@ -142,7 +142,7 @@ def _counted(
                 continue
             whole = opened(sort, shapes.definitions)
             if finite is None or sort in finite or is_builtin_of(whole, ("..", "{}")):
-                these = Bind(Binder.FILTER, (element,), formula.term)
+                these = bind(Binder.FILTER, (element,), formula.term)
                 others = tuple(b for b in formula.parameters if b is not element)
                 yield Template(Apply(count, (these,)), others)
 

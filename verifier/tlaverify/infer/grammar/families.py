@@ -13,6 +13,7 @@ from tlaverify.infer.clauses.nouns import noun
 from tlaverify.infer.problem.atoms import Template
 from tlaverify.infer.problem.fresh_names import unused_name
 from tlaverify.infer.samples.sample import Sample
+from tlaverify.kernel.binders import bind, fresh
 from tlaverify.kernel.mentions import reached, symbols_in, variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
@@ -20,8 +21,8 @@ from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotListed
 from tlaverify.systems.system import TransitionSystem
 
-_MEMBER_SET = Symbol("Q", Kind.BOUND)
-_ANY_SET = Symbol("S", Kind.BOUND)
+_MEMBER_SET = fresh("Q")
+_ANY_SET = fresh("S")
 
 
 def families_in(instance: Instance, terms: Iterable[Term] | None = None) -> dict[Term, frozenset[object]]:
@@ -57,9 +58,9 @@ def declared_families(instance: Instance) -> dict[Term, Term]:
 
 def any_two_meet(system: TransitionSystem, family: Term) -> Term:
     r"""``\A Q, R \in Quorum : Q \cap R # {}``."""
-    one, two = (Symbol(unused_name(n, system.module.scope.names), Kind.BOUND) for n in ("Q", "R"))
+    one, two = (fresh(unused_name(n, system.module.scope.names)) for n in ("Q", "R"))
     common = builtin("~", builtin("=", builtin("\\cap", ref(one), ref(two)), builtin("{}")))
-    return Bind(Binder.FORALL, (Bound(one, family), Bound(two, family)), common)
+    return bind(Binder.FORALL, (Bound(one, family), Bound(two, family)), common)
 
 
 def formulas_of_families(
@@ -74,7 +75,7 @@ def formulas_of_families(
             for family, members in families.items():
                 if _is(instance, bound.domain, members):
                     for body in (formula.term, builtin("~", formula.term)):
-                        inside = Bind(Binder.FORALL, (Bound(bound.symbol, ref(_MEMBER_SET)),), body)
+                        inside = bind(Binder.FORALL, (Bound(bound.symbol, ref(_MEMBER_SET)),), body)
                         yield Template(inside, (*rest, Bound(_MEMBER_SET, family)))
 
 
@@ -104,9 +105,9 @@ def facts_of_families(samples: Sequence[Sample]) -> dict[Term, dict[str, Term]]:
         for whole in sets:
             if _is(instance, whole, members):
                 within = builtin("\\subseteq", ref(one.symbol), whole)
-                facts[f"{name}Within{noun(whole)}"] = Bind(Binder.FORALL, (one,), within)
-                member, largest = Bound(Symbol("s", Kind.BOUND), whole), builtin("\\in", whole, family)
-                facts[f"{noun(whole)}In{name}"] = Bind(Binder.FORALL, (member,), largest)
+                facts[f"{name}Within{noun(whole)}"] = bind(Binder.FORALL, (one,), within)
+                member, largest = Bound(fresh("s"), whole), builtin("\\in", whole, family)
+                facts[f"{noun(whole)}In{name}"] = bind(Binder.FORALL, (member,), largest)
         out[family] = {n: f for n, f in facts.items() if all(s.always(f) for s in samples)}
     return out
 
@@ -125,11 +126,11 @@ def facts_of_operators(
     for operator in _operators_on_state(system):
         family = Apply(operator, (ref(_ANY_SET),))
         name, one = noun(family) or "Family", Bound(_MEMBER_SET, family)
-        within = Bind(Binder.FORALL, (one,), builtin("\\subseteq", ref(_MEMBER_SET), ref(_ANY_SET)))
+        within = bind(Binder.FORALL, (one,), builtin("\\subseteq", ref(_MEMBER_SET), ref(_ANY_SET)))
         for sort in islice(sorts, 1):
             facts = {f"{name}Overlap": any_two_meet(system, family), f"{name}Within": within}
             every: dict[str, Term] = {
-                n: Bind(Binder.FORALL, (Bound(_ANY_SET, sort),), f) for n, f in facts.items()
+                n: bind(Binder.FORALL, (Bound(_ANY_SET, sort),), f) for n, f in facts.items()
             }
             if all(s.always(f) for f in every.values() for s in samples):
                 out[family] = every

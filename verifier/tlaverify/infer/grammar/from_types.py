@@ -10,6 +10,7 @@ from tlaverify.infer.grammar.members import Members
 from tlaverify.infer.grammar.variants import with_parameters, with_parts
 from tlaverify.infer.problem.atoms import Template, read_off
 from tlaverify.infer.problem.type_structure import TypeStructure
+from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.mentions import mentions_next, reached, symbols_in, variables_in
 from tlaverify.kernel.operators import RELATIONS
 from tlaverify.kernel.rewrite import expand_call, map_children, subterms
@@ -175,7 +176,7 @@ class _Reader:
 
 def relations_of_subsets(formulas: Iterable[Template]) -> Iterator[Template]:
     r"""``A \cap B = {}`` for the subsets that the formulas have as parameters, as in messages."""
-    one, two = (Symbol(name, Kind.BOUND) for name in "AB")
+    one, two = (fresh(name) for name in "AB")
     for sort in dict.fromkeys(b.domain for f in formulas for b in f.parameters):
         if is_builtin(sort, "SUBSET"):
             disjoint = builtin("=", builtin("\\cap", ref(one), ref(two)), builtin("{}"))

@@ -11,8 +11,9 @@ from itertools import combinations, product
 from typing import Final
 
 from tlaverify.infer.problem.atoms import Atom, Template
+from tlaverify.kernel.binders import bind, fresh, placeholder
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Term, builtin, is_builtin, ref
 
 _MAX_PARAMETERS: Final = 3
 
@@ -42,7 +43,7 @@ def quantified(atoms: Sequence[Atom]) -> Iterator[Template]:
             for chosen in combinations(bounds, count):
                 rest = tuple(b for b in bounds if b not in chosen)
                 for binder in (Binder.EXISTS, Binder.FORALL):
-                    yield Template(Bind(binder, chosen, atom.term), rest)
+                    yield Template(bind(binder, chosen, atom.term), rest)
 
 
 def pairs(atoms: Sequence[Atom], families: Mapping[Term, Term], inside: bool) -> Iterator[Template]:
@@ -64,7 +65,7 @@ def pairs(atoms: Sequence[Atom], families: Mapping[Term, Term], inside: bool) ->
                     if len(bounds) > _MAX_PARAMETERS:
                         continue
                     for one, two in product((left, builtin("~", left)), (right, builtin("~", right))):
-                        yield Template(Bind(Binder.EXISTS, (x,), builtin("/\\", one, two)), bounds)
+                        yield Template(bind(Binder.EXISTS, (x,), builtin("/\\", one, two)), bounds)
 
 
 def _is_plain(term: Term) -> bool:
@@ -75,8 +76,8 @@ def _is_plain(term: Term) -> bool:
     return any(isinstance(t, Apply) and t.op.kind is Kind.VARIABLE for t in parts)
 
 
-_X: Final = Symbol("x", Kind.BOUND)
-_SET: Final = Symbol("S", Kind.BOUND)
+_X: Final = fresh("x")
+_SET: Final = fresh("S")
 
 
 def _joined(a: Atom, i: int, b: Atom, j: int) -> Iterator[tuple[tuple[Bound, ...], Term, Term]]:
@@ -84,14 +85,14 @@ def _joined(a: Atom, i: int, b: Atom, j: int) -> Iterator[tuple[tuple[Bound, ...
 
     The other parameters of the second atom are new, or equal to parameters of the first.
     """
-    own = [Symbol(f"y{k}", Kind.BOUND) for k in range(len(a.sorts))]
+    own = [placeholder(f"y{k}") for k in range(len(a.sorts))]
     first = tuple(Bound(own[k], s) for k, s in enumerate(a.sorts) if k != i)
     left = a.at(ref(_X if k == i else own[k]) for k in range(len(own)))
     others = [k for k in range(len(b.sorts)) if k != j]
     choices = [[None, *(f.symbol for f in first if f.domain == b.sorts[k])] for k in others]
     for pick in product(*choices):
         new = {
-            k: Symbol(f"z{k}", Kind.BOUND) for k, shared in zip(others, pick, strict=True) if shared is None
+            k: placeholder(f"z{k}") for k, shared in zip(others, pick, strict=True) if shared is None
         }
         chosen = {k: shared or new[k] for k, shared in zip(others, pick, strict=True)}
         right = b.at(ref(_X if k == j else chosen[k]) for k in range(len(b.sorts)))

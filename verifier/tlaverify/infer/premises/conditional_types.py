@@ -13,8 +13,9 @@ from tlaverify.infer.problem.atoms import Template
 from tlaverify.infer.problem.type_structure import TypeStructure
 from tlaverify.infer.problem.types import Typing
 from tlaverify.infer.samples.sample import Sample
+from tlaverify.kernel.binders import forall
 from tlaverify.kernel.rewrite import substitute
-from tlaverify.kernel.term import Bind, Binder, Term, builtin, disjunction, is_builtin, ref
+from tlaverify.kernel.term import Term, builtin, disjunction, is_builtin, ref
 from tlaverify.states.problems import NotListed
 
 
@@ -49,7 +50,7 @@ def _facts(
     def fact(at: list[Term], within: list[Term]) -> Term:
         sides = ((control.term, at), (value, within))
         body = builtin("=>", *(disjunction([_member(term, s) for s in own]) for term, own in sides))
-        return Bind(Binder.FORALL, bounds, body) if bounds else body
+        return forall(bounds, body)
 
     found: dict[tuple[Term, ...], list[Term]] = {}
     for label in labels:

@@ -13,8 +13,9 @@ from typing import Final
 from tlaverify.infer.problem.fresh_names import unused_name
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.problem.types import Typing
+from tlaverify.kernel.binders import bind, fresh
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.kernel.term import Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Binder, Bound, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.schedule.portfolio import probing
 from tlaverify.session.prove import Prover
 from tlaverify.systems.houdini import houdini
@@ -70,9 +71,9 @@ def _domains(problem: Problem, types: Mapping[Symbol, Term]) -> Iterator[Term]:
     for variable, type_ in types.items():
         found = opened(type_, problem.system.definitions)
         if is_builtin(found, "[->]"):
-            argument = Symbol(unused_name("x", problem.system.module.scope.names), Kind.BOUND)
+            argument = fresh(unused_name("x", problem.system.module.scope.names))
             value = builtin("APPLY", ref(variable), ref(argument))
-            yield builtin("=", ref(variable), Bind(Binder.FUNCTION, (Bound(argument, found.args[0]),), value))
+            yield builtin("=", ref(variable), bind(Binder.FUNCTION, (Bound(argument, found.args[0]),), value))
 
 
 def _lost(problem: Problem, typing: Typing, prover: Prover) -> set[Symbol]:

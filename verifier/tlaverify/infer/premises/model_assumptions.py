@@ -15,6 +15,7 @@ from tlaverify.explain.traces.trace import Trace
 from tlaverify.infer.grammar.families import any_two_meet
 from tlaverify.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.infer.problem.fresh_names import unused_name
+from tlaverify.kernel.binders import bind, forall, fresh
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import (
@@ -113,7 +114,7 @@ def _types(system: Modelled, examples: dict[Symbol, Value]) -> Iterator[Term]:
 
 def _graph(system: Modelled, edges: Symbol, examples: dict[Symbol, Value]) -> Iterator[Term]:
     r"""That the edges connect the nodes of a constant set, go both ways, and are no loops, if it is so."""
-    names = [Symbol(unused_name(n, system.module.scope.names), Kind.BOUND) for n in "ab"]
+    names = [fresh(unused_name(n, system.module.scope.names)) for n in "ab"]
     a, b = map(ref, names)
     ab, ba = (builtin("\\in", builtin("<<>>", *pair), ref(edges)) for pair in ((a, b), (b, a)))
     for nodes in (ref(c) for c, v in examples.items() if isinstance(v, frozenset)):
@@ -121,7 +122,7 @@ def _graph(system: Modelled, edges: Symbol, examples: dict[Symbol, Value]) -> It
         if holds_in_model(system, within):
             bounds = tuple(Bound(name, nodes) for name in names)
             results = (ba, builtin("~", builtin("=", a, b)))
-            facts = (Bind(Binder.FORALL, bounds, builtin("=>", ab, result)) for result in results)
+            facts = (bind(Binder.FORALL, bounds, builtin("=>", ab, result)) for result in results)
             yield from (within, *(f for f in facts if holds_in_model(system, f)))
             return
 
@@ -150,12 +151,12 @@ def _operators(system: Modelled, goal: Term) -> Iterator[Term]:
     r"""``\A n \in Node : Weight(n) \in Nat`` for the constant operators that the specification applies."""
     sets = [c for c, v in system.examples.items() if isinstance(v, frozenset) and v]
     kinds = [*map(ref, sets), builtin("BOOLEAN"), builtin("Nat"), builtin("Int")]
-    domains: dict[Symbol, Term] = {}
+    domains: dict[str, Term] = {}
     calls: dict[Apply, None] = {}
     for whole in reached([system.init, system.next, goal], system.module.definitions):
         for term in subterms(whole):
             if isinstance(term, Bind):
-                domains |= {b.symbol: b.domain for b in term.bounds if b.domain is not None}
+                domains |= {b.symbol.name: b.domain for b in term.bounds if b.domain is not None}
             elif isinstance(term, Apply) and term.args and term.op in system.constants:
                 calls[term] = None
     for call in calls:
@@ -163,10 +164,11 @@ def _operators(system: Modelled, goal: Term) -> Iterator[Term]:
         if len(set(arguments)) < len(call.args):
             continue
         # the parameter of a definition may be an element of any constant set
-        choices = [[domains[a]] if a in domains else list(map(ref, sets)) for a in arguments]
+        choices = [[domains[a.name]] if a.name in domains else list(map(ref, sets)) for a in arguments]
         for row in product(*choices):
-            bounds = tuple(Bound(a, d) for a, d in zip(arguments, row, strict=True))
-            typed = (Bind(Binder.FORALL, bounds, builtin("\\in", call, kind)) for kind in kinds)
+            bounds = tuple(Bound(fresh(a.name), d) for a, d in zip(arguments, row, strict=True))
+            value = Apply(call.op, tuple(ref(b.symbol) for b in bounds))
+            typed = (forall(bounds, builtin("\\in", value, kind)) for kind in kinds)
             yield from islice((f for f in typed if not f.free and holds_in_model(system, f)), 1)
 
 

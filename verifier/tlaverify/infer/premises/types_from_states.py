@@ -16,6 +16,7 @@ from typing import Final, TypeAlias
 
 from tlaverify.evaluate.values import ORDER, Boolean, FiniteFunction, Model, Value, pairs
 from tlaverify.infer.problem.types import Typing, typing_of
+from tlaverify.kernel.binders import bind, fresh
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import (
@@ -278,9 +279,9 @@ def _maps(
     inner = _type(dict.fromkeys(values), sets)
     if keys is None or inner is None:
         return None
-    domain = Symbol("D", Kind.BOUND)
+    domain = fresh("D")
     bounds = (Bound(domain, builtin("SUBSET", keys)),)
-    return [builtin("UNION", Bind(Binder.MAP, bounds, builtin("[->]", ref(domain), inner)))]
+    return [builtin("UNION", bind(Binder.MAP, bounds, builtin("[->]", ref(domain), inner)))]
 
 
 def _records(tables: Sequence[tuple[int, Mapping[Value, Value]]], sets: _Sets) -> list[Term] | None:

@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
+from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import mentions_next, variables_in
-from tlaverify.kernel.rewrite import substitute
+from tlaverify.kernel.rewrite import replace_terms, substitute
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Bind, Bound, Kind, Symbol, Term, ref
+from tlaverify.kernel.term import Bind, Bound, Symbol, Term, free_name, ref
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,7 +50,7 @@ class Atom:
 def normal(formula: Template) -> Template:
     """Rename the parameters to ``a0``, ``a1`` ..., without those that do not occur."""
     used = [b for b in formula.parameters if b.symbol in formula.term.free]
-    names = {b.symbol: Symbol(f"a{i}", Kind.BOUND) for i, b in enumerate(used)}
+    names = {b.symbol: placeholder(f"a{i}") for i, b in enumerate(used)}
     term = substitute(formula.term, {old: ref(new) for old, new in names.items()})
     return Template(term, tuple(Bound(names[b.symbol], b.domain) for b in used))
 
@@ -66,9 +67,16 @@ def read_off(
     if mentions_next(term, definitions):
         return
     bounds = []
+    names: dict[Term, Term] = {}
     for symbol in sorted(term.free, key=lambda s: s.name):
         sort = sorts.get(symbol)
         if sort is None or sort.free or variables_in(sort, definitions):
             return
-        bounds.append(Bound(symbol, sort))
-    yield Template(term, tuple(bounds))
+        bounds.append(Bound(symbol if symbol.is_fresh else placeholder(_unused(symbol, term)), sort))
+        names[ref(symbol)] = ref(bounds[-1].symbol)
+    yield Template(replace_terms(term, names), tuple(bounds))
+
+
+def _unused(variable: Symbol, term: Term) -> str:
+    """The variable's name, numbered if another free variable of ``term`` has it."""
+    return free_name(variable.name, {s.name for s in term.free if s != variable}.__contains__, "$")

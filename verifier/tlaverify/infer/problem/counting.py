@@ -10,15 +10,15 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Final
 
+from tlaverify.kernel.binders import bind, fresh, instantiate
 from tlaverify.kernel.mentions import symbols_in, variables_in
-from tlaverify.kernel.rewrite import substitute, subterms
+from tlaverify.kernel.rewrite import subterms, with_body
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
     Apply,
     Bind,
     Binder,
     Bound,
-    Kind,
     Num,
     Symbol,
     Term,
@@ -69,7 +69,7 @@ def _said(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
     found = opened(term, definitions)
     if isinstance(found, Bind) and found.binder in (Binder.FORALL, Binder.EXISTS):
         body = _said(found.body, definitions)
-        return term if body == found.body else Bind(found.binder, found.bounds, body)
+        return term if body == found.body else with_body(found, body)
     if not isinstance(found, Apply):
         return term
     args = found.args
@@ -100,12 +100,10 @@ def _counted(term: Apply) -> Term | None:
 def _one(s: Term, inside: Term) -> Term:
     """The formula "any two elements of s are equal".  ``inside`` is the definition of s, if it has a name."""
     s = inside if isinstance(inside, Bind) and inside.binder is Binder.FILTER else s
-    taken = {symbol.name for symbol in s.free}
-    names = (n for n in ("x", "y", "x_", "y_", "x__", "y__") if n not in taken)
-    one, two = (Symbol(next(names), Kind.BOUND) for _ in range(2))
+    one, two = fresh("x"), fresh("y")
     same = builtin("=", ref(one), ref(two))
     if isinstance(s, Bind) and s.binder is Binder.FILTER and len(s.bounds) == 1 and s.bounds[0].domain:
-        element, domain = s.bounds[0].symbol, s.bounds[0].domain
-        both = builtin("/\\", *(substitute(s.body, {element: ref(x)}) for x in (one, two)))
-        return Bind(Binder.FORALL, (Bound(one, domain), Bound(two, domain)), builtin("=>", both, same))
-    return Bind(Binder.FORALL, (Bound(one, s), Bound(two, s)), same)
+        domain = s.bounds[0].domain
+        both = builtin("/\\", *(instantiate(s, (ref(x),)) for x in (one, two)))
+        return bind(Binder.FORALL, (Bound(one, domain), Bound(two, domain)), builtin("=>", both, same))
+    return bind(Binder.FORALL, (Bound(one, s), Bound(two, s)), same)

@@ -7,6 +7,7 @@ from itertools import count, product
 from typing import Final
 
 from tlaverify.infer.problem.atoms import Template
+from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.operators import BUILDERS
 from tlaverify.kernel.rewrite import substitute
@@ -39,7 +40,7 @@ class TypeStructure:
 
     def variable(self, sort: Term) -> tuple[Term, tuple[Bound, ...]]:
         """A new parameter that ranges over the set."""
-        symbol = Symbol(f"x{next(self._numbers)}", Kind.BOUND)
+        symbol = placeholder(f"x{next(self._numbers)}")
         return ref(symbol), (Bound(symbol, sort),)
 
     def apart(self, term: Term, bounds: tuple[Bound, ...]) -> tuple[Term, tuple[Bound, ...]]:

@@ -15,8 +15,9 @@ from typing import Any, Final
 
 from tlaverify.evaluate.values import Unlisted
 from tlaverify.infer.problem.atoms import Atom
+from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import symbols_in, variables_in
-from tlaverify.kernel.rewrite import substitute
+from tlaverify.kernel.rewrite import replace_terms
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_builtin, is_builtin_of, ref
 from tlaverify.states.explore import State
 from tlaverify.states.instance import Instance
@@ -203,8 +204,8 @@ class Columns:
         """Evaluate the term in each state; states with the same values for its variables share one
         evaluation."""
         own = [s for s in symbols_in(term) if s in term.free and s in slots]
-        names = [Symbol(f"p{i}", Kind.BOUND) for i in range(len(own))]
-        normal = substitute(term, {old: ref(new) for old, new in zip(own, names, strict=True)})
+        names = [placeholder(f"p{i}") for i in range(len(own))]
+        normal = replace_terms(term, {ref(old): ref(new) for old, new in zip(own, names, strict=True)})
         if normal not in self._tests:
             self._tests[normal] = self._member(normal, names) or self._test(normal, names)
         test = self._tests[normal]

@@ -13,19 +13,9 @@ from itertools import chain, combinations, islice, product
 from typing import Any, Final
 
 from tlaverify.evaluate.values import TRUE, Boolean
+from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.rewrite import replace_terms
-from tlaverify.kernel.term import (
-    Kind,
-    Num,
-    Str,
-    Symbol,
-    Term,
-    builtin,
-    conjunction,
-    is_builtin,
-    negation,
-    ref,
-)
+from tlaverify.kernel.term import Num, Str, Symbol, Term, builtin, conjunction, is_builtin, negation, ref
 from tlaverify.proof_search.ranking.linear_ranks import Point, linear_ranks, linear_term
 from tlaverify.states.constants import small_instances
 from tlaverify.states.explore import State
@@ -73,7 +63,7 @@ class _Node:
     parameters: tuple[tuple[Symbol, Any], ...]
 
     def value(self, term: Term, *after: State) -> Any:
-        names = {c: Symbol(f"?{c.name}", Kind.BOUND) for c, _ in self.parameters}
+        names = {c: placeholder(f"?{c.name}") for c, _ in self.parameters}
         own = replace_terms(term, {ref(c): ref(n) for c, n in names.items()}) if names else term
         function = self.instance.function(own, tuple(names.values()))
         return self.instance.call(function, self.state, *after, *(v for _, v in self.parameters))

@@ -12,6 +12,7 @@ from collections.abc import Iterator
 from itertools import islice
 from typing import Final
 
+from tlaverify.kernel.binders import bind, exists, fresh, open_bind
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.operators import NUMBERS
 from tlaverify.kernel.rewrite import children, expand_call, replace_terms
@@ -20,9 +21,7 @@ from tlaverify.kernel.term import (
     Bind,
     Binder,
     Bound,
-    Kind,
     Level,
-    Symbol,
     Term,
     builtin,
     is_builtin,
@@ -77,7 +76,7 @@ def _conditions(term: Term, definitions: Definitions) -> Iterator[Term]:
     elif is_builtin(term, "=>"):
         yield term.args[0]
     elif isinstance(term, Bind) and term.binder is Binder.CHOOSE:
-        yield Bind(Binder.EXISTS, term.bounds, term.body)
+        yield exists(*open_bind(term))
     elif is_builtin_of(term, (*NUMBERS, "<", "<=")):
         for part in term.args:
             called = part.args[0] if is_builtin(part, "APPLY") else part
@@ -92,6 +91,6 @@ def _for_all_values(condition: Term, problem: Subgoal) -> Term:
     variables = variables_in(condition, definitions)
     if len(variables) != 1 or not all(problem.follow([builtin("\\in", ref(variables[0]), builtin("Nat"))])):
         return condition
-    value = Symbol(problem.free("k"), Kind.BOUND)
+    value = fresh(problem.free("k"))
     body = replace_terms(condition, {ref(variables[0]): ref(value)})
-    return Bind(Binder.FORALL, (Bound(value, builtin("Nat")),), body)
+    return bind(Binder.FORALL, (Bound(value, builtin("Nat")),), body)

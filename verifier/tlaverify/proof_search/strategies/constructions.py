@@ -14,6 +14,7 @@ from itertools import chain, count, islice
 from typing import Final
 
 from tlaverify.encodings.matching import match
+from tlaverify.kernel.binders import fresh, instantiate, open_bind
 from tlaverify.kernel.rewrite import conjuncts, substitute, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
@@ -105,17 +106,17 @@ def _in_goal(problem: Subgoal, goal: Term) -> Iterator[_Place]:
     if (shown := existential(goal, definitions)) is None:
         whole = opened(goal.args[1], definitions) if is_builtin(goal, "\\in") else None
         if is_builtin(goal, "\\in") and isinstance(whole, Bind) and whole.binder is Binder.FILTER:
-            yield from _in_goal(problem, substitute(whole.body, {whole.bounds[0].symbol: goal.args[0]}))
+            yield from _in_goal(problem, instantiate(whole, goal.args[:1]))
         return
-    (bound,) = shown.bounds
-    if (space := _space(bound, shown.body, definitions)) is not None:
+    (bound,), body = open_bind(shown)
+    if (space := _space(bound, body, definitions)) is not None:
         inside = () if bound.domain is None else (builtin("\\in", ref(bound.symbol), bound.domain),)
-        holds = () if is_builtin(shown.body, "TRUE") else (shown.body,)
+        holds = () if is_builtin(body, "TRUE") else (body,)
         yield _Place(bound.symbol, space, conjunction((*inside, *holds)), True)
         return
     known = (t.args[0] for t in problem.known if is_builtin(t, "\\in") and t.args[1] == bound.domain)
     for element in islice(known, 1):
-        yield from _in_goal(problem, substitute(shown.body, {bound.symbol: element}))
+        yield from _in_goal(problem, instantiate(shown, (element,)))
 
 
 def _in_facts(problem: Subgoal) -> Iterator[_Place]:
@@ -126,13 +127,13 @@ def _in_facts(problem: Subgoal) -> Iterator[_Place]:
         if is_builtin(shown, "\\subseteq"):
             space = space_of(shown.args[0], definitions)
             if space is not None:
-                variable = Symbol("A", Kind.BOUND)
+                variable = fresh("A")
                 yield _Place(variable, space, builtin("\\in", ref(variable), shown.args[1]), False)
         elif isinstance(shown, Bind) and shown.binder is Binder.FORALL and len(shown.bounds) == 1:
-            (bound,) = shown.bounds
-            space = _space(bound, shown.body, definitions)
+            (bound,), body = open_bind(shown)
+            space = _space(bound, body, definitions)
             if space is not None:
-                yield _Place(bound.symbol, space, shown.body, False)
+                yield _Place(bound.symbol, space, body, False)
 
 
 def _space(bound: Bound, body: Term, definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:

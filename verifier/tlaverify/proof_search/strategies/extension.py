@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from tlaverify.kernel.binders import bind, fresh
 from tlaverify.kernel.operators import SETS
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import New, Sequent
@@ -51,10 +52,10 @@ def extension(problem: Subgoal) -> Iterator[Steps]:
         (builtin("=", builtin("Len", a), builtin("Len", b)), builtin("..", Num(1), builtin("Len", a))),
         (builtin("=", builtin("DOMAIN", a), builtin("DOMAIN", b)), builtin("DOMAIN", a)),
     ]
-    bound = Symbol(index.name, Kind.BOUND)
+    bound = fresh(index.name)
     each = builtin("=", *(builtin("APPLY", t, ref(bound)) for t in (a, b)))
     queries = [
-        builtin("=>", builtin("/\\", size, Bind(Binder.FORALL, (Bound(bound, domain),), each)), shown)
+        builtin("=>", builtin("/\\", size, bind(Binder.FORALL, (Bound(bound, domain),), each)), shown)
         for size, domain in ways
     ]
     for (size, domain), enough in zip(ways, problem.follow(queries), strict=True):

@@ -10,10 +10,12 @@ After:  both sides of the union are finite. For the first, ``S \\X T`` is finite
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from functools import partial
 from itertools import combinations, islice
 from typing import Final
 
-from tlaverify.kernel.rewrite import expand_call, substitute
+from tlaverify.kernel.binders import bind, fresh, instantiate
+from tlaverify.kernel.rewrite import expand_call
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -22,7 +24,6 @@ from tlaverify.kernel.term import (
     Kind,
     Level,
     Num,
-    Symbol,
     Term,
     builtin,
     is_builtin,
@@ -74,9 +75,7 @@ def _made_of(shown: Term, wanted: Term, finite: Callable[[Term], Term]) -> tuple
         domains = tuple(b.domain for b in shown.bounds if b.domain is not None)
         if len(domains) == 1:
             return (finite(domains[0]),)
-        return _image(wanted, domains, lambda e: substitute(
-            shown.body, {b.symbol: x for b, x in zip(shown.bounds, e, strict=True)}
-        ), finite)
+        return _image(wanted, domains, partial(instantiate, shown), finite)
     if not isinstance(shown, Apply):
         return ()
     if is_builtin(shown, "RECSET"):
@@ -86,8 +85,8 @@ def _made_of(shown: Term, wanted: Term, finite: Callable[[Term], Term]) -> tuple
         ), finite)
     if is_builtin(shown, "UNION"):
         (family,) = shown.args
-        one = Symbol("T", Kind.BOUND)
-        return finite(family), Bind(Binder.FORALL, (Bound(one, family),), finite(ref(one)))
+        one = fresh("T")
+        return finite(family), bind(Binder.FORALL, (Bound(one, family),), finite(ref(one)))
     if is_builtin_of(shown, ("\\cup", "\\X", "SUBSET")):
         return tuple(map(finite, shown.args))
     return ()
@@ -99,13 +98,13 @@ def _image(
 ) -> tuple[Term, ...]:
     """State that a product is finite and that the set is its image; ``value`` maps elements to elements."""
     if len(domains) == 1:
-        one = Symbol("x", Kind.BOUND)
+        one = fresh("x")
         return finite(domains[0]), builtin(
-            "=", wanted, Bind(Binder.MAP, (Bound(one, domains[0]),), value((ref(one),)))
+            "=", wanted, bind(Binder.MAP, (Bound(one, domains[0]),), value((ref(one),)))
         )
-    product, tuples = builtin("\\X", *domains), Symbol("t", Kind.BOUND)
+    product, tuples = builtin("\\X", *domains), fresh("t")
     elements = [builtin("APPLY", ref(tuples), Num(n)) for n in range(1, len(domains) + 1)]
-    image = Bind(Binder.MAP, (Bound(tuples, product),), value(elements))
+    image = bind(Binder.MAP, (Bound(tuples, product),), value(elements))
     return finite(product), builtin("=", wanted, image)
 
 

@@ -10,21 +10,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from tlaverify.kernel.binders import bind, fresh
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.operators import is_formula
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Bound,
-    Kind,
-    Level,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Level, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import assumed_action
 from tlaverify.proofs.draft import Steps
@@ -61,6 +50,6 @@ def _kept(formula: Term) -> Term:
 
 
 def _frame(problem: Subgoal, op: Symbol) -> Term:
-    names = [Symbol(problem.free(p.name), Kind.BOUND) for p in problem.obligation.definitions[op].params]
+    names = [fresh(problem.free(p.name)) for p in problem.obligation.definitions[op].params]
     call = Apply(op, tuple(map(ref, names)))
-    return Bind(Binder.FORALL, tuple(Bound(s, None) for s in names), builtin("=", builtin("'", call), call))
+    return bind(Binder.FORALL, tuple(Bound(s, None) for s in names), builtin("=", builtin("'", call), call))

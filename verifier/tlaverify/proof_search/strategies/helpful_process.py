@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
+from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Bind, Binder, Level, Term, builtin, conjunction, disjunction, is_builtin
 from tlaverify.proof_search.problem import Subgoal, closed, numbered
@@ -31,15 +32,16 @@ def by_helpful_process(problem: Subgoal) -> Iterator[Steps]:
     for every in claim.given:
         if not isinstance(every, Bind) or every.binder is not Binder.FORALL or every.bounds[0].domain is None:
             continue
-        guards = list(_guards(problem, every))
+        bounds, fair = open_bind(every)
+        guards = list(_guards(problem, fair))
         if is_builtin(goal.before, "/\\"):  # the helpful step may need more than its guard
             guards = [*(conjunction((goal.before, guard)) for guard in guards), *guards]
-        exist = [Bind(Binder.EXISTS, every.bounds, guard) for guard in guards]
+        exist = [bind(Binder.EXISTS, bounds, guard) for guard in guards]
         holds = problem.hold((*given, *goal.known), exist)
         for guard, exists in (pair for *pair, ok in zip(guards, exist, holds, strict=True) if ok):
             leads = builtin("=>", guard, later)
-            each = Bind(Binder.FORALL, every.bounds, leads)
-            always = Bind(Binder.FORALL, every.bounds, builtin("[]", leads))
+            each = bind(Binder.FORALL, bounds, leads)
+            always = bind(Binder.FORALL, bounds, builtin("[]", leads))
             yield closed(
                 problem.step(1, of_one(problem, claim, always)),
                 problem.step(2, implication(claim.assumed, builtin("[]", each))),
@@ -68,10 +70,10 @@ def by_helpful_action(problem: Subgoal) -> Iterator[Steps]:
         yield closed(*numbered([some, *steps]))
 
 
-def _guards(problem: Subgoal, every: Bind) -> Iterator[Term]:
+def _guards(problem: Subgoal, fairness: Term) -> Iterator[Term]:
     """The guards of the process's fair actions that depend on the process."""
     definitions = problem.obligation.definitions
-    for fair in fair_parts(opened(every.body, definitions), problem):
+    for fair in fair_parts(opened(fairness, definitions), problem):
         for part in conjuncts(opened(fair.args[1], definitions)):
             if part.free and level_of(part, definitions) is Level.STATE:
                 yield part

@@ -11,8 +11,9 @@ from dataclasses import dataclass, replace
 from itertools import islice
 from typing import Final
 
+from tlaverify.kernel.binders import bind, forall, fresh, open_bind
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.rewrite import substitute, subterms
+from tlaverify.kernel.rewrite import replace_symbols, substitute, subterms
 from tlaverify.kernel.sequent import New, Sequent
 from tlaverify.kernel.term import (
     Apply,
@@ -29,7 +30,7 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
-from tlaverify.obligations.replace import replace_symbols, symbols_of
+from tlaverify.obligations.replace import symbols_of
 from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import Definitions, exposed, implication, is_recursive, terms_assumed
 from tlaverify.proofs.draft import By, Steps
@@ -101,9 +102,9 @@ def _claims(problem: Subgoal) -> Iterator[_Claim]:
     if is_builtin(shown, "=>") and level_of(shown.args[0], definitions) is Level.STATE:
         premises, shown = [shown.args[0]], exposed(shown.args[1], definitions)
     if isinstance(shown, Bind) and shown.binder is Binder.FORALL:
-        for bound in shown.bounds:
-            rest = tuple(b for b in shown.bounds if b is not bound)
-            body = Bind(Binder.FORALL, rest, shown.body) if rest else shown.body
+        bounds, inside = open_bind(shown)
+        for bound in bounds:
+            body = forall((b for b in bounds if b is not bound), inside)
             if bound.domain is not None:
                 yield from _over(bound.symbol, opened(bound.domain, definitions), implication(premises, body))
     given = terms_assumed(problem.obligation)
@@ -127,7 +128,7 @@ def _claims(problem: Subgoal) -> Iterator[_Claim]:
             finite = True
         if not finite and not is_builtin(fact, "\\in"):
             continue
-        variable = Symbol("T" if finite else "s" if is_builtin(fact.args[1], "Seq") else "k", Kind.BOUND)
+        variable = fresh("T" if finite else "s" if is_builtin(fact.args[1], "Seq") else "k")
         own = {subject.op: ref(variable)}
         holds = replace_symbols(implication(others, goal), own)
         if not finite:
@@ -165,10 +166,10 @@ def _generalised(claim: _Claim, problem: Subgoal) -> _Claim:
         if not isinstance(own, Apply) or own.op.kind is not Kind.CONSTANT or "!" not in own.op.scope:
             continue
         assert isinstance(fact, Apply)
-        value = Symbol(problem.free(own.op.name), Kind.BOUND)
+        value = fresh(problem.free(own.op.name))
         body = replace_symbols(claim.holds, {own.op: ref(value)})
         if value in body.free and (of_state or _descends(_Claim(value, body, claim.whole), definitions)):
-            claim = replace(claim, holds=Bind(Binder.FORALL, (Bound(value, fact.args[1]),), body))
+            claim = replace(claim, holds=bind(Binder.FORALL, (Bound(value, fact.args[1]),), body))
     return claim
 
 
@@ -269,8 +270,8 @@ def every_number(variable: Symbol, holds: Callable[[Term], Term]) -> Term:
 
 
 def _every(name: str, domain: Term, holds: Callable[[Term], Term]) -> Term:
-    bound = Symbol(name, Kind.BOUND)
-    return Bind(Binder.FORALL, (Bound(bound, domain),), holds(ref(bound)))
+    bound = fresh(name)
+    return bind(Binder.FORALL, (Bound(bound, domain),), holds(ref(bound)))
 
 
 def _finite(problem: Subgoal, value: Term) -> Term:

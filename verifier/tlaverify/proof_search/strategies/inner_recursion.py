@@ -11,8 +11,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
+from tlaverify.kernel.binders import bind, fresh, instantiate, open_bind
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.rewrite import conjuncts, replace_terms, substitute, subterms
+from tlaverify.kernel.rewrite import children, conjuncts, replace_symbols, replace_terms, substitute, subterms
 from tlaverify.kernel.sequent import New, Sequent
 from tlaverify.kernel.term import (
     Apply,
@@ -28,7 +29,6 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
-from tlaverify.obligations.replace import replace_symbols
 from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import implication, terms_assumed
 from tlaverify.proofs.draft import By, Steps
@@ -61,7 +61,8 @@ def by_inner_recursion(problem: Subgoal) -> Iterator[Steps]:
 def _over_subsets(function: Term, whole: Term) -> tuple[Symbol, Bind] | None:
     r"""f and the right-hand side in ``CHOOSE f : f = [T \in SUBSET whole |-> ... f ...]``."""
     if isinstance(function, Bind) and function.binder is Binder.CHOOSE and is_builtin(function.body, "="):
-        own, value = function.bounds[0].symbol, function.body.args[1]
+        (chosen,), equation = open_bind(function)
+        own, (_, value) = chosen.symbol, children(equation)
         domains = [b.domain for b in value.bounds] if isinstance(value, Bind) else []
         if isinstance(value, Bind) and own in value.free and domains == [builtin("SUBSET", whole)]:
             return own, value
@@ -74,11 +75,11 @@ def _steps(problem: Subgoal, call: Term, whole: Term, found: tuple[Symbol, Bind]
     predicate = Symbol(problem.free("P"), Kind.CONSTANT, 1, scope="draft")
     subsets, part = builtin("SUBSET", whole), ref(subset)
     head = f"{function.name}[{subset.name} \\in {show(subsets, names=problem.obligation.names)}]"
-    body = substitute(value.body, {own: ref(function), value.bounds[0].symbol: part})
+    body = substitute(instantiate(value, (part,)), {own: ref(function)})
     claim = _claim(problem.obligation.goal, call, whole, given)
     claim = replace_terms(claim, {call: builtin("APPLY", ref(function), part), whole: part})
-    smaller = Bound(Symbol("U", Kind.BOUND), builtin("\\", builtin("SUBSET", part), builtin("{}", part)))
-    hypothesis = Bind(Binder.FORALL, (smaller,), Apply(predicate, (ref(smaller.symbol),)))
+    smaller = Bound(fresh("U"), builtin("\\", builtin("SUBSET", part), builtin("{}", part)))
+    hypothesis = bind(Binder.FORALL, (smaller,), Apply(predicate, (ref(smaller.symbol),)))
     return closed(
         problem.define(head, body),
         problem.define(f"{predicate.name}({subset.name})", claim),
@@ -94,8 +95,8 @@ def _claim(goal: Term, call: Term, whole: Term, given: list[Term]) -> Term:
     claim = implication(premises, goal)
     for element in (t.args[0] for t in members):
         if isinstance(element, Apply) and not element.args and element.op in symbols_in(claim):
-            any_ = Symbol(element.op.name, Kind.BOUND)
-            claim = Bind(Binder.FORALL, (Bound(any_, call),), replace_symbols(claim, {element.op: ref(any_)}))
+            any_ = fresh(element.op.name)
+            claim = bind(Binder.FORALL, (Bound(any_, call),), replace_symbols(claim, {element.op: ref(any_)}))
     return claim
 
 

@@ -13,6 +13,7 @@ from typing import Final
 
 from tlaverify.encodings.matching import match
 from tlaverify.explain.citations.missing import definitions_around
+from tlaverify.kernel.binders import bind, open_bind, placeholder
 from tlaverify.kernel.rewrite import map_children, substitute, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
@@ -26,6 +27,7 @@ from tlaverify.kernel.term import (
     Term,
     builtin,
     conjunction,
+    free_name,
     is_builtin,
     ref,
 )
@@ -86,7 +88,9 @@ def _terms(
         for bound in term.bounds:
             if bound.domain is not None:
                 yield from _terms(bound.domain, around, definitions)
-        yield from _terms(term.body, (*around, *term.bounds), definitions)
+        taken = {b.symbol.name for b in around}
+        bounds, body = open_bind(term, lambda s: placeholder(free_name(s.name, taken.__contains__, "$")))
+        yield from _terms(body, (*around, *bounds), definitions)
     elif isinstance(term, Apply):
         if term.op.kind is Kind.DEFINED and level_of(term, definitions) > Level.CONSTANT:
             shown = opened(term, definitions)
@@ -134,7 +138,7 @@ def _closed(formula: Term, around: Sequence[Bound]) -> Term:
     """The formula under those of the enclosing quantifiers ``around`` whose variables occur in it."""
     for bound in reversed(around):
         if bound.symbol in formula.free:
-            formula = Bind(Binder.FORALL, (bound,), formula)
+            formula = bind(Binder.FORALL, (bound,), formula)
     return formula
 
 

@@ -8,7 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from tlaverify.kernel.rewrite import conjuncts, substitute, with_constants
+from tlaverify.kernel.binders import instantiate, open_bind
+from tlaverify.kernel.rewrite import conjuncts, with_body
 from tlaverify.kernel.sequent import New, Sequent
 from tlaverify.kernel.term import (
     Apply,
@@ -151,7 +152,7 @@ def _by_fairness(problem: Subgoal, goal: LeadsTo) -> Iterator[Steps]:
 
 def of_one(problem: Subgoal, claim: TemporalGoal, every: Bind) -> Sequent:
     """The body of a universally quantified conclusion, with new constants for its variables."""
-    new, body = with_constants(
+    new, body = open_bind(
         every, lambda s: Symbol(problem.free(s.name.split("$")[0]), Kind.CONSTANT, scope="draft")
     )
     return Sequent(tuple(New(b.symbol, b.domain) for b in new), implication(claim.assumed, body))
@@ -163,7 +164,7 @@ def _outside(term: Term) -> Term:
     if not isinstance(inner, Bind) or inner.binder is not Binder.FORALL:
         return term
     found = unbounded(inner)
-    return term if found is None else Bind(found.binder, found.bounds, builtin("[]", found.body))
+    return with_body(found, builtin("[]", found.body))
 
 
 def _recurrent(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
@@ -195,7 +196,7 @@ def fairness(problem: Subgoal, claim: TemporalGoal) -> Iterator[Fair]:
             value = ref(constant)
             if bound.domain is not None and not all(problem.follow([builtin("\\in", value, bound.domain)])):
                 continue
-            instance = opened(substitute(given.body, {bound.symbol: value}), definitions)
+            instance = opened(instantiate(given, (value,)), definitions)
             for part in fair_parts(instance, problem):
                 yield Fair(part, problem.step("", builtin("=>", given, part)))
 

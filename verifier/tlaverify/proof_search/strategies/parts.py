@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from tlaverify.kernel.binders import map_body
 from tlaverify.kernel.term import Apply, Bind, Binder, Level, builtin, is_builtin
 from tlaverify.proof_search.divide import is_divisible
 from tlaverify.proof_search.problem import Subgoal, closed
@@ -50,7 +51,7 @@ def parts(problem: Subgoal) -> Iterator[Steps]:
     if is_builtin(shown, "\\subseteq"):
         part, whole = opened(shown.args[0], definitions), shown.args[1]
         if isinstance(part, Bind) and part.binder is Binder.MAP:
-            each = Bind(Binder.FORALL, part.bounds, builtin("\\in", part.body, whole))
+            each = map_body(part, lambda value: builtin("\\in", value, whole), Binder.FORALL)
             element = peeled(each, definitions, problem.taken)
             yield closed(problem.step("", element, keyword="SUFFICES"))
             return

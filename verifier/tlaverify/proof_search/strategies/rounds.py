@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
+from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import (
     Apply,
@@ -49,8 +50,9 @@ def in_rounds(problem: Subgoal) -> Iterator[Steps]:
     actions: list[Term] = []
     for given in goal.claim.given:
         if isinstance(given, Bind) and given.binder is Binder.FORALL:
-            parts = fair_parts(opened(given.body, definitions), problem)
-            actions += [Bind(Binder.EXISTS, given.bounds, fair.args[1]) for fair in parts]
+            bounds, body = open_bind(given)
+            parts = fair_parts(opened(body, definitions), problem)
+            actions += [bind(Binder.EXISTS, bounds, fair.args[1]) for fair in parts]
         else:
             actions += [fair.args[1] for fair in fair_parts(given, problem)]
     for before in dict.fromkeys((goal.before, negation(goal.after))) if actions else ():

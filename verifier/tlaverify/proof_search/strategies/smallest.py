@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from tlaverify.kernel.binders import bind, fresh
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -41,16 +42,16 @@ def smallest(problem: Subgoal) -> Iterator[Steps]:
     if domain is None or len(shown.bounds) > 1:
         return
     predicate = Symbol(problem.free("P"), Kind.CONSTANT, 1, scope="draft")
-    k, m = (Symbol(problem.free(name), Kind.BOUND) for name in ("k", "m"))
+    k, m = (fresh(problem.free(name)) for name in ("k", "m"))
 
     def some(holds: Term) -> Term:
-        return Bind(Binder.EXISTS, (Bound(m, builtin("Nat")),), holds)
+        return bind(Binder.EXISTS, (Bound(m, builtin("Nat")),), holds)
 
     number = some(builtin("\\in", ref(m), domain))
     if not all(problem.follow([number])):
         return
     smaller = builtin("..", Num(0), builtin("-", ref(m), Num(1)))
-    none = Bind(Binder.FORALL, (Bound(k, smaller),), builtin("~", Apply(predicate, (ref(k),))))
+    none = bind(Binder.FORALL, (Bound(k, smaller),), builtin("~", Apply(predicate, (ref(k),))))
     define = problem.define(f"{predicate.name}({k.name})", builtin("\\in", ref(k), domain))
     first = problem.step(1, some(Apply(predicate, (ref(m),))))
     least = problem.step(

@@ -11,6 +11,7 @@ from itertools import islice, permutations
 from typing import Final
 
 from tlaverify.encodings.matching import match
+from tlaverify.kernel.binders import instantiate
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin
 from tlaverify.proof_search.lemma import HornClause, lemma_of
@@ -30,7 +31,7 @@ def witnesses(problem: Subgoal) -> Iterator[Steps]:
     if shown is None or (domain := shown.bounds[0].domain) is None:
         return
     for witness in islice(dict.fromkeys(_elements(problem, domain)), _TRIED):
-        holds = substitute(shown.body, {shown.bounds[0].symbol: witness})
+        holds = instantiate(shown, (witness,))
         if all(problem.follow([holds])):
             yield closed(problem.step(1, builtin("\\in", witness, domain)), problem.step(2, holds))
             return

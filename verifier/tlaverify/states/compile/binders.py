@@ -9,8 +9,9 @@ from typing import TYPE_CHECKING, Final
 
 from tlaverify.evaluate.lazy import INT, NAT
 from tlaverify.evaluate.values import LazySet
+from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, fresh, is_builtin, ref
+from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.states.compile.facts import recursive_function
 from tlaverify.states.compile.membership import element_of
 from tlaverify.states.compile.quantified import range_of_numbers
@@ -202,7 +203,7 @@ def _image(w: Expressions, term: Bind, here: Here) -> str:
     through, inner, body = loops(w, term, here)
     names = ", ".join(loop.names for loop in through)
     sets = "".join(f"{w.raw(b.domain, here)}, " for b in term.bounds if b.domain is not None)
-    element = fresh(Symbol("element", Kind.BOUND), term.free | frozenset(here.bound))
+    element = fresh("element")
     name = w.fresh("x")
     member = w.sure(builtin("\\in", ref(element), term), here.binding({element: Var(name)}), "infinite()")
     call = f"lambda {names}: {w.value(body, inner)}"

@@ -15,6 +15,7 @@ from functools import lru_cache
 from typing import Any, Final, TypeAlias
 
 from tlaverify.evaluate.values import Value
+from tlaverify.kernel.binders import let
 from tlaverify.kernel.operators import NUMBERS
 from tlaverify.kernel.rewrite import expand_call, subterms
 from tlaverify.kernel.sequent import Definition
@@ -123,7 +124,7 @@ class Expressions:
                 if var.raw or s.arity or var.params:
                     if var.let is None or any(here.bound.get(b) != v for b, v in var.let[1].items()):
                         return text
-                    closed, unclear = Let((var.let[0],), closed), True
+                    closed, unclear = let((var.let[0],), closed), True
                     break
         reads = self.facts.reads(closed)
         now = {v: here.now.codes.get(v) for v in self.variables if v in reads.now}
@@ -317,7 +318,7 @@ class Expressions:
             if found is None:
                 raise self.refuse(term)
             own, args = found
-            return write(Let((own,), Apply(own.symbol, args)), here)
+            return write(let((own,), Apply(own.symbol, args)), here)
         by_name = not self.facts.by_value(definition) or any(self.may_be_raw(a, here) for a in term.args)
         if by_name and not definition.recursive:
             with self.source.inside(definition.symbol):

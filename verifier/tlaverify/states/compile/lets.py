@@ -6,8 +6,9 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from tlaverify.kernel.binders import lambda_, open_first
 from tlaverify.kernel.rewrite import substitute, subterms
-from tlaverify.kernel.term import Apply, Lambda, Let, LetDef, Symbol, Term
+from tlaverify.kernel.term import Apply, Let, LetDef, Symbol, Term
 from tlaverify.states.compile.views import Here, Var
 
 if TYPE_CHECKING:
@@ -16,15 +17,11 @@ if TYPE_CHECKING:
 
 def let(w: Expressions, term: Let, here: Here, write: Callable[[Term, Here], str]) -> str:
     """Translate ``LET x == e IN b`` to ``(lambda x: b)(e)``.  ``write`` translates b."""
-    first, rest = term.defs[0], _rest(term)
+    first, rest = open_first(term)
     if must_be_put_in(first):
         return write(put_in(first, rest), here)
     text, var = defined(w, first, rest, here)
     return f"(lambda {var.text}: {write(rest, here.binding({first.symbol: var}))})({text})"
-
-
-def _rest(term: Let) -> Term:
-    return Let(term.defs[1:], term.body) if len(term.defs) > 1 else term.body
 
 
 def must_be_put_in(d: LetDef) -> bool:
@@ -45,7 +42,7 @@ def must_be_put_in(d: LetDef) -> bool:
 
 def put_in(d: LetDef, rest: Term) -> Term:
     """Expand the definition in ``rest``."""
-    return substitute(rest, {d.symbol: Lambda(d.params, d.body) if d.params else d.body})
+    return substitute(rest, {d.symbol: lambda_(d.params, d.body) if d.params else d.body})
 
 
 def defined(w: Expressions, d: LetDef, rest: Term, here: Here) -> tuple[str, Var]:

@@ -12,9 +12,10 @@ from dataclasses import dataclass, field, replace
 from itertools import islice
 from typing import TYPE_CHECKING, Final
 
+from tlaverify.kernel.binders import fresh_like, instantiate, open_first
 from tlaverify.kernel.rewrite import expand_call, subterms
 from tlaverify.kernel.sequent import Definition, Place
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, builtin, is_builtin
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.states.compile import binders, lets
 from tlaverify.states.compile.membership import element_of
 from tlaverify.states.compile.views import Here, Var, View
@@ -333,10 +334,11 @@ class _Writer:
             return True
         bound = term.bounds[0]
         if term.binder is Binder.FORALL and bound.domain is not None and self.w.facts.constant(bound.domain):
-            inner = Bind(term.binder, term.bounds[1:], term.body) if len(term.bounds) > 1 else term.body
+            variable = fresh_like(bound.symbol)
+            inner = instantiate(term, (ref(variable),))
             elements = self.w.names["each"](self.w.constant(bound.domain))
             values = (element_of(frozenset((e,))).named(self.w.keep(e)) for e in elements)
-            parts = (replace(item, term=inner, bound={**item.bound, bound.symbol: v}) for v in values)
+            parts = (replace(item, term=inner, bound={**item.bound, variable: v}) for v in values)
             self.go((*parts, *rest), state, depth)
             return True
         return False
@@ -362,8 +364,7 @@ class _Writer:
     def _let(self, item: _Item, before: _Todo, after: _Todo, state: View, depth: int) -> bool:
         term = item.term
         assert isinstance(term, Let)
-        first = term.defs[0]
-        rest = Let(term.defs[1:], term.body) if len(term.defs) > 1 else term.body
+        first, rest = open_first(term)
         changes = self.w.facts.reads(first.body)
         if not first.recursive and (
             lets.must_be_put_in(first) or changes.after or (self.initial and changes.now)

@@ -9,8 +9,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.rewrite import map_children
-from tlaverify.kernel.term import Apply, Bind, Kind, Lambda, Let, Symbol, Term, builtin, fresh, ref
+from tlaverify.kernel.term import Apply, Bind, Lambda, Let, Symbol, Term, builtin, ref
 from tlaverify.states.compile.views import Here, Var
 
 if TYPE_CHECKING:
@@ -21,7 +22,7 @@ def update(w: Expressions, args: tuple[Term, ...], here: Here) -> str:
     """Translate ``EXCEPT(f, x, e)``; if e mentions the old value ``f[x]``, it is computed once."""
     f, x, value = args
     old = builtin("APPLY", f, x)
-    symbol = fresh(Symbol("old", Kind.BOUND), value.free | old.free | frozenset(here.bound))
+    symbol = fresh("old")
     new = _replaced(value, old, ref(symbol), {})
     function, argument = w.value(f, here), w.value(x, here)
     if new is value:

@@ -11,6 +11,7 @@ from functools import cached_property
 from typing import Any
 
 from tlaverify.evaluate.values import ORDER, Boolean, Model, Value, to_text
+from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Kind, Num, Str, Symbol, Term, builtin, ref
 from tlaverify.systems.system import TransitionSystem
@@ -57,7 +58,7 @@ def operator_by_cases(
 
     atoms  the constants for model values; undeclared ones are added to it.
     """
-    params = tuple(Symbol(f"p{i}", Kind.BOUND) for i in range(1, symbol.arity + 1))
+    params = tuple(placeholder(f"p{i}") for i in range(1, symbol.arity + 1))
     parts: list[Term] = []
     for arguments, value in cases:
         equal = [builtin("=", ref(p), _term(a, atoms)) for p, a in zip(params, arguments, strict=True)]

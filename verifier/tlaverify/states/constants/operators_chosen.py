@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from typing import Final
 
+from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Kind, Num, Symbol, Term, builtin, ref
+from tlaverify.kernel.term import Num, Term, builtin, ref
 from tlaverify.states.constants.modelled import Modelled, with_examples
 from tlaverify.states.constants.sorts import sorts_of
 from tlaverify.systems.system import TransitionSystem
@@ -25,6 +26,6 @@ def with_operators(system: TransitionSystem) -> TransitionSystem:
     sorts = sorts_of(system)
     made = {}
     for symbol in missing:
-        params = tuple(Symbol(f"p{i}", Kind.BOUND) for i in range(1, symbol.arity + 1))
+        params = tuple(placeholder(f"p{i}") for i in range(1, symbol.arity + 1))
         made[symbol] = Definition(symbol, params, _PLAINEST.get(sorts.of(symbol).shape, ref(params[0])))
     return with_examples(known, operators={**known.operators, **made})

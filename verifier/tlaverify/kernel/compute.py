@@ -10,8 +10,10 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Final
 
+from tlaverify.kernel.binders import instantiate, map_body
 from tlaverify.kernel.operators import is_formula
-from tlaverify.kernel.rewrite import map_children, substitute
+from tlaverify.kernel.rewrite import map_children, with_body
+from tlaverify.kernel.rigidity import is_modal, occurs_under_modality
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -77,7 +79,9 @@ def _for_each(term: Bind) -> Term:
         return term
     if not 0 < len(domain.args) <= _MOST_ELEMENTS:
         return term
-    each = [substitute(term.body, {term.bounds[0].symbol: e}) for e in domain.args]
+    if occurs_under_modality({term.bounds[0].symbol}, term.body):
+        return term
+    each = [instantiate(term, (e,)) for e in domain.args]
     if len(each) == 1 and is_formula(each[0]):  # a quantified formula is Boolean even if its body is not
         return each[0]
     return builtin("/\\", *each, *(() if len(each) > 1 else (_truth(True),)))
@@ -91,12 +95,12 @@ def _with_values(term: Bind) -> Bind:
     for b in term.bounds:
         if b.domain is not None and not b.domain.free:
             body = _applied(body, b.symbol, b.domain)
-    return term if body is term.body else Bind(term.binder, term.bounds, body)
+    return with_body(term, body)
 
 
 def _applied(term: Term, argument: Symbol, domain: Term) -> Term:
     """``term`` with ``[y \\in domain |-> e][argument]`` replaced by the value at ``argument``."""
-    if argument not in term.free:
+    if argument not in term.free or is_modal(term):
         return term
     if isinstance(term, Bind) and any(b.symbol == argument for b in term.bounds):
         return term
@@ -107,7 +111,7 @@ def _applied(term: Term, argument: Symbol, domain: Term) -> Term:
     if not isinstance(function, Bind) or function.binder is not Binder.FUNCTION or len(function.bounds) > 1:
         return out
     (bound,) = function.bounds
-    return substitute(function.body, {bound.symbol: out.args[1]}) if bound.domain == domain else out
+    return instantiate(function, (out.args[1],)) if bound.domain == domain else out
 
 
 def _in_function_set(term: Apply) -> Term:
@@ -119,9 +123,9 @@ def _in_function_set(term: Apply) -> Term:
         return term
     domain, codomain = functions.args
     (bound,) = function.bounds
-    if bound.domain != domain or bound.symbol in codomain.free:
+    if bound.domain != domain:
         return term
-    return Bind(Binder.FORALL, function.bounds, builtin("\\in", function.body, codomain))
+    return map_body(function, lambda value: builtin("\\in", value, codomain), Binder.FORALL)
 
 
 def _difference(term: Apply) -> Term:

@@ -1,0 +1,139 @@
+"""Check the scopes, arities and levels of terms after each trusted pass.
+
+The checks run if the environment variable TLAVERIFY_LINT is 1, as in the test suite.  Otherwise they cost
+nothing.
+
+Source: S. Peyton Jones and S. Marlow, "The Glasgow Haskell Compiler", 2012, section 5.2 (Core Lint).
+"""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable, Iterable
+from functools import wraps
+from typing import Final, ParamSpec
+
+from tlaverify.kernel.operators import OPERATOR_LEVEL, OPERATORS
+from tlaverify.kernel.rewrite import children
+from tlaverify.kernel.rigidity import is_modal
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Let, Level, Symbol, Term, is_builtin
+
+ENABLED: Final = os.environ.get("TLAVERIFY_LINT") == "1"
+
+_MAX_CACHED_TERMS: Final = 50_000
+_P = ParamSpec("_P")
+_checked: Final[dict[int, tuple[Term, Level, bool]]] = {}
+"""The level of each well-formed term and whether it is first-order, by id.  The term reserves its id."""
+
+
+class IllFormed(Exception):
+    """A pass made a term with a wrong scope, arity or level."""
+
+
+def checked_pass(*, keeps_level: bool = True) -> Callable[[Callable[_P, Term]], Callable[_P, Term]]:
+    """Decorate a pass from a term to a term.  The result must be well-formed and release no bound variable.
+
+    keeps_level  whether the result's level may not exceed that of the pass's first term argument.
+    """
+
+    def decorate(function: Callable[_P, Term]) -> Callable[_P, Term]:
+        @wraps(function)
+        def run(*args: _P.args, **kwargs: _P.kwargs) -> Term:
+            before = next((a for a in args if isinstance(a, Term)), None)
+            after = function(*args, **kwargs)
+            if after is not before:
+                level = check(after)
+                new = after.free if before is None else after.free - before.free
+                if any(not variable.is_fresh for variable in new):
+                    raise IllFormed(f"{function.__name__} released a bound variable: {after!r}")
+                if keeps_level and before is not None and level > check(before):
+                    raise IllFormed(f"{function.__name__} raised the level of {before!r}")
+            return after
+
+        return run if ENABLED else function
+
+    return decorate
+
+
+def check_first_order(terms: Iterable[Term]) -> None:
+    """Raises IllFormed unless the terms are closed and well-formed, and only variables are primed in them."""
+    for term in terms if ENABLED else ():
+        check(term)
+        if term.free or not _checked[id(term)][2]:
+            raise IllFormed(f"not a closed first-order term: {term!r}")
+
+
+def check(term: Term) -> Level:
+    """An upper bound for the level of a term.  Raises IllFormed for a wrong arity or a malformed binder."""
+    if len(_checked) > _MAX_CACHED_TERMS:
+        _checked.clear()
+    todo = [term]
+    while todo:  # no recursion: terms may be deep
+        t = todo[-1]
+        missing = [] if id(t) in _checked else [c for c in children(t) if id(c) not in _checked]
+        todo += missing
+        if not missing and id(todo.pop()) not in _checked:
+            if problem := _problem(t):
+                raise IllFormed(f"{problem}: {t!r}")
+            parts = [_checked[id(c)] for c in children(t)]
+            level = _level(t, max((level for _, level, _ in parts), default=Level.CONSTANT))
+            _checked[id(t)] = t, level, _is_first_order(t) and all(plain for _, _, plain in parts)
+    return _checked[id(term)][1]
+
+
+def _level(term: Term, inner: Level) -> Level:
+    if isinstance(term, Apply):
+        return OPERATOR_LEVEL.get(term.op.name, inner) if _is_builtin(term) else max(term.op.level, inner)
+    return Level.TEMPORAL if isinstance(term, Bind) and term.binder.temporal else inner
+
+
+def _is_builtin(term: Apply) -> bool:
+    return term.op.kind is Kind.BUILTIN
+
+
+def _is_first_order(term: Term) -> bool:
+    if is_builtin(term, "'"):
+        return isinstance(term.args[0], Apply) and term.args[0].op.kind is Kind.VARIABLE
+    return not is_modal(term) and not _is_operator(term)
+
+
+def _is_operator(term: Term) -> bool:
+    return isinstance(term, Lambda) or (isinstance(term, Apply) and len(term.args) < term.op.arity)
+
+
+def _problem(term: Term) -> str | None:
+    """What is wrong with the outermost node of a term."""
+    takes_operators = isinstance(term, Apply) and not _is_builtin(term)
+    if not takes_operators and any(map(_is_operator, children(term))):
+        return "an operator stands where a value is needed"
+    if isinstance(term, Apply):
+        if term.args and len(term.args) != term.op.arity:
+            return "wrong number of arguments"
+        known = OPERATORS.get(term.op.name) if _is_builtin(term) else None
+        if known is not None and not known.repeated and len(term.args) != len(known.takes):
+            return "wrong number of operands"
+    elif isinstance(term, Bind):
+        single = term.binder in (Binder.CHOOSE, Binder.FILTER)
+        bounded = term.binder in (Binder.FILTER, Binder.MAP, Binder.FUNCTION)
+        if not term.bounds or (single and len(term.bounds) > 1) or any(b.symbol.arity for b in term.bounds):
+            return "wrong variables for this binder"
+        if bounded and any(b.domain is None for b in term.bounds):
+            return "a domain is missing"
+        return _binding([b.symbol for b in term.bounds], rigid=not term.binder.temporal)
+    elif isinstance(term, Lambda):
+        return _binding(term.params, rigid=False)
+    elif isinstance(term, Let):
+        if any(len(d.params) != d.symbol.arity for d in term.defs):
+            return "wrong number of parameters"
+        lists = (p for d in term.defs for p in ((d.symbol,), d.params))
+        return next(filter(None, (_binding(p, rigid=False) for p in lists)), None)
+    return None
+
+
+def _binding(variables: Iterable[Symbol], *, rigid: bool) -> str | None:
+    own = list(variables)
+    if len(set(own)) < len(own):
+        return "a variable is bound twice"
+    if any(v.kind is not Kind.BOUND or v.is_fresh or v.rigid != rigid for v in own):
+        return "a binder binds a symbol of the wrong kind"
+    return None
