@@ -90,7 +90,8 @@ def _verdict_lines(found: Sequence[Change], unproved: Sequence[str], ledgers: in
         yield f"{plural(len(unproved), 'theorem')} not proved, as the ledgers say: {names}{more}"
     if restated:
         subject = f"{restated[0]} says" if len(restated) == 1 else f"{len(restated)} statements say"
-        yield f"{subject} something else than the ledger lists: verify ledger update accepts that"
+        advice = "" if worse else ": verify ledger update accepts that"
+        yield f"{subject} something else than the ledger lists{advice}"
     if worse:
         yield f"{plural(worse, 'regression')} against {against}"
     elif not found:

@@ -19,7 +19,7 @@ PATHS: Final = (
 
 @dataclass(frozen=True, slots=True)
 class LedgerFlags(ConfirmFlags):
-    """The flags of ``update`` and ``diff``."""
+    """The flags of ``diff``."""
 
     ledgers: Annotated[
         str | None,
@@ -47,6 +47,18 @@ class CheckFlags(LedgerFlags):
     def settings(self) -> dict[str, Any]:
         given = LedgerFlags.settings(self) | {"strict": self.strict}
         return given if self.trust_cache else given | {"cache": False}
+
+
+@dataclass(frozen=True, slots=True)
+class UpdateFlags(LedgerFlags):
+    """The flags of ``update``."""
+
+    accept_regressions: Annotated[
+        bool,
+        typer.Option(
+            "--accept-regressions", help="Also record lost proofs, removed theorems and new assumptions."
+        ),
+    ] = False
 
 
 def refuse_keywords(flags: LedgerFlags, formats: Sequence[str], chosen: str) -> None:

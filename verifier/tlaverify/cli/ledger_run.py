@@ -131,6 +131,11 @@ def recorded(work: LedgerRun) -> Iterator[Recorded]:
             ) from None
 
 
+def regressions(work: LedgerRun) -> list[Change]:
+    """The ways in which the run is worse than a readable ledger.  A module without a ledger has none."""
+    return [c for c in _against_ledgers(work, list(recorded(work))) if c.regression]
+
+
 def changes(work: LedgerRun) -> list[Change]:
     """All differences from the ledgers; those that make the check fail come first."""
     out: list[Change] = []
@@ -143,6 +148,24 @@ def changes(work: LedgerRun) -> list[Change]:
     if not work.listed:
         nothing = () if work.project.unreadable else without_theorems(work.project.modules)
         out.append(_none(work.folder, tuple(nothing) or (write_ledgers(),)))
+    found = list(recorded(work))
+    out += _against_ledgers(work, found)
+    known = {one.file.stem for one in work.listed if one.problem is not None}
+    for now in found:
+        if _ledger_of(work, now) is None and now.ledger.module not in known:
+            out += new_module(now)
+    if any(c.regression for c in out):  # ledger update would refuse, so no change may advise it
+        out = [replace(c, hints=()) if c.restated else c for c in out]
+    return sorted(out, key=lambda c: (not c.regression, not c.fails))
+
+
+def _ledger_of(work: LedgerRun, now: Recorded) -> Ledger | None:
+    file = next(m.path.resolve() for m in reversed(work.project.modules) if m.name == now.ledger.module)
+    return next((one.ledger for one in reversed(work.listed) if one.module == file), None)
+
+
+def _against_ledgers(work: LedgerRun, found: Sequence[Recorded]) -> list[Change]:
+    out: list[Change] = []
     for one in work.missing:
         if one.ledger is not None and one.module is not None:
             how = "cannot be read" if one.module.exists() else "is gone"
@@ -150,23 +173,15 @@ def changes(work: LedgerRun) -> list[Change]:
             count = len(one.ledger.theorems)
             notes = (f"{shown_path(str(one.file))} lists {count} theorem{'s' if count != 1 else ''} of it",)
             out.append(Change("ledger-missing", one.ledger.module, message, notes))
-    broken = {one.file.stem for one in work.listed if one.problem is not None}
-    by_module = {one.module: one for one in work.listed if one.module is not None}
-    files = {m.name: m.path.resolve() for m in work.project.modules}
-    found = list(recorded(work))
     for now in found:
-        name = now.ledger.module
-        before = by_module.get(files[name])
-        if before is not None and before.ledger is not None:
-            out.extend(compare(before.ledger, now))
-        elif name not in broken:
-            out.extend(new_module(now))
+        if (before := _ledger_of(work, now)) is not None:
+            out.extend(compare(before, now))
     seen = {now.ledger.module for now in found}
     for one in work.listed:
         if one.ledger is not None and one not in work.missing and one.ledger.module not in seen:
             message = f"module {one.ledger.module} has no theorem any more, or another name"
             out.append(Change("ledger-missing", one.ledger.module, message))
-    return sorted(out, key=lambda c: (not c.regression, not c.fails))
+    return out
 
 
 def _none(folder: Path, hints: tuple[str, ...]) -> Change:

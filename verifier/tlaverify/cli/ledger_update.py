@@ -7,23 +7,25 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from tlaverify.cli.flags import with_flags
-from tlaverify.cli.ledger_flags import PATHS, LedgerFlags, refuse_keywords
+from tlaverify.cli.ledger_flags import PATHS, UpdateFlags, refuse_keywords
 
 if TYPE_CHECKING:
     from tlaverify.cli.config import Settings
     from tlaverify.cli.ledger_run import LedgerRun
 
 
-def ledger_update(selectors: Sequence[str], flags: LedgerFlags) -> int:
+def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     """Prove the modules and write their ledgers; those of modules that are gone are removed.
 
-    The exit code is that of verify all: a ledger can list what is not proved.
+    If the run is worse than a ledger, nothing is written and the exit code is 13, unless
+    --accept-regressions is given.  Otherwise the exit code is that of verify all: a ledger can list unproved
+    theorems.
     """
     from tlaverify.cli.config import UsageProblem, read_settings
     from tlaverify.cli.console import make_console
-    from tlaverify.cli.exits import Exit
+    from tlaverify.cli.exits import Exit, first_of
     from tlaverify.cli.last_run import keep_record, transcript_of
-    from tlaverify.cli.ledger_run import ledger_run, recorded
+    from tlaverify.cli.ledger_run import diagnostic_of, ledger_run, recorded, regressions
     from tlaverify.cli.prove import exit_code
     from tlaverify.cli.suggest_infer import without_theorems
     from tlaverify.ledger.files import write_hints, write_ledger
@@ -44,6 +46,12 @@ def ledger_update(selectors: Sequence[str], flags: LedgerFlags) -> int:
     if code in (Exit.INTERRUPTED, Exit.INTERNAL):
         console.text("no ledger was written")
         return code
+    if not flags.accept_regressions and (worse := regressions(work)):
+        for text in console.rendered([diagnostic_of(change) for change in worse]):
+            console.text(text)
+        console.text(f"no ledger was written: {plural(len(worse), 'regression')}")
+        console.text("hint: mend the proofs; only --accept-regressions records a ledger that promises less")
+        return first_of([code, Exit.REGRESSED])
     if settings.hints and not settings.quiet:
         console.text("finding out what each proof needs, so that it is found faster next time")
     try:
@@ -99,4 +107,4 @@ def _remove_gone(work: LedgerRun, written: set[str], say: Callable[[str], None])
             say(f"removed {shown_path(str(one.file))}: its module is gone")
 
 
-command = with_flags(LedgerFlags, ledger_update, *PATHS)
+command = with_flags(UpdateFlags, ledger_update, *PATHS)

@@ -17,7 +17,7 @@ from tlaverify.ledger.model import Assumption, Defined, Ledger, ObligationLine, 
 from tlaverify.report.transcribe import checked, provenance
 from tlaverify.schedule.result import Confirmation, Result
 from tlaverify.semantics.meaning import definition_digest, obligation_digest, reached, statement_digest
-from tlaverify.semantics.program import AssumedUnit, DefinedUnit, ModuleInfo, NestedUnit, Program, TheoremUnit
+from tlaverify.semantics.program import AssumedUnit, DefinedUnit, ModuleInfo, Program, TheoremUnit
 from tlaverify.session.results import ModuleRun, rank, reason
 
 _Lookup = Callable[[Symbol], Definition | None]
@@ -41,8 +41,9 @@ def record(
 
     Raises ValueError if the module's file has no path relative to ``folder``.
     """
-    lookup = info.scope.definitions.get
-    units = dict(_theorems(info))
+    # a nested or appended module has definitions that the main module does not know
+    lookup = {s: d for module in reversed(info.in_file) for s, d in module.definitions.items()}.get
+    units = {f"{module.name}!{unit.id}": unit for module in info.in_file for unit in module.theorems}
     digests = {r.id: obligation_digest(obligations[r.id]) for t in run.theorems for r in t.results}
     names = _stable_names(run, units, lookup, digests)
     places: dict[str, Place] = {}
@@ -80,8 +81,8 @@ def record(
             reasons[line.step] = "\n".join((why, *checked(theorem.outline, result).counterexample))
     assumptions: dict[str, Assumption] = {}
     for module in _own_and_extended(info, program):
-        for stated in _assumptions(module):
-            digest = statement_digest(stated.statement, module.scope.definitions.get)
+        for stated in (u for inner in module.with_nested for u in inner.units if isinstance(u, AssumedUnit)):
+            digest = statement_digest(stated.statement, lookup)
             assumed = _unused(f"{module.name}!{stated.name or f'unnamed {digest[:8]}'}", assumptions)
             places[assumed] = stated.place
             assumptions[assumed] = Assumption(assumed, stated.keyword, digest)
@@ -179,29 +180,11 @@ def _renamed(name: str, names: Mapping[str, str]) -> str:
     return f"{names.get(own, own)}{mark}{inner}" if rest else name
 
 
-def _theorems(info: ModuleInfo) -> Iterator[tuple[str, TheoremUnit]]:
-    for unit in info.units:
-        if isinstance(unit, TheoremUnit):
-            yield f"{info.name}!{unit.id}", unit
-        elif isinstance(unit, NestedUnit):
-            yield from _theorems(unit.module)
-
-
 def _own_and_extended(info: ModuleInfo, program: Program) -> Iterator[ModuleInfo]:
-    """The module and those that it extends, without the package library."""
-    for name in info.all_extends:
-        module = program.modules.get(name)
-        if module is not None and not module.library:
-            yield module
-    yield info
-
-
-def _assumptions(module: ModuleInfo) -> Iterator[AssumedUnit]:
-    for unit in module.units:
-        if isinstance(unit, AssumedUnit):
-            yield unit
-        elif isinstance(unit, NestedUnit):
-            yield from _assumptions(unit.module)
+    """The module, its appended modules and the modules that they extend, without the package library."""
+    own = {top.name: top for top in (info, *info.appended)}
+    extended = {name: program.modules.get(name) for top in own.values() for name in top.all_extends}
+    return (module for module in (extended | own).values() if module is not None and not module.library)
 
 
 def _definitions(info: ModuleInfo, program: Program) -> dict[str, tuple[Defined, DefinedUnit]]:
