@@ -27,3 +27,25 @@ def test_a_model_of_a_few_instances_is_no_model_of_the_context(tmp_path: Path) -
     assert isinstance(result.verdict, Unknown) and "counterexample" not in result.verdict.reason
     (grounds,) = find_grounds(contexts, Options(jobs=1), None, {}).values()
     assert "budget" in grounds.cut_short
+
+
+NUMBERS = r"""---- MODULE Numbers ----
+EXTENDS Integers
+CONSTANTS Node, N, link
+THEOREM ASSUME N \in Node, NEW m \in Int, \E k \in Int : \A j \in 0..m : j <= k,
+               \A x \in Node : \E y, z \in Node : <<x, y>> \in link /\ <<x, z>> \notin link /\ x \notin {y, z}
+        PROVE  FALSE
+OBVIOUS
+====
+"""
+
+
+def test_a_model_of_the_numeric_part_is_no_model_of_the_context(tmp_path: Path) -> None:
+    (tmp_path / "Numbers.tla").write_text(NUMBERS, encoding="utf-8")
+    program = load_module(tmp_path / "Numbers.tla")
+    contexts = [o for theorem in obligations_of(program.main, program) for o in theorem.obligations]
+    (result,) = ask_quickly(contexts, Options(jobs=1), None).values()
+    satisfied = [a.encoding for a in result.attempts if a.outcome and a.outcome.answer is Answer.SAT]
+    assert any(encoding.startswith("numeric") for encoding in satisfied)
+    (grounds,) = find_grounds(contexts, Options(jobs=1), None, {}).values()
+    assert "budget" in grounds.cut_short

@@ -33,6 +33,11 @@ class Attempt:
     cached: bool = False
     cause: Cause = Cause.NONE
 
+    @property
+    def weakened(self) -> bool:
+        """Whether the encoding drops facts, so that a model of the query is no model of the obligation."""
+        return self.encoding.partition("/")[0] in ("untyped-horizon", "numeric", "uninterpreted")
+
 
 @dataclass(frozen=True, slots=True)
 class WorkerSpan:

@@ -28,7 +28,7 @@ def summary(attempts: Iterable[Attempt]) -> str:
             notes.setdefault(attempt.note, []).append(attempt.encoding)
         elif outcome.answer is not Answer.UNSAT:
             sat = outcome.answer is Answer.SAT
-            if sat and "horizon" in attempt.encoding:  # its query lacks facts, so its model says nothing
+            if sat and attempt.weakened:
                 continue
             reason = "sat (a candidate counterexample, not checked)" if sat else outcome.reason
             reasons = by_solver.setdefault(outcome.solver, [])

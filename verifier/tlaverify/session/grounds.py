@@ -197,8 +197,7 @@ def _cut_short(result: Result) -> str:
     """Why a longer search might find a contradiction; empty if the search was complete."""
     from tlaverify.kernel.verdict import Answer, Cause
 
-    whole = (a for a in result.attempts if "horizon" not in a.encoding)  # its query lacks facts
-    outcomes = [a.outcome for a in whole if a.outcome is not None]
+    outcomes = [a.outcome for a in result.attempts if a.outcome is not None and not a.weakened]
     if any(o.answer is Answer.SAT for o in outcomes):  # the context has a model
         return ""
     # an open tableau is the end of the temporal decision procedure

@@ -35,6 +35,8 @@ _Call: TypeAlias = tuple[Symbol, tuple[Value, ...], Frame]
 
 _VALUES: Final = ("IF", "'")
 """Operators that are formulas only if their arguments are."""
+_MAX_CONCRETE_STEPS: Final = 200_000
+"""The evaluator's budget for one term without symbolic parts."""
 
 
 class Grounder:
@@ -246,6 +248,7 @@ class Grounder:
         key = self._key(term, env, frame)
         if key is not None and key in known:
             return known[key]
+        self.spend(1)
         definition = self.definitions[term.op]
         out = evaluate(definition.body, self._arguments(definition.params, term.args, env), frame)
         if key is not None:
@@ -306,10 +309,13 @@ class Grounder:
                 return None
             inner[s] = found
         constants = {s: v for s, v in self.constants.items() if isinstance(v, Value)}
-        machine = Machine(constants, self.definitions, self.descending, Work(steps=200_000, size=6_000))
+        work = Work(steps=_MAX_CONCRETE_STEPS, size=6_000)
+        machine = Machine(constants, self.definitions, self.descending, work)
         try:
             out = machine.value(term, inner, ConcreteFrame({}, None))
         except (OutOfWork, RecursionError):
+            # the caller grounds the term instead, and would fail here again at each level of a recursion
+            self.spend(_MAX_CONCRETE_STEPS - work.steps)
             return None
         return None if isinstance(out, Undefined) else tabulate(out)
 
