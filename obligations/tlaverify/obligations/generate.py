@@ -130,14 +130,18 @@ def generate(module: ModuleInfo, program: Program) -> tuple[list[TheoremObligati
 
 
 def proof_contexts(module: ModuleInfo) -> tuple[ProofContext, ...]:
-    """The theorems of a module and its nested modules, each with the facts and definitions active before it.
+    """The theorems of a module's file, each with the facts and definitions active before it.
 
     No proof is read.  USE and HIDE in the modules that it extends have no effect here.
     """
+    return tuple(context for top in module.citation_order for context in _from_the_start(top))
+
+
+def _from_the_start(module: ModuleInfo) -> Iterator[ProofContext]:
     formulas = frozenset(_formula_names(module.scope.names.values()))
     before = tuple(_before(module, a) for a in module.assumes if a.module != module.name)
     state = _State(around=tuple(_extended(module))[-HINTS:], before=before, formulas=formulas)
-    return tuple(_contexts(module, state))
+    return _contexts(module, state)
 
 
 def _formula_names(entries: Iterable[Entry]) -> Iterator[Symbol]:

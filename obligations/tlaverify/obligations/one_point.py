@@ -92,7 +92,8 @@ class _Elimination:
                 if variables.isdisjoint(domains):
                     return self._into(variables, c, rest)
         body = conjunction(inside)
-        return bind(Binder.EXISTS, (Bound(s, None) for s in free_variables(body) if s in variables), body)
+        symbols = sorted((s for s in free_variables(body) if s in variables), key=lambda s: s.name)
+        return bind(Binder.EXISTS, (Bound(s, None) for s in symbols), body)
 
     def _into(self, variables: frozenset[Symbol], term: Bind, rest: list[Term]) -> Term:
         """``\\E v : (\\E i \\in S : P) /\\ Q`` as ``\\E i \\in S : \\E v : P /\\ Q``."""

@@ -34,11 +34,15 @@ def step_names(steps: Sequence[ast.Step]) -> tuple[str, ...]:
 
 
 def outline_of(module: ModuleInfo) -> tuple[StepOutline, ...]:
-    """The theorems of a module and of its nested modules, in the order of the text.
+    """The theorems of a module and of its nested and appended modules, each after those that it can cite.
 
     A module-level USE is also included, under a name such as ``line 12``, because its formulas have
     obligations.
     """
+    return tuple(theorem for top in module.citation_order for theorem in _outline(top))
+
+
+def _outline(module: ModuleInfo) -> tuple[StepOutline, ...]:
     out: list[StepOutline] = []
     for unit in module.units:
         if isinstance(unit, TheoremUnit):
@@ -49,7 +53,7 @@ def outline_of(module: ModuleInfo) -> tuple[StepOutline, ...]:
             own = f"{module.name}!{unit.id}"
             out.append(StepOutline(own, unit.id, unit.keyword, unit.place, unit.place))
         elif isinstance(unit, NestedUnit):
-            out.extend(outline_of(unit.module))
+            out.extend(_outline(unit.module))
     return tuple(out)
 
 

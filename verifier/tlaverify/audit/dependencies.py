@@ -9,9 +9,10 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from pathlib import Path
+from functools import cache
 from typing import Final, Protocol
 
+from tlaverify.kernel.identity import Identity, identity_of
 from tlaverify.kernel.sequent import Cited, Place
 from tlaverify.kernel.verdict import Omitted, Proved, word, worst
 from tlaverify.obligations.step_outline import StepOutline
@@ -101,29 +102,35 @@ class _Theorem(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class _Checked:
-    """A theorem that was added; ``state`` as in OpenFact, empty if its own steps are proved."""
+    """A theorem that was added.
+
+    state               as in OpenFact; empty if its own steps are proved.
+    own_contradictions  the contradictory assumptions of its ASSUME/PROVE.  They do not matter to a proof that
+                        cites the theorem, because that proof must establish them.
+    """
 
     dependencies: Dependencies
     state: str
+    own_contradictions: tuple[OpenFact, ...]
 
 
 class DependencyGraph:
     """The dependencies of theorems.  Call ``add`` for each theorem as soon as its results are known."""
 
     def __init__(self) -> None:
-        self._known: Final[dict[tuple[str, str], _Checked]] = {}
-        self._files: Final[dict[str, str]] = {}
+        self._known: Final[dict[Identity, _Checked]] = {}
+        self._identity: Final = cache(identity_of)
 
-    def add(self, path: str, theorem: _Theorem, absurd: Sequence[Cited] = ()) -> Dependencies:
-        """The dependencies of ``theorem`` in the module file ``path``.
+    def add(self, theorem: _Theorem, absurd: Sequence[Cited] = ()) -> Dependencies:
+        """The dependencies of ``theorem``.
 
         absurd  the contradictory ones among the facts that it assumes.
         """
         own = theorem.outline.id
-        by_key: dict[tuple[str, str], Dependency] = {}
-        open_: dict[tuple[str, str], OpenFact] = {}
+        by_key: dict[tuple[str, str, str], Dependency] = {}
+        open_: dict[Identity, OpenFact] = {}
         for fact in absurd:
-            key = self._key(fact.place.path, fact.fact if fact.fact != own else f"{own}/{fact.name}")
+            key = self._identity(f"{fact.fact}/{fact.name}" if fact.fact == own else fact.fact, fact.place)
             open_[key] = OpenFact(fact.name, fact.fact, "contradictory", fact.place)
         later: list[OpenFact] = []
         trusted: list[str] = []
@@ -131,7 +138,8 @@ class DependencyGraph:
         solvers = {name for result in theorem.results for name in _solvers(result)}
 
         def put(dependency: Dependency) -> None:
-            key = dependency.kind, dependency.name
+            file = "" if dependency.place is None else self._identity("", dependency.place).file
+            key = dependency.kind, dependency.name, "" if dependency.kind == "ptl" else file
             if key not in by_key or len(dependency.chain) < len(by_key[key].chain):
                 by_key[key] = dependency
 
@@ -143,7 +151,7 @@ class DependencyGraph:
                 trusted.append(cited.name)
                 assumed += [cited.name] if cited.kind != "trusted-library" else []
                 continue
-            key = self._key(cited.place.path, cited.fact)
+            key = self._identity(cited.fact, cited.place)
             known = self._known.get(key)
             if known is None:
                 put(Dependency("unchecked", cited.fact, (own,), cited.place))
@@ -155,26 +163,21 @@ class DependencyGraph:
                 state = known.state if known else "not checked"
                 open_.setdefault(key, OpenFact(cited.name, cited.fact, state, cited.place))
             else:
-                # whoever cites it must prove its ASSUMEs, so a contradiction among them does not matter here
-                later += (f for f in known.dependencies.open if f.id != cited.fact)
+                later += (f for f in known.dependencies.open if f not in known.own_contradictions)
                 trusted += known.dependencies.trusted
                 assumed += known.dependencies.assumed
         for other in later:
-            open_.setdefault(self._key(other.place.path, other.id), replace(other, name=other.id))
+            open_.setdefault(self._identity(other.id, other.place), replace(other, name=other.id))
         order = list(KINDS)
         found = sorted(by_key.values(), key=lambda s: (order.index(s.kind), s.name))
         dependencies = Dependencies(
             tuple(dict.fromkeys(trusted)), tuple(open_.values()), tuple(found), tuple(sorted(solvers)),
             tuple(dict.fromkeys(assumed)),
         )
-        self._known[self._key(path, own)] = _Checked(dependencies, _state(theorem))
+        local = tuple(OpenFact(f.name, f.fact, "contradictory", f.place) for f in absurd if f.fact == own)
+        identity = self._identity(own, theorem.outline.place)
+        self._known[identity] = _Checked(dependencies, _state(theorem), local)
         return dependencies
-
-    def _key(self, path: str, theorem: str) -> tuple[str, str]:
-        """Identify a theorem by file and id, because two files may contain modules of one name."""
-        if path not in self._files:
-            self._files[path] = str(Path(path).resolve())
-        return self._files[path], theorem
 
 
 def _own(theorem: _Theorem) -> Iterator[Dependency]:

@@ -208,7 +208,7 @@ def _progress(
     selected = {(str(m.path), t.outline.id) for m in batch for t in m.theorems}
 
     def judged(module: ModuleRun, theorem: TheoremRun) -> TheoremRun | None:
-        theorem = replace(theorem, dependencies=dependency_graph.add(module.path, theorem))
+        theorem = replace(theorem, dependencies=dependency_graph.add(theorem))
         return theorem if (module.path, theorem.outline.id) in selected else None
 
     def details(theorem: TheoremRun) -> list[str]:

@@ -55,6 +55,7 @@ CODES: dict[str, str] = {
     "ledger-unconfirmed": "no other solver or encoding confirms a proof, and no ledger says so",
     "ledger-new": "a step that no ledger lists is not proved",
     "denied": "a theorem depends on something that --deny forbids",
+    "unread-module": "a module after the end of a file's first module cannot be read",
     "two-readings": "text that TLA+'s tools read in two ways",
     "clash": "two extended modules define a name differently",
     "stale-translation": "a PlusCal algorithm and its translation no longer agree",

@@ -170,9 +170,9 @@ def _numbered(
 
 
 def free_variables(term: Term) -> tuple[Symbol, ...]:
-    """``term.free`` sorted by name.  Variables with one name keep the order of the text."""
+    """``term.free`` in the order of the text."""
     found = (t.op for t in subterms(term) if isinstance(t, Apply) and t.op in term.free) if term.free else ()
-    return tuple(sorted(dict.fromkeys(found), key=lambda s: s.name))
+    return tuple(dict.fromkeys(found))
 
 
 def conjuncts(term: Term) -> Iterator[Term]:

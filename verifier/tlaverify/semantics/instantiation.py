@@ -250,7 +250,7 @@ class Instantiation:
         new = [s for s in symbols_in(term) if self._is_new(s)]
         if new:
             raise NotCarried(f"`{min(s.name for s in new)}` occurs under {term.op.name}, and is NEW")
-        free = free_variables(term)
+        free = sorted(free_variables(term), key=lambda s: s.name)
         symbol = self._opaque.get(term)
         if symbol is None:
             level = {"ENABLED": Level.STATE, "\\cdot": Level.ACTION}.get(term.op.name, Level.TEMPORAL)

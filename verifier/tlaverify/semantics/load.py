@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Mapping, Sequence
-from dataclasses import field
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import field, replace
 from importlib import resources
 from pathlib import Path
+from typing import Final
 from weakref import WeakKeyDictionary
 
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
+from tlaverify.kernel.identity import Identity
 from tlaverify.kernel.sequent import Place
 from tlaverify.semantics.files import DISK, Files, file_state
 from tlaverify.semantics.modules import elaborate_module
@@ -18,10 +21,13 @@ from tlaverify.semantics.problems import did_you_mean, refuse
 from tlaverify.semantics.program import InstanceUnit, ModuleInfo, Program
 from tlaverify.semantics.scope import Scope
 from tlaverify.syntax import ast
-from tlaverify.syntax.blank import appended_modules
+from tlaverify.syntax.blank import appended_modules, blank
 from tlaverify.syntax.parse import parse_module
 from tlaverify.syntax.recover import parse_readable
 from tlaverify.syntax.source import Source
+
+_THEOREM: Final = re.compile(r"\b(THEOREM|LEMMA|PROPOSITION|COROLLARY)\b")
+_RENAME: Final = ("rename or remove one of them",)
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,18 +81,29 @@ def load_module(
     ``syntax`` and the elaboration refuse.
     """
     loader = _Loader(roots, known if known is not None else KnownModules(), files)
-    main = loader.main(path_or_name)
-    program = Program(loader.by_name(), main, loader.states)
+    main = loader.with_appended(loader.main(path_or_name))
+    program = Program(loader.by_name(), main, loader.states, tuple(loader.unread))
+    _refuse_namesakes(program.modules.values())
     if loader.hidden and any(m.theorems for m in program.modules.values() if not (m.library or m is main)):
         # these theorems are checked when their own module is read, which may then see the other module
         used, other = loader.hidden[0]
         raise error_at(
             "module-name", f"two different modules are called {used.name}: this one, and one in {other}",
-            used.source.place(used.node.span), hints=("rename or remove one of them",),
+            used.source.place(used.node.span), hints=_RENAME,
         )
     if program.refused and not refused:
         raise DiagnosticError(program.refused)
     return program
+
+
+def _refuse_namesakes(modules: Iterable[ModuleInfo]) -> None:
+    """Raises DiagnosticError if two modules in one file have one name: their theorems would share ids."""
+    seen: dict[tuple[str, str], Identity] = {}
+    for module in (m for top in modules if not top.library for m in top.with_nested):
+        own = module.identity
+        if seen.setdefault((own.file, own.name), own) != own:
+            message = f"another module in this file is called {module.name}"
+            raise error_at("redefinition", message, module.source.place(module.node.span), hints=_RENAME)
 
 
 def library_modules() -> dict[str, str]:
@@ -129,6 +146,7 @@ class _Loader:
         self._mixed = False
         self.hidden: list[tuple[ModuleInfo, str]] = []
         self.states: dict[Path, str] = {}
+        self.unread: list[Diagnostic] = []
 
     def main(self, path_or_name: str | Path) -> ModuleInfo:
         text = str(path_or_name)
@@ -148,6 +166,45 @@ class _Loader:
                 )
             ]
         )
+
+    def with_appended(self, main: ModuleInfo) -> ModuleInfo:
+        """The main module with the later modules of its file: those that it uses or that have theorems."""
+        if main.library or main.source.text.count("MODULE") < 2:
+            return main
+        file = _real(main.path)
+
+        def appended() -> tuple[ModuleInfo, ...]:
+            return tuple(m for key, m in self._loaded.items() if key.parent == file)
+
+        used = len(appended())
+        for name, text in appended_modules(main.source):
+            if _THEOREM.search(blank(text).text):
+                self._read_unused(name, text, (main, *appended()))
+        if not appended():
+            return main
+        self._loaded[file] = replace(main, appended=appended(), before=used)
+        return self._loaded[file]
+
+    def _read_unused(self, name: str, text: Source, known: Sequence[ModuleInfo]) -> None:
+        """Read an appended module that is not ``known``.  TLA+ ignores such text, so errors only warn."""
+        source = known[0].source
+        before, hidden = dict(self._loaded), len(self.hidden)
+        line = text.text.count("\n", 0, text.text.index("MODULE")) + 1
+        try:
+            node = parse_module(text)
+            line = node.span.line
+            if any(m.name == name and m.node.span.line == line for m in known[1:]):
+                return
+            if name in {*self._library, *(m.name for top in before.values() for m in top.with_nested)}:
+                raise error_at("module-name", "another module has its name", source.place(node.span))
+            info = self._appended(name, source)
+            _refuse_namesakes((*known, *filter(None, (info,))))
+        except DiagnosticError as error:
+            self._loaded, self.hidden = before, self.hidden[:hidden]
+            place = Annotation(Place(source.path, line, 1, line, 1))
+            message = f"the theorems of module {name} are not checked: it cannot be read"
+            notes = tuple(d.message for d in error.diagnostics[:1])
+            self.unread.append(Diagnostic("unread-module", message, (place,), "warning", notes=notes))
 
     def by_name(self) -> dict[str, ModuleInfo]:
         """All modules by name; a library module hidden by a file of the same name is ``library:M``."""

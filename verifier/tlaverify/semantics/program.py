@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.identity import Identity, identity_of
 from tlaverify.kernel.sequent import Definition, New, Place, Sequent
 from tlaverify.kernel.term import Level, Symbol, Term
 from tlaverify.semantics.levels import level_of
@@ -129,6 +130,8 @@ class ModuleInfo:
     library    it belongs to the package library.
     outer      for a nested module, the name of the enclosing module.
     refused    the errors in its theorems, either in their statements or in the text of their proofs.
+    appended   for the main module of a program, the modules that follow it in its file, each after those that
+               it uses.  The first ``before`` of them were read for it; the others may use it.
     """
 
     name: str
@@ -146,6 +149,28 @@ class ModuleInfo:
     library: bool = False
     outer: str | None = None
     refused: tuple[Diagnostic, ...] = ()
+    appended: tuple[ModuleInfo, ...] = ()
+    before: int = 0
+
+    @property
+    def identity(self) -> Identity:
+        """What distinguishes the module from others of its name."""
+        return identity_of(self.name, self.source.place(self.node.span))
+
+    @property
+    def with_nested(self) -> tuple[ModuleInfo, ...]:
+        """The module and its nested modules, at any depth."""
+        return (self, *(m for u in self.units if isinstance(u, NestedUnit) for m in u.module.with_nested))
+
+    @property
+    def in_file(self) -> tuple[ModuleInfo, ...]:
+        """The module with its nested and appended modules."""
+        return tuple(m for top in (self, *self.appended) for m in top.with_nested)
+
+    @property
+    def citation_order(self) -> tuple[ModuleInfo, ...]:
+        """The module and its appended modules, each after those whose theorems it can cite."""
+        return (*self.appended[: self.before], self, *self.appended[self.before :])
 
     @property
     def definitions(self) -> Mapping[Symbol, Definition]:
@@ -195,11 +220,13 @@ class Program:
     ``modules`` has all modules by name (for nested ones, see ``NestedUnit``); ``main`` is the requested one.
     ``states`` has the state (``files.state_of``) of each path that was checked for a module's file, even if
     there was none.  As long as these states do not change, loading gives the same result.
+    ``unread`` has a warning for each appended module with theorems that nothing uses and that cannot be read.
     """
 
     modules: Mapping[str, ModuleInfo]
     main: ModuleInfo
     states: Mapping[Path, str] = field(default_factory=dict)
+    unread: tuple[Diagnostic, ...] = ()
 
     @property
     def refused(self) -> tuple[Diagnostic, ...]:

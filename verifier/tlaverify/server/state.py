@@ -168,13 +168,13 @@ class States:
         for module in cited:
             for theorem in module.known:
                 absurd = module.contradictions.get(theorem.outline.id, ())
-                dependency_graph.add(str(module.path), theorem, absurd)
+                dependency_graph.add(theorem, absurd)
         proofs, theorems = {}, []
         for name, proof in snapshot.theorems.items():
             if proof.obligations:
                 made = proofs[name] = _proof(proof, known, renamed or {}, self._proofs.get(name))
                 absurd = known.absurd.get(proof.digests, ())
-                open_ = dependency_graph.add(str(snapshot.path), made.told, absurd).open
+                open_ = dependency_graph.add(made.told, absurd).open
                 theorems.append(_conditional(made.steps[name], open_))
         self._proofs = proofs
         return ModuleState(snapshot.path, text, version, snapshot, snapshot.diagnostics, tuple(theorems))

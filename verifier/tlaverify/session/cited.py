@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.identity import Identity, identity_of
 from tlaverify.kernel.sequent import Cited
 from tlaverify.session.folders import Folders
 from tlaverify.session.project import Find, Project, SelectedModule, SelectedTheorem, open_project
@@ -55,29 +56,30 @@ class _Citations:
         self._find: Final = find
         self._verdicts: Final = verdicts
         self._modules: Final = {self._real(m.path): m for m in project.modules}
-        self._cited: Final[dict[str, dict[str, SelectedTheorem]]] = {}
+        self._cited: Final[dict[str, list[SelectedTheorem]]] = {}
+        self._identity: Final = cache(identity_of)
 
     def follow(self) -> Project:
         """Follow the citations, starting from the selected theorems."""
         todo = [(module, theorem) for module in self._project.modules for theorem in module.theorems]
-        seen = {(self._real(m.path), t.outline.id) for m, t in todo}
+        seen = {self._identity(t.outline.id, t.outline.place) for _, t in todo}
         used: dict[tuple[Path, str], SelectedModule] = {}
         while todo:
             module, theorem = todo.pop()
             for cited in _theorems_cited(theorem):
-                key = self._real(cited.place.path), cited.fact
-                used[module.path, key[0]] = module
+                key = self._identity(cited.fact, cited.place)
+                used[module.path, key.file] = module
                 if key in seen:
                     continue
                 seen.add(key)
-                other = self.module(key[0], module)
-                found = None if other is None else self._theorem(other, cited.fact)
+                other = self.module(key.file, module)
+                found = None if other is None else self._theorem(other, key)
                 if other is not None and found is not None:
-                    self._cited.setdefault(key[0], {})[cited.fact] = found
+                    self._cited.setdefault(key.file, []).append(found)
                     todo.append((other, found))
         selected = {self._real(m.path) for m in self._project.modules}
         for path, theorems in self._cited.items():
-            self._modules[path] = replace(self._modules[path], cited=tuple(theorems.values()))
+            self._modules[path] = replace(self._modules[path], cited=tuple(theorems))
         modules = tuple(self._modules[self._real(m.path)] for m in self._project.modules)
         others = (m for path, m in self._modules.items() if path not in selected and m.cited)
         clashes = (d for (_, path), user in used.items() for d in self._clashes(user, path))
@@ -118,11 +120,12 @@ class _Citations:
             snapshot=snapshot,
         )
 
-    def _theorem(self, module: SelectedModule, name: str) -> SelectedTheorem | None:
+    def _theorem(self, module: SelectedModule, key: Identity) -> SelectedTheorem | None:
         """The theorem with its known results, or with its obligations if it must be proved."""
-        outline = next((o for o in module.outlines if o.id == name), None)
+        outline = next((o for o in module.outlines if self._identity(o.id, o.place) == key), None)
         if outline is None:
             return None
+        name = outline.id
         if module.record is not None:
             return SelectedTheorem(outline, (), (), module.record.results.get(name, ()))
         assert module.snapshot is not None

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
+from functools import cache
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
@@ -155,8 +156,8 @@ def contradictory_steps(
     units = _theorems(module)
     contexts = {}
     for obligation in obligations:
-        unit = units.get("!".join(obligation.step.split("!")[:2]))
-        context = None if unit is None else context_of_step(unit, obligation)
+        found = units.get("!".join(obligation.step.split("!")[:2]))
+        context = None if found is None else context_of_step(found[1], obligation)
         if context is not None:
             contexts[obligation.id] = context
     results = ask_quickly(list(contexts.values()), options, pool)
@@ -175,8 +176,8 @@ def proves_anything(
     """
     from tlaverify.explain.vacuity.contradiction import context_of_step, of_anything
 
-    unit = _theorems(module).get("!".join(obligation.step.split("!")[:2]))
-    context = None if unit is None else context_of_step(unit, obligation)
+    found = _theorems(module).get("!".join(obligation.step.split("!")[:2]))
+    context = None if found is None else context_of_step(found[1], obligation)
     if context is None:
         return False
     other = replace(context, id=f"{context.id}/anything", goal=of_anything(obligation.goal))
@@ -184,11 +185,10 @@ def proves_anything(
     return any(result.proved for result in results.values())
 
 
-def _theorems(module: SelectedModule):  # type: ignore[no-untyped-def]
-    from tlaverify.semantics.program import TheoremUnit
-
-    units = () if module.info is None else module.info.units
-    return {f"{module.name}!{u.id}": u for u in units if isinstance(u, TheoremUnit)}
+def _theorems(module: SelectedModule) -> dict[str, tuple[ModuleInfo, TheoremUnit]]:
+    """The theorems in the module's file with their modules, by id."""
+    owners = () if module.info is None else module.info.in_file
+    return {f"{owner.name}!{unit.id}": (owner, unit) for owner in owners for unit in owner.theorems}
 
 
 def _contexts(module: SelectedModule) -> Iterator[tuple[str, Obligation]]:
@@ -196,14 +196,12 @@ def _contexts(module: SelectedModule) -> Iterator[tuple[str, Obligation]]:
     from tlaverify.explain.vacuity.contradiction import context_of_theorem
 
     units = _theorems(module)
-    if module.info is None or not units:
-        return
-    assumed = _assumed(module.info)
+    assumed = cache(_assumed)
     for theorem in module.known:
-        unit = units.get(theorem.outline.id)
-        if unit is not None:
+        if theorem.outline.id in units:
+            owner, unit = units[theorem.outline.id]
             made = _obligations(module, theorem)
-            context = context_of_theorem(unit, theorem.outline.id, made, assumed)
+            context = context_of_theorem(unit, theorem.outline.id, made, assumed(owner))
             if context is not None:
                 yield theorem.outline.id, context
 

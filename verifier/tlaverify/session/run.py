@@ -177,7 +177,7 @@ def _with_results(
     for part in module.known:
         theorem = TheoremRun(part.outline, tuple(results[name] for name in part.ids), part.left_out)
         absurd = module.contradictions.get(part.outline.id, ())
-        theorem = replace(theorem, dependencies=dependency_graph.add(str(module.path), theorem, absurd))
+        theorem = replace(theorem, dependencies=dependency_graph.add(theorem, absurd))
         if theorem.outline.id in selected:
             theorems.append(theorem)
     return ModuleRun(module.name, str(module.path), tuple(theorems), readable=module.readable)

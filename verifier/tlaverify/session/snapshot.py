@@ -69,7 +69,7 @@ class Snapshot:
 
     program   the module with everything that it EXTENDS and INSTANCEs; None if it could not be read.
     refused   the errors that prevented reading it, or errors in theorems if everything else can be read.
-    theorems  the theorems by id, in the order of the text, with those of nested modules.
+    theorems  the theorems by id, in the order of the text, with those of nested and appended modules.
     roots     the folders that were searched for other modules.
     """
 
@@ -110,7 +110,7 @@ def warnings_of(program: Program) -> tuple[Diagnostic, ...]:
     checks = (
         two_readings, guessed_values, tlc_differences, odd_fields, clashing_definitions, stale_translations
     )
-    return deeply(lambda: tuple(d for check in checks for d in check(program)))
+    return deeply(lambda: (*program.unread, *(d for check in checks for d in check(program))))
 
 
 def take_snapshot(

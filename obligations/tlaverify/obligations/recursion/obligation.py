@@ -7,10 +7,10 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Final
 
-from tlaverify.kernel.binders import open_lambda, placeholder, release
-from tlaverify.kernel.rewrite import canonical, replace_terms, subterms
+from tlaverify.kernel.binders import lambda_, open_lambda, release
+from tlaverify.kernel.rewrite import canonical, subterms
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Bind, Bound, Kind, Lambda, Level, Symbol, Term, builtin, ref
+from tlaverify.kernel.term import Apply, Bind, Bound, Kind, Lambda, Level, Symbol, Term, builtin
 from tlaverify.kernel.work import OutOfWork, at_most
 from tlaverify.obligations.distributed import Distributor
 from tlaverify.obligations.opaque import Opaque
@@ -67,8 +67,7 @@ def recursive_facts(
 
 def _up_to_names(term: Term) -> Term:
     """The same term for all terms that differ only in the names of their variables."""
-    first = dict.fromkeys(t.op for t in subterms(term) if isinstance(t, Apply) and t.op in term.free)
-    return canonical(replace_terms(term, {ref(s): ref(placeholder(f"?o{n}")) for n, s in enumerate(first)}))
+    return canonical(lambda_(*release(term)))
 
 
 def _unused(name: str, why: str) -> Unfolding:
