@@ -1,0 +1,195 @@
+"""Each formula that a pass adds as an axiom is true on small values.
+
+The passes run on the obligations of ``valid/`` and ``invalid/``.  The evaluator, which shares no code with
+them, then evaluates their axioms under random interpretations.  It tries a few values for each unbounded
+quantifier, so it can refute an axiom but often cannot confirm one.
+
+TLAVERIFY_INTERPRETATIONS (default 2) is the number of interpretations for each axiom.
+"""
+
+from __future__ import annotations
+
+import os
+import random
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from functools import cache
+from pathlib import Path
+from typing import Final
+
+import pytest
+
+from tlaverify.encodings.cardinality import cardinality_facts
+from tlaverify.encodings.choices import choice_facts
+from tlaverify.encodings.extrema import extremum_facts
+from tlaverify.encodings.powers import power_facts
+from tlaverify.encodings.sequent import Goal, Splitting, split
+from tlaverify.evaluate.evaluate import Interpretation, Operator, evaluate, truth
+from tlaverify.evaluate.values import Undefined, Value
+from tlaverify.kernel.binders import bind, forall, fresh, map_body, release
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rewrite import map_children, subterms
+from tlaverify.kernel.sequent import Definition, Obligation
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Lambda,
+    Num,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    ref,
+)
+from tlaverify.obligations.expand import Expander
+from tlaverify.obligations.generate import obligations_of
+from tlaverify.obligations.prepare import Prepared, prepare
+from tlaverify.obligations.recursion import IS_SEQUENCE, Specialiser
+from tlaverify.semantics.load import load_module
+
+pytestmark = pytest.mark.drill
+
+HERE: Final = Path(__file__).parent
+INTERPRETATIONS: Final = int(os.environ.get("TLAVERIFY_INTERPRETATIONS", "2"))
+PASSES: Final = {
+    "choices": choice_facts, "extrema": extremum_facts, "powers": power_facts, "sizes": cardinality_facts,
+}
+
+Definitions = Mapping[Symbol, Definition]
+
+
+def _value(term: Term) -> Value:
+    value = evaluate(term, Interpretation())
+    assert not isinstance(value, Undefined)
+    return value
+
+
+_ROWS: Final = [tuple(map(Num, row)) for row in ((), (0,), (1,), (1, 2), (2, 1, 3), (0, 1, 2))]
+NUMBERS: Final[list[Value]] = [-1, 0, 1, 2, 3]
+SETS: Final = [_value(builtin("{}", *row)) for row in _ROWS]
+SEQUENCES: Final = [_value(builtin("<<>>", *row)) for row in _ROWS]
+
+
+@cache
+def obligations() -> tuple[Obligation, ...]:
+    programs = map(load_module, sorted(HERE.glob("*valid/*.tla")))
+    theorems = (t for p in programs for t in obligations_of(p.main, p))
+    return tuple(o for t in theorems for o in t.obligations if not o.omitted)
+
+
+@cache
+def prepared() -> tuple[tuple[Obligation, Prepared, list[Goal]], ...]:
+    """Each obligation with its first-order form and its first sequents."""
+    forms = ((o, prepare(o)) for o in obligations())
+    return tuple((o, form, split(form.hypotheses, form.goal, Splitting())[:2]) for o, form in forms)
+
+
+def interpretation(term: Term, definitions: Definitions, seed: int) -> Interpretation:
+    """Random values for the symbols of a term.  A symbol that is used as a set mostly gets a set."""
+    rng = random.Random(seed)
+    pools: dict[Symbol, list[Value]] = {}
+    for t in (t for t in subterms(term) if isinstance(t, Apply) and t.args):
+        subject = t.args[-1] if is_builtin(t, "\\in") else t.args[0]
+        pool = SEQUENCES if t.op.name in ("APPLY", "Len") else NUMBERS if t.op.name in "+-^<=" else SETS
+        if isinstance(subject, Apply):
+            pools.setdefault(subject.op, pool)
+
+    def pick(symbol: Symbol, rng: random.Random) -> Value:
+        return rng.choice(pools.get(symbol) or rng.choice((NUMBERS, NUMBERS, SETS)))
+
+    def table(symbol: Symbol) -> Operator:
+        known: dict[tuple[Value, ...], Value] = {}
+        return lambda args: known.setdefault(args, pick(symbol, rng))
+
+    symbols = symbols_in(term, definitions)
+    constants: dict[Symbol, Value | Lambda | Operator] = {
+        s: table(s) if s.arity else pick(s, rng) for s in symbols if s.kind is Kind.CONSTANT
+    }
+    now, later = ({s: pick(s, rng) for s in symbols if s.kind is Kind.VARIABLE} for _ in range(2))
+    witnesses = (*SETS[:4], *SEQUENCES[:4])
+    return Interpretation(constants, now, later, definitions, steps=500 * INTERPRETATIONS, witnesses=witnesses)
+
+
+def _evaluable(term: Term) -> Term:
+    """The term with ``s = [i \\in 1..Len(s) |-> s[i]]`` for the encoder's own "s is a sequence"."""
+    out = map_children(term, _evaluable)
+    if not isinstance(out, Apply) or out.op != IS_SEQUENCE:
+        return out
+    i, (s,) = fresh("i"), out.args
+    indices = Bound(i, builtin("..", Num(1), builtin("Len", s)))
+    return builtin("=", s, bind(Binder.FUNCTION, (indices,), builtin("APPLY", s, ref(i))))
+
+
+def verdicts(axiom: Term, definitions: Definitions, premise: Term | None = None) -> Iterator[object]:
+    """The axiom's truth values under the interpretations that do not refute ``premise``."""
+    whole = _evaluable(builtin("=>", premise or builtin("TRUE"), axiom))
+    assert isinstance(whole, Apply)
+    for seed in range(INTERPRETATIONS):
+        meaning = interpretation(whole, definitions, seed + len(repr(axiom)))
+        if truth(whole.args[0], meaning) is not False:
+            yield truth(whole.args[1], meaning)
+
+
+def _check_pass(name: str) -> None:
+    axioms: dict[Term, Obligation] = {}
+    for obligation, _, sequents in prepared():
+        for sequent in sequents:
+            axioms |= dict.fromkeys(PASSES[name](sequent.hypotheses, sequent.goal), obligation)
+    seen: Counter[object] = Counter()
+    for axiom, obligation in axioms.items():
+        found = list(verdicts(axiom, obligation.definitions))
+        assert False not in found, (obligation.id, axiom)
+        seen[True] += True in found
+        if is_builtin(axiom, "=>"):  # the control: a wrong conclusion is noticed
+            wrong = builtin("=>", axiom.args[0], builtin("~", axiom.args[1]))
+            seen["control"] += seen["control"] < 5 and False in verdicts(wrong, obligation.definitions)
+    assert seen[True] >= len(axioms) // 3 > 0 and seen["control"] >= 3, (len(axioms), seen)
+
+
+def _check_recursion() -> None:
+    laws = {
+        (unfolding.ends, law.statement): obligation
+        for obligation, form, _ in prepared() for unfolding in form.recursive for law in unfolding.laws
+    }
+    noticed = 0
+    for (ends, statement), obligation in laws.items():
+        assert False not in verdicts(statement, obligation.definitions, ends), (obligation.id, statement)
+        noticed += noticed < 20 and False in verdicts(_denied(statement), obligation.definitions, ends)
+    assert len(laws) > 200 and noticed == 20
+
+
+def _denied(law: Term) -> Term:
+    """The law with its conclusion negated."""
+    if is_builtin(law, "=>"):
+        return builtin("=>", law.args[0], _denied(law.args[1]))
+    if isinstance(law, Bind) and law.binder is Binder.FORALL:
+        return map_body(law, _denied)
+    return builtin("~", law)
+
+
+def _check_first_order_forms() -> None:
+    """The first-order form of a call with operator arguments has the value of the call."""
+    count = 0
+    for obligation in obligations():
+        specialiser = Specialiser(obligation.definitions)
+        for call in subterms(Expander(obligation.definitions, obligation.visible).expand(obligation.goal)):
+            if not isinstance(call, Apply) or not any(isinstance(a, Lambda) for a in call.args):
+                continue
+            if (form := specialiser.specialise(call)) is not call and not any(v.arity for v in call.free):
+                variables, equation = release(builtin("=", call, form))
+                axiom = forall((Bound(v, builtin("..", Num(0), Num(2))) for v in variables), equation)
+                found = list(verdicts(axiom, {**obligation.definitions, **specialiser.definitions}))
+                assert False not in found, (obligation.id, axiom)
+                count += True in found
+    assert count >= 10
+
+
+def test_axioms_are_true() -> None:
+    """One test, because preparing the obligations takes longer than most of the checks."""
+    for name in PASSES:
+        _check_pass(name)
+    _check_recursion()
+    _check_first_order_forms()
