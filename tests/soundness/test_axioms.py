@@ -110,7 +110,8 @@ def interpretation(term: Term, definitions: Definitions, seed: int) -> Interpret
     }
     now, later = ({s: pick(s, rng) for s in symbols if s.kind is Kind.VARIABLE} for _ in range(2))
     witnesses = (*SETS[:4], *SEQUENCES[:4])
-    return Interpretation(constants, now, later, definitions, steps=500 * INTERPRETATIONS, witnesses=witnesses)
+    steps = 500 * INTERPRETATIONS
+    return Interpretation(constants, now, later, definitions, steps=steps, witnesses=witnesses)
 
 
 def _evaluable(term: Term) -> Term:

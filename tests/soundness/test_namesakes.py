@@ -83,7 +83,7 @@ APPENDED = module("Mid", "EXTENDS Base") + module("Base", "THEOREM Fact == FALSE
         (module("Main", *MAIN) + APPENDED, 11),
         (module("Main", *MAIN).replace("FALSE", "TRUE") + module("Mid", "EXTENDS Base") + NAMESAKE, 0),
         (module("Main", "THEOREM TRUE OBVIOUS") + module("Unused", "THEOREM 1 = 2 OBVIOUS"), 10),
-        (module("Main", "THEOREM T == TRUE OBVIOUS") + module("Later", "EXTENDS Main", "THEOREM TRUE BY T"), 0),
+        (module("Main", "LEMMA T == TRUE OBVIOUS") + module("Later", "EXTENDS Main", "LEMMA TRUE BY T"), 0),
         (module("Main", "EXTENDS Bad") + module("Bad", "ASSUME No == 1 = 2", "THEOREM FALSE BY No"), 10),
         (module("Main", module("Bad", "ASSUME No == 1 = 2", "THEOREM FALSE BY No")), 10),
     ],
@@ -92,7 +92,7 @@ def test_the_theorems_of_each_module_in_a_file_are_checked(text: str, code: int,
     assert exit_code({"Main": text}, tmp_path) == code
 
 
-@pytest.mark.parametrize("rest", [module("Main", "THEOREM 1 = 2"), module("Draft", "Op == nowhere", "THEOREM Op")])
+@pytest.mark.parametrize("rest", [module("Main", "LEMMA 1 = 2"), module("Draft", "A == B", "LEMMA A")])
 def test_an_unused_module_that_cannot_be_read_gets_a_warning(
     rest: str, tmp_path: Path, capfd: pytest.CaptureFixture[str]
 ) -> None:
