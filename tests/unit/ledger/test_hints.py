@@ -53,7 +53,7 @@ def test_files_of_hints_are_written_anew_or_removed(workspace):
     assert workspace.verify("ledger", "update", "--no-hints").returncode == 0
     assert not workspace.file(HINTS).exists()
     workspace.file("specs/Pairs.tla").unlink()
-    assert workspace.verify("ledger", "update").returncode == 0
+    assert workspace.verify("ledger", "update", "--accept-regressions").returncode == 0
     assert workspace.file(HINTS).read_text() == before
     assert not workspace.file("record/Pairs.hints").exists()
 

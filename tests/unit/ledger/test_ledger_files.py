@@ -37,7 +37,7 @@ def test_one_sorted_line_for_each_obligation_and_nothing_of_the_machine(workspac
 
 def test_a_theorem_that_rests_on_a_refuted_one_is_conditional(workspace):
     workspace.edit("specs/Pairs.tla", "====", "LEMMA Bad == 1 = 2 OBVIOUS\nTHEOREM T == 3 = 4 BY Bad\n====")
-    assert workspace.verify("ledger", "update", "specs/Pairs.tla").returncode == 10
+    assert workspace.verify("ledger", "update", "specs/Pairs.tla", "--accept-regressions").returncode == 10
     text = workspace.file("record/Pairs.json").read_text()
     schema = json.loads(resources.files("tlaverify.ledger").joinpath("ledger.schema.json").read_text())
     jsonschema.validate(json.loads(text), schema)
@@ -53,7 +53,8 @@ def test_update_is_stable_and_removes_what_is_gone(workspace):
     assert "unchanged: record/Lock.json: 8 obligations, 8 proved" in done.stdout
     assert workspace.state() == before
     workspace.file("specs/Pairs.tla").unlink()
-    done = workspace.verify("ledger", "update")
+    assert workspace.verify("ledger", "update").returncode == 13
+    done = workspace.verify("ledger", "update", "--accept-regressions")
     assert done.returncode == 0
     assert "removed record/Pairs.json: its module is gone" in done.stdout
     assert workspace.verify("ledger", "check").returncode == 0

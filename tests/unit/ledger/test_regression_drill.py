@@ -202,7 +202,7 @@ def test_an_unreadable_module_that_no_ledger_lists_is_4(workspace):
 
 def test_what_is_listed_as_unproved_passes_and_is_counted(workspace):
     workspace.edit(PAIRS, "====", "THEOREM Open == \\A a, b : a = b\n  OMITTED\nTHEOREM Bare == 1 = 2\n====")
-    assert workspace.verify("ledger", "update").returncode == 11
+    assert workspace.verify("ledger", "update", "--accept-regressions").returncode == 11
     done = workspace.verify("ledger", "check")
     assert done.returncode == 0, done.stdout + done.stderr
     assert "2 theorems not proved, as the ledgers say: Pairs!Open, Pairs!Bare" in done.stdout
@@ -224,6 +224,21 @@ def test_a_changed_definition_is_no_regression_where_all_is_proved(workspace):
     assert "verify ledger update accepts" in done.stdout
     assert workspace.verify("ledger", "update").returncode == 0
     assert workspace.verify("ledger", "check").returncode == 0
+
+
+def test_update_does_not_record_a_bug_and_the_gate_does_not_advise_it(workspace):
+    before = workspace.state()
+    workspace.edit(LOCK, "held < Limit", "held <= Limit")
+    gate = workspace.verify("ledger", "check")
+    assert gate.returncode == 13 and "says something else" in gate.stdout
+    assert "ledger update" not in gate.stdout + gate.stderr
+    done = workspace.verify("ledger", "update")
+    assert done.returncode == 13 and "no ledger was written" in done.stdout
+    workspace.edit(LOCK, "held <= Limit", "held < Limit")
+    assert workspace.state() == before
+    workspace.edit(LOCK, "held < Limit", "held <= Limit")
+    assert workspace.verify("ledger", "check").returncode == 13
+    assert workspace.verify("ledger", "update", "--accept-regressions").returncode == 10
 
 
 def test_an_annotation_stands_at_the_changed_action_with_the_counterexample(workspace):
@@ -248,7 +263,7 @@ def test_diff_says_it_in_words(workspace):
 
 def test_a_new_theorem_that_rests_on_an_open_one_is_a_regression(workspace):
     workspace.edit(PAIRS, "====", "LEMMA Open == 1 = 2\n  OMITTED\n====")
-    assert workspace.verify("ledger", "update").returncode == 11
+    assert workspace.verify("ledger", "update", "--accept-regressions").returncode == 11
     workspace.edit(PAIRS, "====", "THEOREM Rests == 2 = 3 BY Open\n====")
     done = workspace.verify("ledger", "check")
     assert done.returncode == 13, done.stdout
@@ -259,5 +274,5 @@ def test_a_new_theorem_that_rests_on_an_open_one_is_a_regression(workspace):
 
 def test_no_ledger_makes_a_proof_from_a_contradiction_pass(workspace):
     workspace.edit(PAIRS, "====", "ASSUME Absurd == 1 = 2\nTHEOREM Any == 2 = 3 BY Absurd\n====")
-    assert workspace.verify("ledger", "update").returncode == 10
+    assert workspace.verify("ledger", "update", "--accept-regressions").returncode == 10
     assert workspace.verify("ledger", "check").returncode == 10

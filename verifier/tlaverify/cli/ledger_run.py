@@ -132,8 +132,18 @@ def recorded(work: LedgerRun) -> Iterator[Recorded]:
 
 
 def regressions(work: LedgerRun) -> list[Change]:
-    """The ways in which the run is worse than a readable ledger.  A module without a ledger has none."""
-    return [c for c in _against_ledgers(work, list(recorded(work))) if c.regression]
+    """The regressions that new ledgers would record.
+
+    A module without a ledger has none, and a module with errors keeps its ledger.  A missing confirmation is
+    no regression against a ledger that was written without ``--confirm``.
+    """
+    kept = {module.name for module in work.run.modules if module.refused or not module.readable}
+    confirmed = any(o.confirmed for one in work.listed if one.ledger for o in one.ledger.obligations)
+    return [
+        c for c in _against_ledgers(work, list(recorded(work)))
+        if c.regression and c.name.partition("!")[0] not in kept
+        and (confirmed or c.code != "ledger-unconfirmed")
+    ]
 
 
 def changes(work: LedgerRun) -> list[Change]:
