@@ -211,7 +211,7 @@ def test_assumptions_that_nothing_satisfies_are_named(
     ("words", "expected"),
     [
         (("Lock.tla",), "hint: name a state predicate with --property: TypeOK, Safe"),
-        ((".",), "one module's file is wanted"),
+        ((), "a module's file or a folder is wanted"),
         (("Lock.tla", "-p", "Safe", "--hint", "free = "), "--hint free = : unexpected"),
         (("Lock.tla", "-p", "Safe", "--assume", "free = TRUE"), "--assume free = TRUE: an assumption may be"),
         (("Lock.tla", "-p", "Safer"), "did you mean `Safe`?"),

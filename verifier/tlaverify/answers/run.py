@@ -78,6 +78,7 @@ class InferOptions:
     roots       the folders in which to find modules, after that of the specification.
     budget      multiplies the limits of the search for lemmas; the prover has its own budget.
     max_states  the number of states after which only random walks follow.
+    prove       whether to search for proofs, or only to explore the model.
     proof_file  where the module with the proof would stand; it is not written.  None: beside the module.
     complete    searches proofs of the open steps of a proof; returns them by the steps' ids, or None.
     """
@@ -87,6 +88,7 @@ class InferOptions:
     max_states: int = MAX_STATES
     proof_file: Path | None = None
     complete: Callable[[Checked], Mapping[str, Draft] | None] = lambda _: None
+    prove: bool = True
 
 
 def answer_question(
@@ -185,8 +187,8 @@ class _Session:
             self._premises[ASSUMPTIONS] = Finding(Status.VIOLATED, coverage, None, stated.false, stated.place)
             self._unexplored = Finding(Status.NOT_CHECKED, coverage, reason="an ASSUME is false")
             return
-        if stated.undecided and not self._question.properties:
-            why = f"it is not known whether {' and '.join(stated.undecided)}"
+        if (unknown := (*stated.undecided, *stated.about_run)) and not self._question.properties:
+            why = f"it is not known whether {' and '.join(unknown)}"
             self._premises[ASSUMPTIONS] = Finding(Status.NOT_CHECKED, coverage, reason=why)
         elif not system.variables:
             self._premises[ASSUMPTIONS] = Finding(Status.TRUE_IN_ALL, coverage)
@@ -241,6 +243,9 @@ class _Session:
 
     def _prove(self, check: Check) -> None:
         """Search for a proof, unless a behaviour of the specification itself violates the check."""
+        if not self._options.prove:
+            return
+
         def stop_if_refuted() -> None:
             violation = self._finding(check).violation
             if violation is not None and not violation.trace.given:
@@ -288,6 +293,8 @@ class _Session:
         ):
             return
         if answer.violation is not None or answer.finding.coverage.states or INITIAL in self._premises:
+            return
+        if not self._options.prove and self._subject.model is not None:
             return
         self._listener.status("exploring small instances")
         limit = min(int(_SMALL_STATES * self._options.budget), self._options.max_states)

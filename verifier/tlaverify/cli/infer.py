@@ -93,8 +93,8 @@ def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
     from tlaverify.cli.infer_model import answer_model, print_document
     from tlaverify.cli.reports import ENDINGS, PICTURE, formats_of
 
-    if len(selectors) != 1 or not selectors[0].endswith(".tla"):
-        raise UsageProblem("one module's file is wanted", "verify infer specs/Lock.tla --property Mutex")
+    if not selectors:
+        raise UsageProblem("a module's file or a folder is wanted", "verify infer specs/Lock.tla")
     if flags.max_states < 1:
         raise UsageProblem("--max-states must be at least 1")
     check_module_file(flags.write, "--write")
@@ -102,10 +102,16 @@ def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
     formats_of(flags.reports or (), ENDINGS | PICTURE)
     settings = read_settings(flags.settings())
     console = make_console(settings.output_format != "text", settings.quiet, settings.color)
+    paths = [Path(selector) for selector in selectors]
+    several = len(paths) > 1 or paths[0].suffix != ".tla"
     with stopped_by_limits():
-        result = answer_model(Path(selectors[0]), flags, settings, console)
-    print_document([result], False, settings, console)
-    return result.code
+        if several:
+            from tlaverify.cli.infer_models import answer_models
+
+            results = answer_models(paths, flags, settings, console)
+        else:
+            results = [answer_model(paths[0], flags, settings, console)]
+    return print_document(results, several, settings, console)
 
 
 @contextmanager

@@ -181,19 +181,19 @@ def _write(report: InferReport, flags: InferFlags, console: Console) -> str | No
 
 def print_document(
     results: Sequence[ModelResult], several: bool, settings: Settings, console: Console
-) -> None:
-    """Print the results in the output format, unless that is text.
+) -> Exit:
+    """Print the results in the output format, unless that is text.  Returns the exit code.
 
     several  whether the command was about a folder or several files; JSON then has a list of models.
     """
+    code = first_of(r.code for r in results) if results else Exit.NOTHING
     if settings.output_format == "text":
-        return
-    code = first_of(r.code for r in results)
+        return code
     if settings.output_format != "json":
         from tlaverify.cli.infer_report import checks_document
 
         console.document(checks_document(settings.output_format, [r.table for r in results], settings, code))
-        return
+        return code
     from tlaverify.report.json_report import FORMAT, diagnostic_object, to_json
 
     def objects() -> Iterator[dict[str, Any]]:
@@ -203,3 +203,4 @@ def print_document(
 
     whole = {"format": FORMAT, "exit": int(code), "diagnostics": [], "models": list(objects())}
     console.document(to_json(whole if several else next(objects())))
+    return code

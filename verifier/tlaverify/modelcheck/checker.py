@@ -40,6 +40,8 @@ _BATCH: Final = 2_000
 """The number of states between two reports of progress."""
 _LIVENESS_GROWTH: Final = 8
 """Liveness is checked again when the graph has grown by this factor."""
+_MAX_CACHED_FOR_LIVENESS: Final = 500_000
+"""The search for cycles evaluates ENABLED in the same states again for each case of each property."""
 _WALK_LENGTH: Final = 200
 
 
@@ -70,6 +72,7 @@ class ModelChecker:
         self._undecided, self._violated, self._progress = undecided, violated, progress
         self._space: Final = StateSpace(model.instance)
         self._compile: Final = StepTests(self._space)
+        self._compile_live: Final = StepTests(self._space, _MAX_CACHED_FOR_LIVENESS)
         self._open = dict.fromkeys(checks)
         """The checks that still need states."""
         self._findings: dict[Check, Finding] = {}
@@ -395,7 +398,7 @@ class ModelChecker:
             if not coverage.states or self._live_coverage.get(check) == coverage:
                 continue
             try:
-                lasso = find_lasso(formula, self._roots, self._graph, self._compile)
+                lasso = find_lasso(formula, self._roots, self._graph, self._compile_live)
             except NotListed as error:
                 self._give_up(check, error)
                 continue

@@ -9,7 +9,7 @@ from typing import Final
 
 from tlaverify.evaluate.show import show_value
 from tlaverify.kernel.sequent import Hypothesis, Place
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.term import Kind, Term
 from tlaverify.modelcheck.checker import ModelChecker
 from tlaverify.modelcheck.model import FiniteModel, symbols_under
 from tlaverify.modelcheck.results import Check, Finding, Status
@@ -30,16 +30,19 @@ class AssumptionValues:
 
     false      the first false one, in words, with its ``place``; empty if none is false.
     undecided  those that could not be evaluated, each as a condition: ``ASSUME Even holds for N = 4``.
+    about_run  the same for those that ask TLC about its flags.  They do not restrict the constants.
     """
 
     false: str = ""
     place: Place | None = None
     undecided: tuple[str, ...] = ()
+    about_run: tuple[str, ...] = ()
 
 
 def evaluate_assumptions(instance: Instance, assumptions: Iterable[Hypothesis]) -> AssumptionValues:
     """Evaluate assumptions as TLC does, after the replacements of the configuration."""
-    undecided = []
+    undecided: list[str] = []
+    about_run: list[str] = []
     instance.allow(_MAX_ITERATIONS)
     try:
         for assumption in assumptions:
@@ -58,10 +61,12 @@ def evaluate_assumptions(instance: Instance, assumptions: Iterable[Hypothesis]) 
             name = f"ASSUME {assumption.name or show(statement, 1_000)}"
             if holds is not None:
                 return AssumptionValues(f"{name} is false{about}", assumption.place)
-            undecided.append(f"{name} holds{about}")
+            asks_tlc = any((s.scope, s.name) == ("TLC", "TLCGet") for s in used)
+            declared = any(s.kind is Kind.CONSTANT for s in used)
+            (about_run if asks_tlc and not declared else undecided).append(f"{name} holds{about}")
     finally:
         instance.allow(None)
-    return AssumptionValues(undecided=tuple(undecided))
+    return AssumptionValues(undecided=tuple(undecided), about_run=tuple(about_run))
 
 
 def check_small_instances(system: TransitionSystem, check: Check, limit: int) -> Finding:

@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TypeAlias
 
-from tlaverify.modelcheck.space import StateSpace
+from tlaverify.modelcheck.space import MAX_CACHED, StateSpace
 from tlaverify.modelcheck.tableau import Automaton, automata
 from tlaverify.modelcheck.temporal import Ltl, StepAtom
 
@@ -33,10 +33,13 @@ class Lasso:
 
 
 class StepTests:
-    """Compiles propositional formulas to tests of a step between two keys.  Both raise NotListed."""
+    """Compiles propositional formulas to tests of a step between two keys.  Both raise NotListed.
 
-    def __init__(self, space: StateSpace) -> None:
-        self._space = space
+    size  the number of results that the test of each atom keeps.
+    """
+
+    def __init__(self, space: StateSpace, size: int = MAX_CACHED) -> None:
+        self._space, self._size = space, size
         self._tests: dict[Ltl, StepTest] = {}
 
     def __call__(self, formula: Ltl) -> StepTest:
@@ -47,11 +50,18 @@ class StepTests:
     def _compiled(self, formula: Ltl) -> StepTest:
         if isinstance(formula, StepAtom):
             if formula.positive:
-                return self._space.evaluator(formula.term, formula.bindings)
+                return self._space.evaluator(formula.term, formula.bindings, size=self._size)
             holds = self(StepAtom(formula.term, formula.bindings))
             return lambda s, t: not holds(s, t)
-        parts, combine = [self(a) for a in formula.args], all if formula.op == "and" else any
-        return parts[0] if len(parts) == 1 else lambda s, t: combine(part(s, t) for part in parts)
+        parts, decisive = [self(a) for a in formula.args], formula.op == "or"
+
+        def junction(key: int, after: int) -> bool:
+            for part in parts:
+                if part(key, after) == decisive:
+                    return decisive
+            return not decisive
+
+        return parts[0] if len(parts) == 1 else junction
 
 
 def find_lasso(
@@ -145,13 +155,14 @@ class _Product:
         def first(test: StepTest, steps: Iterable[tuple[int, int]]) -> tuple[int, int] | None:
             return next((step for step in steps if test(keys[step[0]], keys[step[1]])), None)
 
-        for stable, recurring in self._pairs:
+        for number, (stable, recurring) in enumerate(self._pairs):
             if recurring is not None:
                 steps = ((source, target) for source, own in edges.items() for target, _ in own)
                 if (step := first(recurring, required) or first(recurring, steps)) is not None:
                     required += [] if step in required else [step]
                     continue
-            if stable is None:
+            if stable is None:  # the next component is likely to be unfair in the same way
+                self._pairs.insert(0, self._pairs.pop(number))
                 return None
             kept = {n: [e for e in own if stable(keys[n], keys[e[0]])] for n, own in edges.items()}
             if any(len(kept[n]) < len(own) for n, own in edges.items()):

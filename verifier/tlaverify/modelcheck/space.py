@@ -129,11 +129,13 @@ class StateSpace:
         return compute
 
     def evaluator(
-        self, term: Term, bindings: Bindings = (), formula: bool = True
+        self, term: Term, bindings: Bindings = (), formula: bool = True, size: int = MAX_CACHED
     ) -> Callable[[int, int], Any]:
         """A function that evaluates the term on a step from one key to another.  Raises NotListed.
 
         It ignores the second key if the term is a state function.  The result for a ``formula`` is a bool.
+
+        size  the number of results that it keeps.
         """
         instance, state_of = self.instance, self.state
         params, values = [s for s, _ in bindings], [v for _, v in bindings]
@@ -146,7 +148,7 @@ class StateSpace:
         def of_state(key: int, _: int) -> Any:
             found = cache.get(key & now)
             if found is None:
-                if len(cache) >= MAX_CACHED:
+                if len(cache) >= size:
                     cache.clear()
                 found = cache[key & now] = instance.call(function, state_of(key), *values)
             return found
@@ -157,7 +159,7 @@ class StateSpace:
             both = key & now | (following & after) << width
             found = cache.get(both)
             if found is None:
-                if len(cache) >= MAX_CACHED:
+                if len(cache) >= size:
                     cache.clear()
                 found = cache[both] = instance.call(function, state_of(key), state_of(following), *values)
             return found

@@ -51,7 +51,7 @@ class ClusterPool:
     Raises ClusterProblem if there is no scheduler, no worker, or a worker with other versions.
     """
 
-    def __init__(self, address: str, plan: Plan) -> None:
+    def __init__(self, address: str, plan: Plan | None) -> None:
         try:
             from distributed import Client
         except ImportError:
@@ -73,6 +73,11 @@ class ClusterPool:
         except BaseException:
             self.close()
             raise
+
+    @property
+    def client(self) -> Any:
+        """Dask's client, for work other than obligations.  A pool for such work needs no plan."""
+        return self._client
 
     def __enter__(self) -> ClusterPool:
         return self

@@ -206,7 +206,8 @@ class _Module:
         for key, entry in info.exports.items():
             old = scope.lookup(key)
             if old is None:
-                added[key] = entry
+                if not self._redefines_optional(key, entry, info):
+                    added[key] = entry
             elif not same_meaning(old, entry) and sort_of(old) != sort_of(entry):
                 # If there are two different definitions, the first one is used, as by the TLA+ tools.  Facts
                 # of the second module still refer to its own definition, because the symbols differ.
@@ -229,6 +230,17 @@ class _Module:
         scope = scope.with_declared(s for s in (*info.constants, *info.variables) if s not in seen)
         self.elab.within(scope)
         return scope
+
+    def _redefines_optional(self, key: str, entry: Entry, info: ModuleInfo) -> bool:
+        """Whether this module has its own meaning for a name that only newer versions of the library export.
+
+        In December 2024, SequencesExt of the CommunityModules did not export the modules that it uses.
+        """
+        if self.scope.library or "SequencesExt" not in (info.name, *info.all_extends):
+            return False
+        origin = entry.definition.symbol.scope if isinstance(entry, Defined) else ""
+        optional = origin in ("FiniteSetsExt", "Folds", "Functions", "Bags") and origin != info.name
+        return optional and any(key in _names_of(unit) for unit in self.node.units)
 
     def _forward(
         self, op: ast.Arity, arities: tuple[int, ...], info: OperatorInfo, scope: Scope

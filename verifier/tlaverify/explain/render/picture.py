@@ -19,10 +19,12 @@ from tlaverify.explain.render.trace_text import (
     ValueNames,
     doubtful_headline,
     fields_of,
+    loop_phrase,
     trace_headline,
     way_lines,
 )
 from tlaverify.explain.traces.trace import Trace
+from tlaverify.kernel.mentions import variables_in
 from tlaverify.semantics.printing import show
 from tlaverify.systems.opened import opened
 
@@ -68,6 +70,7 @@ class Picture:
     headline   ``SoldOnce is false after 2 steps of Spec``.
     goal       the property's name or formula, and what it says.
     text       the behaviour as lines of text, with the values of the constants.
+    verdict    the text under the last row: ``SoldOnce is false``.
     columns    their headings; the first is empty if some variables belong to no process.
     """
 
@@ -76,6 +79,7 @@ class Picture:
     columns: tuple[str, ...]
     rows: tuple[Row, ...]
     text: tuple[str, ...]
+    verdict: str
 
 
 def picture_of(trace: Trace) -> Picture:
@@ -83,14 +87,21 @@ def picture_of(trace: Trace) -> Picture:
     states = [dict(named(state)) for state in trace.states]
     processes = _processes(states, trace.actions)
     own = [name for name in states[0] if _by_process(states, name, processes)]
-    painter = _Painter(layout, processes, own, len(own) < len(states[0]))
+    variables = () if trace.fault else variables_in(trace.goal, trace.instance.system.definitions)
+    read = [v.name for v in variables]
+    painter = _Painter(layout, processes, own, len(own) < len(states[0]), read)
     rows = [painter.row("initial state", None, {}, states[0])]
     for n, (action, before, after) in enumerate(zip(trace.actions, states, states[1:], strict=False), 1):
         rows.append(painter.row(f"{n}. {called(action)}", action, before, after))
+    last = {name: value for name, value in states[-1].items() if name in read}
+    if last and trace.actions and trace.loop is None:
+        rows.append(painter.row("what the property reads", None, {}, last))
     goal = show(trace.goal), show(opened(trace.goal, trace.instance.system.definitions), _WIDTH)
     headline = doubtful_headline(trace) if trace.given else trace_headline(trace)
     text = way_lines(trace, "initial state", _WIDTH)
-    return Picture(headline, goal, painter.headings, tuple(rows), tuple(text[1:]))
+    verdict = trace.fault or f"{goal[0]} is false"
+    verdict += "" if trace.loop is None else f": the behaviour {loop_phrase(trace)}"
+    return Picture(headline, goal, painter.headings, tuple(rows), tuple(text[1:]), verdict)
 
 
 def _processes(states: Sequence[Values], actions: Sequence[ActionTaken]) -> tuple[Value, ...]:
@@ -127,12 +138,14 @@ class _Painter:
 
     own     the variables that have a value for each process.
     shared  whether there are others; they are in the first column.
+    read    the variables that the property reads.  Their changes are shown even if they are messages.
     """
 
     layout: Layout
     processes: tuple[Value, ...]
     own: Sequence[str]
     shared: bool
+    read: Sequence[str]
 
     @property
     def headings(self) -> tuple[str, ...]:
@@ -153,6 +166,8 @@ class _Painter:
                 continue
             sent = [] if old is None else list(self._sent(name, old, value, actor))
             messages += (message for _, message in sent)
+            if name in self.read:
+                sent = []
             if name in self.own and isinstance(value, FiniteFunction):
                 for process, mine in pairs(value).items():
                     was = pairs(old).get(process) if isinstance(old, FiniteFunction) else None
@@ -181,8 +196,11 @@ class _Painter:
             yield f"{name} = {self.layout.flat(new)}"
 
     def _sent(self, name: str, old: Value, new: Value, actor: int | None) -> Iterator[tuple[Value, Message]]:
-        """The messages among the new elements of a variable: records and tuples that name a process, and all
-        that a process puts into a set or sequence of another one."""
+        """The messages among the new elements of a variable: records and tuples that name a process other
+        than the sender, and all that a process puts into a set or sequence of another one.
+
+        In a variable that the property reads, an element must also name its sender.
+        """
         if name in self.own and isinstance(new, FiniteFunction) and isinstance(old, FiniteFunction):
             for process, mine in pairs(new).items():
                 column = self._column(process)
@@ -196,8 +214,8 @@ class _Painter:
             if sender is None or not named:
                 continue
             others = [c for c in named if c != sender]
-            if others or self.shared:
-                yield element, self._message(sender, others[0] if others else 0, element)
+            if others and (name not in self.read or sender in named):
+                yield element, self._message(sender, others[0], element)
 
     def _message(self, sender: int, receiver: int, element: Value) -> Message:
         text = self.layout.flat(element)

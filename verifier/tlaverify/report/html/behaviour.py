@@ -5,8 +5,9 @@ The picture is one SVG element, alone in a file or in a page that can be sent to
 
 from __future__ import annotations
 
+import textwrap
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final
 
 from tlaverify.explain.render.picture import Message, Picture, Row
@@ -18,8 +19,9 @@ from tlaverify.report.transcript import Transcript
 _LETTER: Final = 7.85
 """The width of a letter in pixels."""
 _LINE: Final = 18
-_MOST_LETTERS: Final = 36
-"""Longer lines are cut; the whole text appears under the mouse."""
+_PAGE_LETTERS: Final = 120
+"""The columns share this many letters; longer values continue on the next line."""
+_MIN_COLUMN_LETTERS: Final = 36
 _LEAST: Final = 104
 _GAP: Final = 14
 
@@ -72,6 +74,7 @@ def behaviour_page(run: Transcript, picture: Picture) -> str:
 
 def behaviour_picture(picture: Picture) -> Html:
     """The picture as an SVG element, which can also stand alone in a file."""
+    picture = _wrapped(picture)
     columns = _columns(picture)
     parts: list[Html] = []
     y = 34
@@ -79,14 +82,14 @@ def behaviour_picture(picture: Picture) -> Html:
         drawn, y = _row(row, columns, y, first=number == 0)
         parts += drawn
     end = y + 8
-    name = _cut(_verdict(picture), int(columns.end / _LETTER) - 4)
+    name = _cut(picture.verdict, int(columns.end / _LETTER) - 4)
     lives = [
         tag("line", x1=x, y1=26, x2=x, y2=end, class_="life")
         for x in map(columns.middle, range(len(columns.left)))
     ]
     others = "shared" if len(picture.columns) > 1 else "state"
     heads = [
-        tag("text", _cut(heading or others), x=columns.middle(n), y=18, class_="head")
+        tag("text", heading or others, x=columns.middle(n), y=18, class_="head")
         for n, heading in enumerate(picture.columns)
     ]
     last = [
@@ -106,8 +109,20 @@ def behaviour_picture(picture: Picture) -> Html:
     )  # fmt: skip
 
 
-def _verdict(picture: Picture) -> str:
-    return f"{picture.goal[0]} is false"
+def _letters(picture: Picture) -> int:
+    """The number of letters in a line of a column."""
+    return max(_MIN_COLUMN_LETTERS, _PAGE_LETTERS // len(picture.columns))
+
+
+def _wrapped(picture: Picture) -> Picture:
+    """The picture with long values on several lines."""
+    def lines(cell: Sequence[str]) -> tuple[str, ...]:
+        return tuple(
+            part for line in cell
+            for part in textwrap.wrap(line, _letters(picture), subsequent_indent="\N{NO-BREAK SPACE}" * 2)
+        )
+
+    return replace(picture, rows=tuple(replace(r, cells=tuple(map(lines, r.cells))) for r in picture.rows))
 
 
 def _columns(picture: Picture) -> _Columns:
@@ -115,11 +130,12 @@ def _columns(picture: Picture) -> _Columns:
         (heading, *(line for row in picture.rows for line in row.cells[n]))
         for n, heading in enumerate(picture.columns)
     ]
-    widths = [max(_LEAST, *(_long(_cut(line)) + 20 for line in own)) for own in lines]
-    titles = min(
-        max(_long(text) for text in (_verdict(picture), *(row.title for row in picture.rows))),
-        _long(" " * _MOST_LETTERS),
-    ) + 4 * _GAP
+    widths = [max(_LEAST, *(_long(line) + 20 for line in own)) for own in lines]
+    for message in (m for row in picture.rows for m in row.messages if abs(m.sender - m.receiver) == 1):
+        for column in (message.sender, message.receiver):
+            widths[column] = max(widths[column], _long(message.label[: _letters(picture)]) + 12)
+    texts = (picture.verdict, *(row.title for row in picture.rows))
+    titles = max(_long(text[:_PAGE_LETTERS]) for text in texts) + 4 * _GAP
     missing = titles - sum(widths) - _GAP * (len(widths) + 1)
     if missing > 0:
         widths = [w + missing // len(widths) + 1 for w in widths]
@@ -135,7 +151,7 @@ def _long(text: str) -> int:
     return round(_LETTER * len(text))
 
 
-def _cut(text: str, most: int = _MOST_LETTERS) -> str:
+def _cut(text: str, most: int) -> str:
     return text if len(text) <= most else f"{text[: most - 1]}…"
 
 
@@ -168,8 +184,7 @@ def _cell(lines: Sequence[str], columns: _Columns, column: int, y: int, kind: st
     height = len(lines) * _LINE + 8
     yield tag("rect", x=x, y=y, width=columns.width[column], height=height, rx=6, class_=kind)
     for n, line in enumerate(lines):
-        title = tag("title", line) if _cut(line) != line else None
-        yield tag("text", title, _cut(line), x=x + 9, y=y + 18 + n * _LINE)
+        yield tag("text", line, x=x + 9, y=y + 18 + n * _LINE)
 
 
 def _arrow(message: Message, columns: _Columns, y: int) -> Iterator[Html]:

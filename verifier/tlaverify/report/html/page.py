@@ -47,10 +47,11 @@ def to_html(
         _module(module, number, names, sequents or {}, many=len(run.modules) > 1)
         for number, (module, names) in enumerate(zip(run.modules, anchors, strict=True))
     ]
+    headline = _headline(run) if graph is None else f"{graph.parts[0].name}: {_headline(run).lower()}"
     return whole_page(
-        f"{_headline(run)} – verify",
+        f"{headline} – verify",
         tag("a", "Skip to the proofs", href="#proofs", class_="skip"),
-        _header(run),
+        _header(run, headline),
         tag(
             "main",
             _problems(run, failing),
@@ -76,7 +77,7 @@ def _headline(run: Transcript) -> str:
     return "Not all is proved"
 
 
-def _header(run: Transcript) -> Html:
+def _header(run: Transcript, headline: str) -> Html:
     worst = max((o.verdict for o in run.obligations), key=rank, default="")
     if worst == "proved" and any(t.open for t in run.theorems):
         worst = "conditional"
@@ -101,7 +102,7 @@ def _header(run: Transcript) -> Html:
     return tag(
         "header",
         tag("p", tag("code", run.made.command), class_="eyebrow"),
-        tag("h1", badge("error" if errors else worst), _headline(run)),
+        tag("h1", badge("error" if errors else worst), headline),
         tag("p", summary_line(run.summary, run.modules), class_="lead"),
         tag("div", *parts, class_="meter", aria_hidden="true"),
         tag("ul", *legend, class_="legend", aria_label="Obligations by verdict"),

@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING, Final
 
 from tlaverify.evaluate.lazy import INT, NAT
 from tlaverify.evaluate.values import LazySet
-from tlaverify.kernel.binders import fresh
+from tlaverify.kernel.binders import fresh, instantiate
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.states.compile.facts import recursive_function
 from tlaverify.states.compile.membership import element_of
 from tlaverify.states.compile.quantified import range_of_numbers
@@ -127,6 +127,8 @@ def quantifier(w: Expressions, term: Bind, here: Here) -> str:
     If S is infinite and P calculates with numbers, only a part of S is searched.  This part can contain a
     witness of \E or a counterexample to \A.  If it contains none, the truth value stays undecided.
     """
+    if (action := _as_action(w, term)) is not None and (text := w.satisfiable(action, here)) is not None:
+        return text
     infinite = any(b.domain is not None and w.is_infinite(b.domain, here) for b in term.bounds)
     ranges = range_of_numbers(w, term, here) if infinite else None
     partly = infinite and ranges is None
@@ -136,6 +138,20 @@ def quantifier(w: Expressions, term: Bind, here: Here) -> str:
     count = "" if few and len(w.names[through[0].items]) <= _FEW else "step() or "
     text = f"{word}(({count}{w.truth(body, inner)}) {' '.join(map(str, through))})"
     return f"telling({text}, {word == 'any'})" if partly else text
+
+
+def _as_action(w: Expressions, term: Bind) -> Term | None:
+    r"""An action that is enabled if and only if ``\E x, y : P`` holds: P with primed variables for x and y.
+
+    INSTANCE turns ENABLED and fairness into this form.  None for other formulas, and if the system has too
+    few variables.
+    """
+    unbounded = term.binder is Binder.EXISTS and all(b.domain is None for b in term.bounds)
+    if not unbounded or len(term.bounds) > len(w.variables) or w.facts.reads(term).after:
+        return None
+    if w.facts.constant(term) or any(is_builtin_of(t, ("ENABLED", "\\cdot")) for t in w.facts.all_of(term)):
+        return None
+    return instantiate(term, [builtin("'", ref(v)) for v in w.variables[: len(term.bounds)]])
 
 
 def comprehension(w: Expressions, term: Bind, here: Here, write: Callable[[Term, Here], str]) -> str:

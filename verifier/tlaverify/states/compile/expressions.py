@@ -275,12 +275,16 @@ class Expressions:
 
     def enabled(self, action: Term, here: Here) -> str:
         """Whether a next state satisfies the action."""
+        return self.satisfiable(action, here) or self.sure(builtin("ENABLED", action), here, "infinite()")
+
+    def satisfiable(self, action: Term, here: Here) -> str | None:
+        """Like ``enabled``; None if the action tests a primed variable that no conjunct determines."""
         free = {s: v for s, v in here.bound.items() if s in action.free}
         names = {s: v.named(self.fresh("p")) for s, v in free.items()}
         try:
             name = write_generator(self, action, False, None, names, whole=False)
-        except NotListed:  # no conjunct determines a primed variable
-            return self.sure(builtin("ENABLED", action), here, "infinite()")
+        except NotListed:
+            return None
         return f"possible({name}({', '.join([here.now.text, *(v.text for v in free.values())])}))"
 
     def composed(self, term: Term, here: Here) -> str:

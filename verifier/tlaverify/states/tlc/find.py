@@ -35,6 +35,23 @@ def configurations_of(file: Path) -> Iterator[Path]:
     yield from (c for c in sorted(file.parent.glob(f"{file.stem}[_-]*.cfg")) if c not in others)
 
 
+def configurations_in(folder: Path) -> list[Path]:
+    """The files with a configuration below the folder, without hidden folders and those without a module."""
+    files = (p for p in sorted(folder.rglob("*")) if p.suffix in (".cfg", ".tla") and p.is_file())
+    shown = (p for p in files if not any(part.startswith(".") for part in p.relative_to(folder).parts))
+    return [
+        p for p in shown if (any(p.parent.glob("*.tla")) if p.suffix == ".cfg" else _embedded(p) is not None)
+    ]
+
+
+def module_for(configuration: Path) -> Path:
+    """The module of a configuration: the one of its name, the one with the longest name that its name begins
+    with, or the only one in its folder.  If there is none, the file of its name, which does not exist."""
+    modules = sorted(configuration.parent.glob("*.tla"), key=lambda m: -len(m.stem))
+    named = (m for m in modules if configuration.stem.startswith(m.stem) or len(modules) == 1)
+    return next(named, configuration.with_suffix(".tla"))
+
+
 def module_of(configuration: Path, file: Path) -> Path:
     """The module whose names the configuration uses: ``file``, or a module that extends it."""
     own = configuration.with_suffix(".tla")
