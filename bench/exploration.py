@@ -2,8 +2,8 @@
 
 - Whole models, against commit 80fb812 (``--before`` is the Python of its environment): CPU time, and the
   growth of the peak memory for each state.
-- Bugs, against TLC with one worker: the CPU time of ``verify infer X.tla`` until it prints the trace.  A bug is
-  a state of the model that an added invariant forbids, drawn at random.  Half are among the first 10,000
+- Bugs, against TLC with one worker: the CPU time of ``verify infer X.tla`` until it prints the trace.  A bug
+  is a state of the model that an added invariant forbids, drawn at random.  Half are among the first 10,000
   states, and half between 10,000 and 100,000.
 
 The models are protocols of ``specs/``.  CPU times include the start of the programs.
@@ -120,7 +120,12 @@ def whole_models(before: str, folder: Path) -> None:
 def cpu_until(command: Sequence[str], folder: Path, words: str) -> float:
     """The CPU seconds of a command until it prints these words; infinite if it never does."""
     process = subprocess.Popen(
-        command, cwd=folder, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True, start_new_session=True
+        command,
+        cwd=folder,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.DEVNULL,
+        text=True,
+        start_new_session=True,
     )
     assert process.stdout is not None
     with process.stdout:
@@ -140,7 +145,9 @@ def planted_bugs(count: int, classpath: str, folder: Path, chance: random.Random
         assert found is not None
         finite = found.finite(found.system())
         within = finite.instance.predicate(finite.constraints["Bound"])
-        states = finite.instance.explore(chance.randrange(*(100, 10_000) if early else (10_000, 100_000)), within).states
+        states = finite.instance.explore(
+            chance.randrange(*(100, 10_000) if early else (10_000, 100_000)), within
+        ).states
         values = zip(finite.instance.system.variables, states[-1], strict=True)
         write(model, folder, "~(" + " /\\ ".join(f"{v.name} = {to_text(x)}" for v, x in values) + ")")
         java = ["java", f"-Djava.io.tmpdir={folder}", "-XX:+UseParallelGC", "-cp", classpath, "tlc2.TLC"]

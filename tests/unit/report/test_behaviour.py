@@ -101,3 +101,20 @@ def test_what_is_proved_has_no_behaviour(loaded: str, tmp_path: Path) -> None:
         cwd=tmp_path, capture_output=True, text=True, check=False,
     )  # fmt: skip
     assert "there is no behaviour to draw" in done.stdout and not (tmp_path / "page.svg").exists()
+
+
+def test_a_log_that_the_property_reads_is_shown_and_is_no_message(tmp_path: Path) -> None:
+    text = r"""---- MODULE Store ----
+EXTENDS Naturals, Sequences
+CONSTANT Client
+VARIABLES token, log
+Init == token = [c \in Client |-> 1] /\ log = <<>>
+Write(c) == log' = Append(log, [writer |-> c, token |-> token[c], note |-> "a long remark"]) /\ token' = token
+Spec == Init /\ [][\E c \in Client : Write(c)]_<<token, log>>
+Short == Len(log) < 3
+====
+"""
+    found = picture(tmp_path, "Store", text, "Short")
+    assert not any(row.messages for row in found.rows)
+    assert found.final is not None and found.final.cells[0][0].count("writer") == 3
+    assert "…" not in behaviour_picture(found)

@@ -83,7 +83,8 @@ def _models(path: Path) -> Iterator[tuple[Path, Path | None]]:
     elif path.suffix == ".cfg" and path.is_file():
         yield module_for(path), path
     elif path.suffix == ".tla":
-        yield from [(module_of(c, path), c) for c in configurations_of(path)] or [(path, None)]
+        configurations: list[Path | None] = [*configurations_of(path)] or [None]
+        yield from ((module_of(c, path) if c else path, c) for c in configurations)
     else:
         raise UsageProblem(f"{path} is neither a module's file nor a folder", "verify infer specs/")
 
@@ -93,7 +94,10 @@ def _summary(tasks: Sequence[_Task], results: Sequence[ModelResult]) -> Iterator
         yield "no TLC configuration was found"
         return
     words = {
-        Exit.PROVED: "holds", Exit.FAILED: "violated", Exit.INCOMPLETE: "open", Exit.INTERRUPTED: "interrupted",
+        Exit.PROVED: "holds",
+        Exit.FAILED: "violated",
+        Exit.INCOMPLETE: "open",
+        Exit.INTERRUPTED: "interrupted",
     }
     yield from ("", f"{sum(r.code is Exit.PROVED for r in results)} of {len(results)} models hold")
     for task, result in zip(tasks, results, strict=True):
@@ -171,7 +175,9 @@ def run_apart(task: _Task, inputs: list[IO[bytes]] | None = None) -> tuple[Model
     inputs  gets the standard input of the process.  Closing that interrupts it.
     """
     command = [sys.executable, "-P", "-c", f"from {__name__} import serve; serve()"]
-    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, start_new_session=True) as child:
+    with subprocess.Popen(
+        command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, start_new_session=True
+    ) as child:
         assert child.stdin is not None and child.stdout is not None
         with suppress(OSError):
             pickle.dump(task, child.stdin)
@@ -205,8 +211,13 @@ def serve() -> None:
 
     more_recursion()
     with ExitStack() as stack:
-        for context in (redirect_stdout(text), redirect_stderr(text), stopped_by_limits(), rarely_collected()):
-            stack.enter_context(context)  # type: ignore[arg-type]
+        for context in (
+            redirect_stdout(text),
+            redirect_stderr(text),
+            stopped_by_limits(),
+            rarely_collected(),
+        ):
+            stack.enter_context(context)
         if task.files is not None:
             task = _unpacked(task, Path(stack.enter_context(tempfile.TemporaryDirectory())))
         stack.enter_context(chdir(task.folder))

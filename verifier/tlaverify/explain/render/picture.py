@@ -71,6 +71,7 @@ class Picture:
     goal       the property's name or formula, and what it says.
     text       the behaviour as lines of text, with the values of the constants.
     verdict    the text under the last row: ``SoldOnce is false``.
+    final      the last values of the variables that the property reads; None if they need no repetition.
     columns    their headings; the first is empty if some variables belong to no process.
     """
 
@@ -80,6 +81,7 @@ class Picture:
     rows: tuple[Row, ...]
     text: tuple[str, ...]
     verdict: str
+    final: Row | None
 
 
 def picture_of(trace: Trace) -> Picture:
@@ -94,14 +96,14 @@ def picture_of(trace: Trace) -> Picture:
     for n, (action, before, after) in enumerate(zip(trace.actions, states, states[1:], strict=False), 1):
         rows.append(painter.row(f"{n}. {called(action)}", action, before, after))
     last = {name: value for name, value in states[-1].items() if name in read}
-    if last and trace.actions and trace.loop is None:
-        rows.append(painter.row("what the property reads", None, {}, last))
+    shown = last and len(trace.actions) > 1 and trace.loop is None
+    final = painter.row("the values that the property reads", None, {}, last) if shown else None
     goal = show(trace.goal), show(opened(trace.goal, trace.instance.system.definitions), _WIDTH)
     headline = doubtful_headline(trace) if trace.given else trace_headline(trace)
     text = way_lines(trace, "initial state", _WIDTH)
     verdict = trace.fault or f"{goal[0]} is false"
     verdict += "" if trace.loop is None else f": the behaviour {loop_phrase(trace)}"
-    return Picture(headline, goal, painter.headings, tuple(rows), tuple(text[1:]), verdict)
+    return Picture(headline, goal, painter.headings, tuple(rows), tuple(text[1:]), verdict, final)
 
 
 def _processes(states: Sequence[Values], actions: Sequence[ActionTaken]) -> tuple[Value, ...]:

@@ -74,12 +74,12 @@ def behaviour_page(run: Transcript, picture: Picture) -> str:
 
 def behaviour_picture(picture: Picture) -> Html:
     """The picture as an SVG element, which can also stand alone in a file."""
-    picture = _wrapped(picture)
+    steps, picture = len(picture.rows), _wrapped(picture)
     columns = _columns(picture)
     parts: list[Html] = []
     y = 34
     for number, row in enumerate(picture.rows):
-        drawn, y = _row(row, columns, y, first=number == 0)
+        drawn, y = _row(row, columns, y, first=number == 0, changes=0 < number < steps)
         parts += drawn
     end = y + 8
     name = _cut(picture.verdict, int(columns.end / _LETTER) - 4)
@@ -115,14 +115,15 @@ def _letters(picture: Picture) -> int:
 
 
 def _wrapped(picture: Picture) -> Picture:
-    """The picture with long values on several lines."""
+    """The picture with long values on several lines, and with the final values as a row."""
     def lines(cell: Sequence[str]) -> tuple[str, ...]:
         return tuple(
             part for line in cell
             for part in textwrap.wrap(line, _letters(picture), subsequent_indent="\N{NO-BREAK SPACE}" * 2)
         )
 
-    return replace(picture, rows=tuple(replace(r, cells=tuple(map(lines, r.cells))) for r in picture.rows))
+    rows = (*picture.rows, *filter(None, [picture.final]))
+    return replace(picture, rows=tuple(replace(r, cells=tuple(map(lines, r.cells))) for r in rows))
 
 
 def _columns(picture: Picture) -> _Columns:
@@ -155,7 +156,7 @@ def _cut(text: str, most: int) -> str:
     return text if len(text) <= most else f"{text[: most - 1]}…"
 
 
-def _row(row: Row, columns: _Columns, y: int, first: bool) -> tuple[list[Html], int]:
+def _row(row: Row, columns: _Columns, y: int, first: bool, changes: bool) -> tuple[list[Html], int]:
     """The parts of a row, and the position below it."""
     out: list[Html] = []
     if not first:
@@ -175,7 +176,7 @@ def _row(row: Row, columns: _Columns, y: int, first: bool) -> tuple[list[Html], 
     height = max((len(lines) for lines in row.cells), default=0) * _LINE + 10
     for column, lines in enumerate(row.cells):
         if lines:
-            out += _cell(lines, columns, column, y, "box" if first else "box changed")
+            out += _cell(lines, columns, column, y, "box changed" if changes else "box")
     return out, y + (height + 10 if any(row.cells) else 4)
 
 

@@ -1,0 +1,152 @@
+"""``verify infer`` on whole configurations: the table, exit codes, warnings, folders and output formats."""
+
+from __future__ import annotations
+
+import json
+import shutil
+import signal
+import subprocess
+from importlib import resources
+from pathlib import Path
+from typing import Any
+from xml.etree import ElementTree
+
+import jsonschema
+import pytest
+
+from tlaverify.cli.start import run
+
+CHECKS = Path(__file__).parents[2] / "data" / "checks"
+QUICK = ("--jobs", "1", "--max-states", "2000")
+
+
+@pytest.fixture(autouse=True)
+def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    shutil.copytree(CHECKS, tmp_path, dirs_exist_ok=True)
+    monkeypatch.chdir(tmp_path)
+
+
+def asked(capsys: pytest.CaptureFixture[str], *words: str) -> dict[str, Any]:
+    code = run(["infer", *QUICK, *words, "--json"])
+    found: dict[str, Any] = json.loads(capsys.readouterr().out)
+    schema = json.loads(resources.files("tlaverify.answers").joinpath("infer.schema.json").read_text())
+    jsonschema.Draft202012Validator(schema).validate(found)
+    assert found["exit"] == code
+    return found
+
+
+@pytest.mark.parametrize(
+    ("command", "code", "violated"),
+    [
+        ("Lift.tla", 10, ["NeverTop"]), ("Till.tla", 10, ["assertions"]), ("Stuck.tla", 10, ["no deadlock"]),
+        ("Unasked.tla", 10, ["NeverBack", "NeverThree"]), ("Gauge.tla", 10, ["Positive"]),
+        ("Labels.tla", 10, ["Fresh"]), ("Links.tla", 10, ["Reaches"]), ("Twice.tla -p Low", 10, ["Low"]),
+        ("Lift.tla --config Lift_possible.cfg", 0, []), ("Blink.tla", 0, []), ("CalmsDown.tla", 0, []),
+        ("OwnRange.tla", 0, []), ("OnlyNaturals.tla", 0, []), ("TwoSwitches.tla", 0, []),
+        ("Stays.tla -p Grows", 11, []), ("Evens.tla -p Even", 0, []),
+    ],
+)
+def test_exit_codes(capsys: pytest.CaptureFixture[str], command: str, code: int, violated: list[str]) -> None:
+    found = asked(capsys, *command.split())
+    assert (found["exit"], found["diagnostics"]) == (code, [])
+    assert [c["name"] for c in found["checks"] if c["status"] == "violated"] == violated
+
+
+@pytest.mark.parametrize(
+    ("module", "operator"), [("Dice", "RandomElement"), ("Cursor2", "SelectInSubSeq"), ("Drain2", "FoldSeq")]
+)
+def test_a_violation_in_tlcs_reading_has_a_warning(
+    capsys: pytest.CaptureFixture[str], module: str, operator: str
+) -> None:
+    found = asked(capsys, f"{module}.tla")
+    assert found["exit"] == 10 and found["trace"]["conditions"]
+    assert [d["message"].split()[0] for d in found["diagnostics"]] == [operator]
+
+
+def test_verify_all_warns_of_tlcs_reading(capsys: pytest.CaptureFixture[str]) -> None:
+    run(["all", "Credit.tla", "--no-cache"])
+    assert "FoldBag uses the start value for each distinct element" in "".join(capsys.readouterr())
+
+
+def test_a_violation_is_printed_before_any_proof(loaded: str) -> None:
+    """Then Ctrl-C gives the table."""
+    words = [loaded, "infer", "SecondIsFalse.tla", "--jobs", "1"]
+    with subprocess.Popen(words, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as process:
+        assert process.stdout is not None
+        assert "is false in a reachable state, after 2 steps" in process.stdout.readline()
+        process.send_signal(signal.SIGINT)
+        rest = process.stdout.read()
+    assert process.returncode == 130
+    assert "with SecondIsFalse.cfg (interrupted)" in rest and "violated after 2 steps" in rest
+
+
+def write(name: str, body: str, configuration: str | None = "SPECIFICATION Spec INVARIANT Ok") -> None:
+    text = f"---- MODULE {name} ----\nEXTENDS Naturals, TLC\nVARIABLE x\nOk == x \\in Nat\n{body}\n====\n"
+    Path(f"{name}.tla").write_text(text, encoding="utf-8")
+    if configuration is not None:
+        Path(f"{name}.cfg").write_text(configuration, encoding="utf-8")
+
+
+@pytest.mark.parametrize(
+    ("guard", "code", "status"),
+    [("TRUE", 0, "proved"), ("x < 99999", 11, "true in the first states")],
+)
+def test_a_deadlock_beyond_the_explored_states(
+    capsys: pytest.CaptureFixture[str], guard: str, code: int, status: str
+) -> None:
+    write("Far", f"Spec == x = 0 /\\ [][{guard} /\\ x' = x + 1]_x")
+    found = asked(capsys, "Far.tla")
+    assert (found["exit"], [c["status"] for c in found["checks"]]) == (code, ["proved", status])
+
+
+def test_an_assertion_beyond_the_explored_states(capsys: pytest.CaptureFixture[str]) -> None:
+    body = 'Spec == x = 0 /\\ [][x\' = x + 1 /\\ Assert(x < 99999, "far")]_x'
+    write("Far", body, "SPECIFICATION Spec INVARIANT Ok CHECK_DEADLOCK FALSE")
+    assert asked(capsys, "Far.tla")["exit"] == 11
+
+
+def test_a_proof_ends_the_exploration_unless_a_definition_is_replaced(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    body = "Step == 1\nTwo == 2\nSpec == x = 0 /\\ [][x' = x + Step]_x"
+    write("Far", body)
+    assert asked(capsys, "Far.tla", "-p", "Ok")["model"]["states"] == 500
+    write("Far", body, "SPECIFICATION Spec CONSTANT Step <- Two")
+    assert asked(capsys, "Far.tla", "-p", "Ok")["model"]["states"] == 2000
+
+
+@pytest.mark.parametrize("configuration", [None, "SPECIFICATION Spec"])
+def test_an_empty_init_never_gives_0(capsys: pytest.CaptureFixture[str], configuration: str | None) -> None:
+    write("None", "Spec == x \\in 1..0 /\\ [][x' = x]_x", configuration)
+    assert asked(capsys, "None.tla", "-p", "Ok")["exit"] == 11
+
+
+@pytest.mark.parametrize("jobs", ["1", "2"])
+def test_a_folder(capsys: pytest.CaptureFixture[str], jobs: str) -> None:
+    Path("some/deep").mkdir(parents=True)
+    for name in ("Lift.tla", "Lift.cfg", "Lift_possible.cfg", "Blink.tla"):
+        shutil.copy(name, "some/deep")
+    found = asked(capsys, "some", "--jobs", jobs)
+    assert found["exit"] == 10
+    assert [(Path(m["configuration"]).name, m["exit"]) for m in found["models"]] == [
+        ("Blink.tla", 0), ("Lift.cfg", 10), ("Lift_possible.cfg", 0)
+    ]
+
+
+def test_a_folder_without_a_model_and_a_model_that_cannot_be_read(capsys: pytest.CaptureFixture[str]) -> None:
+    Path("empty").mkdir()
+    assert asked(capsys, "empty")["exit"] == 12
+    Path("Gauge.cfg").write_text("INVARIANT", encoding="utf-8")
+    Path("Labels.cfg").write_text("NEXT", encoding="utf-8")
+    assert [m["exit"] for m in asked(capsys, "Labels.tla", "Links.tla")["models"]] == [4, 10]
+
+
+@pytest.mark.parametrize("name", ["jsonl", "github", "junit", "sarif", "markdown"])
+def test_output_formats(capsys: pytest.CaptureFixture[str], name: str) -> None:
+    assert run(["infer", "Gauge.tla", *QUICK, "--output-format", name]) == 10
+    document = capsys.readouterr().out
+    assert "Positive" in document and "violated after 1 step" in document
+    if name == "junit":
+        assert len(ElementTree.fromstring(document).findall(".//failure")) == 1
+    elif name in ("jsonl", "sarif"):
+        assert all(map(json.loads, document.splitlines() if name == "jsonl" else [document]))
