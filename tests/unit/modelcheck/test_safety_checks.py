@@ -204,3 +204,16 @@ def test_the_composition_of_actions(explore: Explore) -> None:
     answers = explore(body, "SPECIFICATION Twice INVARIANT Even PROPERTY ByTwo CHECK_DEADLOCK FALSE")
     assert set(rows(answers).values()) == {"true in all 2 states; not proved"}
     assert explore(body, "SPECIFICATION Spec PROPERTY ByTwo")["ByTwo"].status is Status.VIOLATED
+
+
+@pytest.mark.parametrize(
+    "step",
+    [
+        "LET a == x IN a' = x + 1", "LET a == x  b == a IN b' = x + 1", "LET a == x IN ~UNCHANGED a",
+        "LET a == x IN Grows(a)", "LET a == x  Up(v) == v' > v IN Up(a)",
+    ],
+)
+def test_a_let_definition_under_a_prime(explore: Explore, step: str) -> None:
+    body = f"Grows(v) == v' > v\n{UP}Rises == [][{step}]_x\nSame == Init /\\ [][Next /\\ {step}]_x"
+    answers = explore(body, "SPECIFICATION Same PROPERTY Rises CHECK_DEADLOCK FALSE")
+    assert rows(answers) == {"Rises": "true in all 4 states; not proved"}

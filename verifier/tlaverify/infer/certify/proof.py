@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from functools import cached_property
 from typing import Final
 
 from tlaverify.infer.certify.finite_sets import corollaries
@@ -129,7 +130,9 @@ class _Builder:
             *self._definitions([self._system.subscript]),
             *self._unfolded(self._conjuncts.values()),
         ]
-        steps.append((f"{whole} /\\ UNCHANGED {subscript} => {whole}'", By((), tuple(dict.fromkeys(names)))))
+        steps.append(
+            (f"{whole} /\\ UNCHANGED {subscript} => {whole}'", By(self._pragmas, tuple(dict.fromkeys(names))))
+        )
         for i, (key, (_, proof)) in enumerate(zip(keys, steps, strict=True), 1):
             self.keys[at := f"{self._name}!{self._consecution}!<1>{i}"] = key
             for case in proof.steps if isinstance(proof, Steps) else ():
@@ -198,6 +201,14 @@ class _Builder:
             for n in dict.fromkeys((self._plan.invariant.types.name, *names, conjunct.name))
         ]
 
+    @cached_property
+    def _pragmas(self) -> tuple[str, ...]:
+        """ExpandENABLED if the invariant says what is enabled."""
+        used = symbols_in(
+            conjunction([c.formula for c in self._conjuncts.values()]), self._system.definitions
+        )
+        return ("ExpandENABLED",) if any(s.name == "ENABLED" for s in used) else ()
+
     def _by(self, facts: Sequence[str], definitions: Iterable[str], key: StepKey | None = None) -> By:
         """Cite the facts, the assumptions, and the step's theorems about finite sets."""
         step = self._plan.step(key)
@@ -205,7 +216,7 @@ class _Builder:
             n for n in self._assumed if step.optional or self._repeated.get(n) not in self._plan.optional
         )
         about_sets = (self._corollaries.get(f, f) for f in step.facts or ())
-        return By((*facts, *assumed, *about_sets), tuple(dict.fromkeys(definitions)))
+        return By((*facts, *assumed, *about_sets, *self._pragmas), tuple(dict.fromkeys(definitions)))
 
     def _about_quorums(self, terms: Iterable[Term], names: list[str]) -> tuple[list[str], list[str]]:
         """Return the theorems about the terms' families, and ``names`` without their definitions."""

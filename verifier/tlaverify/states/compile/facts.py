@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
+from tlaverify.kernel.binders import open_first
 from tlaverify.kernel.mentions import reached, variables_in
 from tlaverify.kernel.operators import OPERATORS, PREDICATES
 from tlaverify.kernel.rewrite import children, conjuncts, expand_call, subterms
@@ -25,6 +26,7 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
+from tlaverify.states.compile.lets import must_be_put_in, put_in
 
 _NONE: Final[frozenset[Symbol]] = frozenset()
 _FORMULAS: Final = (Binder.FORALL, Binder.EXISTS)
@@ -125,6 +127,11 @@ class Facts:
             definition = self.definition(term)
             if definition is not None and not definition.recursive and not self.by_value(definition):
                 return self.reads(expand_call(definition, term.args))
+        if isinstance(term, Let):
+            first, rest = open_first(term)
+            if not first.recursive and must_be_put_in(first, rest, self.definitions):
+                return self.reads(put_in(first, rest))
+            return self.reads(first.body) | self.reads(rest)
         out = NOTHING
         for part in children(term):
             out |= self.reads(part)

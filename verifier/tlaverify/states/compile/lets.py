@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from tlaverify.kernel.binders import lambda_, open_first
 from tlaverify.kernel.rewrite import substitute, subterms
-from tlaverify.kernel.term import Apply, Let, LetDef, Symbol, Term
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import Apply, Kind, Let, LetDef, Symbol, Term, is_builtin_of
 from tlaverify.states.compile.views import Here, Var
 
 if TYPE_CHECKING:
@@ -18,26 +19,50 @@ if TYPE_CHECKING:
 def let(w: Expressions, term: Let, here: Here, write: Callable[[Term, Here], str]) -> str:
     """Translate ``LET x == e IN b`` to ``(lambda x: b)(e)``.  ``write`` translates b."""
     first, rest = open_first(term)
-    if must_be_put_in(first):
+    if must_be_put_in(first, rest, w.facts.definitions):
         return write(put_in(first, rest), here)
     text, var = defined(w, first, rest, here)
     return f"(lambda {var.text}: {write(rest, here.binding({first.symbol: var}))})({text})"
 
 
-def must_be_put_in(d: LetDef) -> bool:
-    """Whether the operator's result depends on more than its arguments' values, so that it must be expanded.
+def must_be_put_in(d: LetDef, rest: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+    """Whether the definition must be expanded in ``rest``, because values cannot stand for it.
 
-    This is so if a parameter is an operator, or occurs in a primed term.
+    This is so if a parameter is an operator or is primed, and if the defined symbol itself is primed.
     """
     if any(p.arity for p in d.params):
         return True
-    if not d.params or d.recursive:
+    if d.recursive:
         return False
-    params = frozenset(d.params)
-    return any(
-        isinstance(t, Apply) and t.op.name in ("'", "UNCHANGED", "ENABLED") and t.free & params
-        for t in subterms(d.body)
-    )
+    return d.symbol in _primed(rest, definitions) or not _primed(d.body, definitions).isdisjoint(d.params)
+
+
+def _primed(term: Term, definitions: Mapping[Symbol, Definition]) -> set[Symbol]:
+    """The bound symbols that the term may evaluate in another state, also through its own LETs."""
+    found: set[Symbol] = set()
+    inner: list[LetDef] = []
+    calls: list[Apply] = []
+    for part in subterms(term):
+        if isinstance(part, Let):
+            inner += part.defs
+        elif isinstance(part, Apply) and part.args and part.free:
+            known = definitions.get(part.op)
+            if is_builtin_of(part, ("'", "UNCHANGED", "ENABLED", "\\cdot")) or (
+                known and not all(known.leibniz)
+            ):
+                found |= part.free
+            elif is_builtin_of(part, ("[]_", "<<>>_")):
+                found |= part.args[1].free
+            elif part.op.kind is Kind.BOUND:
+                calls.append(part)
+    size = 0
+    while len(found) > size:
+        size = len(found)
+        for d in inner:
+            found |= d.body.free if d.symbol in found else set()
+            if not found.isdisjoint(d.params):
+                found.update(s for call in calls if call.op == d.symbol for a in call.args for s in a.free)
+    return found
 
 
 def put_in(d: LetDef, rest: Term) -> Term:

@@ -367,7 +367,9 @@ class _Writer:
         first, rest = open_first(term)
         changes = self.w.facts.reads(first.body)
         if not first.recursive and (
-            lets.must_be_put_in(first) or changes.after or (self.initial and changes.now)
+            lets.must_be_put_in(first, rest, self.w.facts.definitions)
+            or changes.after
+            or (self.initial and changes.now)
         ):
             self.go((*before, item.part(lets.put_in(first, rest)), *after), state, depth)
             return True
