@@ -162,7 +162,7 @@ def _states_existence(t: Bind) -> bool:
 def space_of(domain: Term | None, definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:
     """The powerset or function space that ``domain`` is a subset of, after expanding definitions.
 
-    >>> # {f \\in [S -> T] : P(f)}   gives   Space(S, T)
+        {f \\in [S -> T] : P(f)}   gives   Space(S, T)
     """
     if domain is None:
         return None

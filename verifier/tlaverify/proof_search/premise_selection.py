@@ -211,7 +211,7 @@ def without_any_step(obligation: Obligation, own: Sequence[Hypothesis]) -> tuple
 def _is_another_way(fact: Hypothesis, obligation: Obligation) -> bool:
     """Whether the fact is an earlier step about another action, or about the initial state.
 
-    >>> # for the goal Inv' under the action Receive: Init => Inv, and ASSUME Send PROVE Inv'
+        for the goal Inv' under the action Receive: Init => Inv, and ASSUME Send PROVE Inv'
     """
     statement = fact.statement
     if isinstance(statement, Sequent):
@@ -225,7 +225,7 @@ def _is_another_way(fact: Hypothesis, obligation: Obligation) -> bool:
 def _is_out_of_reach(fact: Hypothesis, obligation: Obligation) -> bool:
     """Whether the fact has a premise that occurs neither in the goal nor in any other fact.
 
-    >>> # for the goal High!Next under the action Send: Init => High!Init
+        for the goal High!Next under the action Send: Init => High!Init
     """
     statement = fact.statement
     if not is_builtin(statement, "=>"):
@@ -239,7 +239,7 @@ def _is_out_of_reach(fact: Hypothesis, obligation: Obligation) -> bool:
 def _domains(obligation: Obligation) -> frozenset[Symbol]:
     """The defined sets that constants of the proof are elements of; their definitions rarely matter.
 
-    >>> # Procs, after NEW i \\in Procs
+        Procs, after NEW i \\in Procs
     """
     stated = [h.statement for h in obligation.hypotheses]
     members = (t.args for t in stated if is_builtin(t, "\\in"))

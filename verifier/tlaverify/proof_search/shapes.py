@@ -100,7 +100,7 @@ def _behind(term: Term, definitions: Definitions) -> Term:
 def exposed(term: Term, definitions: Definitions) -> Term:
     """Expand the definitions at the top of a term, and push a prime there inwards by one operator.
 
-    >>> # Inv'   becomes   TypeOK' /\\ Safe'
+        Inv'   becomes   TypeOK' /\\ Safe'
     """
     if not is_builtin(term, "'"):
         return opened(term, definitions)
@@ -134,7 +134,7 @@ def peeled(
 ) -> Sequent:
     """Move the universal quantifiers and premises of a goal into its ASSUME.
 
-    >>> # \\A x \\in S : P(x) => Q(x)    becomes    ASSUME NEW x \\in S, P(x) PROVE Q(x)
+        \\A x \\in S : P(x) => Q(x)    becomes    ASSUME NEW x \\in S, P(x) PROVE Q(x)
 
     taken   whether a name is already in use, so that no new constant may have it.
     primed  whether to look into a primed goal, too.

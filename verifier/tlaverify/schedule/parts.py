@@ -1,7 +1,7 @@
 """Which part of an unproved step fails: which actions of the next-state relation, which conjuncts.
 
->>> # Inv /\\ Next => Inv'   with Next == Pick \\/ Drop
->>> # gives   Inv /\\ Pick => Inv'   and   Inv /\\ Drop => Inv'
+    Inv /\\ Next => Inv'   with Next == Pick \\/ Drop
+    gives   Inv /\\ Pick => Inv'   and   Inv /\\ Drop => Inv'
 """
 
 from __future__ import annotations

@@ -31,8 +31,8 @@ from tlaverify.systems.system import Action
 def actions_of(module: ModuleInfo, relation: Term, place: Place) -> tuple[Action, ...]:
     """The disjuncts of ``relation``, looking through definitions, LET and \\E, in the order of the text.
 
-    >>> # Next == \\/ \\E b \\in Ballot : Phase1a(b)     gives   Phase1a with b \\in Ballot, then Reset
-    >>> #         \\/ Reset
+        Next == \\/ \\E b \\in Ballot : Phase1a(b)     gives   Phase1a with b \\in Ballot, then Reset
+                \\/ Reset
 
     place  the place of the relation, for actions that are in no definition.
     """
@@ -90,7 +90,7 @@ class _Splitter:
     def _guarded(self, term: Term, bounds: tuple[Bound, ...]) -> Action | None:
         """The action of a formula that only adds conditions to a named one; None for other formulas.
 
-        >>> # p \\in Producer /\\ \\E d \\in Data : Put(p, d)   is called Put
+            p \\in Producer /\\ \\E d \\in Data : Put(p, d)   is called Put
 
         The formula stays as it is, because the conditions may be what gives the domain of \\E a value.
         """

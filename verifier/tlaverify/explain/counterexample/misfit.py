@@ -18,7 +18,7 @@ def misfit(value: Value, within: Value, work: Work, inside: bool = False) -> tup
     Returns the element of ``value`` that is not in ``within``, or None if the text is about ``value`` itself.
     The text is empty if there is nothing to add.
 
-    >>> # f \in [S -> Nat]  where f[1] = -1      None, "[1] is -1, which is not in Nat"
+        f \in [S -> Nat]  where f[1] = -1      None, "[1] is -1, which is not in Nat"
     """
     if isinstance(within, Powerset):
         return misfit(value, within.base, work, inside=True)

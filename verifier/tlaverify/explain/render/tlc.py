@@ -380,7 +380,7 @@ def _function(definition: Definition) -> Bind | None:
 def _equations_first(term: Term) -> Term:
     r"""Reorder disjunctions such that TLC can evaluate them from left to right.
 
-    >>> # s[i] < s[i + 1] \/ i = Len(s)   becomes   i = Len(s) \/ s[i] < s[i + 1]
+        s[i] < s[i + 1] \/ i = Len(s)   becomes   i = Len(s) \/ s[i] < s[i + 1]
     """
     term = map_children(term, _equations_first)
     if not is_builtin(term, "\\/"):

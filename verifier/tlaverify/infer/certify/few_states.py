@@ -36,7 +36,7 @@ def few_states(problem: Problem) -> dict[Term, Term]:
     Empty if there are too many, or if they may depend on constants: an assumption has to give the value of
     each constant that the specification uses.
 
-    >>> # {x = 1 /\\ on = TRUE: x = 2 /\\ on = TRUE  \\/  x = 1 /\\ on = FALSE, ...}
+        {x = 1 /\\ on = TRUE: x = 2 /\\ on = TRUE  \\/  x = 1 /\\ on = FALSE, ...}
     """
     system = problem.system
     used = symbols_in(builtin("/\\", system.init, system.next, problem.goal), system.definitions)

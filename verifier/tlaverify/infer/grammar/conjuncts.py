@@ -1,8 +1,8 @@
 r"""Atoms from the conditions of actions: each conjunct of a quantified conjunction alone.
 
->>> # \E Q \in Quorums(config[s]) : \A v \in Q : term[v] <= term[s] /\ Older(v, s)
->>> # gives   \E Q \in Quorums(config[s]) : \A v \in Q : Older(v, s)
->>> # and     \E Q \in Quorums(config[s]) : \A v \in Q : term[v] <= t     for t \in Nat
+    \E Q \in Quorums(config[s]) : \A v \in Q : term[v] <= term[s] /\ Older(v, s)
+    gives   \E Q \in Quorums(config[s]) : \A v \in Q : Older(v, s)
+    and     \E Q \in Quorums(config[s]) : \A v \in Q : term[v] <= t     for t \in Nat
 """
 
 from __future__ import annotations
@@ -23,15 +23,15 @@ from tlaverify.systems.system import TransitionSystem
 
 def formulas_of_conjuncts(system: TransitionSystem, types: Mapping[Symbol, Term]) -> Iterator[Template]:
     """The quantified conjuncts of the actions' conditions, also with a parameter for a part of the state."""
-    definitions, shapes = system.own, TypeStructure(system.definitions)
+    definitions, structure = system.own, TypeStructure(system.definitions)
     for action in system.actions:
-        sorts = {b.symbol: b.domain for b in action.parameters if b.domain and shapes.constant(b.domain)}
+        sorts = {b.symbol: b.domain for b in action.parameters if b.domain and structure.constant(b.domain)}
         inner = replace(action, parameters=tuple(b for b in action.parameters if b.symbol not in sorts))
         for part in _conjuncts(inner.closed, definitions):
             if isinstance(part, Bind) and variables_in(part.body, definitions):
                 for formula in read_off(part, sorts, definitions):
                     yield formula
-                    yield from with_parameters(formula, shapes, types)
+                    yield from with_parameters(formula, structure, types)
 
 
 def _conjuncts(formula: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:

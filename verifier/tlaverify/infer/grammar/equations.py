@@ -1,7 +1,7 @@
 r"""Linear equations between numbers in the state, constants, and cardinalities.
 
->>> # free + Cardinality({t \in Thread : pc[t] = "in"}) = Permits
->>> # count[o] = Cardinality({c \in Client : <<c, o>> \in holds})         for o \in Object
+    free + Cardinality({t \in Thread : pc[t] = "in"}) = Permits
+    count[o] = Cardinality({c \in Client : <<c, o>> \in holds})         for o \in Object
 
 They are computed from the states of the samples.  The coefficients of the equations that hold in all states
 solve a system of linear equations.  It is solved by Gaussian elimination (ADR 026).
@@ -63,12 +63,12 @@ def formulas_of_equations(
 
     given  makes the samples.
     """
-    shapes = TypeStructure(system.definitions)
-    parts = [p for v, t in types.items() for p in shapes.parts(ref(v), t)]
-    numbers = [p for p, t in parts if shapes.is_number(t) and len(p.parameters) < 2]
+    structure = TypeStructure(system.definitions)
+    parts = structure.state_parts(types)
+    numbers = [p for p, t in parts if structure.is_number(t) and len(p.parameters) < 2]
     lengths = [
         Template(builtin("Len", p.term), p.parameters) for p, t in parts
-        if is_builtin(shapes.opened(t), "Seq") and len(p.parameters) < 2
+        if is_builtin(structure.opened(t), "Seq") and len(p.parameters) < 2
     ]
     if not numbers:
         return
@@ -78,7 +78,7 @@ def formulas_of_equations(
     sets: list[Template] = []
     if count is not None:
         finite = None if counts_state(goal, system.definitions) else _finite(system)
-        sets += _counted(count, formulas_of_types(system, types), shapes, finite)
+        sets += _counted(count, formulas_of_types(system, types), structure, finite)
     for sort in dict.fromkeys([None, *(b.domain for p in numbers for b in p.parameters)]):
         own = _Parameter(sort)
         terms = [Num(1), *(own.terms((*fixed, *numbers, *lengths, *sets)))][:_MAX_TERMS]
@@ -123,7 +123,7 @@ def _finite(system: TransitionSystem) -> frozenset[Term]:
 
 
 def _counted(
-    count: Symbol, formulas: Iterable[Template], shapes: TypeStructure, finite: frozenset[Term] | None
+    count: Symbol, formulas: Iterable[Template], structure: TypeStructure, finite: frozenset[Term] | None
 ) -> Iterator[Template]:
     """The cardinality of the set of elements that satisfy a formula.
 
@@ -134,13 +134,13 @@ def _counted(
         if not 1 <= len(formula.parameters) <= 2 or is_builtin(term, "<="):
             continue
         other = term.args[1] if is_builtin(term, "=") else None
-        if other is not None and (other.free or variables_in(other, shapes.definitions)):
+        if other is not None and (other.free or variables_in(other, structure.definitions)):
             continue  # comparisons with variables do not classify elements
         for element in formula.parameters:
             sort = element.domain
-            if sort is None or any(is_builtin(shapes.opened(sort), s) for s in _LARGE):
+            if sort is None or any(is_builtin(structure.opened(sort), s) for s in _LARGE):
                 continue
-            whole = opened(sort, shapes.definitions)
+            whole = opened(sort, structure.definitions)
             if finite is None or sort in finite or is_builtin_of(whole, ("..", "{}")):
                 these = bind(Binder.FILTER, (element,), formula.term)
                 others = tuple(b for b in formula.parameters if b is not element)

@@ -91,8 +91,8 @@ def facts_of_families(samples: Sequence[Sample]) -> dict[Term, dict[str, Term]]:
 
     Each fact has a name, such as ``QuorumsOverlap``.
 
-    >>> # \\A Q, R \\in Quorums(Server) : Q \\cap R # {}
-    >>> # \\A Q \\in Quorums(Server) : Q \\subseteq Server
+        \\A Q, R \\in Quorums(Server) : Q \\cap R # {}
+        \\A Q \\in Quorums(Server) : Q \\subseteq Server
     """
     instance = samples[0].instance
     sets = [ref(c) for c in instance.system.constants if not c.arity]
@@ -117,8 +117,8 @@ def facts_of_operators(
 ) -> dict[Term, dict[str, Term]]:
     r"""Like ``facts_of_families``, for operators that make a family of any set in the state.
 
-    >>> # \A S \in SUBSET Server : \A Q, R \in Quorums(S) : Q \cap R # {}
-    >>> # \A S \in SUBSET Server : \A Q \in Quorums(S) : Q \subseteq S
+        \A S \in SUBSET Server : \A Q, R \in Quorums(S) : Q \cap R # {}
+        \A S \in SUBSET Server : \A Q \in Quorums(S) : Q \subseteq S
     """
     system = samples[0].instance.system
     sorts = dict.fromkeys(t for type_ in types.values() for t in subterms(type_) if is_builtin(t, "SUBSET"))

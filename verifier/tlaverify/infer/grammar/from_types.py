@@ -5,9 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from itertools import combinations_with_replacement
+from typing import Final
 
 from tlaverify.infer.grammar.members import Members
 from tlaverify.infer.grammar.variants import with_parameters, with_parts
+from tlaverify.infer.grammar.walk import walk
 from tlaverify.infer.problem.atoms import Template, read_off
 from tlaverify.infer.problem.type_structure import TypeStructure
 from tlaverify.kernel.binders import fresh
@@ -29,23 +31,24 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.semantics.unfold import CannotUnfold, without_let
-from tlaverify.systems.opened import opened
 from tlaverify.systems.system import TransitionSystem
+
+_CONNECTIVES: Final = ("/\\", "\\/", "~", "=>", "<=>", "IF", "[]_")
 
 
 def formulas_of_types(system: TransitionSystem, types: Mapping[Symbol, Term]) -> Iterator[Template]:
     r"""Atoms such as ``<<a, b>> \in votes``, ``owner[a] = b`` and ``ticket[a] <= ticket[b]``."""
-    shapes = TypeStructure(system.definitions)
+    structure = TypeStructure(system.definitions)
     numbers: list[Template] = []
     for variable, type_ in types.items():
-        for part, own in shapes.parts(ref(variable), type_):
-            if shapes.is_number(shapes.opened(own)):
+        for part, own in structure.parts(ref(variable), type_):
+            if structure.is_number(structure.opened(own)):
                 numbers.append(part)
-            yield from _about(shapes, part, own)
+            yield from _about(structure, part, own)
     for i, one in enumerate(numbers):
         for j, two in enumerate(numbers):
             if i != j or one.parameters:
-                other, bounds = shapes.apart(two.term, two.parameters)
+                other, bounds = structure.apart(two.term, two.parameters)
                 yield Template(builtin("<=", one.term, other), (*one.parameters, *bounds))
                 if i <= j:
                     yield Template(builtin("=", one.term, other), (*one.parameters, *bounds))
@@ -53,40 +56,40 @@ def formulas_of_types(system: TransitionSystem, types: Mapping[Symbol, Term]) ->
 
 def formulas_of_sets(system: TransitionSystem, types: Mapping[Symbol, Term]) -> Iterator[Template]:
     """Equations between parts of the state that are sets of one type: ``config[a] = config[b]``."""
-    shapes = TypeStructure(system.definitions)
-    parts = [p for v, t in types.items() for p in shapes.parts(ref(v), t)]
-    sets = [(part, own) for part, own in parts if is_builtin(shapes.opened(own), "SUBSET")]
+    structure = TypeStructure(system.definitions)
+    parts = structure.state_parts(types)
+    sets = [(part, own) for part, own in parts if is_builtin(structure.opened(own), "SUBSET")]
     for (one, own), (two, other) in combinations_with_replacement(sets, 2):
         if own == other:
-            term, bounds = shapes.apart(two.term, two.parameters)
+            term, bounds = structure.apart(two.term, two.parameters)
             yield Template(builtin("=", one.term, term), (*one.parameters, *bounds))
 
 
-def _about(shapes: TypeStructure, part: Template, type_: Term) -> Iterator[Template]:
+def _about(structure: TypeStructure, part: Template, type_: Term) -> Iterator[Template]:
     r"""Atoms about a part of the state.
 
     For a function whose domain differs between states, they are ``m \in DOMAIN bag`` and
     ``m \in DOMAIN bag /\ bag[m] = n``, which have a value in each state.
     """
-    found = shapes.opened(type_)
+    found = structure.opened(type_)
     if is_builtin(found, "BOOLEAN"):
         yield part
     elif is_builtin(found, "SUBSET"):
-        for member, bounds in shapes.members(found.args[0]):
+        for member, bounds in structure.members(found.args[0]):
             yield Template(builtin("\\in", member, part.term), (*part.parameters, *bounds))
-    elif (partial := shapes.partial(found)) is not None:
+    elif (partial := structure.partial(found)) is not None:
         keys, values = partial
-        for argument, bounds in shapes.members(keys):
+        for argument, bounds in structure.members(keys):
             inside = builtin("\\in", argument, builtin("DOMAIN", part.term))
             given = (*part.parameters, *bounds)
             yield Template(inside, given)
-            for inner, own in shapes.parts(builtin("APPLY", part.term, argument), values, given):
-                for formula in _about(shapes, inner, own):
+            for inner, own in structure.parts(builtin("APPLY", part.term, argument), values, given):
+                for formula in _about(structure, inner, own):
                     yield Template(builtin("/\\", inside, formula.term), formula.parameters)
     else:
-        for member, bounds in shapes.members(type_):
+        for member, bounds in structure.members(type_):
             yield Template(builtin("=", part.term, member), (*part.parameters, *bounds))
-            if bounds and shapes.is_number(found):
+            if bounds and structure.is_number(found):
                 yield Template(builtin("<=", part.term, member), (*part.parameters, *bounds))
                 yield Template(builtin("<=", member, part.term), (*part.parameters, *bounds))
 
@@ -96,25 +99,23 @@ def formulas_of_text(
     variants: bool = False,
 ) -> Iterator[Template]:
     """The state predicates in the texts whose free variables have constant domains, or variants of them."""
-    shapes = TypeStructure(system.definitions)
-    parts = [p for v, t in types.items() for p in shapes.parts(ref(v), t)]
-    members = Members(shapes, types)
-    found = [f for text in texts for f in _Reader(system, members).read(text, {})]
+    structure = TypeStructure(system.definitions)
+    parts = structure.state_parts(types)
+    found = list(_predicates(system, texts, Members(structure, types)))
     if not variants:
         yield from (f for f in found if variables_in(f.term, system.definitions))
         return
     for formula in found:
-        opened_ = Template(_without_names(formula.term, system), formula.parameters)
-        yield from with_parameters(opened_, shapes, types)
-        yield from with_parts(formula, shapes, parts)
+        unfolded = Template(_without_names(formula.term, system), formula.parameters)
+        yield from with_parameters(unfolded, structure, types)
+        yield from with_parts(formula, structure, parts)
 
 
 def constant_relations(
     system: TransitionSystem, texts: Sequence[Term], types: Mapping[Symbol, Term]
 ) -> Iterator[Template]:
     r"""The formulas about constants and elements only: ``<<a, b>> \in Link``, ``Mode = "fast"``."""
-    reader = _Reader(system, Members(TypeStructure(system.definitions), types))
-    found = [f for text in texts for f in reader.read(text, {})]
+    found = list(_predicates(system, texts, Members(TypeStructure(system.definitions), types)))
     found += [
         Template(t) for whole in reached(texts, system.definitions) for t in subterms(whole)
         if is_builtin_of(t, RELATIONS) and not t.free
@@ -137,41 +138,24 @@ def _without_names(term: Term, system: TransitionSystem) -> Term:
     return map_children(term, lambda t: _without_names(t, system))
 
 
-class _Reader:
-    def __init__(self, system: TransitionSystem, members: Members) -> None:
-        self._definitions = system.definitions
-        self._members = members
+def _predicates(system: TransitionSystem, texts: Sequence[Term], members: Members) -> Iterator[Template]:
+    """The comparisons, quantified formulas and named predicates under the connectives of the texts."""
+    definitions = system.definitions
 
-    def read(self, term: Term, sorts: dict[Symbol, Term]) -> Iterator[Template]:
-        """Read a term; ``sorts`` has the domains of the bound variables."""
-        if isinstance(term, Let):
-            yield from self.read(without_let(term), sorts)
-            return
-        if isinstance(term, Bind):
-            if term.binder in (Binder.FORALL, Binder.EXISTS):
-                yield from self._given(term, sorts)
-                inner = {**sorts, **{b.symbol: b.domain for b in term.bounds if b.domain is not None}}
-                yield from self.read(term.body, inner)
-            return
-        if not isinstance(term, Apply):
-            return
-        if term.op.kind is Kind.DEFINED and term.op in self._definitions:
-            if not term.op.scope or not variables_in(term, self._definitions):
-                return
-            yield from self._given(term, sorts)
-            body = opened(term, self._definitions)
-            if body != term:
-                yield from self.read(body, sorts)
-        elif is_builtin_of(term, RELATIONS):
-            yield from self._given(term, sorts)
-        elif is_builtin_of(term, ("/\\", "\\/", "~", "=>", "<=>", "IF", "[]_")):
-            for part in term.args:
-                yield from self.read(part, sorts)
+    def is_quantified(term: Term) -> bool:
+        return isinstance(term, Bind) and term.binder in (Binder.FORALL, Binder.EXISTS)
 
-    def _given(self, term: Term, sorts: dict[Symbol, Term]) -> Iterator[Template]:
-        yield from read_off(term, sorts, self._definitions)
-        if not mentions_next(term, self._definitions):
-            yield from self._members.free_of(term, sorts)
+    def is_named(term: Term) -> bool:
+        defined = isinstance(term, Apply) and term.op in definitions and term.op.scope
+        return bool(defined and variables_in(term, definitions))
+
+    for term, sorts in walk(
+        texts, definitions, is_named, lambda t: is_quantified(t) or is_builtin_of(t, _CONNECTIVES)
+    ):
+        if is_quantified(term) or is_named(term) or is_builtin_of(term, RELATIONS):
+            yield from read_off(term, sorts, definitions)
+            if not mentions_next(term, definitions):
+                yield from members.free_of(term, sorts)
 
 
 def relations_of_subsets(formulas: Iterable[Template]) -> Iterator[Template]:

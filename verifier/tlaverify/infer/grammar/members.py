@@ -1,8 +1,8 @@
 r"""Generalise formulas about the elements of sets in the state, such as messages: a parameter replaces each
 field.
 
->>> # \A n \in sent : n.acc = a => m.bal > n.bal
->>> # gives   \A n \in sent : n.acc = a => b > n.bal     for b \in Nat
+    \A n \in sent : n.acc = a => m.bal > n.bal
+    gives   \A n \in sent : n.acc = a => b > n.bal     for b \in Nat
 """
 
 from __future__ import annotations
@@ -22,8 +22,8 @@ class Members:
     types  the type of each variable.
     """
 
-    def __init__(self, shapes: TypeStructure, types: Mapping[Symbol, Term]) -> None:
-        self._shapes, self._types = shapes, types
+    def __init__(self, structure: TypeStructure, types: Mapping[Symbol, Term]) -> None:
+        self._structure, self._types = structure, types
 
     def free_of(self, term: Term, sorts: Mapping[Symbol, Term]) -> Iterator[Template]:
         """The formula with a parameter for each field of an element that is bound around it.
@@ -32,7 +32,7 @@ class Members:
 
         Yields nothing if there is no such element, or if the formula mentions an element as a whole.
         """
-        definitions = self._shapes.definitions
+        definitions = self._structure.definitions
         kinds = {s: self._kind(sorts[s], sorts) for s in term.free if s in sorts}
         members = {s: t for s, t in kinds.items() if t is not None and variables_in(sorts[s], definitions)}
         if not members:
@@ -44,7 +44,7 @@ class Members:
                 whole = members.get(part.args[0].op)
                 type_ = None if whole is None else self._field(whole, part.args[1])
                 if type_ is not None:
-                    fields[part], own = self._shapes.variable(type_)
+                    fields[part], own = self._structure.variable(type_)
                     bounds.update((b.symbol, type_) for b in own)
         yield from read_off(replace_terms(term, fields), bounds, definitions)
 
@@ -61,12 +61,12 @@ class Members:
                 return self._kind(around.args[0], sorts)
             return None
         whole = self._types.get(domain.op)
-        found = None if whole is None else self._shapes.opened(whole)
+        found = None if whole is None else self._structure.opened(whole)
         return found.args[0] if is_builtin(found, "SUBSET") else None
 
     def _field(self, type_: Term, key: Term) -> Term | None:
         """The type of a field, if all records with this field agree on it."""
-        found = self._shapes.opened(type_)
+        found = self._structure.opened(type_)
         if not isinstance(found, Apply):
             return None
         if is_builtin(found, "\\cup"):

@@ -7,7 +7,7 @@ from typing import Final
 
 from tlaverify.infer.problem.atoms import Template
 from tlaverify.infer.problem.type_structure import TypeStructure
-from tlaverify.kernel.term import Num, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Num, Symbol, Term, builtin, is_builtin
 from tlaverify.systems.system import TransitionSystem
 
 _NATURAL: Final = builtin("Nat")
@@ -22,20 +22,20 @@ def formulas_of_sequences(
 
     A formula about an element includes the condition that its index is valid.
     """
-    shapes = TypeStructure(system.definitions)
-    parts = [p for v, t in types.items() for p in shapes.parts(ref(v), t)]
+    structure = TypeStructure(system.definitions)
+    parts = structure.state_parts(types)
     for sequence, own in parts:
-        found = shapes.opened(own)
+        found = structure.opened(own)
         if not is_builtin(found, "Seq"):
             continue
-        index, at = shapes.variable(indices)
+        index, at = structure.variable(indices)
         bounds = (*sequence.parameters, *at)
         given = builtin("\\in", index, builtin("..", Num(1), builtin("Len", sequence.term)))
         yield Template(given, bounds)
         element = builtin("APPLY", sequence.term, index)
-        inside = list(shapes.parts(element, found.args[0], bounds))
+        inside = list(structure.parts(element, found.args[0], bounds))
         for whole, type_ in dict.fromkeys((*inside, (Template(element, bounds), found.args[0]))):
-            for said in _said(shapes, whole, type_, parts):
+            for said in _said(structure, whole, type_, parts):
                 yield Template(builtin("/\\", given, said.term), said.parameters)
 
 
@@ -43,15 +43,15 @@ def formulas_of_common_elements(
     system: TransitionSystem, types: Mapping[Symbol, Term], indices: Term
 ) -> Iterator[Template]:
     """For two sequences of the same type: whether they have the same element at an index."""
-    shapes = TypeStructure(system.definitions)
-    parts = [p for v, t in types.items() for p in shapes.parts(ref(v), t)]
-    sequences = [(part, own) for part, own in parts if is_builtin(shapes.opened(own), "Seq")]
+    structure = TypeStructure(system.definitions)
+    parts = structure.state_parts(types)
+    sequences = [(part, own) for part, own in parts if is_builtin(structure.opened(own), "Seq")]
     for i, (one, type_) in enumerate(sequences):
         for j, (two, other_type) in enumerate(sequences):
             if type_ != other_type or j < i or (i == j and not one.parameters):
                 continue
-            other, bounds = shapes.apart(two.term, two.parameters)
-            index, at = shapes.variable(indices)
+            other, bounds = structure.apart(two.term, two.parameters)
+            index, at = structure.variable(indices)
             both = (one.term, other)
             given = (builtin("\\in", index, builtin("..", Num(1), builtin("Len", s))) for s in both)
             same = builtin("=", *(builtin("APPLY", s, index) for s in both))
@@ -59,13 +59,13 @@ def formulas_of_common_elements(
 
 
 def _said(
-    shapes: TypeStructure, value: Template, type_: Term, parts: Sequence[tuple[Template, Term]]
+    structure: TypeStructure, value: Template, type_: Term, parts: Sequence[tuple[Template, Term]]
 ) -> Iterator[Template]:
     """Comparisons of a value with elements of its type, and with parts of the state that have the same
     type."""
-    number = shapes.is_number(type_)
-    others = [shapes.apart(p.term, p.parameters) for p, t in parts if t == type_]
-    for other, bounds in (*shapes.members(type_), *others):
+    number = structure.is_number(type_)
+    others = [structure.apart(p.term, p.parameters) for p, t in parts if t == type_]
+    for other, bounds in (*structure.members(type_), *others):
         yield Template(builtin("=", value.term, other), (*value.parameters, *bounds))
         if number:
             yield Template(builtin("<=", value.term, other), (*value.parameters, *bounds))

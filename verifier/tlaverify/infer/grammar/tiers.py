@@ -1,7 +1,7 @@
 r"""Build more atoms from the first ones: quantify parameters, then combine two atoms under one quantifier.
 
->>> # <<n, v>> \in votes                     gives  \E n \in Node : <<n, v>> \in votes
->>> # n \in alive,  <<n, v>> \in votes       give   \E n \in q : n \in alive /\ <<n, v>> \notin votes
+    <<n, v>> \in votes                     gives  \E n \in Node : <<n, v>> \in votes
+    n \in alive,  <<n, v>> \in votes       give   \E n \in q : n \in alive /\ <<n, v>> \notin votes
 """
 
 from __future__ import annotations

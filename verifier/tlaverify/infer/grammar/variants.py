@@ -1,10 +1,10 @@
 r"""Vary formulas of the text: replace a part of the state by a parameter, or a parameter by a part of the
 state.
 
->>> # \A s \in Q : <<s, term[c], c>> \in votes
->>> # gives   \A s \in Q : <<s, t, c>> \in votes     for t \in Nat
->>> # vs \in Majority
->>> # gives   voters[n] \in Majority
+    \A s \in Q : <<s, term[c], c>> \in votes
+    gives   \A s \in Q : <<s, t, c>> \in votes     for t \in Nat
+    vs \in Majority
+    gives   voters[n] \in Majority
 """
 
 from __future__ import annotations
@@ -18,48 +18,48 @@ from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, is_builtin
 
 
 def with_parameters(
-    formula: Template, shapes: TypeStructure, types: Mapping[Symbol, Term]
+    formula: Template, structure: TypeStructure, types: Mapping[Symbol, Term]
 ) -> Iterator[Template]:
     """The variants of the formula in which a new parameter replaces a part of the state."""
     for part in dict.fromkeys(subterms(formula.term)):
         if isinstance(part, Apply) and not part.free - {b.symbol for b in formula.parameters}:
-            type_ = _type_of(part, shapes, types)
-            if type_ is not None and not _compound(shapes.opened(type_)):
-                new, bounds = shapes.variable(type_)
+            type_ = _type_of(part, structure, types)
+            if type_ is not None and not _compound(structure.opened(type_)):
+                new, bounds = structure.variable(type_)
                 term = replace_terms(formula.term, {part: new})
                 if not any(t == part for t in subterms(term)):
                     yield Template(term, (*formula.parameters, *bounds))
 
 
 def with_parts(
-    formula: Template, shapes: TypeStructure, parts: Iterable[tuple[Template, Term]]
+    formula: Template, structure: TypeStructure, parts: Iterable[tuple[Template, Term]]
 ) -> Iterator[Template]:
     """The variants of the formula in which a part of the state replaces a parameter of the same type."""
     for parameter in formula.parameters:
         for part, type_ in parts:
             if type_ == parameter.domain:
-                value, bounds = shapes.apart(part.term, part.parameters)
+                value, bounds = structure.apart(part.term, part.parameters)
                 rest = tuple(b for b in formula.parameters if b is not parameter)
                 yield Template(substitute(formula.term, {parameter.symbol: value}), (*rest, *bounds))
 
 
-def with_numerals(formula: Template, shapes: TypeStructure, numerals: Iterable[Num]) -> Iterator[Template]:
+def with_numerals(formula: Template, structure: TypeStructure, numerals: Iterable[Num]) -> Iterator[Template]:
     """The variants of the formula in which a number replaces a parameter."""
     for parameter in formula.parameters:
-        if parameter.domain is not None and shapes.is_number(parameter.domain):
+        if parameter.domain is not None and structure.is_number(parameter.domain):
             rest = tuple(b for b in formula.parameters if b is not parameter)
             for numeral in numerals:
                 yield Template(substitute(formula.term, {parameter.symbol: numeral}), rest)
 
 
-def _type_of(term: Apply, shapes: TypeStructure, types: Mapping[Symbol, Term]) -> Term | None:
+def _type_of(term: Apply, structure: TypeStructure, types: Mapping[Symbol, Term]) -> Term | None:
     """The type of a part of the state; None for other terms."""
     if term.op.kind is Kind.VARIABLE:
         return types.get(term.op)
     if not is_builtin(term, "APPLY") or not isinstance(term.args[0], Apply):
         return None
-    whole = _type_of(term.args[0], shapes, types)
-    found = None if whole is None else shapes.opened(whole)
+    whole = _type_of(term.args[0], structure, types)
+    found = None if whole is None else structure.opened(whole)
     if not isinstance(found, Apply):
         return None
     if is_builtin(found, "[->]"):

@@ -25,10 +25,10 @@ def conditional_types(typing: Typing, sample: Sample) -> Iterator[Term]:
     The formulas hold in all states of the sample.
     """
     system = sample.instance.system
-    shapes = TypeStructure(system.definitions)
+    structure = TypeStructure(system.definitions)
     parts = [
-        (part, [*_alternatives(own, shapes)])
-        for variable, type_ in typing.types.items() for part, own in shapes.parts(ref(variable), type_)
+        (part, [*_alternatives(own, structure)])
+        for variable, type_ in typing.types.items() for part, own in structure.parts(ref(variable), type_)
     ]
     controls = [(p, sets) for p, sets in parts if all(is_builtin(s, "{}") for s in sets)]
     unions = [(p, sets) for p, sets in parts if len(sets) > 1 and (p, sets) not in controls]
@@ -67,12 +67,12 @@ def _member(value: Term, within: Term) -> Term:
     return builtin("=", value, within.args[0]) if is_builtin(within, "{}") else builtin("\\in", value, within)
 
 
-def _alternatives(type_: Term, shapes: TypeStructure) -> Iterator[Term]:
+def _alternatives(type_: Term, structure: TypeStructure) -> Iterator[Term]:
     """The parts of a union; each element of an enumeration is a part of its own."""
-    found = shapes.opened(type_)
+    found = structure.opened(type_)
     if is_builtin(found, "\\cup"):
         for part in found.args:
-            yield from _alternatives(part, shapes)
+            yield from _alternatives(part, structure)
     elif is_builtin(found, "{}"):
         yield from (builtin("{}", element) for element in found.args)
     elif is_builtin(found, "BOOLEAN"):

@@ -1,8 +1,8 @@
 r"""Replace "at most one element" by a formula without cardinalities, which is easier for the search and the
 solvers.
 
->>> # Cardinality({p \in Proc : pc[p] = "cs"}) <= 1
->>> # becomes   \A x, y \in Proc : pc[x] = "cs" /\ pc[y] = "cs" => x = y
+    Cardinality({p \in Proc : pc[p] = "cs"}) <= 1
+    becomes   \A x, y \in Proc : pc[x] = "cs" /\ pc[y] = "cs" => x = y
 """
 
 from __future__ import annotations

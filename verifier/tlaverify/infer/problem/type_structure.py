@@ -98,6 +98,10 @@ class TypeStructure:
         elif not is_builtin_of(found, ("[->]", "Seq") if inside else ("SUBSET", "[->]", "Seq")):
             yield self.variable(type_)
 
+    def state_parts(self, types: Mapping[Symbol, Term]) -> list[tuple[Template, Term]]:
+        """The ``parts`` of all variables."""
+        return [part for variable, type_ in types.items() for part in self.parts(ref(variable), type_)]
+
     def parts(
         self, value: Term, type_: Term, bounds: tuple[Bound, ...] = ()
     ) -> Iterator[tuple[Template, Term]]:

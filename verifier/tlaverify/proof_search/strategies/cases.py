@@ -42,7 +42,7 @@ def cases(problem: Subgoal) -> Iterator[Steps]:
 def ways(problem: Subgoal) -> Iterator[Steps]:
     """Split a goal about one action into a case for each of the action's disjuncts.
 
-    >>> # Receive(p) == inbox[p] # << >> /\\ (Ack(p) \\/ Data(p))    gives    CASE Ack(p) and CASE Data(p)
+        Receive(p) == inbox[p] # << >> /\\ (Ack(p) \\/ Data(p))    gives    CASE Ack(p) and CASE Data(p)
     """
     for disjuncts in islice(ways_of(problem.obligation), 1):
         yield closed(*(problem.step(n, a, keyword="CASE") for n, a in enumerate(disjuncts, 1)))

@@ -240,8 +240,8 @@ def _for_liveness(
 def with_name(problem: Subgoal, steps: Sequence[Step], predicates: Sequence[Term]) -> list[Step]:
     """The steps with a local definition for the conjunction of the predicates, if it is long.
 
-    >>> # DEFINE Inv == /\\ pc \\in [Proc -> {"cs", "idle"}]
-    >>> #               /\\ \\A p \\in Proc : pc[p] = "cs" => lock
+        DEFINE Inv == /\\ pc \\in [Proc -> {"cs", "idle"}]
+                      /\\ \\A p \\in Proc : pc[p] = "cs" => lock
     """
     whole = conjunction(tuple(predicates))
     name = problem.free("Inv")

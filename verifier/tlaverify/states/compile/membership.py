@@ -4,10 +4,10 @@ r"""Test membership in the sets of a state with Python's ``in``.
 little, and the kind of an element is often known when the code is written.  So a function asks once whether
 the two agree, before it tests many elements:
 
->>> # def g1(S):
->>> #  s2 = plain(S[1], k3)
->>> #  for x in Node:
->>> #   if (x, x) in s2: ...
+    def g1(S):
+     s2 = plain(S[1], k3)
+     for x in Node:
+      if (x, x) in s2: ...
 """
 
 from __future__ import annotations
