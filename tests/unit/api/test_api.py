@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import doctest
 from collections.abc import Callable, Iterator
 from dataclasses import FrozenInstanceError
 from pathlib import Path
@@ -37,10 +36,6 @@ def silent(
     yield
     assert tuple(capfd.readouterr()) == ("", "")
     assert {p.name for p in tmp_path.iterdir()} <= {"Sums.tla"}
-
-
-def test_the_example_in_the_docstring() -> None:
-    assert doctest.testmod(api) == (0, 3)
 
 
 def test_check_takes_a_path_or_a_text() -> None:

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.proof_search.put import put_proof
+from tlaverify.proof_search.insert import insert_proof
 from tlaverify.proofs.draft import By
 from tlaverify.session.folders import Folders
 from tlaverify.session.module_files import demand_own, edited, replace_file, write_own
@@ -127,7 +127,7 @@ def test_what_was_typed_while_a_proof_was_looked_for_stays(tmp_path: Path) -> No
     draft = By(("Kt",))
 
     def put(name: str) -> str:
-        return put_proof(module, theorems[name], theorems[name].id, draft, (), lambda made: bool(made))
+        return insert_proof(module, theorems[name], theorems[name].id, draft, (), lambda made: bool(made))
 
     typed = TWICE.replace("THEOREM First", "\\* typed meanwhile\nLEMMA L = L\n\nTHEOREM First")
     path.write_text(typed, encoding="utf-8")
@@ -136,6 +136,6 @@ def test_what_was_typed_while_a_proof_was_looked_for_stays(tmp_path: Path) -> No
     end = "THEOREM K >= 0\n====\n"
     mine = typed.replace("Second == K >= 0\n", "Second == K >= 0\n  BY Kt\n")
     assert path.read_text(encoding="utf-8") == mine.replace(end, "THEOREM K >= 0\n  BY Kt\n====\n")
-    assert put("Second") == "it has a proof"
+    assert put("Second") == "it already has a proof"
     path.write_text(typed.replace("First == K >= 0", "First == K > 0"), encoding="utf-8")
     assert put("First") == "the theorem was changed in the meantime"

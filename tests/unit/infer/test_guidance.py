@@ -11,7 +11,6 @@ from named_problems import read_goal, read_problem
 
 from tlaverify.cli.start import run
 from tlaverify.infer.clauses.lemma import Lemma, Literal
-from tlaverify.infer.cti.symmetry import representatives, symmetric_values
 from tlaverify.infer.grammar.conjuncts import formulas_of_conjuncts
 from tlaverify.infer.grammar.from_types import formulas_of_types
 from tlaverify.infer.grammar.units import AbstractTypes
@@ -19,11 +18,12 @@ from tlaverify.infer.learn.directed import violating_state
 from tlaverify.infer.problem.atoms import Atom
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.problem.types import INDICES
-from tlaverify.infer.samples.bounds import StateBounds
 from tlaverify.infer.samples.sample import Sample
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import show
+from tlaverify.states.bounds import StateBounds
 from tlaverify.states.constants import small_instances
+from tlaverify.states.symmetry import representatives, symmetric_values
 
 TEXT = r"""---- MODULE Logs ----
 EXTENDS Naturals, Sequences

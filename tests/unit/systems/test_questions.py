@@ -8,8 +8,8 @@ from tlaverify.kernel.term import Term, ref
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.run import asked
 from tlaverify.semantics.program import ModuleInfo
-from tlaverify.systems.questions import induction
 from tlaverify.systems.read import read_system
+from tlaverify.systems.verification_conditions import induction
 
 LIFT = """EXTENDS Naturals
 CONSTANT Floors

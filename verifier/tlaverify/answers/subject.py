@@ -23,9 +23,9 @@ from tlaverify.semantics.scope import Defined
 from tlaverify.session.snapshot import warnings_of
 from tlaverify.session.workspace import Workspace
 from tlaverify.syntax import ast
-from tlaverify.systems.opened import opened
 from tlaverify.systems.read import claims, implication, in_module, read_claim, read_system, system_of
 from tlaverify.systems.system import TransitionSystem
+from tlaverify.systems.unfold import unfold_head
 
 
 @dataclass(frozen=True, slots=True)
@@ -231,7 +231,7 @@ def state_predicates(module: ModuleInfo) -> Iterator[str]:
     for name, entry in module.exports.items():
         own = isinstance(entry, Defined) and entry.definition.symbol.scope not in library
         if own and isinstance(entry, Defined) and not entry.definition.params and name != "Init":
-            body = opened(entry.definition.body, module.definitions)
+            body = unfold_head(entry.definition.body, module.definitions)
             if level_of(body, module.definitions) is Level.STATE and is_formula(body):
                 yield name
 

@@ -14,8 +14,8 @@ from tlaverify.kernel.sequent import Place, Sequent
 from tlaverify.kernel.term import Level
 from tlaverify.obligations.generate import ProofContext, proof_contexts
 from tlaverify.proof_search.find import SearchResult, find_proof
+from tlaverify.proof_search.insert import insert_proof
 from tlaverify.proof_search.prover import BudgetedProver
-from tlaverify.proof_search.put import put_proof
 from tlaverify.proof_search.rules import cited_modules, extended, missing_rules
 from tlaverify.proofs.draft import OpenLeaf, level_below, lines
 from tlaverify.proofs.elaborate import obligations_of_draft
@@ -122,7 +122,7 @@ def prove_project(
             )
             found = request.with_rules(theorem, depth)
             if write and found.confirmed:
-                why = put_proof(
+                why = insert_proof(
                     module, found.theorem, found.step, found.attempt.draft, found.extends,
                     lambda made: all(r.proved for r in asked(made, options, pool=pool)),
                 )

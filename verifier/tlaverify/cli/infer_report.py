@@ -34,7 +34,7 @@ from tlaverify.report.sequent import sequent_lines
 from tlaverify.report.transcribe import transcribe
 from tlaverify.semantics.printing import show
 from tlaverify.session.results import ModuleRun, Run, TheoremRun
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 
 def write_reports(
@@ -132,7 +132,7 @@ def graph_of(problem: Problem, found: Synthesised) -> LemmaDiagram:
     """The graph of the goal and the lemmas, with an edge for each dependency."""
     goal = goal_name(problem)
     names = {lemma: named.name for lemma, named in found.lemmas.items()}
-    parts = [Part(goal, show(opened(problem.goal, problem.system.definitions)))]
+    parts = [Part(goal, show(unfold_head(problem.goal, problem.system.definitions)))]
     parts += [Part(named.name, show(named.formula), sentence(x)) for x, named in found.lemmas.items()]
     needs = [
         Need(goal if r.target is None else names[r.target], names[r.lemma], r.action) for r in found.reasons

@@ -28,7 +28,7 @@ _KINDS: Final = (
 
 @dataclass(frozen=True, slots=True)
 class Apart:
-    """The fewest variables whose values in a state do not occur together in any reachable state.
+    """A smallest set of variables whose combined values occur in no reachable state.
 
     values    empty if the state itself is reachable.
     complete  whether all reachable states of the instance were listed.
@@ -38,7 +38,7 @@ class Apart:
     complete: bool
 
     def words(self) -> str:
-        """A sentence about these variables that says what kind of predicate is missing."""
+        """Say in one sentence which kind of predicate is missing."""
         names = [v.name for v in self.values]
         if not names:
             return "this state is reachable, so no lemma can exclude it"

@@ -13,12 +13,12 @@ from tlaverify.infer.clauses.statement import statement
 from tlaverify.infer.cti.oracle import CTI
 from tlaverify.kernel.term import Term
 
-_STATES: Final = 5_000
+_MAX_STATES: Final = 5_000
 
 
 @dataclass(frozen=True, slots=True)
 class OpenStep:
-    """A step from a state that satisfies the goal and all lemmas to a state in which one of them is false.
+    """A CTI for the user: the lemmas and the goal hold before the step, and one fails after it.
 
     way     the two states; its goal is the formula that becomes false.
     broken  the lemma that becomes false; None for the goal.
@@ -38,7 +38,7 @@ def open_step(cti: CTI, lemmas: Sequence[Lemma], goal: Term) -> OpenStep | None:
     for target in (None, *lemmas):
         way = breaking_step(goal if target is None else statement(target), instance, cti.before)
         if way is not None:
-            variables, reached = instance.system.variables, instance.explore(_STATES)
+            variables, reached = instance.system.variables, instance.explore(_MAX_STATES)
             rows = dict.fromkeys([*reached.states, *cti.oracle.sample.states])
             known = (dict(zip(variables, row, strict=True)) for row in rows)
             return OpenStep(way, target, apart(way.states[0], known, reached.complete and not reached.cut))

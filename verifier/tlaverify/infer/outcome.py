@@ -62,8 +62,7 @@ class Inconclusive:
 
 @dataclass(frozen=True, slots=True)
 class Falsified:
-    """The goal is false in a reachable state; ``trace`` is a behaviour that leads to it, if ``trace.given``
-    holds.
+    """``trace`` violates the goal, under the conditions ``trace.given``.
 
     missing_assumptions  missing assumptions that would exclude the behaviour.
     """

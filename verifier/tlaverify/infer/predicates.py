@@ -1,4 +1,4 @@
-"""State predicates that help to prove that something always holds, found as ``verify infer`` finds them."""
+"""Types and lemmas from ``infer``, as hints for the proof search of ``verify prove``."""
 
 from __future__ import annotations
 
@@ -19,8 +19,8 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import mentions_next, symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Kind, Term, conjunction, ref
-from tlaverify.systems.opened import all_conjuncts
 from tlaverify.systems.system import TransitionSystem
+from tlaverify.systems.unfold import all_conjuncts
 
 _BUDGET: Final = 0.2
 """Share of the work that ``verify infer`` would do."""
@@ -37,8 +37,7 @@ def types_of(system: TransitionSystem) -> tuple[Term, ...]:
 
 
 def lemmas_for(system: TransitionSystem, always: Sequence[Term]) -> Iterator[Term]:
-    """Lemmas with which small instances preserve these state predicates, and only take steps that satisfy
-    these actions.  Nothing if the search fails."""
+    """Yield lemmas that make ``always`` inductive in small instances. It may contain actions."""
     try:
         problem = _problem(system, always)
         found = None if problem is None else Synthesis(problem, STRATEGIES["general"], _BUDGET).run()
@@ -79,7 +78,7 @@ def _stated(written: Lemma) -> Term:
 
 
 def _problem(system: TransitionSystem, always: Sequence[Term]) -> Problem | None:
-    """None if the formulas mention what a proof has declared.  Raises DiagnosticError."""
+    """Returns None if a formula mentions a symbol declared in a proof. Raises DiagnosticError."""
     mentioned = {s for s in symbols_in(conjunction(always)) if s.kind not in (Kind.BOUND, Kind.BUILTIN)}
     if mentioned - {*system.constants, *system.variables, *system.definitions}:
         return None

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 
 from tlaverify.infer.cti.refusal import NotSearched
 from tlaverify.infer.premises.assumptions import require_instance
-from tlaverify.infer.premises.types_from_states import read_typing, speaks_of_strings
+from tlaverify.infer.premises.types_from_states import mentions_strings, read_typing
 from tlaverify.infer.problem.additions import Additions
 from tlaverify.infer.problem.counting import without_counting
 from tlaverify.infer.problem.frozen import frozen_facts
@@ -46,7 +46,7 @@ def typed(
     """
     found = find_typing(system, name)
     given = () if found is None else found.types.values()
-    if not name and (len(given) < len(system.variables) or any(map(speaks_of_strings, given))):
+    if not name and (len(given) < len(system.variables) or any(map(mentions_strings, given))):
         found = read_typing(system, found.types if found else None) or found
     untyped = [v.name for v in system.variables if found is None or v not in found.types]
     if found is None or untyped:
@@ -64,8 +64,7 @@ def typed(
 
 
 def goal_of(module: ModuleInfo, formula: Term) -> SafetyGoal:
-    """The goal for a state predicate.  It has a name only if that means the predicate in a module that
-    extends this one, which is not so for a LOCAL definition."""
+    """Make the goal for a state predicate. A LOCAL definition gives no name, as a proof cannot use it."""
     entry = module.exports.get(formula.op.name) if isinstance(formula, Apply) else None
     named = isinstance(entry, Defined) and ref(entry.definition.symbol) == formula
     return SafetyGoal(formula, formula.op.name if named and isinstance(formula, Apply) else "")

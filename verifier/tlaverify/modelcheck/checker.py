@@ -32,7 +32,7 @@ from tlaverify.modelcheck.space import StateSpace
 from tlaverify.modelcheck.temporal import Ltl, StepAtom, both, negated, normal_form, operands, under
 from tlaverify.modelcheck.violations import unconfirmed, violation_of
 from tlaverify.states.problems import Fault, NotListed, OutOfSteps
-from tlaverify.systems.opened import all_conjuncts
+from tlaverify.systems.unfold import all_conjuncts
 
 _ITERATIONS_PER_STATE: Final = 2_000
 """The iterations of generated code that an exploration may spend for each state of its limit."""

@@ -22,9 +22,9 @@ from tlaverify.states.tlc.configuration import Configuration
 from tlaverify.states.tlc.configured import formula_named, instance_of, modelled, system_of_model
 from tlaverify.states.tlc.find import configurations_of, load_configuration, module_of
 from tlaverify.systems.actions import disjuncts
-from tlaverify.systems.opened import opened
 from tlaverify.systems.read import in_module
 from tlaverify.systems.system import TransitionSystem
+from tlaverify.systems.unfold import unfold_head
 
 
 @dataclass(frozen=True, slots=True)
@@ -170,7 +170,7 @@ def check_of(module: ModuleInfo, name: str, formula: Term, temporal: bool = Fals
 
     temporal  whether a state predicate is a PROPERTY, which is about the initial states only.
     """
-    inner = opened(formula, module.definitions)
+    inner = unfold_head(formula, module.definitions)
     if is_builtin(inner, "[]") and level_of(inner.args[0], module.definitions) <= Level.STATE:
         return Check(CheckKind.INVARIANT, name, inner.args[0])
     invariant = not temporal and level_of(formula, module.definitions) <= Level.STATE

@@ -20,7 +20,7 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, 
 from tlaverify.states.explore import State
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotListed
-from tlaverify.systems.opened import components
+from tlaverify.systems.unfold import components
 
 Bindings: TypeAlias = tuple[tuple[Symbol, Value], ...]
 """Values for the free variables of a term."""

@@ -19,7 +19,7 @@ from tlaverify.modelcheck.space import Bindings
 from tlaverify.semantics.printing import show
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotListed
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,10 +127,10 @@ class _Translation:
     def of(self, term: Term, bindings: Bindings) -> Ltl:
         term = self._replaced(term)
         if not self._is_temporal(term):
-            inner = opened(term, self._instance.own_definitions)
+            inner = unfold_head(term, self._instance.own_definitions)
             term = inner if is_builtin_of(inner, ("[]_", "<<>>_")) else term
             return StepAtom(term, tuple((s, v) for s, v in dict(bindings).items() if s in term.free))
-        term = opened(term, self._instance.own_definitions)
+        term = unfold_head(term, self._instance.own_definitions)
         if isinstance(term, Bind) and term.binder in (Binder.FORALL, Binder.EXISTS):
             cases = [self.of(term.body, (*bindings, *row)) for row in self._rows(term, bindings)]
             return both(cases) if term.binder is Binder.FORALL else either(cases)

@@ -33,7 +33,7 @@ from tlaverify.states.assuming import continuations
 from tlaverify.states.explore import State
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotListed
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 
 def violation_of(
@@ -114,7 +114,7 @@ def _culprit(
 
     with suppress(NotListed):
         while True:
-            inner = opened(term, instance.own_definitions)
+            inner = unfold_head(term, instance.own_definitions)
             cases = _cases(instance, inner, bindings, step[0])
             found = next((case for case in cases if is_false(*case)), None)
             if found is None:
@@ -131,7 +131,7 @@ def _cases(
         return [(part, bindings) for part in term.args]
     if is_builtin(term, "=>") or is_builtin(term, "[]_"):
         return [(term.args[1 if is_builtin(term, "=>") else 0], bindings)]
-    inner = opened(term.args[0], instance.own_definitions) if is_builtin(term, "~") else term
+    inner = unfold_head(term.args[0], instance.own_definitions) if is_builtin(term, "~") else term
     if not isinstance(inner, Bind) or inner.binder is not (Binder.FORALL if inner is term else Binder.EXISTS):
         return []
     columns = []

@@ -30,7 +30,7 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.kernel.work import OutOfWork
 from tlaverify.obligations.prepare import prepare
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 _MAX_PARTS: Final = 3
 """The largest number of functions, images and existence facts that are used."""
@@ -166,7 +166,7 @@ def space_of(domain: Term | None, definitions: Mapping[Symbol, Definition]) -> S
     """
     if domain is None:
         return None
-    shown = opened(domain, definitions)
+    shown = unfold_head(domain, definitions)
     if isinstance(shown, Bind) and shown.binder is Binder.FILTER:
         return space_of(shown.bounds[0].domain, definitions)
     if is_builtin(shown, "SUBSET"):

@@ -13,7 +13,7 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Level, Term, is_builtin
 from tlaverify.proof_search.shapes import cases_around, exposed, peeled, terms_assumed
 from tlaverify.semantics.levels import level_of
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 
 def is_divisible(obligation: Obligation) -> bool:
@@ -38,7 +38,7 @@ def ways_of(obligation: Obligation) -> Iterator[tuple[Term, ...]]:
     given = dict.fromkeys((*terms_assumed(obligation), *steps))
     for t in given:
         if isinstance(t, Term) and not is_builtin(t, "[]_") and level_of(t, definitions) is Level.ACTION:
-            for part in conjuncts(opened(t, definitions)):
-                way = opened(part, definitions)
+            for part in conjuncts(unfold_head(t, definitions)):
+                way = unfold_head(part, definitions)
                 if is_builtin(way, "\\/") and not any(a in given for a in way.args):
                     yield way.args

@@ -27,7 +27,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.semantics.levels import level_of
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 Definitions = Mapping[Symbol, Definition]
 
@@ -94,7 +94,7 @@ def temporal_parts(term: Term, definitions: Definitions) -> Iterator[Term]:
 
 def _behind(term: Term, definitions: Definitions) -> Term:
     temporal = isinstance(term, Apply) and level_of(term, definitions) is Level.TEMPORAL
-    return opened(term, definitions) if temporal else term
+    return unfold_head(term, definitions) if temporal else term
 
 
 def exposed(term: Term, definitions: Definitions) -> Term:
@@ -103,8 +103,8 @@ def exposed(term: Term, definitions: Definitions) -> Term:
         Inv'   becomes   TypeOK' /\\ Safe'
     """
     if not is_builtin(term, "'"):
-        return opened(term, definitions)
-    inner = opened(term.args[0], definitions)
+        return unfold_head(term, definitions)
+    inner = unfold_head(term.args[0], definitions)
     if is_builtin_of(inner, _LOGIC):
         return builtin(inner.op.name, *(builtin("'", a) for a in inner.args))
     if isinstance(inner, Bind) and inner.binder in (Binder.FORALL, Binder.EXISTS):
@@ -118,7 +118,7 @@ def exposed(term: Term, definitions: Definitions) -> Term:
 def existential(formula: Term, definitions: Definitions) -> Bind | None:
     r"""The formula as ``\E x \in S : P``, if it is one or says that a value is in ``{e : x \in S}``."""
     shown = exposed(formula, definitions)
-    image = opened(shown.args[1], definitions) if is_builtin(shown, "\\in") else None
+    image = unfold_head(shown.args[1], definitions) if is_builtin(shown, "\\in") else None
     if is_builtin(shown, "\\in") and isinstance(image, Bind) and image.binder is Binder.MAP:
         shown = map_body(image, partial(builtin, "=", shown.args[0]), Binder.EXISTS)
     if isinstance(shown, Bind) and shown.binder is Binder.EXISTS and len(shown.bounds) == 1:

@@ -17,7 +17,7 @@ from tlaverify.obligations.temporal.levels import Levels
 from tlaverify.schedule.result import Parts
 from tlaverify.semantics.printing import show
 from tlaverify.systems.actions import disjuncts
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 _MAX_CASES: Final = 16
 """The largest number of cases that are tried."""
@@ -152,7 +152,7 @@ def _conjuncts(obligation: Obligation) -> _Cases:
         elif is_builtin(goal, "'"):
             yield from ((name, builtin("'", part)) for name, part in parts(goal.args[0]))
         else:
-            yield from ((_name(part), part) for part in conjuncts(opened(goal, visible)))
+            yield from ((_name(part), part) for part in conjuncts(unfold_head(goal, visible)))
 
     return [(name, replace(obligation, goal=part)) for name, part in parts(obligation.goal)]
 

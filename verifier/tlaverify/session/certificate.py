@@ -27,7 +27,7 @@ from tlaverify.semantics.program import ModuleInfo
 from tlaverify.semantics.unfold import without_let
 from tlaverify.session.project import Project, SelectedModule
 from tlaverify.session.standing import Standing
-from tlaverify.systems.opened import all_conjuncts, opened
+from tlaverify.systems.unfold import all_conjuncts, unfold_head
 
 if TYPE_CHECKING:
     from tlaverify.schedule.result import Result
@@ -149,7 +149,7 @@ class _Comparison:
 
         def parts(statement: Apply, definitions: _Definitions) -> tuple[set[str], str]:
             premises = all_conjuncts(statement.args[0], definitions)
-            goal = opened(statement.args[1], definitions)
+            goal = unfold_head(statement.args[1], definitions)
             return {self._digest(p, definitions) for p in premises}, self._digest(goal, definitions)
 
         (used, shown), (given, wanted) = parts(proved, here), parts(asked, there)

@@ -64,7 +64,7 @@ def parse_selector(text: str) -> Selector:
     >>> parse_selector("a/B.tla:12")
     LineSelector(text='a/B.tla:12', path='a/B.tla', line=12)
     >>> parse_selector("B!T!<1>2")
-    IdSelector(text='B!T!<1>2')
+    IdSelector(text='B!T!<1>2', within=False)
     """
     line = _LINE.match(text)
     if line is not None and not Path(text).exists():

@@ -24,8 +24,8 @@ from tlaverify.kernel.term import (
 from tlaverify.semantics.places import Places
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.semantics.unfold import without_let
-from tlaverify.systems.opened import opened
 from tlaverify.systems.system import Action
+from tlaverify.systems.unfold import unfold_head
 
 
 def actions_of(module: ModuleInfo, relation: Term, place: Place) -> tuple[Action, ...]:
@@ -49,7 +49,7 @@ def disjuncts(
     """
     splitter = _Splitter(definitions, place, place_of)
     if isinstance(relation, Apply) and relation.op.kind is Kind.DEFINED:
-        body = opened(relation, definitions)
+        body = unfold_head(relation, definitions)
         if is_builtin(body, "\\/") or (isinstance(body, Bind) and body.binder is Binder.EXISTS):
             return tuple(splitter.split(body, (), relation.op))
     return tuple(splitter.split(relation, (), None))
@@ -76,7 +76,7 @@ class _Splitter:
         elif isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
             definition = self._definitions.get(term.op)
             place = (definition and definition.place) or self._place
-            body = opened(term, self._definitions)
+            body = unfold_head(term, self._definitions)
             if definition and not definition.recursive and self._groups(body):
                 yield from self.split(body, bounds, term.op)
             else:

@@ -33,8 +33,8 @@ from tlaverify.semantics.problems import did_you_mean
 from tlaverify.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.semantics.scope import Defined, Entry, InstanceEntry
 from tlaverify.systems.actions import actions_of
-from tlaverify.systems.opened import opened
 from tlaverify.systems.system import TransitionSystem
+from tlaverify.systems.unfold import unfold_head
 
 
 @dataclass(frozen=True, slots=True)
@@ -146,7 +146,7 @@ def implication(statement: Term | Sequent) -> tuple[Term, Term] | None:
 
 def _through(module: ModuleInfo, term: Term) -> Apply:
     """The term with names at its top expanded."""
-    expanded = opened(term, module.definitions)
+    expanded = unfold_head(term, module.definitions)
     return expanded if isinstance(expanded, Apply) else builtin("TRUE")
 
 
@@ -223,7 +223,7 @@ def _sort(module: ModuleInfo, term: Term, parts: _Parts, place: Place) -> None:
         if is_builtin(step, "[]_"):
             parts.steps.append((step.args[0], step.args[1]))
             return
-    hidden = opened(term, module.definitions)
+    hidden = unfold_head(term, module.definitions)
     if isinstance(hidden, Bind) and hidden.binder is Binder.TEMPORAL_EXISTS:
         message = f"`{_shown(module, term)}` is neither an initial predicate nor [][Next]_vars nor fairness"
         raise error_at("specification", message, place)
@@ -244,7 +244,7 @@ def _is_about_limit(module: ModuleInfo, term: Term) -> bool:
 
 def _is_liveness(module: ModuleInfo, term: Term) -> bool:
     """Whether the formula is a liveness property, which rules out no finite prefix of a behaviour."""
-    inner = opened(term, module.definitions)
+    inner = unfold_head(term, module.definitions)
     if is_builtin(inner, "~"):
         return _is_about_limit(module, inner.args[0])
     if isinstance(inner, Bind) and inner.binder in (Binder.FORALL, Binder.EXISTS):

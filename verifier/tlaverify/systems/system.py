@@ -13,7 +13,7 @@ from tlaverify.kernel.term import Bound, Symbol, Term, builtin, ref
 from tlaverify.obligations.context import Fact
 from tlaverify.semantics.load import library_modules
 from tlaverify.semantics.program import ModuleInfo
-from tlaverify.systems.opened import components
+from tlaverify.systems.unfold import components
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,6 +91,11 @@ class TransitionSystem:
         """The definitions of the specification's own modules, without the package library."""
         library = library_modules()
         return {s: d for s, d in self.definitions.items() if s.scope not in library}
+
+    @property
+    def assumed(self) -> list[Term]:
+        """The statements of the assumptions, without those of the form ASSUME ... PROVE."""
+        return [s for fact in self.assumptions if isinstance(s := fact.hypothesis.statement, Term)]
 
     @property
     def formula(self) -> Term:

@@ -31,8 +31,8 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.semantics.table import Table
-from tlaverify.systems.opened import components
 from tlaverify.systems.system import TransitionSystem
+from tlaverify.systems.unfold import components
 
 System = TypeVar("System", bound=TransitionSystem)
 

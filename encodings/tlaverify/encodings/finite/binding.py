@@ -12,12 +12,13 @@ from tlaverify.encodings.finite.combine import TooLarge, negate
 from tlaverify.encodings.finite.construct import lift
 from tlaverify.encodings.finite.environment import Env, Frame
 from tlaverify.encodings.finite.guesses import Domain, Guess, some_subset
-from tlaverify.encodings.finite.recursive import recursive_body, recursive_function
+from tlaverify.encodings.finite.recursive import recursive_function
 from tlaverify.encodings.finite.symbolic import Choice, Formula, Symbolic, SymbolicFunction, SymbolicSet
 from tlaverify.evaluate import values
 from tlaverify.evaluate.binders import membership_guards
 from tlaverify.evaluate.choose import RESERVED
 from tlaverify.evaluate.library import NATIVE
+from tlaverify.evaluate.recursive_functions import recursive_constructor
 from tlaverify.evaluate.values import ORDER, LazySet, Undefined, Value
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, is_builtin
@@ -165,7 +166,7 @@ def bind(grounder: Grounder, term: Bind, env: Env, frame: Frame) -> Symbolic | N
 def _choose_any(grounder: Grounder, term: Bind, env: Env, frame: Frame) -> Symbolic | None:
     """Choose like the evaluator: from a set that the body gives, else from the reserved values."""
     x = term.bounds[0].symbol
-    constructor = recursive_body(term)
+    constructor = recursive_constructor(term)
     if constructor is not None:
         domains = _domains_of(grounder, constructor, env, frame)
         if domains is None:

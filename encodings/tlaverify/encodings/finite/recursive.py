@@ -9,7 +9,7 @@ from tlaverify.encodings.finite.circuit import TRUE, Lit
 from tlaverify.encodings.finite.environment import Env, Frame
 from tlaverify.encodings.finite.symbolic import Symbolic, SymbolicFunction
 from tlaverify.evaluate.values import Value
-from tlaverify.kernel.term import Apply, Bind, Binder, is_builtin
+from tlaverify.kernel.term import Bind
 
 if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder
@@ -30,18 +30,6 @@ class _Lazy(SymbolicFunction):
             self._known[key] = None
             self._known[key] = self._find(key)
         return self._known[key]
-
-
-def recursive_body(term: Bind) -> Bind | None:
-    """The function constructor in a CHOOSE that defines a recursive function; None for any other CHOOSE."""
-    f = term.bounds[0].symbol
-    if not is_builtin(term.body, "="):
-        return None
-    left, right = term.body.args
-    named = isinstance(left, Apply) and left.op == f and not left.args
-    if not named or not isinstance(right, Bind) or right.binder is not Binder.FUNCTION:
-        return None
-    return None if any(b.domain is None or f in b.domain.free for b in right.bounds) else right
 
 
 def recursive_function(

@@ -12,7 +12,7 @@ from tlaverify.kernel.term import Term
 from tlaverify.modelcheck.results import CheckKind, Violation
 from tlaverify.semantics.naming import NamesAt
 from tlaverify.semantics.printing import show
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 _MAX_CULPRIT_LINES = 8
 
@@ -60,7 +60,9 @@ def _cause(violation: Violation, width: int) -> Iterator[str]:
         yield from textwrap.wrap(
             f"{violation.cause}{where}", width, initial_indent="  ", subsequent_indent="  "
         )
-    elif culprit is not None and (violation.bindings or culprit != opened(trace.goal, system.definitions)):
+    elif culprit is not None and (
+        violation.bindings or culprit != unfold_head(trace.goal, system.definitions)
+    ):
         layout = Layout(1_000_000, fields_of(trace))
         values = ", ".join(f"{name} = {layout.flat(value)}" for name, value in violation.bindings)
         lines = show(culprit, width, 5, names=NamesAt(system.module.scope)).split("\n")

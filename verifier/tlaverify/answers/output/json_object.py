@@ -22,7 +22,7 @@ from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.modelcheck.results import CheckKind, Finding, Status, Violation
 from tlaverify.schedule.result import Result
 from tlaverify.semantics.printing import ONE_LINE, show
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 
 def report_object(report: InferReport) -> dict[str, Any]:
@@ -115,8 +115,11 @@ def outcome_object(problem: Problem, outcome: Inference) -> dict[str, Any]:
         "result": _result(outcome),
         "module": problem.additions.module or problem.system.module.name,
         "specification": problem.system.name,
-        "property": {"name": goal_name(problem), "formula": _flat(opened(problem.goal, definitions))},
-        "types": {"name": problem.typing.name, "formula": _flat(opened(problem.typing.formula, definitions))},
+        "property": {"name": goal_name(problem), "formula": _flat(unfold_head(problem.goal, definitions))},
+        "types": {
+            "name": problem.typing.name,
+            "formula": _flat(unfold_head(problem.typing.formula, definitions)),
+        },
         "assumptions": [{"name": n, "formula": _flat(f)} for n, f in problem.assumptions(unused)],
         "unsaid": [_flat(formula) for formula in missing],
         "lemmas": _lemmas(problem, outcome),

@@ -19,7 +19,7 @@ from tlaverify.kernel.term import Term, builtin, is_builtin
 from tlaverify.kernel.verdict import Cause, Refuted, Unknown
 from tlaverify.semantics.printing import show
 from tlaverify.session.grounds import called
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 _MAX_SHOWN: Final = 12
 """The number of lemmas to print after an unsuccessful search."""
@@ -80,7 +80,7 @@ def _lemma(problem: Problem, named: Conjunct, width: int) -> Iterator[str]:
 
 def said(problem: Problem, named: Conjunct) -> Term:
     """The formula of a part of the invariant; a name that the module defines for it is expanded."""
-    return opened(named.formula, problem.system.definitions) if named.defined else named.formula
+    return unfold_head(named.formula, problem.system.definitions) if named.defined else named.formula
 
 
 def _stuck(problem: Problem, stuck: Inconclusive, command: str, width: int) -> Iterator[str]:

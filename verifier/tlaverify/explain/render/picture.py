@@ -26,7 +26,7 @@ from tlaverify.explain.render.trace_text import (
 from tlaverify.explain.traces.trace import Trace
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.semantics.printing import show
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 Values = Mapping[str, Value]
 
@@ -98,7 +98,7 @@ def picture_of(trace: Trace) -> Picture:
     last = {name: value for name, value in states[-1].items() if name in read}
     shown = last and len(trace.actions) > 1 and trace.loop is None
     final = painter.row("the values that the property reads", None, {}, last) if shown else None
-    goal = show(trace.goal), show(opened(trace.goal, trace.instance.system.definitions), _WIDTH)
+    goal = show(trace.goal), show(unfold_head(trace.goal, trace.instance.system.definitions), _WIDTH)
     headline = doubtful_headline(trace) if trace.given else trace_headline(trace)
     text = way_lines(trace, "initial state", _WIDTH)
     verdict = trace.fault or f"{goal[0]} is false"

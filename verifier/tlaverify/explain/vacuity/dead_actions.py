@@ -21,8 +21,8 @@ from tlaverify.states.explore import State
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotListed
 from tlaverify.states.walks import random_walk
-from tlaverify.systems.opened import all_conjuncts
 from tlaverify.systems.system import Action, TransitionSystem
+from tlaverify.systems.unfold import all_conjuncts
 
 IDLE: Final = "idle-action"
 

@@ -31,7 +31,7 @@ _MAX_STATES: Final = 64
 
 
 def few_states(problem: Problem) -> dict[Term, Term]:
-    """For each reachable state, a formula for it and one for the states to which its steps lead.
+    """Map the formula of each reachable state to the disjunction of its successors.
 
     Empty if there are too many, or if they may depend on constants: an assumption has to give the value of
     each constant that the specification uses.
@@ -40,8 +40,7 @@ def few_states(problem: Problem) -> dict[Term, Term]:
     """
     system = problem.system
     used = symbols_in(builtin("/\\", system.init, system.next, problem.goal), system.definitions)
-    statements = (f.hypothesis.statement for f in system.assumptions)
-    fixed = {s.args[0] for s in statements if isinstance(s, Term) and is_builtin(s, "=")}
+    fixed = {s.args[0] for s in system.assumed if is_builtin(s, "=")}
     if any(c in used and ref(c) not in fixed for c in system.constants):
         return {}
     try:
@@ -61,7 +60,7 @@ def _formula(variables: Sequence[Symbol], state: State) -> Term:
 
 
 def _term(value: Value) -> Term:
-    """The term for a value.  Raises NotListed if it has none that is the same in all instances."""
+    """Convert a value to a term. Raises NotListed if the value depends on the instance."""
     match value:
         case int():
             return Num(value) if value >= 0 else builtin("-.", Num(-value))

@@ -73,7 +73,7 @@ def with_first_facts(plan: ProofPlan) -> ProofPlan:
     """Choose the facts of each step that cites none yet."""
     conjuncts, definitions = plan.invariant.conjuncts, plan.problem.system.definitions
     counting = {c.name for c in conjuncts if counts_state(c.formula, definitions)}
-    equations = (t for s in _assumed(plan) for t in subterms(s) if is_builtin(t, "="))
+    equations = (t for s in plan.problem.system.assumed for t in subterms(s) if is_builtin(t, "="))
     pair = ("TwoElements",) * any(Num(2) in t.args and mentions_sizes(plan, t.args) for t in equations)
     for c in conjuncts:
         initiation = FIRST_FACTS * (c.name in counting)
@@ -90,7 +90,7 @@ def with_first_facts(plan: ProofPlan) -> ProofPlan:
 def is_about_sizes(plan: ProofPlan) -> bool:
     """Whether the proof may need facts about finite sets. Assuming that a set is finite needs none."""
     system = plan.problem.system
-    sizes = (a for a in _assumed(plan) if any(counted_sets(a, system.definitions)))
+    sizes = (a for a in plan.problem.system.assumed if any(counted_sets(a, system.definitions)))
     return mentions_sizes(
         plan, [system.init, system.next, *(c.formula for c in plan.invariant.conjuncts), *sizes]
     )
@@ -100,7 +100,3 @@ def mentions_sizes(plan: ProofPlan, terms: Iterable[Term]) -> bool:
     """Whether the terms mention cardinalities or finiteness."""
     symbols = symbols_in(builtin("/\\", *terms), plan.problem.system.definitions)
     return any(s.name in ("Cardinality", "IsFiniteSet") for s in symbols)
-
-
-def _assumed(plan: ProofPlan) -> list[Term]:
-    return [s for f in plan.problem.system.assumptions if isinstance(s := f.hypothesis.statement, Term)]

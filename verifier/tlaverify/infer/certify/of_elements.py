@@ -49,9 +49,9 @@ def of_elements(formula: Term, holds: Callable[[Term], bool], taken: Iterable[st
     elements: list[Bound] = []
     conditions: list[Term] = []
     meaning: dict[Symbol, Term] = {}
-    for name, said in zip(names, records, strict=True):
-        assert isinstance(said, Apply)
-        record, whole = said.args
+    for name, membership in zip(names, records, strict=True):
+        assert isinstance(membership, Apply)
+        record, whole = membership.args
         assert isinstance(record, Apply)
         element = Bound(fresh(name), whole)
         parts, domains = _parts(element, record, bounds, meaning)
@@ -63,14 +63,14 @@ def of_elements(formula: Term, holds: Callable[[Term], bool], taken: Iterable[st
     premises = [*conditions, *rest]
     conclusion = (substitute(body.args[1], meaning),) if is_builtin(body, "=>") else ()
     if premises:
-        said = Apply(body.op, (conjunction(premises), *conclusion))
+        restated: Term = Apply(body.op, (conjunction(premises), *conclusion))
     else:
-        said = conclusion[0] if conclusion else builtin("FALSE")
-    return forall((*elements, *left), said)
+        restated = conclusion[0] if conclusion else builtin("FALSE")
+    return forall((*elements, *left), restated)
 
 
 def _without_exists(premise: Term, bounds: dict[Symbol, Term | None]) -> Iterator[Term]:
-    """The conjuncts of a premise without existential quantifiers: their variables are added to ``bounds``."""
+    """Skolemise a premise: yield its conjuncts, and add its existential variables to ``bounds``."""
     for part in conjuncts(premise):
         if isinstance(part, Bind) and part.binder is Binder.EXISTS:
             values: list[Term] = []
@@ -127,7 +127,7 @@ def _parts(
 
 
 def _always(element: Bound, parts: list[Term], condition: Term) -> Term:
-    """The formula that the condition holds for all elements with the same constant fields."""
+    """State ``condition`` for all elements that have the same constant fields."""
     plain = [t for t in parts if t.free <= {element.symbol}]
     body = builtin("=>", conjunction(plain), condition) if plain else condition
     return bind(Binder.FORALL, (element,), body)

@@ -48,9 +48,9 @@ def without_numbers(formula: Term, holds: Callable[[Term], bool]) -> Term:
             given, shown = found
             bounds.remove(bound)
     shown = [conjunction([c for c in conjuncts(t) if c not in given]) for t in shown]
-    said = implication(list(dict.fromkeys(given)), shown)
-    said = forall(bounds, said)
-    return said if len(bounds) == len(formula.bounds) or holds(said) else formula
+    restated = implication(list(dict.fromkeys(given)), shown)
+    restated = forall(bounds, restated)
+    return restated if len(bounds) == len(formula.bounds) or holds(restated) else formula
 
 
 def _at_bound(number: Symbol, given: list[Term], shown: list[Term]) -> _Clause | None:
@@ -70,7 +70,7 @@ def _at_bound(number: Symbol, given: list[Term], shown: list[Term]) -> _Clause |
 
 
 def _slopes(number: Symbol, formula: Term) -> set[int]:
-    """1 if a greater number may make the formula true, and -1 if it may make it false."""
+    """The polarities of ``number`` in the formula: 1 for increasing, -1 for decreasing."""
     if number not in formula.free:
         return set()
     if isinstance(formula, Bind) and formula.binder in (Binder.FORALL, Binder.EXISTS):
@@ -105,7 +105,7 @@ def _greatest(number: Symbol, given: list[Term], shown: list[Term]) -> _Clause |
 
 
 def _lower_bound(number: Symbol, formula: Term) -> Term | None:
-    """``t`` if the formula is ``t <= number`` or ``t < number + 1``, and ``t`` is without the number."""
+    """Return t for ``t <= number`` and ``t < number + 1``, unless t mentions ``number``."""
     upper = builtin("+", ref(number), Num(1)) if is_builtin(formula, "<") else ref(number)
     if is_builtin_of(formula, ("<", "<=")) and formula.args[1] == upper:
         return None if number in formula.args[0].free else formula.args[0]

@@ -100,8 +100,7 @@ class Lemma:
         return (literals + 0.5 * len(self.guards), len(self.sorts), repr(self.key))
 
     def instances(self, sample: Sample) -> list[tuple[int, int]]:
-        """The ground instances: sets of atoms that must not all be true while the atoms of a second set
-        are all false."""
+        """The ground cubes that the lemma denies, as bit vectors (true atoms, false atoms)."""
         found = self._instances.get(sample)
         if found is None:
             found = self._instances[sample] = list(dict.fromkeys(self._ground(sample)))
@@ -122,11 +121,11 @@ class Lemma:
                 yield true, false
 
     def excludes(self, sample: Sample, row: int) -> bool:
-        """Whether the lemma is false in the state with these atoms."""
+        """Whether the lemma is false in a state. ``row`` has the bits of the state's true atoms."""
         return any(row & true == true and not row & false for true, false in self.instances(sample))
 
     def violation(self, sample: Sample) -> tuple[tuple[Any, ...], int] | None:
-        """Values of the variables and the number of a state in which they make the lemma false.
+        """Find a counterexample: (values of the variables, index of a sampled state).
 
         Each variable must occur in a literal.
         """
@@ -155,7 +154,7 @@ class Lemma:
         return (tuple(values), found.bit_length() - 1) if found else None
 
     def _guarded(self, values: Sequence[Any]) -> bool:
-        """Whether the guards hold whose variables have values."""
+        """Whether the partial assignment violates no guard."""
         known = (g for g in self.guards if values[g.left] is not _OPEN and values[g.right] is not _OPEN)
         return all(g.holds(values) for g in known)
 

@@ -15,7 +15,7 @@ _LONGEST: Final = 28
 
 
 def name_lemmas(lemmas: Sequence[Lemma], taken: Iterable[str]) -> dict[Lemma, str]:
-    """A unique name for each lemma that is not in ``taken``."""
+    """Give each lemma a unique name, and avoid the names in ``taken``."""
     used = set(taken)
     out = {}
     for lemma in lemmas:
@@ -48,12 +48,11 @@ def _names(lemma: Lemma) -> Iterator[str]:
             nouns = [noun(t, one) for t in given], [noun(t, two) for t in shown]
             if equal:
                 yield "Equals".join(nouns[0])
-            yield from _said(*nouns, most, shown)
+            yield from _phrases(*nouns, most, shown)
 
 
-def _said(given: list[str], shown: list[str], most: int, terms: Sequence[Term]) -> Iterator[str]:
-    """Names that read like a sentence, with at most ``most`` nouns on each side.  Avoids names such as
-    ``XNeedsX``."""
+def _phrases(given: list[str], shown: list[str], most: int, terms: Sequence[Term]) -> Iterator[str]:
+    """Yield names that read like a sentence, with at most ``most`` nouns on each side."""
     one, two = first_words(given, most), first_words(shown, most)
     if one and two:
         two = [n for n in two if n not in one]
@@ -85,6 +84,6 @@ def _unique(lemma: Lemma) -> bool:
 
 
 def _sort_name(lemma: Lemma) -> str:
-    """The name of the sort that has at most one element for which the atom holds."""
+    """The name of the sort that a uniqueness lemma quantifies over."""
     sort = lemma.sorts[lemma.guards[0].left]
     return sort.op.name if isinstance(sort, Apply) and sort.op.kind is not Kind.BUILTIN else ""

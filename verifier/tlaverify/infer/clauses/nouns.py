@@ -31,7 +31,7 @@ def camel(name: str) -> str:
 
 
 def noun(term: Term, long: bool = False) -> str:
-    """A name for what the state predicate says; empty if it contains no name of the module.
+    """Describe the state predicate in words of the module, or return "".
 
     long  whether to include the variable's name for a value, and the constant arguments of a function.
     """
@@ -75,8 +75,7 @@ def _related(relation: str, sides: Sequence[Term], long: bool) -> str:
 
 
 def _quantified(term: Bind, long: bool) -> str:
-    r"""``AllReady`` for ``\A n \in Node : ready[n]``; for a quantifier over a family, its name, such as
-    ``Quorum``."""
+    r"""Name a quantified formula: ``AllReady`` for ``\A n \in Node : ready[n]``, or ``Quorum``."""
     inner = noun(term.body, long)
     own = {b.symbol for b in term.bounds}
     ranged = {s for t in _binds(term.body) for b in t.bounds if b.domain is not None for s in b.domain.free}
@@ -124,7 +123,7 @@ def _is_constant(term: Term) -> bool:
 
 
 def _strings(term: Term) -> list[str]:
-    """The strings in a message, which tell its type."""
+    """The string literals in a record or tuple. In a message, they give its type."""
     if is_builtin(term, "REC"):
         return [v.value for v in term.args[1::2] if isinstance(v, Str)]
     if is_builtin(term, "<<>>"):

@@ -9,7 +9,7 @@ from tlaverify.semantics.printing import show
 
 
 def sentence(lemma: Lemma) -> str:
-    """What the lemma says, as a sentence without a final stop; empty if it has no simple one.
+    """Translate the lemma into English, without a full stop. Returns "" if it is too complex.
 
     Only lemmas about one element, or about two of one kind, have one.
     """
@@ -36,7 +36,7 @@ def sentence(lemma: Lemma) -> str:
 
 
 def _predicate(literal: Literal) -> str:
-    """What the atom says of its only variable: ``is in owner``, ``has pc "done"``; empty if that fails."""
+    """Translate a unary atom into a verb phrase such as ``is in owner``, or return ""."""
     atom = literal.atom
     if len(atom.parameters) != 1:
         return ""

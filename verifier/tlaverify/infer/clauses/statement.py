@@ -77,8 +77,7 @@ def _variables(lemma: Lemma, taken: set[str]) -> tuple[Symbol, ...]:
 
 
 def with_plain_names(term: Term, taken: set[str]) -> Term:
-    r"""Rename the variables of generated quantifiers after their domains: ``\E q \in Quorum`` instead of
-    ``\E a0``."""
+    r"""Rename generated bound variables after their domains: ``\E a0 \in Quorum`` gets ``q``."""
     if isinstance(term, Bind):
         taken = set(taken)
         bounds = []

@@ -18,7 +18,6 @@ from tlaverify.evaluate.values import Value
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.cti.sat import SatSolver
 from tlaverify.infer.cti.steps import Unclear, Values, changes_only_others, parts_of_step
-from tlaverify.infer.cti.symmetry import representatives, symmetric_values
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.samples.sample import Sample, ones
 from tlaverify.kernel.mentions import mentions_next, variables_in
@@ -26,6 +25,7 @@ from tlaverify.kernel.term import Symbol, Term, conjunction
 from tlaverify.solvers.minimal import minimal
 from tlaverify.states.explore import State
 from tlaverify.states.problems import NotListed
+from tlaverify.states.symmetry import representatives, symmetric_values
 
 _SHARES: Final = (0.1, 0.3, 0.5, 0.7, 0.9)
 """The shares of the circuit's inputs that are true in random states."""

@@ -26,8 +26,7 @@ class NotSearched(DiagnosticError):
 
 
 def refusal(problem: Problem, sample: Sample, steps: int) -> NotSearched:
-    """The error to raise if the steps of this instance cannot be searched, at the first type or action
-    responsible.
+    """Build the error for an instance whose circuit is too large. It blames a type or an action.
 
     steps  the largest number of ground formulas.
     """

@@ -1,4 +1,4 @@
-"""Find out which part of the next-state relation a step between two states is."""
+"""Identify the disjunct of the next-state relation that a given step satisfies."""
 
 from __future__ import annotations
 
@@ -11,17 +11,17 @@ from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, free_name, is_builtin, ref
 from tlaverify.states.explore import State
 from tlaverify.states.instance import Instance
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 Values = Mapping[Symbol, Any]
 """The values of bound variables."""
 
 
 class Unclear(Exception):
-    """No disjunct of the formula is found that the step satisfies."""
+    """The evaluator found no disjunct that the step satisfies."""
 
 
-class _Reader:
+class _StepEvaluator:
     """Evaluates parts of an action for one step."""
 
     def __init__(self, instance: Instance, before: State, after: State) -> None:
@@ -55,18 +55,18 @@ def parts_of_step(
     Of a disjunction there is only the first disjunct that holds, and of ``\E x \in S : P`` only P, for the
     first x for which it holds.  Raises Unclear.
     """
-    return list(_parts(_Reader(instance, before, after), action, {}))
+    return list(_parts(_StepEvaluator(instance, before, after), action, {}))
 
 
 def changes_only_others(conjunct: Term, variables: Container[Symbol]) -> bool:
-    """Whether the conjunct is ``UNCHANGED e``, or ``x' = e`` for another variable than these."""
+    """Whether the conjunct is ``UNCHANGED e``, or assigns to a variable outside ``variables``."""
     if is_builtin(conjunct, "=") and is_builtin(left := conjunct.args[0], "'"):
         return isinstance(x := left.args[0], Apply) and x.op.kind is Kind.VARIABLE and x.op not in variables
     return is_builtin(conjunct, "UNCHANGED")
 
 
-def _parts(reader: _Reader, formula: Term, values: Values) -> Iterator[tuple[Term, Values]]:
-    term: Term = opened(formula, reader.definitions)
+def _parts(reader: _StepEvaluator, formula: Term, values: Values) -> Iterator[tuple[Term, Values]]:
+    term: Term = unfold_head(formula, reader.definitions)
     if is_builtin(term, "/\\"):
         for conjunct in term.args:
             yield from _parts(reader, conjunct, values)
@@ -87,7 +87,9 @@ def _parts(reader: _Reader, formula: Term, values: Values) -> Iterator[tuple[Ter
         yield term, values
 
 
-def _witness(reader: _Reader, term: Bind, domain: Term, values: Values) -> Iterator[tuple[Term, Values]]:
+def _witness(
+    reader: _StepEvaluator, term: Bind, domain: Term, values: Values
+) -> Iterator[tuple[Term, Values]]:
     symbol = placeholder(free_name(term.bounds[0].symbol.name, {s.name for s in values}.__contains__, "$"))
     inner = instantiate(term, (ref(symbol),))
     for value in reader.elements(domain, values):

@@ -17,12 +17,12 @@ from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Bind, Binder, Symbol, Term, is_builtin, ref
-from tlaverify.systems.opened import opened
 from tlaverify.systems.system import TransitionSystem
+from tlaverify.systems.unfold import unfold_head
 
 
 def formulas_of_conjuncts(system: TransitionSystem, types: Mapping[Symbol, Term]) -> Iterator[Template]:
-    """The quantified conjuncts of the actions' conditions, also with a parameter for a part of the state."""
+    """Yield the quantified conjuncts of the actions' guards, and their ``with_parameters`` variants."""
     definitions, structure = system.own, TypeStructure(system.definitions)
     for action in system.actions:
         sorts = {b.symbol: b.domain for b in action.parameters if b.domain and structure.constant(b.domain)}
@@ -35,8 +35,8 @@ def formulas_of_conjuncts(system: TransitionSystem, types: Mapping[Symbol, Term]
 
 
 def _conjuncts(formula: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
-    """The conjuncts about the present state, each under the quantifiers whose variables it mentions."""
-    term = opened(formula, definitions)
+    """Distribute quantifiers over conjunctions, and yield the unprimed conjuncts."""
+    term = unfold_head(formula, definitions)
     if is_builtin(term, "/\\"):
         for part in term.args:
             yield from _conjuncts(part, definitions)
@@ -50,5 +50,5 @@ def _conjuncts(formula: Term, definitions: Mapping[Symbol, Definition]) -> Itera
 
 
 def _is_member(formula: Term) -> bool:
-    r"""Whether the formula is ``m \in messages`` for a bound variable: that only repeats its domain."""
+    r"""Whether the formula is ``m \in messages`` for a bound m, which only repeats m's domain."""
     return is_builtin(formula, "\\in") and formula.args[0] in [*map(ref, formula.free)]

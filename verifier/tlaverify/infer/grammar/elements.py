@@ -1,4 +1,4 @@
-r"""Find comparisons inside terms of the specification that mention elements of sets in the state.
+r"""Atoms from comparisons that are nested in terms, or that mention elements of sets in the state.
 
     \E v \in msgs : known' = [known EXCEPT ![n] = [m \in Node |-> Max(@[m], v[m])]]
     gives   \E v \in msgs : known[n][m] < v[m]
@@ -50,11 +50,10 @@ def formulas_of_elements(system: TransitionSystem, texts: Sequence[Term]) -> Ite
 
 
 def has_sets_of_functions(structure: TypeStructure, types: Mapping[Symbol, Term]) -> bool:
-    """Whether the state has sets of functions.  Atoms cannot name their elements, because there are too
-    many functions."""
-    sets = (structure.opened(t) for v, own in types.items() for _, t in structure.parts(ref(v), own))
+    """Whether the state has a set of functions. There are too many functions for one atom each."""
+    sets = (structure.unfolded(t) for v, own in types.items() for _, t in structure.parts(ref(v), own))
     return any(
-        is_builtin(s, "SUBSET") and is_builtin(structure.opened(s.args[0]), "[->]")
+        is_builtin(s, "SUBSET") and is_builtin(structure.unfolded(s.args[0]), "[->]")
         for s in sets
     )
 
@@ -71,7 +70,7 @@ def _both_ways(term: Apply) -> Iterator[Term]:
 
 
 def _used(term: Term, chosen: tuple[Bound, ...]) -> tuple[Bound, ...]:
-    """The variables that the term mentions, and those that their domains mention."""
+    """The bounds on which the term depends, directly or through another bound's domain."""
     out: list[Bound] = []
     free = set(term.free)
     for bound in reversed(chosen):

@@ -39,8 +39,8 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.semantics.scope import Defined
 from tlaverify.states.problems import NotListed
-from tlaverify.systems.opened import opened
 from tlaverify.systems.system import TransitionSystem
+from tlaverify.systems.unfold import unfold_head
 
 _COUNT: Final = Symbol("Cardinality", Kind.DEFINED, 1, scope="FiniteSets")
 _LARGE: Final = ("Nat", "Int", "Seq", "SUBSET", "\\")
@@ -68,7 +68,7 @@ def formulas_of_equations(
     numbers = [p for p, t in parts if structure.is_number(t) and len(p.parameters) < 2]
     lengths = [
         Template(builtin("Len", p.term), p.parameters) for p, t in parts
-        if is_builtin(structure.opened(t), "Seq") and len(p.parameters) < 2
+        if is_builtin(structure.unfolded(t), "Seq") and len(p.parameters) < 2
     ]
     if not numbers:
         return
@@ -89,7 +89,7 @@ def formulas_of_equations(
 
 
 class _Parameter:
-    """The parameter of an equation, which ranges over ``sort``; there is none if that is None."""
+    """The parameter of an equation. If ``sort`` is None, the equation has no parameter."""
 
     def __init__(self, sort: Term | None) -> None:
         self.symbol: Final = placeholder("p")
@@ -97,8 +97,7 @@ class _Parameter:
         self.bounds: Final = () if sort is None else (Bound(self.symbol, sort),)
 
     def terms(self, formulas: Sequence[Template]) -> Iterator[Term]:
-        """The terms without parameters, and those whose only parameter has this sort, applied to this
-        parameter."""
+        """Yield the closed terms, and apply the unary terms of this sort to the parameter."""
         for formula in formulas:
             if not formula.parameters:
                 yield formula.term
@@ -107,8 +106,7 @@ class _Parameter:
 
 
 def _cardinality(system: TransitionSystem) -> Symbol | None:
-    """The operator of FiniteSets, even if the module does not extend it; None if the name is used for
-    another one."""
+    """The symbol of FiniteSets!Cardinality, or None if the module gives the name another meaning."""
     entry = system.module.scope.lookup(_COUNT.name)
     if entry is None or (isinstance(entry, Defined) and entry.definition.symbol == _COUNT):
         return _COUNT
@@ -116,9 +114,8 @@ def _cardinality(system: TransitionSystem) -> Symbol | None:
 
 
 def _finite(system: TransitionSystem) -> frozenset[Term]:
-    """The sets that assumptions call finite."""
-    assumed = (f.hypothesis.statement for f in system.assumptions)
-    parts = (t for s in assumed if isinstance(s, Term) for t in subterms(s))
+    """The sets that are assumed to be finite."""
+    parts = (t for s in system.assumed for t in subterms(s))
     return frozenset(t.args[0] for t in parts if isinstance(t, Apply) and t.op.name == "IsFiniteSet")
 
 
@@ -138,9 +135,9 @@ def _counted(
             continue  # comparisons with variables do not classify elements
         for element in formula.parameters:
             sort = element.domain
-            if sort is None or any(is_builtin(structure.opened(sort), s) for s in _LARGE):
+            if sort is None or any(is_builtin(structure.unfolded(sort), s) for s in _LARGE):
                 continue
-            whole = opened(sort, structure.definitions)
+            whole = unfold_head(sort, structure.definitions)
             if finite is None or sort in finite or is_builtin_of(whole, ("..", "{}")):
                 these = bind(Binder.FILTER, (element,), formula.term)
                 others = tuple(b for b in formula.parameters if b is not element)

@@ -66,7 +66,7 @@ def any_two_meet(system: TransitionSystem, family: Term) -> Term:
 def formulas_of_families(
     formulas: Iterable[Template], families: Mapping[Term, frozenset[object]], instance: Instance
 ) -> Iterator[Template]:
-    """The formulas, or their negations, for all members of a set in a family."""
+    """Quantify a parameter of each formula, and of its negation, over the members of a quorum."""
     for formula in formulas:
         for bound in formula.parameters:
             rest = tuple(b for b in formula.parameters if b is not bound)
@@ -87,7 +87,7 @@ def _is(instance: Instance, domain: Term, members: frozenset[object]) -> bool:
 
 
 def facts_of_families(samples: Sequence[Sample]) -> dict[Term, dict[str, Term]]:
-    r"""What is true in all samples of the families that a quantifier of the specification ranges over.
+    r"""Conjecture theorems about each defined family of sets. Keep those that hold in all samples.
 
     Each fact has a name, such as ``QuorumsOverlap``.
 
@@ -115,7 +115,7 @@ def facts_of_families(samples: Sequence[Sample]) -> dict[Term, dict[str, Term]]:
 def facts_of_operators(
     samples: Sequence[Sample], types: Mapping[Symbol, Term]
 ) -> dict[Term, dict[str, Term]]:
-    r"""Like ``facts_of_families``, for operators that make a family of any set in the state.
+    r"""Like ``facts_of_families``, for operators such as ``Quorums(S)`` with a variable argument.
 
         \A S \in SUBSET Server : \A Q, R \in Quorums(S) : Q \cap R # {}
         \A S \in SUBSET Server : \A Q \in Quorums(S) : Q \subseteq S

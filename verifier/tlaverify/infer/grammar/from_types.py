@@ -42,7 +42,7 @@ def formulas_of_types(system: TransitionSystem, types: Mapping[Symbol, Term]) ->
     numbers: list[Template] = []
     for variable, type_ in types.items():
         for part, own in structure.parts(ref(variable), type_):
-            if structure.is_number(structure.opened(own)):
+            if structure.is_number(structure.unfolded(own)):
                 numbers.append(part)
             yield from _about(structure, part, own)
     for i, one in enumerate(numbers):
@@ -58,7 +58,7 @@ def formulas_of_sets(system: TransitionSystem, types: Mapping[Symbol, Term]) -> 
     """Equations between parts of the state that are sets of one type: ``config[a] = config[b]``."""
     structure = TypeStructure(system.definitions)
     parts = structure.state_parts(types)
-    sets = [(part, own) for part, own in parts if is_builtin(structure.opened(own), "SUBSET")]
+    sets = [(part, own) for part, own in parts if is_builtin(structure.unfolded(own), "SUBSET")]
     for (one, own), (two, other) in combinations_with_replacement(sets, 2):
         if own == other:
             term, bounds = structure.apart(two.term, two.parameters)
@@ -71,7 +71,7 @@ def _about(structure: TypeStructure, part: Template, type_: Term) -> Iterator[Te
     For a function whose domain differs between states, they are ``m \in DOMAIN bag`` and
     ``m \in DOMAIN bag /\ bag[m] = n``, which have a value in each state.
     """
-    found = structure.opened(type_)
+    found = structure.unfolded(type_)
     if is_builtin(found, "BOOLEAN"):
         yield part
     elif is_builtin(found, "SUBSET"):
@@ -98,7 +98,7 @@ def formulas_of_text(
     system: TransitionSystem, texts: Sequence[Term], types: Mapping[Symbol, Term],
     variants: bool = False,
 ) -> Iterator[Template]:
-    """The state predicates in the texts whose free variables have constant domains, or variants of them."""
+    """Yield the state predicates in the texts, or their variants. Parameters need constant domains."""
     structure = TypeStructure(system.definitions)
     parts = structure.state_parts(types)
     found = list(_predicates(system, texts, Members(structure, types)))
@@ -128,7 +128,7 @@ def constant_relations(
 
 
 def _without_names(term: Term, system: TransitionSystem) -> Term:
-    """Expand the specification's own definitions that mention variables."""
+    """Unfold the specification's own definitions if they mention variables."""
     known = system.own.get(term.op) if isinstance(term, Apply) else None
     if isinstance(term, Let):
         with suppress(CannotUnfold):

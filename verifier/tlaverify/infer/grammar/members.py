@@ -1,5 +1,4 @@
-r"""Generalise formulas about the elements of sets in the state, such as messages: a parameter replaces each
-field.
+r"""Generalise formulas about messages and other elements: replace each field by a parameter.
 
     \A n \in sent : n.acc = a => m.bal > n.bal
     gives   \A n \in sent : n.acc = a => b > n.bal     for b \in Nat
@@ -26,7 +25,7 @@ class Members:
         self._structure, self._types = structure, types
 
     def free_of(self, term: Term, sorts: Mapping[Symbol, Term]) -> Iterator[Template]:
-        """The formula with a parameter for each field of an element that is bound around it.
+        """Replace each field of a bound element, such as ``m.bal``, by a new parameter.
 
         sorts  the domains of the variables bound around the formula.
 
@@ -61,12 +60,12 @@ class Members:
                 return self._kind(around.args[0], sorts)
             return None
         whole = self._types.get(domain.op)
-        found = None if whole is None else self._structure.opened(whole)
+        found = None if whole is None else self._structure.unfolded(whole)
         return found.args[0] if is_builtin(found, "SUBSET") else None
 
     def _field(self, type_: Term, key: Term) -> Term | None:
         """The type of a field, if all records with this field agree on it."""
-        found = self._structure.opened(type_)
+        found = self._structure.unfolded(type_)
         if not isinstance(found, Apply):
             return None
         if is_builtin(found, "\\cup"):

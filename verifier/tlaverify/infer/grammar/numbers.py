@@ -30,7 +30,7 @@ def formulas_of_numbers(
     stored = [part for part, own in parts if structure.is_number(own)]
     computed = {f.term: f for f in _computed(system, texts)}
     for part, own in parts:
-        if is_builtin(structure.opened(own), "Seq"):
+        if is_builtin(structure.unfolded(own), "Seq"):
             length = builtin("Len", part.term)
             computed.setdefault(length, Template(length, part.parameters))
     terms = list(computed.values())

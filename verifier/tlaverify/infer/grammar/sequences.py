@@ -25,7 +25,7 @@ def formulas_of_sequences(
     structure = TypeStructure(system.definitions)
     parts = structure.state_parts(types)
     for sequence, own in parts:
-        found = structure.opened(own)
+        found = structure.unfolded(own)
         if not is_builtin(found, "Seq"):
             continue
         index, at = structure.variable(indices)
@@ -35,8 +35,8 @@ def formulas_of_sequences(
         element = builtin("APPLY", sequence.term, index)
         inside = list(structure.parts(element, found.args[0], bounds))
         for whole, type_ in dict.fromkeys((*inside, (Template(element, bounds), found.args[0]))):
-            for said in _said(structure, whole, type_, parts):
-                yield Template(builtin("/\\", given, said.term), said.parameters)
+            for comparison in _comparisons(structure, whole, type_, parts):
+                yield Template(builtin("/\\", given, comparison.term), comparison.parameters)
 
 
 def formulas_of_common_elements(
@@ -45,7 +45,7 @@ def formulas_of_common_elements(
     """For two sequences of the same type: whether they have the same element at an index."""
     structure = TypeStructure(system.definitions)
     parts = structure.state_parts(types)
-    sequences = [(part, own) for part, own in parts if is_builtin(structure.opened(own), "Seq")]
+    sequences = [(part, own) for part, own in parts if is_builtin(structure.unfolded(own), "Seq")]
     for i, (one, type_) in enumerate(sequences):
         for j, (two, other_type) in enumerate(sequences):
             if type_ != other_type or j < i or (i == j and not one.parameters):
@@ -58,11 +58,10 @@ def formulas_of_common_elements(
             yield Template(builtin("/\\", *given, same), (*one.parameters, *bounds, *at))
 
 
-def _said(
+def _comparisons(
     structure: TypeStructure, value: Template, type_: Term, parts: Sequence[tuple[Template, Term]]
 ) -> Iterator[Template]:
-    """Comparisons of a value with elements of its type, and with parts of the state that have the same
-    type."""
+    """Compare a value with the elements of its type, and with the state's parts of that type."""
     number = structure.is_number(type_)
     others = [structure.apart(p.term, p.parameters) for p, t in parts if t == type_]
     for other, bounds in (*structure.members(type_), *others):

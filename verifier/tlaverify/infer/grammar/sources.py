@@ -23,7 +23,7 @@ from tlaverify.infer.samples.instances import Instances
 from tlaverify.infer.samples.sample import Sample
 from tlaverify.kernel.term import Term, is_builtin_of
 from tlaverify.systems.numerals import numerals_in
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 
 class GrammarContext:
@@ -65,7 +65,7 @@ def _numerals(c: GrammarContext) -> Iterator[Template]:
 
 def _bounded(c: GrammarContext, formulas: Iterable[Template]) -> Iterator[Template]:
     def infinite(sort: Term) -> bool:
-        return is_builtin_of(opened(sort, c.system.definitions), ("Nat", "Int", "Seq"))
+        return is_builtin_of(unfold_head(sort, c.system.definitions), ("Nat", "Int", "Seq"))
 
     return (f for f in formulas if tiers.is_bounded(f.term, infinite))
 

@@ -15,7 +15,7 @@ from tlaverify.infer.problem.types import INDICES
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Bound, Num, Symbol, builtin, is_builtin, ref
 from tlaverify.states.constants.sorts import Env, Sort, Sorts
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 
 class _Unifier(Sorts):
@@ -60,7 +60,7 @@ class AbstractTypes:
         return len({unit.found for unit in units}) == len(units)
 
     def with_indices(self, formulas: Iterable[Template]) -> Iterator[Template]:
-        """The formulas in which parameters that are indices range over INDICES; and the same for 0.
+        """Give index parameters the domain INDICES. Also yield each formula with the index 0.
 
         One variable of a lemma can then be an index in several atoms, and is never a term in another one.
         """
@@ -70,7 +70,7 @@ class AbstractTypes:
             sorts = unifier.parameters(formula)
             indices = [
                 b.symbol for b in formula.parameters
-                if b.domain is not None and is_builtin(opened(b.domain, definitions), "Nat")
+                if b.domain is not None and is_builtin(unfold_head(b.domain, definitions), "Nat")
                 and sorts[b.symbol].found is unifier.index.found
             ]
             bounds = tuple(Bound(b.symbol, INDICES) if b.symbol in indices else b for b in formula.parameters)
@@ -78,7 +78,7 @@ class AbstractTypes:
             yield from (Template(substitute(formula.term, {i: Num(0)}), bounds) for i in indices)
 
     def _copy(self) -> tuple[_Unifier, list[Sort]]:
-        """A copy of what is known of the variables, which unification may change; and its units."""
+        """Return a private copy of the unifier, and the numeric sorts in it."""
         copies: dict[Sort, Sort] = {}
 
         def copied(sort: Sort) -> Sort:

@@ -1,5 +1,4 @@
-r"""Vary formulas of the text: replace a part of the state by a parameter, or a parameter by a part of the
-state.
+r"""Vary formulas of the text: exchange parts of the state and parameters.
 
     \A s \in Q : <<s, term[c], c>> \in votes
     gives   \A s \in Q : <<s, t, c>> \in votes     for t \in Nat
@@ -24,7 +23,7 @@ def with_parameters(
     for part in dict.fromkeys(subterms(formula.term)):
         if isinstance(part, Apply) and not part.free - {b.symbol for b in formula.parameters}:
             type_ = _type_of(part, structure, types)
-            if type_ is not None and not _compound(structure.opened(type_)):
+            if type_ is not None and not _compound(structure.unfolded(type_)):
                 new, bounds = structure.variable(type_)
                 term = replace_terms(formula.term, {part: new})
                 if not any(t == part for t in subterms(term)):
@@ -59,7 +58,7 @@ def _type_of(term: Apply, structure: TypeStructure, types: Mapping[Symbol, Term]
     if not is_builtin(term, "APPLY") or not isinstance(term.args[0], Apply):
         return None
     whole = _type_of(term.args[0], structure, types)
-    found = None if whole is None else structure.opened(whole)
+    found = None if whole is None else structure.unfolded(whole)
     if not isinstance(found, Apply):
         return None
     if is_builtin(found, "[->]"):

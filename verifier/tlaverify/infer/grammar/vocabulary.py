@@ -1,4 +1,4 @@
-"""Select the formulas that become atoms: they must differ from all others and have few ground instances."""
+"""Admit formulas as atoms if they differ from all earlier atoms and have few ground instances."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ class AtomTable:
         self._seen: Final[set[Any]] = set()
 
     def add(self, formulas: Iterable[Template], tier: int) -> list[Atom]:
-        """Add those formulas to the atoms that are not redundant, and return the new atoms."""
+        """Admit the formulas that are not redundant, and return the new atoms."""
         new: list[Atom] = []
         for formula in formulas:
             formula = normal(formula)
@@ -66,8 +66,7 @@ class AtomTable:
         return atom
 
     def relate(self, formulas: Iterable[Template]) -> None:
-        """Add atoms about constants and elements only.  Clauses have them only as conditions
-        (``generalise``)."""
+        """Admit relations between constants. ``generalise`` uses them as side conditions."""
         for formula in dict.fromkeys(map(normal, formulas)):
             sorts = tuple(b.domain for b in formula.parameters if b.domain is not None)
             names = tuple(b.symbol for b in formula.parameters)

@@ -8,7 +8,7 @@ from tlaverify.kernel.binders import open_bind, placeholder
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Kind, Let, Symbol, Term, free_name
 from tlaverify.semantics.unfold import without_let
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 Domains = dict[Symbol, Term]
 """The domains of the variables that are bound around a subterm, the outermost first."""
@@ -33,7 +33,7 @@ def walk(
         seen.add(key)
         yield term, sorts
         called = isinstance(term, Apply) and term.op.kind is Kind.DEFINED and unfold(term)
-        if called and (body := opened(term, definitions)) != term:
+        if called and (body := unfold_head(term, definitions)) != term:
             yield from visit(body, sorts)
         elif isinstance(term, Apply) and enter(term):
             for argument in term.args:

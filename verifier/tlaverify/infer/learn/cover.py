@@ -21,7 +21,8 @@ state; None if there is no such state."""
 
 _LOOKED_AT: Final = 10
 """The number of uncovered states that are compared to find a close one."""
-_STEPS: Final = 40_000
+_MAX_NODES: Final = 40_000
+"""The largest number of nodes in one search tree."""
 
 
 def covers(
@@ -47,7 +48,7 @@ class _SetCover:
         self.found: Final[dict[tuple[int, ...], None]] = {}
         self._rows, self._columns, self._named = sample.rows, sample.columns, sample.named
         self._row, self._elements, self._limit, self._refute = row, elements, limit, refute
-        self._steps = _STEPS
+        self._steps = _MAX_NODES
         self._random = random.Random(1)
 
     def cover(

@@ -1,4 +1,4 @@
-"""Refute a lemma on purpose: walk from the listed states towards one in which it is false.
+"""Try to refute a lemma by a best-first search from the sampled states.
 
 Random walks miss rare states, so a lemma can be true of a sample by chance.
 Source: S. Edelkamp et al., "Directed explicit-state model checking in the validation of communication
@@ -34,7 +34,7 @@ def violating_state(lemma: Lemma, sample: Sample) -> State | None:
 
 
 def _nearest(wanted: dict[int, bool], sample: Sample, choose: Random) -> list[State]:
-    """For each atom, a listed state in which all other atoms have the wanted values."""
+    """For each literal, pick a sampled state that satisfies all the other literals."""
     out = []
     for missing in wanted:
         states = sample.all

@@ -36,8 +36,7 @@ class Generaliser:
         return all(lemma.holds_in(s) for s in self._samples)
 
     def lemma(self, sample: Sample, row: int, cover: Iterable[int]) -> Lemma | None:
-        """The most general lemma that denies the values that the atoms of ``cover`` have in ``row``; None if
-        it is false.
+        """Generalise the cube that ``cover`` selects from ``row``. Returns None if a sample refutes it.
 
         First, each element becomes a variable.  Guards, and literals about constants such as
         ``<<a, b>> \\in Link``, state all relations between the elements.  Then the lemma is weakened while it
@@ -46,7 +45,7 @@ class Generaliser:
         cover = tuple(cover)
         ground = sample, cover, row & sum(1 << bit for bit in cover)
         if ground not in self._known:
-            first = _opened(sample, row, cover)
+            first = _most_specific(sample, row, cover)
             if first.key not in self._known:
                 self._known[first.key] = self._general(first) if self.holds(first) else None
             self._known[ground] = self._known[first.key]
@@ -55,7 +54,7 @@ class Generaliser:
     def refutation(
         self, sample: Sample, row: int, chosen: Sequence[int], others: Iterable[int]
     ) -> frozenset[int] | None:
-        """Which atoms have the same values as in ``row`` in a state that makes the clause false.
+        """Find a sampled counterexample to a clause. Return the atoms on which it agrees with ``row``.
 
         chosen  the atoms whose values the clause denies, for all elements that are related like theirs.
         others  the atoms to compare, about the same elements.
@@ -63,7 +62,7 @@ class Generaliser:
         None if the clause is true.
         """
         elements = _elements(sample, chosen)
-        clause = _opened(sample, row, chosen)
+        clause = _most_specific(sample, row, chosen)
         for known in self._samples:
             found = clause.violation(known)
             if found is None:
@@ -105,7 +104,7 @@ def _elements(sample: Sample, cover: Iterable[int]) -> list[tuple[Any, Term]]:
     return list(dict.fromkeys(e for atom, values in ground for e in zip(values, atom.sorts, strict=True)))
 
 
-def _opened(sample: Sample, row: int, cover: Iterable[int]) -> Lemma:
+def _most_specific(sample: Sample, row: int, cover: Iterable[int]) -> Lemma:
     """The lemma with a variable for each element, and with all guards that the elements satisfy."""
     cover = list(cover)
     elements = _elements(sample, cover)

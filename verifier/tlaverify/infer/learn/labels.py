@@ -1,5 +1,4 @@
-"""Join lemmas that say the same for several labels: ``pc[p] = "read" => ...`` and ``pc[p] = "write" => ...``
-become ``pc[p] \\in {"read", "write"} => ...``."""
+r"""Merge lemmas that differ only in a label into one lemma about ``pc[p] \in {"read", "write"}``."""
 
 from __future__ import annotations
 
@@ -31,7 +30,7 @@ def join_labels(graph: ProofGraph, why: Sequence[Reason]) -> tuple[ProofGraph, t
 
 
 def _joined(lemmas: Sequence[Lemma]) -> dict[Lemma, Lemma]:
-    """For each lemma, the one that it becomes a part of; itself for most."""
+    """Map each lemma to its merged lemma, or to itself."""
     groups: dict[Any, list[tuple[Lemma, int]]] = {}
     for lemma in lemmas:
         for n, key in _holes(lemma):
@@ -53,7 +52,7 @@ def _joined(lemmas: Sequence[Lemma]) -> dict[Lemma, Lemma]:
 
 
 def _holes(lemma: Lemma) -> Iterator[tuple[int, Any]]:
-    """Each literal that compares a value with a string, and what the lemma says apart from the string."""
+    """Yield (index of a literal that compares with a label, the lemma's key without the label)."""
     for n, literal in enumerate(lemma.literals):
         if literal.positive and _is_label(literal.atom.term):
             rest = (x for x in lemma.literals if x is not literal)

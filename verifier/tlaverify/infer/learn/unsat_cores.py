@@ -22,7 +22,7 @@ from tlaverify.infer.learn.set_cover import SetCover
 from tlaverify.infer.problem.atoms import Atom
 from tlaverify.infer.samples.sample import Sample, ones
 from tlaverify.kernel.term import Apply, is_builtin
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 _TRIES: Final = 2
 """The number of cores that are looked for among the same atoms."""
@@ -61,7 +61,7 @@ class UnsatCores(SetCover):
 def _clauses(
     oracle: CtiOracle, generaliser: Generaliser, harmless: Lit, row: int, usable: int, max_members: int
 ) -> list[tuple[int, ...]]:
-    """True clauses that deny literals of a core.
+    """Return clauses that negate a subset of an unsat core and hold in all samples.
 
     Cores that mention few single servers are tried first.  What is true of each quorum is true for any
     number of servers, but two servers are a quorum only if there are three.
@@ -84,7 +84,7 @@ def _clauses(
 
 
 def _true_parts(generaliser: Generaliser, sample: Sample, row: int, core: int) -> list[tuple[int, ...]]:
-    """The shortest clauses that deny some literals of the core and are true of all elements.
+    """Return the shortest subsets of the core whose generalised clauses hold in all samples.
 
     A clause can be true of the elements in the core only because one of them is special, such as the least
     number.  Other elements then refute it, and each such refutation also rules out other clauses.
@@ -154,8 +154,7 @@ def _elements(sample: Sample, clause: Iterable[int]) -> int:
 
 
 def _members(sample: Sample) -> dict[Any, int]:
-    """The elements of all sets that are elements themselves, such as the servers of quorums; each with the
-    atoms that mention it."""
+    """Map each member of a quorum, such as a server, to the bits of the atoms that mention it."""
     everything = [e for sort in sample.sorts for e in sample.elements(sort)]
     inside = {e for whole in everything if isinstance(whole, frozenset) for e in whole}
     out = {e: 0 for e in everything if e in inside}
@@ -179,7 +178,7 @@ def _bits(sample: Sample, chosen: Callable[[Atom], bool]) -> int:
 
 def _compares(atom: Atom, relation: str) -> bool:
     """Whether the atom compares a part of the state with a parameter: ``term[s] = t``."""
-    last = opened(atom.term, {})
+    last = unfold_head(atom.term, {})
     if is_builtin(last, "/\\"):
         last = last.args[-1]
     return is_builtin(last, relation) and any(

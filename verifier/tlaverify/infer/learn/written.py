@@ -27,7 +27,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.states.problems import NotListed, OutOfSteps
-from tlaverify.systems.opened import all_conjuncts, opened
+from tlaverify.systems.unfold import all_conjuncts, unfold_head
 
 _MAX_PREDICATES: Final = 60
 """The largest number of predicates to try."""
@@ -49,7 +49,7 @@ def written_lemmas(problem: Problem, vocabulary: AtomTable, samples: Sequence[Sa
 
 
 def true_definitions(instances: Instances) -> list[Apply]:
-    """The module's state predicates that hold in the smallest instance, and say more than goal and types.
+    """Return the module's predicates that hold in the smallest instance, except goal and types.
 
     Conjunctions of earlier ones are left out.  Raises Violated.
     """
@@ -66,7 +66,7 @@ def true_definitions(instances: Instances) -> list[Apply]:
 
 
 def lemma_of(predicate: Term, number: int) -> Lemma:
-    """The lemma that states the predicate, outside a search.  Lemmas with the same number are equal."""
+    """Wrap a predicate as a lemma, without an atom table. ``number`` is the lemma's identity."""
     return Lemma((), (), (Literal(Atom(number, predicate, (), (), 0), (), False),))
 
 
@@ -90,7 +90,7 @@ def _predicates(problem: Problem) -> Iterator[Term]:
         parts = list(all_conjuncts(term, system.definitions))
         for part in parts if len(parts) > 1 else (term,):
             in_scope = set(system.variables).issuperset(variables_in(part, system.definitions))
-            if in_scope and part not in known and _is_formula(opened(part, system.definitions)):
+            if in_scope and part not in known and _is_formula(unfold_head(part, system.definitions)):
                 yield part
 
 
@@ -101,7 +101,7 @@ def _is_formula(term: Term) -> bool:
 
 
 def definition_of(lemma: Lemma) -> Symbol | None:
-    """The definition that the lemma consists of; None for other lemmas."""
+    """Return the defined symbol if the lemma is just that definition; else None."""
     if len(lemma.literals) != 1 or lemma.sorts or lemma.literals[0].positive:
         return None
     term = lemma.literals[0].atom.term

@@ -15,13 +15,13 @@ from tlaverify.infer.grammar.families import any_two_meet
 from tlaverify.infer.premises.missing_assumptions import likely_assumptions
 from tlaverify.infer.premises.model_assumptions import instantiated
 from tlaverify.infer.problem.problem import Problem
-from tlaverify.infer.samples.bounds import StateBounds
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.obligations.context import Fact
 from tlaverify.semantics.printing import show
+from tlaverify.states.bounds import StateBounds
 from tlaverify.states.constants import are_satisfiable, small_instances
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotListed
@@ -31,11 +31,11 @@ _STATES: Final = 2_000
 _STEPS: Final = 30_000
 _NUMBERS: Final = 3
 _SIZES: Final = (2, 3)
+"""The limits for testing a suggestion: states, evaluation steps, natural numbers, and sizes of sets."""
 
 
 def require_instance(system: TransitionSystem, added: Sequence[str] = ()) -> None:
-    """Raise DiagnosticError if no small constants satisfy the assumptions.  It names the assumptions
-    responsible.
+    """Raise DiagnosticError, and blame assumptions, if no small constants satisfy them all.
 
     added  the names of assumptions that are not in the module's text.
     """
@@ -131,7 +131,7 @@ def _meeting(system: TransitionSystem, trace: Trace) -> Iterator[Term]:
 
 
 def _holds(goal: Term, system: TransitionSystem) -> bool:
-    """Whether the goal holds in all listed states of small instances."""
+    """Whether the goal holds in all explored states of small instances."""
     try:
         found = [i for size in _SIZES for i in small_instances(system, size)]
     except NotListed:
@@ -161,12 +161,8 @@ def _trace(problem: Problem, element: Term, family: Term) -> Trace | None:
 
 
 def _allowed(system: TransitionSystem, constants: dict[Symbol, Value], changed: Symbol) -> bool:
-    """Whether the assumptions hold.  Those about the changed constant must be decided; others may be
-    undecided."""
-    for fact in system.assumptions:
-        statement = fact.hypothesis.statement
-        if not isinstance(statement, Term):
-            continue
+    """Whether no assumption is false, and all assumptions about ``changed`` are true."""
+    for statement in system.assumed:
         meaning = Interpretation(dict(constants), definitions=system.definitions, steps=_STEPS)
         found = truth(statement, meaning)
         if found is False or (found is not True and changed in symbols_in(statement, system.definitions)):

@@ -20,7 +20,7 @@ from tlaverify.states.problems import NotListed
 
 
 def conditional_types(typing: Typing, sample: Sample) -> Iterator[Term]:
-    """For each part of the state whose type is a union, the sets in which it is at each control state.
+    """Narrow each union type for each control state.
 
     The formulas hold in all states of the sample.
     """
@@ -69,7 +69,7 @@ def _member(value: Term, within: Term) -> Term:
 
 def _alternatives(type_: Term, structure: TypeStructure) -> Iterator[Term]:
     """The parts of a union; each element of an enumeration is a part of its own."""
-    found = structure.opened(type_)
+    found = structure.unfolded(type_)
     if is_builtin(found, "\\cup"):
         for part in found.args:
             yield from _alternatives(part, structure)

@@ -17,12 +17,12 @@ from tlaverify.states.assuming import conditions
 from tlaverify.states.constants import small_instances
 from tlaverify.states.constants.modelled import Modelled
 from tlaverify.states.problems import NotListed
-from tlaverify.systems.questions import holds_initially
 from tlaverify.systems.system import TransitionSystem
+from tlaverify.systems.verification_conditions import initiation
 
 
 def require_consistent(problem: Problem, prover: Prover, work: float = 0.0) -> tuple[Hypothesis, ...]:
-    """The assumptions if it is unknown whether they are consistent; empty if they are.
+    """Return the assumptions if their consistency is unknown, and () if they are consistent.
 
     work  the nominal seconds that the hardest proof step took; 0 if there is no proof yet.
 
@@ -31,9 +31,9 @@ def require_consistent(problem: Problem, prover: Prover, work: float = 0.0) -> t
     system = problem.system
     if _some_constants_satisfy(system):
         return ()
-    facts = [_told(f.hypothesis, problem) for f in system.assumptions]
+    facts = [_named_by_formula(f.hypothesis, problem) for f in system.assumptions]
     question = context_of_assumptions(
-        holds_initially(system, builtin("TRUE")), facts, f"{system.module.name}!{system.name}"
+        initiation(system, builtin("TRUE")), facts, f"{system.module.name}!{system.name}"
     )
     if question is None:
         return ()
@@ -51,9 +51,7 @@ def _some_constants_satisfy(system: TransitionSystem) -> bool:
 
     Evaluating them takes a fraction of the time that solvers need to find a model.
     """
-    statements = [f.hypothesis.statement for f in system.assumptions]
-    formulas = [s for s in statements if isinstance(s, Term)]
-    if isinstance(system, Modelled) and all(holds_in_model(system, f) for f in formulas):
+    if isinstance(system, Modelled) and all(holds_in_model(system, f) for f in system.assumed):
         return True
     try:
         return not conditions(small_instances(system, 2)[0])
@@ -61,7 +59,7 @@ def _some_constants_satisfy(system: TransitionSystem) -> bool:
         return False
 
 
-def _told(fact: Hypothesis, problem: Problem) -> Hypothesis:
+def _named_by_formula(fact: Hypothesis, problem: Problem) -> Hypothesis:
     """Name an assumption of the command line by its formula, because it has no place in a file."""
     if fact.name not in problem.additions.assumed or not isinstance(fact.statement, Term):
         return fact

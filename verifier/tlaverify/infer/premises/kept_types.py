@@ -19,16 +19,18 @@ from tlaverify.kernel.term import Binder, Bound, Symbol, Term, builtin, is_built
 from tlaverify.schedule.portfolio import probing
 from tlaverify.session.prove import Prover
 from tlaverify.systems.houdini import houdini
-from tlaverify.systems.opened import opened
-from tlaverify.systems.questions import induction
+from tlaverify.systems.unfold import unfold_head
+from tlaverify.systems.verification_conditions import induction
 
 _BUDGET: Final = 0.3
 """The part of the prover's budget for each query."""
 
 
 def kept_types(problem: Problem, prover: Prover) -> Typing:
-    """The type invariant with Int in place of Nat where that is needed, and without the types that some step
-    still violates.  Of a type ``[S -> T]``, it keeps that the variable is a function with the domain S."""
+    """Weaken the types until they are inductive.
+
+    Nat becomes Int, and a type that still fails is dropped. A function keeps its domain.
+    """
     given = problem.typing
     wider = given.wider(problem.system.definitions, below=True).types
 
@@ -53,7 +55,7 @@ def kept_types(problem: Problem, prover: Prover) -> Typing:
 
 
 def with_inductive(problem: Problem, facts: Sequence[Term], prover: Prover) -> Typing | None:
-    """The type invariant with the inductive ones among the facts; None if it is still not inductive."""
+    """Strengthen the types by the inductive facts. Returns None if the result is not inductive."""
     typing = problem.typing
 
     def failing(kept: list[Term]) -> list[Term]:
@@ -69,7 +71,7 @@ def with_inductive(problem: Problem, facts: Sequence[Term], prover: Prover) -> T
 def _domains(problem: Problem, types: Mapping[Symbol, Term]) -> Iterator[Term]:
     r"""``f = [x \in S |-> f[x]]`` for ``f \in [S -> T]``."""
     for variable, type_ in types.items():
-        found = opened(type_, problem.system.definitions)
+        found = unfold_head(type_, problem.system.definitions)
         if is_builtin(found, "[->]"):
             argument = fresh(unused_name("x", problem.system.module.scope.names))
             value = builtin("APPLY", ref(variable), ref(argument))
@@ -77,7 +79,7 @@ def _domains(problem: Problem, types: Mapping[Symbol, Term]) -> Iterator[Term]:
 
 
 def _lost(problem: Problem, typing: Typing, prover: Prover) -> set[Symbol]:
-    """The variables whose type is not proved to hold initially or after some action."""
+    """The variables whose type fails initiation or consecution."""
     steps = induction(problem.system, typing.formula)
     parts = [
         (variable, _about(step, builtin("\\in", ref(variable), type_), variable.name))

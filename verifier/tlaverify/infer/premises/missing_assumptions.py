@@ -11,14 +11,14 @@ from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.term import Apply, Bind, Kind, Num, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.states.constants.sorts import sorts_of
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 _NUMBERS: Final = (builtin("Nat"), builtin("Int"))
 IS_FINITE: Final = Symbol("IsFiniteSet", Kind.DEFINED, 1, scope="FiniteSets")
 
 
 def likely_assumptions(problem: Problem, lemmas: Iterable[Term] = ()) -> list[Term]:
-    r"""The formulas that no assumption states, but that the specification probably relies on.
+    r"""Guess the assumptions that the specification relies on but does not state.
 
     - ``e \notin S`` if a type is ``S \cup {e}``: such a value is usually meant to be different from all
       elements of S.
@@ -26,24 +26,23 @@ def likely_assumptions(problem: Problem, lemmas: Iterable[Term] = ()) -> list[Te
     - ``N \in Nat`` if the interval ``1 .. N`` occurs, and ``c \in BOOLEAN`` if c is used as a formula.
     - ``IsFiniteSet(S)`` if the goal or the lemmas mention the cardinality of S or its subsets.
     """
-    statements = [f.hypothesis.statement for f in problem.system.assumptions]
-    said = {part for s in statements if isinstance(s, Term) for part in subterms(s)}
+    assumed = {part for s in problem.system.assumed for part in subterms(s)}
     types = reached(problem.typing.types.values(), problem.system.definitions)  # as PlusCal's ProcSet
     found = dict.fromkeys(pair for type_ in types for term in subterms(type_) for pair in _pairs(term))
     apart: list[Term] = [
         builtin("\\notin", *pair)
         for pair in found
-        if not {builtin("\\notin", *pair), builtin("\\in", *pair)} & said
+        if not {builtin("\\notin", *pair), builtin("\\in", *pair)} & assumed
     ]
-    typed = {t.args[0] for t in said if is_builtin(t, "\\in")}
+    typed = {t.args[0] for t in assumed if is_builtin(t, "\\in")}
     first = dict(_first_values(problem))
     apart += [builtin("\\in", c, type_) for c, type_ in first.items() if c not in typed]
     apart += [builtin("\\in", c, builtin("Nat")) for c in _ends(problem) if c not in typed and c not in first]
     sorts = sorts_of(problem.system)
     truths = (ref(c) for c in problem.system.constants if not c.arity and sorts.of(c).shape == "Boolean")
     apart += [builtin("\\in", c, builtin("BOOLEAN")) for c in truths if c not in typed and c not in first]
-    formulas = (problem.searched, *lemmas, *(s for s in statements if isinstance(s, Term)))
-    return apart + [f for f in _finite(problem, formulas) if f not in said]
+    formulas = (problem.searched, *lemmas, *problem.system.assumed)
+    return apart + [f for f in _finite(problem, formulas) if f not in assumed]
 
 
 def _ends(problem: Problem) -> Iterator[Term]:
@@ -78,7 +77,7 @@ def _finite(problem: Problem, formulas: Iterable[Term]) -> Iterator[Term]:
 def _first_values(problem: Problem) -> Iterator[tuple[Term, Term]]:
     """The constants that are initial values of variables, each with the variable's type."""
     definitions = problem.system.definitions
-    for part in conjuncts(opened(problem.system.init, definitions)):
+    for part in conjuncts(unfold_head(problem.system.init, definitions)):
         if is_builtin(part, "="):
             variable, value = part.args
             if isinstance(variable, Apply) and isinstance(value, Apply) and value.op.kind is Kind.CONSTANT:

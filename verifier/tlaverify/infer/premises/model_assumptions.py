@@ -46,26 +46,25 @@ def model_assumptions(system: Modelled, goal: Term) -> list[Term]:
     """
     used = symbols_in(builtin("/\\", system.init, system.next, goal), system.definitions)
     examples = {c: v for c, v in system.examples.items() if c in used}
-    statements = [f.hypothesis.statement for f in system.assumptions]
-    said = {part for s in statements if isinstance(s, Term) for part in subterms(s)}
+    stated = {part for s in system.assumed for part in subterms(s)}
     found = [*_types(system, examples), *_operators(system, goal), *_relations(system, examples)]
     found += [f for f in instantiated(system.module) if holds_in_model(system, f)]
     predicates = (ref(s) for s in system.own if not s.arity)  # they may become lemmas
     if any(s.name == "Cardinality" for p in predicates for s in symbols_in(p, system.definitions)):
         sets = (c for c, v in examples.items() if isinstance(v, frozenset))
         found += [Apply(IS_FINITE, (ref(c),)) for c in sets]
-    return [f for f in dict.fromkeys(found) if f not in said]
+    return [f for f in dict.fromkeys(found) if f not in stated]
 
 
 def instantiated(module: ModuleInfo) -> dict[Term, FactEntry]:
-    """The named ASSUMEs of instantiated modules, in the words of the module that instantiates them."""
+    """The named ASSUMEs of instantiated modules, after substitution."""
     facts = (e for e in module.scope.names.values() if isinstance(e, FactEntry))
     others = (e for e in facts if not (e.assumed or e.theorem or e.params))
     return {e.statement: e for e in others if isinstance(e.statement, Term)}
 
 
 def choices(system: TransitionSystem, trace: Trace | None = None) -> list[Term]:
-    """``Careful = TRUE`` or ``Mode = "fast"`` for each such constant.
+    """Fix each Boolean or string constant to its value in the model: ``Mode = "fast"``.
 
     trace  leave out the constants that have the same value in this behaviour.
     """
@@ -74,8 +73,8 @@ def choices(system: TransitionSystem, trace: Trace | None = None) -> list[Term]:
     for constant, value in examples:
         other = None if trace is None else trace.instance.constants.get(constant, value)
         if isinstance(value, Boolean | str) and other != value:
-            said = Str(value) if isinstance(value, str) else builtin(str(value.value).upper())
-            out.append(builtin("=", ref(constant), said))
+            stated = Str(value) if isinstance(value, str) else builtin(str(value.value).upper())
+            out.append(builtin("=", ref(constant), stated))
     return out
 
 
@@ -113,7 +112,7 @@ def _types(system: Modelled, examples: dict[Symbol, Value]) -> Iterator[Term]:
 
 
 def _graph(system: Modelled, edges: Symbol, examples: dict[Symbol, Value]) -> Iterator[Term]:
-    r"""That the edges connect the nodes of a constant set, go both ways, and are no loops, if it is so."""
+    """Yield the true ones of these claims: the edges join nodes, are symmetric, are irreflexive."""
     names = [fresh(unused_name(n, system.module.scope.names)) for n in "ab"]
     a, b = map(ref, names)
     ab, ba = (builtin("\\in", builtin("<<>>", *pair), ref(edges)) for pair in ((a, b), (b, a)))
@@ -187,8 +186,7 @@ def _family(
 
 
 def _relations(system: Modelled, examples: dict[Symbol, Value]) -> Iterator[Term]:
-    r"""Formulas that relate constants of the same sort: ``c # d``, ``c \in S`` or ``c \notin S``, and
-    disjoint sets or subsets."""
+    r"""Relate constants of one sort by ``#``, ``\in``, ``\notin``, inclusion or disjointness."""
     sorts = sorts_of(system)
 
     def element(constant: Symbol) -> Sort:

@@ -51,11 +51,11 @@ Seen: TypeAlias = tuple[int, Value]
 """A value, after the index of the instance in which it occurs."""
 
 
-def read_typing(system: TransitionSystem, told: Mapping[Symbol, Term] | None = None) -> Typing | None:
+def read_typing(system: TransitionSystem, declared: Mapping[Symbol, Term] | None = None) -> Typing | None:
     """For each variable, a set that contains all its values in small instances.
 
-    told  sets that the module gives for some variables, for example in a type invariant.  They are preferred
-          if they contain all these values; so is the set that contains the variable's initial values.
+    declared  types from the module. A declared type, or else the set of initial values, is preferred if it
+              contains all sampled values.
 
     A variable is left out if its values do not fit a common type.  None if there is none that does, or if no
     instance can be listed.
@@ -77,8 +77,8 @@ def read_typing(system: TransitionSystem, told: Mapping[Symbol, Term] | None = N
     types: dict[Symbol, Term] = {}
     starting = typing_of(system, system.init, "")
     for place, variable in enumerate(system.variables):
-        known = (t.get(variable) for t in (told or {}, starting.types if starting else {}))
-        named = [t for t in known if t is not None and not speaks_of_strings(t)]
+        known = (t.get(variable) for t in (declared or {}, starting.types if starting else {}))
+        named = [t for t in known if t is not None and not mentions_strings(t)]
         within = (t for t in named if _has_all(builtin("\\in", ref(variable), t), instances, states))
         try:
             seen = dict.fromkeys((i, state[place]) for i, state in states)
@@ -111,7 +111,7 @@ def _instances(system: TransitionSystem) -> Iterator[Instance]:
         seen.append(instance.constants)
 
 
-def speaks_of_strings(type_: Term) -> bool:
+def mentions_strings(type_: Term) -> bool:
     r"""Whether the type only says that a value is a string, as ``pc \in [Proc -> STRING]`` does."""
     return any(is_builtin(t, "STRING") for t in subterms(type_))
 
@@ -187,8 +187,7 @@ def _subtracts(system: TransitionSystem) -> bool:
 
 
 def _constant_terms(system: TransitionSystem) -> Iterator[Term]:
-    """Declared constants, constant definitions without parameters, and constant domains of bound
-    variables."""
+    """Yield the constants, the constant definitions, and the constant domains of quantifiers."""
     yield from (ref(c) for c in system.constants if not c.arity)
     own = [d for d in system.own.values() if not d.recursive]
     for definition in own:

@@ -58,7 +58,7 @@ def normal(formula: Template) -> Template:
 def read_off(
     term: Term, sorts: Mapping[Symbol, Term], definitions: Mapping[Symbol, Definition]
 ) -> Iterator[Template]:
-    """Make a subformula of the specification a formula: the variables bound around it become parameters.
+    """Turn a subformula of the specification into a template. Its free variables become parameters.
 
     sorts  the domains of these variables.
 

@@ -1,5 +1,4 @@
-r"""Replace "at most one element" by a formula without cardinalities, which is easier for the search and the
-solvers.
+r"""Restate "at most one element" without cardinalities, which are hard for the search and the solvers.
 
     Cardinality({p \in Proc : pc[p] = "cs"}) <= 1
     becomes   \A x, y \in Proc : pc[x] = "cs" /\ pc[y] = "cs" => x = y
@@ -27,7 +26,7 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 _COUNT: Final = "Cardinality"
 
@@ -38,7 +37,7 @@ def without_counting(formula: Term, definitions: Mapping[Symbol, Definition]) ->
     The new formula implies the old one; for finite sets they are equivalent.  None if there is no such
     comparison in a positive position.
     """
-    found = _said(formula, definitions)
+    found = _rewritten(formula, definitions)
     return None if found == formula else found
 
 
@@ -58,28 +57,27 @@ def counted_sets(formula: Term, definitions: Mapping[Symbol, Definition]) -> Ite
 
 
 def _is_count(term: Term) -> bool:
-    """Whether the term is ``Cardinality(S)`` of the module FiniteSets, and not of another operator with
-    this name."""
+    """Whether the term applies FiniteSets!Cardinality."""
     return isinstance(term, Apply) and (term.op.scope, term.op.name) == ("FiniteSets", _COUNT)
 
 
-def _said(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+def _rewritten(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
     if all(s.name != _COUNT for s in symbols_in(term, definitions)):
         return term
-    found = opened(term, definitions)
+    found = unfold_head(term, definitions)
     if isinstance(found, Bind) and found.binder in (Binder.FORALL, Binder.EXISTS):
-        body = _said(found.body, definitions)
+        body = _rewritten(found.body, definitions)
         return term if body == found.body else with_body(found, body)
     if not isinstance(found, Apply):
         return term
     args = found.args
     if is_builtin_of(found, ("/\\", "\\/")):
-        new = tuple(_said(a, definitions) for a in args)
+        new = tuple(_rewritten(a, definitions) for a in args)
     elif is_builtin(found, "=>"):
-        new = (args[0], _said(args[1], definitions))
+        new = (args[0], _rewritten(args[1], definitions))
     else:
         counted = _counted(found)
-        return term if counted is None else _one(counted, opened(counted, definitions))
+        return term if counted is None else _one(counted, unfold_head(counted, definitions))
     return term if new == args else builtin(found.op.name, *new)
 
 

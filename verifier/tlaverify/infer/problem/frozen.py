@@ -11,8 +11,8 @@ from collections import Counter
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, is_builtin
-from tlaverify.systems.opened import all_conjuncts
 from tlaverify.systems.system import TransitionSystem
+from tlaverify.systems.unfold import all_conjuncts
 
 
 def frozen_facts(system: TransitionSystem) -> tuple[Term, ...]:

@@ -26,7 +26,7 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 _BASIC: Final = ("..", "Nat", "Int", "SUBSET")
 
@@ -44,23 +44,23 @@ class TypeStructure:
         return ref(symbol), (Bound(symbol, sort),)
 
     def apart(self, term: Term, bounds: tuple[Bound, ...]) -> tuple[Term, tuple[Bound, ...]]:
-        """The term with new names for its parameters."""
+        """Rename the term's parameters apart. Returns (term, new parameters)."""
         new = {b.symbol: self.variable(b.domain) for b in bounds if b.domain is not None}
         return substitute(term, {s: v for s, (v, _) in new.items()}), tuple(
             b for _, own in new.values() for b in own
         )
 
-    def opened(self, type_: Term) -> Term:
-        r"""Expand the name of a type, if its definition shows more structure.
+    def unfolded(self, type_: Term) -> Term:
+        r"""Unfold the name of a type if its definition shows more structure.
 
         For ``(SUBSET S) \ {{}}`` and ``{f \in [S -> T] : ...}``, the result is the set on the left.
         """
-        found = opened(type_, self.definitions)
+        found = unfold_head(type_, self.definitions)
         whole = found
         while isinstance(whole, Bind) and whole.binder is Binder.FILTER and whole.bounds[0].domain:
-            whole = opened(whole.bounds[0].domain, self.definitions)
+            whole = unfold_head(whole.bounds[0].domain, self.definitions)
         while is_builtin(whole, "\\"):
-            whole = opened(whole.args[0], self.definitions)
+            whole = unfold_head(whole.args[0], self.definitions)
         if whole is not found and is_builtin_of(whole, BUILDERS):
             found = whole if not (isinstance(found, Bind) and is_builtin(whole, "SUBSET")) else found
         if isinstance(found, Apply) and found.op.kind is Kind.BUILTIN and found.op.name not in _BASIC:
@@ -72,7 +72,7 @@ class TypeStructure:
 
         inside  whether the elements are parts of tuples or records, which may contain sets.
         """
-        found = self.opened(type_)
+        found = self.unfolded(type_)
         args = found.args if isinstance(found, Apply) else ()
         if is_builtin(found, "{}"):
             yield from ((a, ()) for a in args)
@@ -105,8 +105,8 @@ class TypeStructure:
     def parts(
         self, value: Term, type_: Term, bounds: tuple[Bound, ...] = ()
     ) -> Iterator[tuple[Template, Term]]:
-        """The components of a value down to those that are not functions, each with its type."""
-        found = self.opened(type_)
+        """Yield the leaves of a value's functions, tuples and records, each with its type."""
+        found = self.unfolded(type_)
         args = found.args if isinstance(found, Apply) else ()
         if is_builtin(found, "[->]"):
             for argument, own in self.members(args[0]):
@@ -133,7 +133,7 @@ class TypeStructure:
 
     def is_number(self, type_: Term) -> bool:
         """Whether the set contains integers, according to its definition."""
-        found = opened(type_, self.definitions)
+        found = unfold_head(type_, self.definitions)
         if is_builtin(found, "\\cup"):
             return any(self.is_number(a) for a in found.args)
         return is_builtin_of(found, ("Nat", "Int", ".."))

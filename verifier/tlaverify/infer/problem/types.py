@@ -24,8 +24,8 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.semantics.scope import Defined
-from tlaverify.systems.opened import all_conjuncts, opened
 from tlaverify.systems.system import TransitionSystem
+from tlaverify.systems.unfold import all_conjuncts, unfold_head
 
 INDICES: Final = builtin("\\", builtin("Nat"), builtin("{}", Num(0)))
 """The set of all indices of sequences."""
@@ -84,7 +84,7 @@ def _of(types: Mapping[Symbol, Term]) -> Typing:
 def _wider(
     type_: Term, definitions: Mapping[Symbol, Definition], to_int: bool, sets: bool = False
 ) -> Term:
-    found = opened(type_, definitions)
+    found = unfold_head(type_, definitions)
     if to_int and is_builtin(found, "Nat"):
         return builtin("Int")
     if is_builtin(found, ".."):
@@ -108,7 +108,7 @@ def _wider_elements(type_: Term, definitions: Mapping[Symbol, Definition]) -> Te
 
     ``1 .. n`` becomes ``Nat \ {0}``, so that lemmas do not confuse an index with other numbers.
     """
-    found = opened(type_, definitions)
+    found = unfold_head(type_, definitions)
     if is_builtin(found, "..") and found.args[0] == Num(1):
         return INDICES
     if is_builtin(found, "\\X"):
@@ -117,8 +117,7 @@ def _wider_elements(type_: Term, definitions: Mapping[Symbol, Definition]) -> Te
 
 
 def find_typing(system: TransitionSystem, name: str = "") -> Typing | None:
-    """The type invariant defined as ``name``; if that is empty, the definition that types the most
-    variables."""
+    """Read the type invariant ``name``. Without a name, take the definition that types most variables."""
     best: Typing | None = None
     for other, entry in system.module.exports.items():
         if not isinstance(entry, Defined) or entry.definition.params or entry.info.level is not Level.STATE:
@@ -135,11 +134,11 @@ def _rank(typing: Typing) -> tuple[int, bool]:
 
 
 def typing_of(system: TransitionSystem, formula: Term, name: str) -> Typing | None:
-    """The types that the conjuncts of a formula give.
+    """Read types from the conjuncts of a formula.
 
     The formula itself is the type invariant if it has no other conjuncts.
     """
-    parts = [opened(p, system.definitions) for p in all_conjuncts(formula, system.definitions)]
+    parts = [unfold_head(p, system.definitions) for p in all_conjuncts(formula, system.definitions)]
     types: dict[Symbol, Term] = {}
     for part in parts:
         found = _typing(system, part)

@@ -22,7 +22,7 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_bu
 from tlaverify.states.explore import State
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotListed
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 Elements = tuple[Any, ...]
 Bits = tuple[int, int]
@@ -104,7 +104,7 @@ class Columns:
         depth  the length of the row.
         """
         if not variables_in(term, self._definitions):
-            return self._asked(term, slots)
+            return self._per_state(term, slots)
         if isinstance(term, Bind):
             domains = [b.domain for b in term.bounds if b.domain is not None]
             constant = not any(variables_in(d, self._definitions) for d in domains)
@@ -114,7 +114,7 @@ class Columns:
             if len(domains) == len(term.bounds) == 1 and term.binder in (Binder.FORALL, Binder.EXISTS):
                 return self._over_state(term, domains[0], slots, depth)
         elif isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
-            body = opened(term, self._definitions)
+            body = unfold_head(term, self._definitions)
             if body != term:
                 return self._formula(body, slots, depth)
         elif is_builtin(term, "~"):
@@ -131,7 +131,7 @@ class Columns:
                 return out
 
             return joined
-        return self._asked(term, slots)
+        return self._per_state(term, slots)
 
     def _quantified(
         self, term: Bind, domains: Sequence[Term], slots: dict[Symbol, int], depth: int
@@ -153,7 +153,7 @@ class Columns:
     def _over_state(self, term: Bind, domain: Term, slots: dict[Symbol, int], depth: int) -> Column:
         """A quantifier over a set that depends on the state, such as ``Quorums(config[s])``."""
         body = self._formula(term.body, slots | {term.bounds[0].symbol: depth}, depth + 1)
-        own, asked = [s for s in slots if s in domain.free], self._asked(term, slots)
+        own, asked = [s for s in slots if s in domain.free], self._per_state(term, slots)
         some = term.binder is Binder.EXISTS
 
         def quantified(row: Elements) -> Bits:
@@ -169,7 +169,7 @@ class Columns:
         return quantified
 
     def _few_elements(self, domain: Term, own: Sequence[Symbol], values: Elements) -> dict[Any, int] | None:
-        """For each value, the states in which the set has it; None if there are many, or any is unknown."""
+        """Map each value to the states whose set contains it. Returns None for large or undefined sets."""
         key = domain, tuple(own), values
         if key not in self._few:
             self._few[key], found = None, dict[Any, int]()
@@ -200,9 +200,8 @@ class Columns:
 
         return ranged
 
-    def _asked(self, term: Term, slots: dict[Symbol, int]) -> Column:
-        """Evaluate the term in each state; states with the same values for its variables share one
-        evaluation."""
+    def _per_state(self, term: Term, slots: dict[Symbol, int]) -> Column:
+        """Evaluate the term once for each combination of values of its variables."""
         own = [s for s in symbols_in(term) if s in term.free and s in slots]
         names = [placeholder(f"p{i}") for i in range(len(own))]
         normal = replace_terms(term, {ref(old): ref(new) for old, new in zip(own, names, strict=True)})
@@ -257,7 +256,7 @@ class Columns:
         return lambda values: (members.get(value((), *values), 0), 0)
 
     def _with_each(self, variable: Apply) -> dict[Any, int] | None:
-        """For each value, the states in whose set it is; None if the variable is not always a listed set."""
+        """Map each value to the states whose set contains it. Returns None unless all sets are finite."""
         members: dict[Any, int] = {}
         for state, bits in self._differing(variable):
             whole = state[self._places[variable.op]]
@@ -268,8 +267,7 @@ class Columns:
         return members
 
     def _differing(self, term: Term) -> list[tuple[State, int]]:
-        """One state for each combination of values of the term's variables, with the bits of all states
-        that have it."""
+        """Group the states by the term's variables. Returns pairs (one state, bits of its group)."""
         used = tuple(sorted(self._places[v] for v in variables_in(term, self._definitions)))
         if used not in self._alike:
             values: Callable[[State], Any] = itemgetter(*used) if used else lambda _: None

@@ -12,19 +12,19 @@ from tlaverify.evaluate.values import Boolean, Value
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.explain.traces.trace import Trace, TraceSearch, search_instance
 from tlaverify.infer.problem.problem import Problem
-from tlaverify.infer.samples.bounds import StateBounds, numbers_in
 from tlaverify.infer.samples.sample import Sample
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Kind, Num, Symbol, Term, builtin, conjunction, is_builtin, is_builtin_of
+from tlaverify.states.bounds import StateBounds, numbers_in
 from tlaverify.states.constants import small_instances
 from tlaverify.states.constants.modelled import Modelled
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotListed
 from tlaverify.states.walks import spread, walks
 from tlaverify.systems.numerals import numerals_in
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 _MAX_ELEMENTS: Final = 3
 _MAX_NUMBERS: Final = 5
@@ -67,18 +67,22 @@ class Size:
 
 
 class Instances:
-    """Makes instances of a problem and lists their states.
+    """Makes instances of a problem, and explores them.
 
-    limit     the largest number of states explored in each instance.
-    sequences whether the length of sequences is a size of its own, apart from the range of numbers.
-    refused   why the states of an instance could not be listed.
-    doubtful  a behaviour that violates the goal in an instance for which an ASSUME could not be decided.
+    limit      the largest number of states explored in each instance.
+    sequences  whether the length of sequences is a size of its own, apart from the range of numbers.
+    refused    why an instance could not be explored.
+    doubtful   a behaviour that violates the goal in an instance for which an ASSUME could not be decided.
     """
 
     def __init__(self, problem: Problem, limit: int = 4000, sequences: bool = False) -> None:
         self.problem: Final = problem
         system = problem.system
-        parts = [t for type_ in problem.typing.types.values() for t in _opened(type_, system.definitions)]
+        parts = [
+            t
+            for type_ in problem.typing.types.values()
+            for t in _unfolded_subterms(type_, system.definitions)
+        ]
         self._longest: Final = int(sequences)
         self._spread = bool(self._longest)
         self._width: Final = max((len(t.args) for t in parts if is_builtin_of(t, ("\\X", "<<>>"))), default=1)
@@ -100,7 +104,7 @@ class Instances:
         self.doubtful: Trace | None = None
 
     def first(self) -> list[Sample]:
-        """The largest instance whose states can all be listed, and samples of others.
+        """Sample the largest instance that can be explored completely, and some of its neighbours.
 
         Some specifications have no state if all sets have three elements, but have states if one set has
         four, for example if nodes are linked in pairs.  Such an instance is then used.
@@ -161,12 +165,12 @@ class Instances:
         return self._required(out)
 
     def smaller(self) -> list[Sample]:
-        """The states of instances with a single element in one set: "not for all" is often false there."""
+        """Sample the instances in which one set is a singleton. They refute many "not all" lemmas."""
         sizes = (self._small.with_set(s, 1) for s, _ in self._small.sets if s in self._sets)
         return self._samples((size for size in sizes if size not in self._made), _SMALLER_STATES)
 
     def larger(self) -> list[Sample]:
-        """Some states of larger instances: lemmas that are true in small ones by chance are false there."""
+        """Sample larger instances. They refute lemmas that hold in small ones by chance."""
         size = self.largest
         sizes = [replace(size, longest=size.longest + 1)]
         fewer = replace(size, numbers=max(2, size.numbers - 1))
@@ -202,8 +206,9 @@ class Instances:
         self._either = [s for s, v in constants.items() if isinstance(v, Boolean | str)]
         sizes |= dict.fromkeys(self._either, 0)
         if self._longest:
-            read_at_all = symbols_in(builtin("/\\", *self._read()), self.problem.system.definitions)
-            self._used = frozenset(read_at_all)
+            system, types = self.problem.system, self.problem.typing.types.values()
+            texts = conjunction([system.init, system.next, self.problem.goal, *types, *system.assumed])
+            self._used = frozenset(symbols_in(texts, system.definitions))
         chosen = tuple((s, sizes[s]) for s in constants if s in sizes and s in self._used)
         size = Size(chosen, 2, longest=self._longest)
         found_all = self.sample(size)
@@ -213,12 +218,6 @@ class Instances:
             self._made.clear()
         self.sample(size)
         return size
-
-    def _read(self) -> Iterator[Term]:
-        """The formulas whose constants matter."""
-        system = self.problem.system
-        yield from (system.init, system.next, self.problem.goal, *self.problem.typing.types.values())
-        yield from (s for f in system.assumptions if isinstance(s := f.hypothesis.statement, Term))
 
     def _least(self) -> int:
         """The smallest number in states.
@@ -240,7 +239,7 @@ class Instances:
             yield from subterms(whole)
 
     def _grown(self, size: Size) -> Size:
-        """Increase the size as long as all states can be listed."""
+        """Increase the size as long as the exploration is complete."""
         open_: list[Symbol | str | None] = [s for s, _ in size.sets if s in self._open]
         if self._counts:
             open_.append(None)
@@ -300,8 +299,7 @@ class Instances:
             yield from self._samples([other] * (other != size), _TEST_STATES)
 
     def sample(self, size: Size, limit: int = 0) -> Sample | None:
-        """The states of the instance of this size.  None if there is no instance, or if an earlier size gave
-        the same one.
+        """Sample the instance of this size. Returns None if it does not exist or repeats another size.
 
         Raises Violated.
         """
@@ -319,10 +317,10 @@ class Instances:
         used = {s: v for s, v in found.constants.items() if s in self._used}
         bounds = StateBounds.of(size.numbers, used, self._lowest, self._written, size.longest, width)
         reach = size.longest or size.numbers
-        return self._listed(found.constants, bounds, reach, limit, size.longest, partly)
+        return self._explored(found.constants, bounds, reach, limit, size.longest, partly)
 
     def like(self, found: Counterexample) -> Sample | None:
-        """The states of the instance in which a proof step failed, with the numbers in its two states.
+        """Sample the instance of a counterexample, with bounds that include its numbers.
 
         None as for ``sample``.  Raises Violated.
         """
@@ -335,16 +333,16 @@ class Instances:
             return None
         least = max(min((self._lowest, *numbers)), -_MAX_NUMBERS)
         bounds = StateBounds.of(self.largest.numbers, constants, least, self._large | numbers)
-        return self._listed(constants, bounds, self.largest.numbers, self.limit)
+        return self._explored(constants, bounds, self.largest.numbers, self.limit)
 
-    def _listed(
+    def _explored(
         self, constants: Mapping[Symbol, Value], bounds: StateBounds, reach: int, limit: int,
         longest: int = 0,
         partly: bool = True,
     ) -> Sample | None:
-        """The states with these constants; None if they were listed before, or if there are none.
+        """Explore an instance. Returns None if it was explored before, or has no state.
 
-        partly  whether some of the states do if there are more than ``limit``; else the result is None then.
+        partly  whether to return a partial sample if there are more than ``limit`` states, instead of None.
         """
         system = self.problem.system
         key = (tuple(constants.items()), bounds.numbers, longest)
@@ -380,13 +378,13 @@ class Instances:
         return Sample(instance, states, reached.complete, bounds, longest)
 
 
-def _opened(type_: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
+def _unfolded_subterms(type_: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
     """The subterms of a type, also of the definitions that it uses."""
     for term in subterms(type_):
-        found = opened(term, definitions)
+        found = unfold_head(term, definitions)
         yield found
         if found != term:
-            yield from _opened(found, definitions)
+            yield from _unfolded_subterms(found, definitions)
 
 
 def _has_sets(value: frozenset[Value]) -> bool:

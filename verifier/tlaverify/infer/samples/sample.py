@@ -8,10 +8,10 @@ from operator import itemgetter
 from typing import Any, Final
 
 from tlaverify.infer.problem.atoms import Atom
-from tlaverify.infer.samples.bounds import StateBounds
 from tlaverify.infer.samples.columns import UNDEFINED, Columns, with_columns
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Symbol, Term
+from tlaverify.states.bounds import StateBounds
 from tlaverify.states.explore import State
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotListed
@@ -32,8 +32,7 @@ def ones(bits: int) -> Iterable[int]:
 
 
 class _Group:
-    """The atoms that mention the same variables.  They are evaluated once for each combination of the
-    variables' values."""
+    """Atoms over the same variables. They are evaluated once for each combination of values."""
 
     def __init__(self, instance: Instance, used: Sequence[int]) -> None:
         self._instance: Final = instance
@@ -125,7 +124,7 @@ class Sample:
         self._found = Columns(self.instance, self.states, self.elements)
 
     def successors(self, state: State) -> list[State]:
-        """The first successors of a state that are within the bounds; none if they cannot be listed."""
+        """The first successors of a state within the bounds; none if the evaluator fails."""
         if state not in self._successors:
             try:
                 found = dict.fromkeys(islice(self.instance.successors(state), _MAX_SUCCESSORS))
@@ -197,8 +196,7 @@ class Sample:
         return self._atoms[atom.index]
 
     def always(self, predicate: Term) -> bool:
-        """Whether a state predicate is true in all states.  It counts as false in a state in which it has
-        no value."""
+        """Whether a state predicate holds in all states. An undefined value counts as false."""
         test = self.instance.predicate(predicate)
         some = self.states[:: len(self.states) // _SOME + 1]
         return all(_holds(test, s, ()) for s in some) and self._where(_alone(predicate)) == [self.all]

@@ -96,7 +96,7 @@ def _start(run: InferenceRun, strategy: InferenceStrategy, problem: Problem) -> 
     if run.widened:
         wider = problem.typing.wider(problem.system.definitions, sets=strategy.sizes.sequences)
         problem = replace(problem, typing=wider)
-    run.on_status("listing the states of small instances")
+    run.on_status("exploring small instances")
     return Synthesis(problem, strategy, run.budget, run.on_stage)
 
 

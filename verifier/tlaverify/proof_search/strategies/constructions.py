@@ -37,7 +37,7 @@ from tlaverify.proof_search.prover import LONG
 from tlaverify.proof_search.shapes import existential, exposed
 from tlaverify.proofs.draft import Step, Steps
 from tlaverify.semantics.levels import level_of
-from tlaverify.systems.opened import all_conjuncts, opened
+from tlaverify.systems.unfold import all_conjuncts, unfold_head
 
 _TRIED: Final = 8
 """The largest number of sets or functions that are tried for one variable."""
@@ -104,7 +104,7 @@ def _in_goal(problem: Subgoal, goal: Term) -> Iterator[_Place]:
     """
     definitions = problem.obligation.definitions
     if (shown := existential(goal, definitions)) is None:
-        whole = opened(goal.args[1], definitions) if is_builtin(goal, "\\in") else None
+        whole = unfold_head(goal.args[1], definitions) if is_builtin(goal, "\\in") else None
         if is_builtin(goal, "\\in") and isinstance(whole, Bind) and whole.binder is Binder.FILTER:
             yield from _in_goal(problem, instantiate(whole, goal.args[:1]))
         return

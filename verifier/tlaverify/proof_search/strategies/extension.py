@@ -30,7 +30,7 @@ from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import exposed
 from tlaverify.proofs.draft import Steps
 from tlaverify.semantics.levels import level_of
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 
 def extension(problem: Subgoal) -> Iterator[Steps]:
@@ -42,7 +42,7 @@ def extension(problem: Subgoal) -> Iterator[Steps]:
     if not is_builtin(shown, "="):
         return
     a, b = shown.args
-    if any(_is_set(opened(t, obligation.definitions)) for t in (a, b)):
+    if any(_is_set(unfold_head(t, obligation.definitions)) for t in (a, b)):
         both = (builtin("\\subseteq", a, b), builtin("\\subseteq", b, a))
         yield closed(*(problem.step(n, part) for n, part in enumerate(both, 1)))
         return

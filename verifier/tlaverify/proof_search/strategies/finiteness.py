@@ -34,7 +34,7 @@ from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import Definitions
 from tlaverify.proofs.draft import Steps
 from tlaverify.semantics.levels import level_of
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 _MAX_PARTS: Final = 4
 """The largest number of finite sets, and of elements, that supersets are built from."""
@@ -64,7 +64,7 @@ def finiteness(problem: Subgoal) -> Iterator[Steps]:
             break
     operator = next((s for s in definitions if s.name == "IsFiniteSet"), None)
     if operator is not None:
-        steps = _made_of(opened(wanted, definitions), wanted, lambda s: Apply(operator, (s,)))
+        steps = _made_of(unfold_head(wanted, definitions), wanted, lambda s: Apply(operator, (s,)))
         if steps:
             yield closed(*(problem.step(n, t) for n, t in enumerate(steps, 1)))
 

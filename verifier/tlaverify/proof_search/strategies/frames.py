@@ -17,7 +17,7 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Level, Symbol, Ter
 from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import assumed_action
 from tlaverify.proofs.draft import Steps
-from tlaverify.systems.opened import all_conjuncts
+from tlaverify.systems.unfold import all_conjuncts
 
 
 def frames(problem: Subgoal) -> Iterator[Steps]:

@@ -16,7 +16,7 @@ from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import replace_terms, subterms
 from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.proof_search.shapes import Definitions
-from tlaverify.systems.opened import all_conjuncts, opened
+from tlaverify.systems.unfold import all_conjuncts, unfold_head
 
 _MAX_CANDIDATES: Final = 8
 """The largest number of candidates."""
@@ -29,7 +29,7 @@ def generalised(
 
     steps  the formulas that all steps satisfy, such as ``[Next]_vars``.
     """
-    results = [opened(part, definitions) for goal in goals for part in all_conjuncts(goal, definitions)]
+    results = [unfold_head(part, definitions) for goal in goals for part in all_conjuncts(goal, definitions)]
     implied = [t for t in results if is_builtin(t, "=>")]
     pairs = list(dict.fromkeys(_compared((*(t.args[0] for t in implied), *steps), definitions)))
     one = Num(1)
@@ -39,7 +39,7 @@ def generalised(
             for result in implied:
                 conclusion = result.args[1]
                 if end not in subterms(conclusion):
-                    conclusion = opened(conclusion, definitions)
+                    conclusion = unfold_head(conclusion, definitions)
                 if end in subterms(conclusion):
                     reached = builtin("-", variable, one) if before else variable
                     last = builtin("+", end, one) if before else end

@@ -19,7 +19,7 @@ from tlaverify.proof_search.strategies.liveness import fair_parts, fairness, lea
 from tlaverify.proof_search.strategies.strengthen import twice
 from tlaverify.proofs.draft import Steps
 from tlaverify.semantics.levels import level_of
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 
 def by_helpful_process(problem: Subgoal) -> Iterator[Steps]:
@@ -59,7 +59,9 @@ def by_helpful_action(problem: Subgoal) -> Iterator[Steps]:
     for fair in actions:
         subscript, action = fair.formula.args
         step = (*given, *twice(goal.known), builtin("<<>>_", action, subscript))
-        own = [p for p in conjuncts(opened(action, definitions)) if level_of(p, definitions) is Level.STATE]
+        own = [
+            p for p in conjuncts(unfold_head(action, definitions)) if level_of(p, definitions) is Level.STATE
+        ]
         if {*own} - {*conjuncts(goal.before)} and all(problem.hold(step, [builtin("'", goal.after)], True)):
             guards.append(conjunction(own))
     if len(guards) < 2 or any(problem.hold((*given, *goal.known), guards, True)):
@@ -73,7 +75,7 @@ def by_helpful_action(problem: Subgoal) -> Iterator[Steps]:
 def _guards(problem: Subgoal, fairness: Term) -> Iterator[Term]:
     """The guards of the process's fair actions that depend on the process."""
     definitions = problem.obligation.definitions
-    for fair in fair_parts(opened(fairness, definitions), problem):
-        for part in conjuncts(opened(fair.args[1], definitions)):
+    for fair in fair_parts(unfold_head(fairness, definitions), problem):
+        for part in conjuncts(unfold_head(fair.args[1], definitions)):
             if part.free and level_of(part, definitions) is Level.STATE:
                 yield part

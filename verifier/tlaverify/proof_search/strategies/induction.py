@@ -35,7 +35,7 @@ from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import Definitions, exposed, implication, is_recursive, terms_assumed
 from tlaverify.proofs.draft import By, Steps
 from tlaverify.semantics.levels import level_of
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 _STRONG: Final = "GeneralNatInduction"
 _FINITE_SETS: Final = "FS_Induction"
@@ -106,7 +106,9 @@ def _claims(problem: Subgoal) -> Iterator[_Claim]:
         for bound in bounds:
             body = forall((b for b in bounds if b is not bound), inside)
             if bound.domain is not None:
-                yield from _over(bound.symbol, opened(bound.domain, definitions), implication(premises, body))
+                yield from _over(
+                    bound.symbol, unfold_head(bound.domain, definitions), implication(premises, body)
+                )
     given = terms_assumed(problem.obligation)
     if isinstance(goal, Apply) and goal.args and goal.op not in problem.theorem.context.definitions and (
         goal.op.kind is Kind.DEFINED and any(isinstance(t, Apply) and t.op == goal.op for t in problem.known)
@@ -132,7 +134,7 @@ def _claims(problem: Subgoal) -> Iterator[_Claim]:
         own = {subject.op: ref(variable)}
         holds = replace_symbols(implication(others, goal), own)
         if not finite:
-            for claim in _over(variable, opened(fact.args[1], definitions), holds):
+            for claim in _over(variable, unfold_head(fact.args[1], definitions), holds):
                 yield from dict.fromkeys((_generalised(claim, problem), claim))
             continue
         if others:  # assumptions about the whole set are mostly useful for its subsets without change

@@ -34,7 +34,7 @@ from tlaverify.proof_search.shapes import implication, terms_assumed
 from tlaverify.proofs.draft import By, Steps
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.printing import show
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 _RULE: Final = "FS_WFInduction"
 
@@ -50,7 +50,7 @@ def by_inner_recursion(problem: Subgoal) -> Iterator[Steps]:
     finite = [t.args[0] for t in given if isinstance(t, Apply) and t.op.name == "IsFiniteSet"]
     for call in dict.fromkeys(t for whole in (goal, *given) for t in subterms(whole) if not t.free):
         if isinstance(call, Apply) and call.op in definitions and call.args:
-            value = opened(call, definitions)
+            value = unfold_head(call, definitions)
             if not is_builtin(value, "APPLY") or value.args[1] not in finite:
                 continue
             if (function := _over_subsets(*value.args)) is not None:

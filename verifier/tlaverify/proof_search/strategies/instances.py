@@ -37,7 +37,7 @@ from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import assumed_action
 from tlaverify.proofs.draft import Step, Steps
 from tlaverify.semantics.levels import level_of
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 _LEMMAS: Final = 8
 """The largest number of lemmas that are used, the most relevant first."""
@@ -93,7 +93,7 @@ def _terms(
         yield from _terms(body, (*around, *bounds), definitions)
     elif isinstance(term, Apply):
         if term.op.kind is Kind.DEFINED and level_of(term, definitions) > Level.CONSTANT:
-            shown = opened(term, definitions)
+            shown = unfold_head(term, definitions)
             if shown != term:
                 yield from _terms(shown, around, definitions)
                 return

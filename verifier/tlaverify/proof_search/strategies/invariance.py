@@ -37,7 +37,7 @@ from tlaverify.proof_search.strategies.strengthen import (
 from tlaverify.proofs.draft import OpenLeaf, Step, Steps
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.printing import show
-from tlaverify.systems.opened import all_conjuncts
+from tlaverify.systems.unfold import all_conjuncts
 
 _TRIED: Final = OpenLeaf(tried=True)
 _STRENGTHENING: Final = 0.5, 0.6, 0.75

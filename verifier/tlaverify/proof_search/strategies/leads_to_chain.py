@@ -29,7 +29,7 @@ from tlaverify.proof_search.strategies.liveness import LeadsTo, fairness, leads_
 from tlaverify.proof_search.strategies.strengthen import twice
 from tlaverify.proofs.draft import Step, Steps
 from tlaverify.semantics.levels import level_of
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 _MAX_CHAIN_LENGTH: Final = 4
 """The largest number of predicates in a chain."""
@@ -127,7 +127,7 @@ def _predicates(actions: Sequence[Term], definitions: Mapping[Symbol, Definition
 
 def _parts(formula: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
     """The conjuncts and disjuncts of an action that contain no bound variables; definitions are expanded."""
-    shown = opened(formula, definitions)
+    shown = unfold_head(formula, definitions)
     if is_builtin_of(shown, ("/\\", "\\/", "[]_", "<<>>_")):
         for part in shown.args[:1] if shown.op.name.endswith("_") else shown.args:
             yield from _parts(part, definitions)

@@ -33,7 +33,7 @@ from tlaverify.proof_search.strategies.invariance import known_invariants
 from tlaverify.proof_search.strategies.strengthen import twice
 from tlaverify.proofs.draft import Step, Steps
 from tlaverify.semantics.levels import level_of
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,7 +74,7 @@ def liveness(problem: Subgoal) -> Iterator[Steps]:
     claim = liveness_claim(problem)
     if claim is None:
         return
-    every = _outside(opened(claim.other[0], problem.obligation.definitions))
+    every = _outside(unfold_head(claim.other[0], problem.obligation.definitions))
     if isinstance(every, Bind) and every.binder is Binder.FORALL:
         yield closed(problem.step("", of_one(problem, claim, every), keyword="SUFFICES"))
         return
@@ -196,14 +196,14 @@ def fairness(problem: Subgoal, claim: TemporalGoal) -> Iterator[Fair]:
             value = ref(constant)
             if bound.domain is not None and not all(problem.follow([builtin("\\in", value, bound.domain)])):
                 continue
-            instance = opened(instantiate(given, (value,)), definitions)
+            instance = unfold_head(instantiate(given, (value,)), definitions)
             for part in fair_parts(instance, problem):
                 yield Fair(part, problem.step("", builtin("=>", given, part)))
 
 
 def fair_parts(term: Term, problem: Subgoal) -> Sequence[Apply]:
     """The conjuncts of the form ``WF_v(A)`` or ``SF_v(A)``."""
-    shown = (opened(t, problem.obligation.definitions) for t in conjuncts(term))
+    shown = (unfold_head(t, problem.obligation.definitions) for t in conjuncts(term))
     return [t for t in shown if isinstance(t, Apply) and _is_fair(t)]
 
 

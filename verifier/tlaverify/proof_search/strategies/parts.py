@@ -11,7 +11,7 @@ from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import claim_of, exposed, implication, peeled, terms_assumed
 from tlaverify.proofs.draft import Steps
 from tlaverify.semantics.levels import level_of
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 
 def conjuncts_of_step(problem: Subgoal) -> Iterator[Steps]:
@@ -49,7 +49,7 @@ def parts(problem: Subgoal) -> Iterator[Steps]:
         return
     goals = shown.args if is_builtin(shown, "/\\") else ()
     if is_builtin(shown, "\\subseteq"):
-        part, whole = opened(shown.args[0], definitions), shown.args[1]
+        part, whole = unfold_head(shown.args[0], definitions), shown.args[1]
         if isinstance(part, Bind) and part.binder is Binder.MAP:
             each = map_body(part, lambda value: builtin("\\in", value, whole), Binder.FORALL)
             element = peeled(each, definitions, problem.taken)

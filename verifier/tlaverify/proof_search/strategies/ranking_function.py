@@ -31,7 +31,7 @@ from tlaverify.proof_search.strategies.induction import every_number
 from tlaverify.proof_search.strategies.liveness import Fair, LeadsTo, fairness, leads_to
 from tlaverify.proof_search.strategies.strengthen import twice
 from tlaverify.proofs.draft import By, Step, Steps
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 
 def by_ranking_function(problem: Subgoal) -> Iterator[Steps]:
@@ -50,10 +50,10 @@ def _ranking_functions(problem: Subgoal, known: tuple[Term, ...]) -> Iterator[Ra
     """Ranking functions from the types of variables: for ``x \\in 0..N``, these are ``N - x`` and ``x``."""
     definitions = problem.obligation.definitions
     for predicate in known:
-        for part in conjuncts(opened(predicate, definitions)):
+        for part in conjuncts(unfold_head(predicate, definitions)):
             if not is_builtin(part, "\\in"):
                 continue
-            value, domain = part.args[0], opened(part.args[1], definitions)
+            value, domain = part.args[0], unfold_head(part.args[1], definitions)
             if is_builtin(domain, ".."):
                 least, most = domain.args
                 above = builtin("+", most if least == Num(0) else builtin("-", most, least), Num(1))

@@ -28,7 +28,7 @@ from tlaverify.proof_search.shapes import terms_assumed
 from tlaverify.proof_search.strategies.liveness import fair_parts, leads_to
 from tlaverify.proof_search.strategies.ranking_function import proof_by_rank
 from tlaverify.proofs.draft import Steps
-from tlaverify.systems.opened import opened
+from tlaverify.systems.unfold import unfold_head
 
 
 def in_rounds(problem: Subgoal) -> Iterator[Steps]:
@@ -51,7 +51,7 @@ def in_rounds(problem: Subgoal) -> Iterator[Steps]:
     for given in goal.claim.given:
         if isinstance(given, Bind) and given.binder is Binder.FORALL:
             bounds, body = open_bind(given)
-            parts = fair_parts(opened(body, definitions), problem)
+            parts = fair_parts(unfold_head(body, definitions), problem)
             actions += [bind(Binder.EXISTS, bounds, fair.args[1]) for fair in parts]
         else:
             actions += [fair.args[1] for fair in fair_parts(given, problem)]

@@ -17,7 +17,7 @@ from tlaverify.proof_search.problem import Subgoal
 from tlaverify.proof_search.shapes import TemporalGoal
 from tlaverify.semantics.scope import Defined
 from tlaverify.systems.houdini import houdini
-from tlaverify.systems.opened import all_conjuncts, opened
+from tlaverify.systems.unfold import all_conjuncts, unfold_head
 
 _MAX_PREDICATES: Final = 12
 """The largest number of predicates that are tried; the last defined are taken, as they use the others."""
@@ -96,5 +96,5 @@ def predicates_in_scope(problem: Subgoal) -> Iterator[Term]:
     for entry in problem.theorem.context.scope.names.values():
         if isinstance(entry, Defined) and not entry.definition.params and entry.info.level is Level.STATE:
             term = ref(entry.definition.symbol)
-            if is_formula(opened(term, definitions)):
+            if is_formula(unfold_head(term, definitions)):
                 yield term

@@ -8,11 +8,11 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.evaluate.lazy import INT, NAT
+from tlaverify.evaluate.recursive_functions import recursive_constructor
 from tlaverify.evaluate.values import LazySet
 from tlaverify.kernel.binders import fresh, instantiate
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
-from tlaverify.states.compile.facts import recursive_function
 from tlaverify.states.compile.membership import element_of
 from tlaverify.states.compile.quantified import range_of_numbers
 from tlaverify.states.compile.views import Here, Var
@@ -230,7 +230,7 @@ def _choose(w: Expressions, term: Bind, here: Here) -> str:
     domain = term.bounds[0].domain
     if domain is not None:
         return f"choose({w.raw(domain, here)}, {_test(w, term, here)})"
-    function = recursive_function(term)
+    function = recursive_constructor(term)
     if function is not None:
         name = w.fresh("f")
         return _computed(w, function, here.binding({term.bounds[0].symbol: Var(name, raw=True)}), name)

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.kernel.binders import open_first
+from tlaverify.evaluate.recursive_functions import recursive_constructor
 from tlaverify.kernel.mentions import reached, variables_in
 from tlaverify.kernel.operators import OPERATORS, PREDICATES
 from tlaverify.kernel.rewrite import children, conjuncts, expand_call, subterms
@@ -24,7 +25,6 @@ from tlaverify.kernel.term import (
     Term,
     is_builtin,
     is_builtin_of,
-    ref,
 )
 from tlaverify.states.compile.lets import must_be_put_in, put_in
 
@@ -57,18 +57,6 @@ class Reads:
 
 
 NOTHING: Final = Reads()
-
-
-def recursive_function(term: Term) -> Bind | None:
-    r"""The function constructor in ``CHOOSE f : f = [x \in S |-> e]``, which is the meaning of ``f[x \in
-    S] == e``."""
-    if not isinstance(term, Bind) or term.binder is not Binder.CHOOSE or not is_builtin(term.body, "="):
-        return None
-    left, right = term.body.args
-    f = term.bounds[0].symbol
-    if left != ref(f) or not isinstance(right, Bind) or right.binder is not Binder.FUNCTION:
-        return None
-    return None if any(b.domain is None or f in b.domain.free for b in right.bounds) else right
 
 
 def _is_partial(term: Apply) -> bool:
@@ -229,7 +217,7 @@ class Facts:
             return any(map(self.lazy, children(term)))
         if isinstance(term, Bind):
             if term.binder is Binder.CHOOSE:
-                return recursive_function(term) is not None
+                return recursive_constructor(term) is not None
             if term.binder is Binder.MAP:
                 return self.infinite(term)
             domain = term.bounds[0].domain
@@ -257,7 +245,7 @@ class Facts:
         if isinstance(term, Let):
             return any(map(self.infinite, children(term)))
         if isinstance(term, Bind):
-            bounds = term.bounds if (function := recursive_function(term)) is None else function.bounds
+            bounds = term.bounds if (function := recursive_constructor(term)) is None else function.bounds
             return term.binder not in _FORMULAS and any(
                 b.domain is not None and self.infinite(b.domain) for b in bounds
             )
@@ -278,7 +266,7 @@ class Facts:
 
     def _find_endless(self, term: Term) -> bool:
         if isinstance(term, Bind) and term.binder is not Binder.FILTER and (
-            recursive_function(term) is None
+            recursive_constructor(term) is None
         ) and any(
             term.binder in _FORMULAS if b.domain is None else self.infinite(b.domain) for b in term.bounds
         ):

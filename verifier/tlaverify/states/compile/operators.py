@@ -11,7 +11,7 @@ from tlaverify.states.compile.binders import comprehension
 from tlaverify.states.compile.membership import kind_in
 from tlaverify.states.compile.updates import update
 from tlaverify.states.compile.views import SIMPLE, Here
-from tlaverify.systems.opened import components
+from tlaverify.systems.unfold import components
 
 if TYPE_CHECKING:
     from tlaverify.states.compile.expressions import Expressions

@@ -20,7 +20,7 @@ from tlaverify.states.compile import binders, lets
 from tlaverify.states.compile.membership import element_of
 from tlaverify.states.compile.views import Here, Var, View
 from tlaverify.states.problems import NotListed
-from tlaverify.systems.opened import components
+from tlaverify.systems.unfold import components
 
 if TYPE_CHECKING:
     from tlaverify.states.compile.expressions import Expressions

@@ -10,8 +10,8 @@ from tlaverify.evaluate.show import tabulate
 from tlaverify.evaluate.values import ORDER, Boolean, Model, Undefined, Value
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, is_builtin, ref
-from tlaverify.systems.opened import all_conjuncts
 from tlaverify.systems.system import TransitionSystem
+from tlaverify.systems.unfold import all_conjuncts
 
 _STEPS: Final = 30_000
 """The largest number of steps for one evaluation."""

@@ -17,7 +17,7 @@ from tlaverify.syntax.extends import extending
 from tlaverify.syntax.source import source_of
 
 
-def put_proof(
+def insert_proof(
     module: SelectedModule, theorem: ProofContext, step: str, draft: Draft, extends: Sequence[str],
     proved: Callable[[Sequence[Obligation]], bool],
 ) -> str:
@@ -41,7 +41,7 @@ def put_proof(
     assert isinstance(found.context.unit, TheoremUnit)
     node = node_of(found.context.unit.node, names)
     if node is None or has_proof(node):
-        return "it has a proof"
+        return "it already has a proof"
     text = extending(now.program.main.node, with_proof(source, node, draft), extends)
     then = workspace.change(module.path, text, module.roots)
     stands = _counterpart(found.context, now, then)

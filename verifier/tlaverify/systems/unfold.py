@@ -10,7 +10,7 @@ from tlaverify.kernel.term import Apply, Kind, Let, Symbol, Term, is_builtin
 from tlaverify.semantics.unfold import CannotUnfold, without_let
 
 
-def opened(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+def unfold_head(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
     """Expand definitions and LETs at the top of the term until a built-in operator is reached.
 
         Spec   becomes   Init /\\ [][Next]_vars
@@ -32,8 +32,8 @@ def opened(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
 
 def all_conjuncts(formula: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
     """The parts of nested conjunctions; definitions that are conjunctions are expanded, others are not."""
-    for part in conjuncts(opened(formula, definitions)):
-        inner = opened(part, definitions)
+    for part in conjuncts(unfold_head(formula, definitions)):
+        inner = unfold_head(part, definitions)
         if is_builtin(inner, "/\\") and inner is not part:
             yield from all_conjuncts(inner, definitions)
         else:
@@ -42,7 +42,7 @@ def all_conjuncts(formula: Term, definitions: Mapping[Symbol, Definition]) -> It
 
 def components(term: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
     """The parts of nested tuples, with definitions expanded: the variables of ``vars``."""
-    term = opened(term, definitions)
+    term = unfold_head(term, definitions)
     if is_builtin(term, "<<>>"):
         for part in term.args:
             yield from components(part, definitions)

@@ -26,19 +26,19 @@ def induction(
     given    known invariants; they may be assumed in the first state of a step.
     visible  the definitions that may be expanded; None for all.
     """
-    steps = (keeps(system, a, invariant, given, visible) for a in system.actions)
-    stutter = keeps_when_stuttering(system, invariant, given, visible)
-    return _with_own_ids((holds_initially(system, invariant, visible), *steps, stutter))
+    steps = (consecution(system, a, invariant, given, visible) for a in system.actions)
+    stutter = stuttering_consecution(system, invariant, given, visible)
+    return _with_own_ids((initiation(system, invariant, visible), *steps, stutter))
 
 
-def holds_initially(
+def initiation(
     system: TransitionSystem, invariant: Term, visible: Set[Symbol] | None = None
 ) -> Obligation:
     """``Init => I``."""
     return _obligation(system, "Init", system.place, (), (system.init,), invariant, visible)
 
 
-def keeps(
+def consecution(
     system: TransitionSystem, action: Action, invariant: Term, given: Sequence[Term] = (),
     visible: Set[Symbol] | None = None,
 ) -> Obligation:
@@ -58,7 +58,7 @@ def keeps(
     return _obligation(system, action.name, action.place, new, facts, goal, visible)
 
 
-def keeps_when_stuttering(
+def stuttering_consecution(
     system: TransitionSystem, invariant: Term, given: Sequence[Term] = (), visible: Set[Symbol] | None = None
 ) -> Obligation:
     """``I /\\ UNCHANGED v => I'``.  It fails if the subscript v lacks a variable that I mentions."""
