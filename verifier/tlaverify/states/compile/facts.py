@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from tlaverify.kernel.binders import open_first
 from tlaverify.evaluate.recursive_functions import recursive_constructor
+from tlaverify.kernel.binders import open_first
 from tlaverify.kernel.mentions import reached, variables_in
 from tlaverify.kernel.operators import OPERATORS, PREDICATES
 from tlaverify.kernel.rewrite import children, conjuncts, expand_call, subterms
