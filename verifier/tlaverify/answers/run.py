@@ -20,6 +20,7 @@ from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.term import builtin
 from tlaverify.modelcheck.checker import ModelChecker
 from tlaverify.modelcheck.instances import check_small_instances, evaluate_assumptions, lacks_initial_state
+from tlaverify.modelcheck.reduction import without_large_symmetry
 from tlaverify.modelcheck.results import (
     ASSERTIONS,
     ASSUMPTIONS,
@@ -177,7 +178,7 @@ class _Session:
             return
         coverage = Coverage(model.name)
         try:
-            finite = model.finite(system)
+            finite = without_large_symmetry(model.finite(system))
         except DiagnosticError as error:
             self._unexplored = Finding(Status.NOT_CHECKED, coverage, reason=error.diagnostics[0].message)
             return

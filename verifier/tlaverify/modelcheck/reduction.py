@@ -8,16 +8,28 @@ Source: L. Lamport, "Specifying Systems", sections 14.3.3 and 14.3.4.
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from contextlib import suppress
+from dataclasses import replace
 from functools import lru_cache
 from typing import Final
 
 from tlaverify.evaluate.values import FiniteFunction, Function, Model, Value, pairs
 from tlaverify.kernel.term import Term
+from tlaverify.modelcheck.model import FiniteModel
 from tlaverify.modelcheck.space import BITS, FIELD, StateSpace
 from tlaverify.states.problems import NotListed
 
-_MAX_GROUP_SIZE: Final = 50_000
+_MAX_GROUP_SIZE: Final = 1_000
+"""A fingerprint applies every permutation. With 13,824 of them, 625 initial states took over five minutes."""
 _MAX_CACHED_VALUES: Final = 20_000
+
+
+def without_large_symmetry(model: FiniteModel) -> FiniteModel:
+    """Drop a SYMMETRY whose group is too large. The exploration then finds more states, but much faster."""
+    with suppress(NotListed):  # ``fingerprints`` reports an invalid SYMMETRY
+        if model.symmetry is not None and len(_group(model.instance.value(model.symmetry))) > _MAX_GROUP_SIZE:
+            return replace(model, symmetry=None)
+    return model
 
 
 def fingerprints(space: StateSpace, symmetry: Term | None, view: Term | None) -> Callable[[int], int]:
@@ -48,22 +60,20 @@ def fingerprints(space: StateSpace, symmetry: Term | None, view: Term | None) ->
 
 
 def _group(generators: Value) -> list[dict[Value, Value]]:
-    """The group that the permutations generate, with the identity first."""
+    """The group that the permutations generate, with the identity first; only a part of a large one."""
     if not isinstance(generators, frozenset) or not all(map(_is_permutation, generators)):
         raise NotListed("SYMMETRY is no set of permutations of model values")
     maps = [pairs(g) for g in generators if isinstance(g, FiniteFunction)]
     moved = list({m: None for g in maps for m in g})
     found = {tuple(moved): None}
     todo = list(found)
-    while todo:
+    while todo and len(found) <= _MAX_GROUP_SIZE:
         row = todo.pop()
         for g in maps:
             new = tuple([g.get(m, m) for m in row])
             if new not in found:
                 found[new] = None
                 todo.append(new)
-        if len(found) > _MAX_GROUP_SIZE:
-            raise NotListed(f"SYMMETRY has more than {_MAX_GROUP_SIZE} permutations")
     return [dict(zip(moved, row, strict=True)) for row in found]
 
 
