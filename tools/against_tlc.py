@@ -106,7 +106,7 @@ def explore(configuration: Path) -> Verdict:
             report = answer_question(question, prover, options, Listener(violated=stop))
     except DiagnosticError as error:
         return Verdict("none", detail=error.diagnostics[0].message)
-    warned = any(w.code == "two-readings" for w in report.warnings)
+    warned = any(w.code in ("two-readings", "configuration") for w in report.warnings)
     for answer in report.answers:
         if answer.status is Status.VIOLATED:
             return Verdict("violated", 0, answer.check.name, warned)
@@ -136,6 +136,7 @@ def main() -> int:
         "--seconds", type=int, default=30, help="CPU seconds for TLC; we get three times that"
     )
     parser.add_argument("--sample", type=int, metavar="N", help="only so many models, drawn at random")
+    parser.add_argument("--properties", action="store_true", help="only with an INVARIANT or a PROPERTY")
     parser.add_argument("--seed", type=int, default=0)
     parser.add_argument("--only", default="", metavar="REGEX", help="only models whose path matches")
     parser.add_argument("--keep", type=Path, metavar="FILE", help="keep TLC's verdicts here for the next run")
@@ -147,6 +148,8 @@ def main() -> int:
             print(json.dumps(asdict(explore(given.explore))))
         return 0
     models = [c for f in given.folders for c in sorted(f.rglob("*.cfg")) if c.with_suffix(".tla").is_file()]
+    if given.properties:
+        models = [c for c in models if re.search(r"^\s*(INVARIANT|PROPERT)", c.read_text(errors="replace"), re.M)]
     random.Random(given.seed).shuffle(models)
     kept = json.loads(given.keep.read_text()) if given.keep and given.keep.exists() else {}
     counts: Counter[str] = Counter()

@@ -209,6 +209,10 @@ class _Session:
             finite, self._checks, (*stated.undecided, *assumed.undecided), self._violated,
             lambda states: self._listener.status(f"exploring the model in {model.name}: {states} states"),
         )
+        if ignored := " and ".join(self._explorer.ignored):
+            message = f"{ignored} of {model.name} is not used, because a liveness property is checked"
+            why = "TLC uses it, and may then miss a violation or report one that does not exist"
+            self._warn([Diagnostic("configuration", message, severity="warning", notes=(why,))])
 
     def _violated(self, check: Check, finding: Finding) -> None:
         if check in (ASSERTIONS, EVALUATION):

@@ -100,6 +100,8 @@ class ModelChecker:
         """Why successors are missing although the exploration goes on."""
         self._fingerprint: Callable[[int], int] | None = None
         self._reductions: tuple[str, ...] = ()
+        self.ignored: tuple[str, ...] = ()
+        """SYMMETRY and VIEW, if the model has them and a liveness property forbids their use."""
         self._constraints: list[tuple[str, StepTest]] = []
         self._action_constraints: list[tuple[str, StepTest]] = []
         self._replaced: Final = model.replaced_in(c.formula for c in checks if c.formula is not None)
@@ -147,9 +149,11 @@ class ModelChecker:
         self._constraints = [(name, evaluator(term)) for name, term in model.constraints.items()]
         self._action_constraints = [(n, evaluator(term)) for n, term in model.action_constraints.items()]
         used = {"SYMMETRY": model.symmetry, "VIEW": model.view}
-        if not self._liveness and any(used.values()):  # a cycle of fingerprints need not be a behaviour
-            self._fingerprint = fingerprints(self._space, model.symmetry, model.view)
-            self._reductions = tuple(name for name, term in used.items() if term is not None)
+        names = tuple(name for name, term in used.items() if term is not None)
+        if self._liveness:  # a cycle of fingerprints need not be a behaviour
+            self.ignored = names
+        elif names:
+            self._fingerprint, self._reductions = fingerprints(self._space, model.symmetry, model.view), names
 
     @property
     def coverage(self) -> Coverage:
