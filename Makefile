@@ -67,6 +67,7 @@ lint: .venv/.dev-stamp
 
 bench: .venv/.dev-stamp
 	$(BIN)/python bench/bench.py $(BENCH_ARGS)
+	$(BIN)/python bench/exploration.py $(EXPLORATION_ARGS)
 
 drills: .venv/.runtime-stamp
 	$(BIN)/python tools/drills.py kill

@@ -51,7 +51,7 @@ MODELS = (
     Model("TwoPhaseRecovery", "Agreement", strings("Participant", 7), True),
     Model("Termination", "Correct", "N = 7", True),
     Model("ChainReplication", "NothingLost", "N = 6", True, "version[1] <= 13"),
-    Model("PrimaryBackup", "NothingLost", f"{strings('Server', 4)} {strings('Operation', 2)}", True),
+    Model("PrimaryBackup", "NothingLost", f"{strings('Server', 2)} {strings('Operation', 6)}", True),
     Model("TicketLock", "MutualExclusion", strings("Process", 5), True, "next <= 9"),
     Model("ReadersWriters", "Exclusion", strings("Process", 11)),
     Model("ShardedStore", "OneServer", f'{strings("Server", 4)} {strings("Key", 6)} First = "s0"'),

@@ -149,7 +149,9 @@ def main() -> int:
         return 0
     models = [c for f in given.folders for c in sorted(f.rglob("*.cfg")) if c.with_suffix(".tla").is_file()]
     if given.properties:
-        models = [c for c in models if re.search(r"^\s*(INVARIANT|PROPERT)", c.read_text(errors="replace"), re.M)]
+        models = [
+            c for c in models if re.search(r"^\s*(INVARIANT|PROPERT)", c.read_text(errors="replace"), re.M)
+        ]
     random.Random(given.seed).shuffle(models)
     kept = json.loads(given.keep.read_text()) if given.keep and given.keep.exists() else {}
     counts: Counter[str] = Counter()

@@ -201,3 +201,12 @@ def test_the_command(cluster: Cluster, tmp_path: Path) -> None:
     assert gone.returncode == 2
     assert gone.stderr.startswith("error[usage]: there is no Dask scheduler at")
     assert gone.stderr.count("\n") <= 3
+
+
+@pytest.mark.drill
+def test_models_are_answered_on_a_cluster(cluster: Cluster) -> None:
+    cluster.worker("--no-nanny")
+    words = ("infer", "Lift.tla", "Blink.tla", "--json", "--cluster", cluster.address)
+    there = verify(ROOT / "tests/data/checks", *words)
+    assert there.returncode == 10, there.stderr
+    assert [model["exit"] for model in json.loads(there.stdout)["models"]] == [10, 0, 0]

@@ -178,10 +178,14 @@ class _Session:
             return
         coverage = Coverage(model.name)
         try:
-            finite = without_large_symmetry(model.finite(system))
+            configured = model.finite(system)
         except DiagnosticError as error:
             self._unexplored = Finding(Status.NOT_CHECKED, coverage, reason=error.diagnostics[0].message)
             return
+        finite = without_large_symmetry(configured)
+        if finite is not configured:
+            message = f"SYMMETRY of {model.name} is not used, because it has too many permutations"
+            self._warn([Diagnostic("configuration", message, severity="note", notes=("TLC counts fewer states",))])
         instance = finite.instance
         stated = evaluate_assumptions(instance, (a.hypothesis for a in instance.system.assumptions))
         if stated.false:

@@ -14,6 +14,7 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term
 from tlaverify.modelcheck.results import ASSERTIONS, DEADLOCK, Check, CheckKind
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.program import ModuleInfo, Program
+from tlaverify.semantics.scope import Defined
 from tlaverify.session.workspace import Workspace
 from tlaverify.states.constants.modelled import Modelled
 from tlaverify.states.instance import Instance
@@ -134,7 +135,9 @@ class TlcModel:
         if not system.variables:
             return tuple(named)
         deadlock = self.configuration.named("check_deadlock") != ("FALSE",)
-        used = symbols_under([system.init, system.next], self.module.definitions)
+        replacements = map(self.module.scope.lookup, self.configuration.replaced.values())
+        bodies = [entry.definition.body for entry in replacements if isinstance(entry, Defined)]
+        used = symbols_under([system.init, system.next, *bodies], self.module.definitions)
         asserts = any((s.scope, s.name) == ("TLC", "Assert") for s in used)
         return (*named, *[DEADLOCK] * deadlock, *[ASSERTIONS] * asserts)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import itertools
 import sys
 from collections.abc import Callable, Iterable, Iterator
-from typing import Any
+from typing import Any, Final
 
 from tlaverify.evaluate import compare
 from tlaverify.evaluate.choose import RESERVED
@@ -91,6 +91,11 @@ def _apply(f: Any, x: Any) -> Any:
     return f[x]
 
 
+_UPDATED: Final[dict[tuple[int, Value, Value], tuple[Function, Function]]] = {}
+"""Recent results of EXCEPT, with their hashes.  Each keeps the old function, and so its ``id``, alive."""
+_MAX_UPDATED: Final = 4096
+
+
 def _except(f: Any, x: Any, value: Any) -> Any:
     if type(f) is tuple:
         if type(x) is int:
@@ -98,9 +103,16 @@ def _except(f: Any, x: Any, value: Any) -> Any:
     elif type(f) is not Function:
         raise Unlisted(f"{to_text(f)} is no function")
     elif x in f:
-        out = Function(f)
-        out[x] = value
-        return out
+        if f[x] is value:
+            return f
+        known = _UPDATED.get(key := (id(f), x, value))
+        if known is None:
+            if len(_UPDATED) >= _MAX_UPDATED:
+                _UPDATED.clear()
+            out = Function(f)
+            out[x] = value
+            known = _UPDATED[key] = out, f
+        return known[0]
     member(x, _domain(f))  # raises Undecided if TLA+ does not say whether an argument equals x
     return f
 

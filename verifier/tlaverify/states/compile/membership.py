@@ -14,11 +14,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from tlaverify.evaluate.kinds import ANY, Kind, common, function_of, kind_of, set_of
-from tlaverify.evaluate.lazy import INT, NAT, STRING, FunctionSet, Powerset, Product, RecordSet
-from tlaverify.evaluate.values import LazySet, Value
+from tlaverify.evaluate.lazy import INT, NAT, STRING, FunctionSet, Powerset, Product, RecordSet, Sequences
+from tlaverify.evaluate.values import Function, LazySet, Value
 from tlaverify.kernel.term import Apply, Term, is_builtin
 from tlaverify.kernel.term import Kind as Role
 from tlaverify.states.compile.alike import member
@@ -76,6 +76,35 @@ def kind_in(w: Expressions, term: Term, here: Here) -> Kind | None:
         if isinstance(function, tuple) and function[0] == "function":
             return function[2]  # type: ignore[no-any-return]
     return "integer" if w.kind(term, here) == "int" else None
+
+
+def member_of(s: Value) -> Callable[[Value], bool]:
+    """A test of membership in a constant set, as in a type invariant.
+
+    It recognises elements by their form, and asks ``member`` about all other values.
+    """
+    fits = _recogniser(s)
+    return lambda x: fits(x) or member(x, s)
+
+
+def _recogniser(s: Value) -> Callable[[Any], bool]:
+    """A function that is True only for elements of the set."""
+    if type(s) is frozenset:
+        return s.__contains__
+    if s in (NAT, INT):
+        return (lambda x: type(x) is int and x >= 0) if s == NAT else lambda x: type(x) is int
+    if type(s) is Powerset or (type(s) is Sequences and s.longest is None):
+        inside, form = _recogniser(s.base), frozenset if type(s) is Powerset else tuple
+        return lambda x: type(x) is form and all(map(inside, x))
+    if type(s) is FunctionSet and type(s.domain) is frozenset:
+        arguments, inside = s.domain, _recogniser(s.codomain)
+        if arguments == frozenset(range(1, len(arguments) + 1)):
+            return lambda x: type(x) is tuple and len(x) == len(arguments) and all(map(inside, x))
+        return lambda x: type(x) is Function and x.keys() == arguments and all(map(inside, x.values()))
+    if type(s) is RecordSet:
+        fields = {name: _recogniser(part) for name, part in s.sets().items()}
+        return lambda x: type(x) is Function and x.keys() == fields.keys() and all(fields[k](x[k]) for k in x)
+    return lambda _: False
 
 
 class _Doubtful:

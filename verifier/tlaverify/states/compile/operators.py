@@ -6,9 +6,10 @@ from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Final, TypeAlias
 
 from tlaverify.evaluate.rules import STRICT
+from tlaverify.evaluate.values import LazySet
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Num, Str, Term, builtin, is_builtin
 from tlaverify.states.compile.binders import comprehension
-from tlaverify.states.compile.membership import kind_in
+from tlaverify.states.compile.membership import kind_in, member_of
 from tlaverify.states.compile.updates import update
 from tlaverify.states.compile.views import SIMPLE, Here
 from tlaverify.systems.unfold import components
@@ -101,6 +102,8 @@ def _member(w: Expressions, args: Args, here: Here) -> str:
         known = w.constant(s)
         types = {type(e) for e in known} if type(known) is frozenset else set()
         x = w.value(item, here)
+        if isinstance(known, LazySet):
+            return f"{w.keep(member_of(known))}({x})"
         only = next(iter(types)).__name__ if len(types) == 1 else ""
         if only == "Model" or (only and w.kind(item, here) == only):
             return f"({x} in {w.keep(known)})"
