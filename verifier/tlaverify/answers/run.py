@@ -185,7 +185,9 @@ class _Session:
         finite = without_large_symmetry(configured)
         if finite is not configured:
             message = f"SYMMETRY of {model.name} is not used, because it has too many permutations"
-            self._warn([Diagnostic("configuration", message, severity="note", notes=("TLC counts fewer states",))])
+            self._warn(
+                [Diagnostic("configuration", message, severity="note", notes=("TLC counts fewer states",))]
+            )
         instance = finite.instance
         stated = evaluate_assumptions(instance, (a.hypothesis for a in instance.system.assumptions))
         if stated.false:
