@@ -59,7 +59,7 @@ MODELS = (
     Model("AlternatingBit", "Delivered", strings("Data", 3)),
     Model(
         "RaftElection", "ElectionSafety",
-        f'{strings("Server", 3)} Quorum = {{{{"s0", "s1"}}, {{"s0", "s2"}}, {{"s1", "s2"}}}}',
+        f'{strings("Server", 3)} Quorum = {{{{"s0", "s1"}}, {{"s0", "s2"}}, {{"s1", "s2"}}}} Nat <- Few',
     ),
 )
 
@@ -94,7 +94,12 @@ with rarely_collected():
 
 def write(model: Model, folder: Path, bug: str = "TRUE") -> None:
     (folder / f"{model.module}.tla").write_text((PROTOCOLS / f"{model.module}.tla").read_text())
-    lines = (f"EXTENDS {model.module}, Integers, TLC", f"Bound == {model.constraint}", f"Planted == {bug}")
+    lines = (
+        f"EXTENDS {model.module}, Integers, TLC",
+        f"Bound == {model.constraint}",
+        f"Planted == {bug}",
+        "Few == 0..9",
+    )
     (folder / "MC.tla").write_text("\n".join(("---- MODULE MC ----", *lines, "====\n")))
     (folder / "MC.cfg").write_text(
         f"SPECIFICATION Spec\nCONSTANTS {model.constants}\nINVARIANTS TypeOK {model.invariant} Planted\n"
@@ -153,6 +158,7 @@ def planted_bugs(count: int, classpath: str, folder: Path, chance: random.Random
         java = ["java", f"-Djava.io.tmpdir={folder}", "-XX:+UseParallelGC", "-cp", classpath, "tlc2.TLC"]
         tlc = cpu_until([*java, "-metadir", f"states{number}", "MC"], folder, "Invariant Planted is violated")
         own = cpu_until([sys.executable, "-m", "tlaverify", "infer", "MC.tla"], folder, "Planted is false")
+        assert tlc < float("inf"), f"TLC does not find the bug in {model.module}"
         ratios[early].append(own / tlc)
         print(f"| {model.module} | {len(states)} | {tlc:.1f} | {own:.1f} | {own / tlc:.2f} |", flush=True)
     print(f"the largest ratio: {max(ratios[True] + ratios[False]):.2f} (aim: at most 1.0)")

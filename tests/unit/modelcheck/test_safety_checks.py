@@ -217,3 +217,13 @@ def test_a_let_definition_under_a_prime(explore: Explore, step: str) -> None:
     body = f"Grows(v) == v' > v\n{UP}Rises == [][{step}]_x\nSame == Init /\\ [][Next /\\ {step}]_x"
     answers = explore(body, "SPECIFICATION Same PROPERTY Rises CHECK_DEADLOCK FALSE")
     assert rows(answers) == {"Rises": "true in all 4 states; not proved"}
+
+
+def test_the_level_of_a_state(explore: Explore) -> None:
+    body = (
+        ENDLESS
+        + 'Few == TLCGet("level") <= 3\nCounts == TLCGet("level") = x + 1\nEarly == TLCGet("level") < 3'
+    )
+    answers = rows(explore(body, "SPECIFICATION Spec CONSTRAINT Few INVARIANTS Counts Early"))
+    assert answers["Counts"] == "true in all 3 states within Few; not proved"
+    assert answers["Early"] == "violated after 2 steps"

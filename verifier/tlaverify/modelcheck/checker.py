@@ -110,6 +110,8 @@ class ModelChecker:
                 self._add(check)
             except NotListed as error:
                 self._give_up(check, error)
+        predicates = (*model.constraints.values(), *(test.atom.term for test in self._state_tests))
+        self._by_level: Final = any(map(model.instance.reads_level, predicates))
         with self._limited(0):
             self._prepare()
 
@@ -303,8 +305,7 @@ class ModelChecker:
             self._test(self._step_tests, key, key, after)
         allowed = not self._action_constraints or self._within(self._action_constraints, key, after)
         if self._walk:
-            self._test(self._state_tests, key, after, after)
-            return allowed and self._within(self._constraints, after, after)
+            return self._admit(key, after, allowed)
         if self._fingerprint is None and after in self._parents:
             return allowed
         return self._visit(key, after, allowed)
@@ -314,14 +315,20 @@ class ModelChecker:
         fingerprint = key if self._fingerprint is None else self._fingerprint(key)
         if fingerprint in self._parents and parent is not None:
             return allowed
-        self._test(self._state_tests, parent, key, key)
-        if not allowed or (self._constraints and not self._within(self._constraints, key, key)):
-            return False
-        if fingerprint in self._parents:
+        if not self._admit(parent, key, allowed) or fingerprint in self._parents:
             return False
         self._queue.append(key)
         self._parents[fingerprint] = parent
         return True
+
+    def _admit(self, parent: int | None, key: int, allowed: bool) -> bool:
+        """Evaluate the invariants in a state.  Returns whether it is allowed and within the constraints."""
+        if self._by_level:
+            with self.model.instance.at_level(len(self._path(parent)) + 1):
+                self._test(self._state_tests, parent, key, key)
+                return allowed and self._within(self._constraints, key, key)
+        self._test(self._state_tests, parent, key, key)
+        return allowed and self._within(self._constraints, key, key)
 
     def _within(self, constraints: Iterable[tuple[str, StepTest]], key: int, after: int) -> bool:
         for name, holds in constraints:

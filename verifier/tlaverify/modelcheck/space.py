@@ -164,6 +164,8 @@ class StateSpace:
                 found = cache[both] = instance.call(function, state_of(key), state_of(following), *values)
             return found
 
+        if instance.reads_level(term) and not reads.after:  # the state does not determine its value
+            return lambda key, _: instance.call(function, state_of(key), *values)
         return of_step if reads.after else of_state
 
 

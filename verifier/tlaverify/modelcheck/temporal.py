@@ -79,16 +79,38 @@ def is_propositional(formula: Ltl) -> bool:
     )
 
 
+def _is_limit(formula: Ltl) -> bool:
+    """Whether the formula is built from ``[]<>F`` and ``<>[]F``, and so has one value at all positions."""
+    if isinstance(formula, StepAtom):
+        return False
+    if formula.op in ("and", "or"):
+        return bool(formula.args) and all(map(_is_limit, formula.args))
+    inner = "eventually" if formula.op == "always" else "always"
+    return all(isinstance(f, Connective) and f.op == inner for f in operands(formula.args[0], "and"))
+
+
 def always(formula: Ltl) -> Ltl:
-    """``[]F``, distributed over a conjunction."""
-    return both(
-        f if isinstance(f, Connective) and f.op == "always" else Connective("always", (f,))
-        for f in operands(formula, "and")
-    )
+    """``[]F``, distributed over a conjunction.  Disjuncts such as fairness move out of it."""
+    parts = operands(formula, "and")
+    if len(parts) != 1:
+        return both(map(always, parts))
+    return formula if operands(formula, "always") != (formula,) else _unary("always", formula, "or")
 
 
 def eventually(formula: Ltl) -> Ltl:
-    return Connective("eventually", (formula,))
+    """``<>F``, distributed over a temporal disjunction.  Conjuncts such as fairness move out of it."""
+    parts = operands(formula, "or")
+    if len(parts) != 1 and not is_propositional(formula):
+        return either(map(eventually, parts))
+    return formula if operands(formula, "eventually") != (formula,) else _unary("eventually", formula, "and")
+
+
+def _unary(op: Literal["always", "eventually"], formula: Ltl, junction: Literal["and", "or"]) -> Ltl:
+    limits = [f for f in operands(formula, junction) if _is_limit(f)]
+    rest = [f for f in operands(formula, junction) if f not in limits]
+    if limits and not rest:
+        return formula
+    return _junction(junction, [*limits, Connective(op, (_junction(junction, rest),))])
 
 
 def negated(formula: Ltl) -> Ltl:

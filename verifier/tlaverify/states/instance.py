@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from functools import cached_property
 from typing import Any
 
@@ -154,6 +154,19 @@ class Instance:
                     names["items"] = unordered
 
         return states
+
+    def reads_level(self, term: Term) -> bool:
+        """Whether the term reads ``TLCGet("level")``."""
+        return self._writer.facts.by_level(term)
+
+    @contextmanager
+    def at_level(self, level: int) -> Iterator[None]:
+        """Give ``TLCGet("level")`` a value inside the ``with``.  Outside, it has none."""
+        self._writer.names["level"] = level
+        try:
+            yield
+        finally:
+            self._writer.names["level"] = 0
 
     def reads(self, term: Term) -> Reads:
         """The variables that the term reads in the current state and in the next state."""

@@ -78,6 +78,7 @@ class Facts:
         self._reads: dict[Term, Reads] = {}
         self._bodies: dict[Symbol, Reads] = {}
         self._total: dict[Term, bool] = {}
+        self._by_level: dict[Term, bool] = {}
         self._random: dict[Term, bool] = {}
         self._endless: dict[Term, bool] = {}
         self._total_bodies: dict[Symbol, bool] = {}
@@ -151,7 +152,20 @@ class Facts:
 
     def constant(self, term: Term) -> bool:
         """Whether the term has the same value in all states."""
-        return not term.free and self.reads(term) == NOTHING and not self.random(term)
+        return (
+            not term.free and self.reads(term) == NOTHING and not (self.random(term) or self.by_level(term))
+        )
+
+    def by_level(self, term: Term) -> bool:
+        """Whether the term reads ``TLCGet("level")``, the number of states on a path to the current one."""
+        found = self._by_level.get(term)
+        if found is None:
+            self._by_level[term] = False  # the assumption for recursive occurrences
+            definition = self.definition(term)
+            asks = isinstance(term, Apply) and term.op.name == "TLCGet" and term.args == (Str("level"),)
+            parts = (*children(term), *([definition.body] if definition else []))
+            found = self._by_level[term] = asks or any(map(self.by_level, parts))
+        return found
 
     def random(self, term: Term) -> bool:
         """Whether TLC draws a RandomElement each time that it evaluates the term.

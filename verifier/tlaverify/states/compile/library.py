@@ -24,7 +24,7 @@ from tlaverify.evaluate.values import (
     pairs,
     to_text,
 )
-from tlaverify.kernel.term import Lambda, Term
+from tlaverify.kernel.term import Lambda, Str, Term
 from tlaverify.states.compile import graphs
 from tlaverify.states.compile.views import Here, Var
 from tlaverify.states.problems import AssertionFailed
@@ -73,6 +73,11 @@ def _differs(what: str) -> Rule:
     return rule
 
 
+def _tlc_get(w: Expressions, args: tuple[Term, ...], here: Here) -> str:
+    other = _differs("TLCGet")(w, args, here)
+    return f"(level or {other})" if args == (Str("level"),) else other
+
+
 NATIVE: Final[dict[tuple[str, str], Rule]] = {
     ("FiniteSets", "IsFiniteSet"): _finite,
     ("FiniteSets", "Cardinality"): _calls("size"),
@@ -80,7 +85,7 @@ NATIVE: Final[dict[tuple[str, str], Rule]] = {
     ("TLC", "@@"): _calls("merged"),
     ("TLC", "Assert"): _assert,
     ("TLC", "JavaTime"): _differs("JavaTime"),
-    ("TLC", "TLCGet"): _differs("TLCGet"),
+    ("TLC", "TLCGet"): _tlc_get,
     ("TLC", "RandomElement"): _differs("RandomElement"),
     ("TLC", "ToString"): _calls("to_string"),
     ("TLC", "Permutations"): _calls("permutations"),
@@ -247,7 +252,7 @@ def library(order: Order) -> dict[str, Any]:
         "set_to_seq": lambda s: tuple(order.sorted(_set(s))),
         "set_to_seqs": lambda s: frozenset(itertools.permutations(_set(s))),
         "sub_bag": _sub_bag,
-        "dice": Dice(order),
+        "level": 0, "dice": Dice(order),
         "asserted": _asserted,
         "connected": graphs.connected,
         "simple_paths": graphs.simple_paths,

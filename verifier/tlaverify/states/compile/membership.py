@@ -14,6 +14,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
+from operator import call
 from typing import TYPE_CHECKING, Any, Final
 
 from tlaverify.evaluate.kinds import ANY, Kind, common, function_of, kind_of, set_of
@@ -101,6 +102,9 @@ def _recogniser(s: Value) -> Callable[[Any], bool]:
         if arguments == frozenset(range(1, len(arguments) + 1)):
             return lambda x: type(x) is tuple and len(x) == len(arguments) and all(map(inside, x))
         return lambda x: type(x) is Function and x.keys() == arguments and all(map(inside, x.values()))
+    if type(s) is Product:
+        factors = [_recogniser(factor) for factor in s.factors]
+        return lambda x: type(x) is tuple and len(x) == len(factors) and all(map(call, factors, x))
     if type(s) is RecordSet:
         fields = {name: _recogniser(part) for name, part in s.sets().items()}
         return lambda x: type(x) is Function and x.keys() == fields.keys() and all(fields[k](x[k]) for k in x)
