@@ -13,6 +13,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
+from functools import reduce
 from math import gcd, lcm
 from typing import Final
 
@@ -224,7 +225,4 @@ def _times(term: Term, factor: int) -> Term:
 
 
 def _sum(terms: Sequence[Term]) -> Term:
-    whole = terms[0] if terms else Num(0)
-    for term in terms[1:]:
-        whole = builtin("+", whole, term)
-    return whole
+    return reduce(lambda a, b: builtin("+", a, b), terms) if terms else Num(0)

@@ -13,7 +13,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from tlaverify.infer.problem.atoms import Template
 from tlaverify.infer.problem.type_structure import TypeStructure
 from tlaverify.kernel.rewrite import replace_terms, substitute, subterms
-from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, is_builtin
+from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, is_builtin, is_builtin_of
 
 
 def with_parameters(
@@ -69,6 +69,4 @@ def _type_of(term: Apply, structure: TypeStructure, types: Mapping[Symbol, Term]
 
 
 def _compound(type_: Term) -> bool:
-    return any(
-        is_builtin(type_, op) for op in ("[->]", "RECSET", "\\X", "SUBSET", "Seq", "{}", "BOOLEAN", "\\cup")
-    )
+    return is_builtin_of(type_, ("[->]", "RECSET", "\\X", "SUBSET", "Seq", "{}", "BOOLEAN", "\\cup"))

@@ -12,6 +12,7 @@ or they are the same few in all instances, as ``{0, 1}`` for a bit.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import reduce
 from typing import Final, TypeAlias
 
 from tlaverify.evaluate.values import ORDER, Boolean, FiniteFunction, Model, Value, pairs
@@ -215,10 +216,7 @@ def _type(seen: Iterable[Seen], sets: _Sets) -> Term | None:
         if more is None:
             return None
         parts += more
-    whole = parts[0] if parts else builtin("{}")
-    for part in parts[1:]:
-        whole = builtin("\\cup", whole, part)
-    return whole
+    return reduce(lambda a, b: builtin("\\cup", a, b), parts) if parts else builtin("{}")
 
 
 def _kind(value: Value) -> str:

@@ -88,13 +88,8 @@ class TypeStructure:
                 parts = [self.apart(*one) for one in row]
                 values = [t for t, _ in parts]
                 bounds = tuple(b for _, own in parts for b in own)
-                if fields:
-                    yield (
-                        builtin("REC", *(x for pair in zip(fields, values, strict=True) for x in pair)),
-                        bounds,
-                    )
-                else:
-                    yield builtin("<<>>", *values), bounds
+                record = (x for pair in zip(fields, values, strict=False) for x in pair)
+                yield builtin("REC", *record) if fields else builtin("<<>>", *values), bounds
         elif not is_builtin_of(found, ("[->]", "Seq") if inside else ("SUBSET", "[->]", "Seq")):
             yield self.variable(type_)
 

@@ -39,7 +39,6 @@ UNDEFINED: Final = (
 """The exceptions for a formula without a value in a state."""
 
 
-
 def _and(a: Bits, b: Bits) -> Bits:
     return a[0] & b[0], a[1] | a[0] & b[1]
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 from itertools import islice, product
+from math import prod
 from operator import itemgetter
 from typing import Any, Final
 
@@ -88,11 +89,7 @@ class Sample:
     """
 
     def __init__(
-        self,
-        instance: Instance,
-        states: Sequence[State],
-        complete: bool,
-        bounds: StateBounds,
+        self, instance: Instance, states: Sequence[State], complete: bool, bounds: StateBounds,
         longest: int = 0,
     ) -> None:
         self.instance: Final = instance
@@ -153,10 +150,7 @@ class Sample:
 
     def count(self, sorts: Iterable[Term]) -> int:
         """The number of tuples of elements of these sorts."""
-        out = 1
-        for sort in sorts:
-            out *= len(self.elements(sort))
-        return out
+        return prod(len(self.elements(sort)) for sort in sorts)
 
     def extend(self, atoms: Iterable[Atom]) -> None:
         """Evaluate new atoms in all states."""
