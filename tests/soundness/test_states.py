@@ -24,7 +24,7 @@ from tlaverify.obligations.generate import obligations_of
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.systems.read import system_of
 
 FOUND: Counter[str] = Counter()
@@ -44,7 +44,7 @@ def listed(module: ModuleInfo, obligation: Obligation, meaning: Interpretation) 
     try:
         code = instance.predicate(obligation.goal)
         return bool(instance.call(code, *states[: code.__code__.co_argcount]))
-    except NotListed:
+    except NotExplored:
         return None
 
 

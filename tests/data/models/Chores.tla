@@ -1,5 +1,5 @@
 ---- MODULE Chores ----
-\* An action is defined by recursion: no solver knows where it leads, but all states can be listed.
+\* An action is defined by recursion: no solver knows where it leads, but all states can be explored.
 EXTENDS FiniteSets
 CONSTANT Chore
 VARIABLES todo, done

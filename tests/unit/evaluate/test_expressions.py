@@ -24,7 +24,7 @@ from tlaverify.kernel.term import Symbol, builtin
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.systems.read import system_of
 
 DATA = Path(__file__).parents[2] / "data" / "evaluate"
@@ -129,7 +129,7 @@ def test_generated_code_gives_the_same_values(path: Path, folder: Path) -> None:
         try:
             code = own.function(body_of(module, f"case{i}"))
             shown = show_value(own.call(code, *(now, then)[: code.__code__.co_argcount]))
-        except NotListed as refused:
+        except NotExplored as refused:
             if expected != "undefined" and CANNOT not in str(refused):
                 wrong.append((text, str(refused), expected))
             continue

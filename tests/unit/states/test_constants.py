@@ -11,7 +11,7 @@ from tlaverify.evaluate.values import to_text
 from tlaverify.semantics.load import load_module
 from tlaverify.states.constants import small_instances
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.systems.read import read_system
 
 Small = Callable[..., tuple[Instance, ...]]
@@ -126,7 +126,7 @@ Next == \\/ term = Nil /\\ term' = 1 /\\ value' = [size |-> 3]
 
 def test_constants_for_which_there_are_no_values(small: Small) -> None:
     system = "VARIABLE x\nInit == x = N\nNext == x' = x\n"
-    with pytest.raises(NotListed, match="no small values for N satisfy the ASSUMEs"):
+    with pytest.raises(NotExplored, match="no small values for N satisfy the ASSUMEs"):
         small(f"EXTENDS Naturals\nCONSTANT N\nASSUME N \\in Nat /\\ N > N\n{system}", 2)
 
 

@@ -8,7 +8,7 @@ import pytest
 
 from tlaverify.evaluate.reach import Reach
 from tlaverify.kernel.term import ref
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.states.tlc.configured import Configured
 
 Listed = Callable[..., Configured]
@@ -67,7 +67,7 @@ Spec == Init /\\ [][Next]_<<x, s>>"""
 def test_a_search_goes_through_a_part_and_says_so(listed: Listed) -> None:
     module = COUNTER.replace("x' = x + 2", r"x' \in {n + 1 : n \in Nat} /\ x' > x")
     instance = listed(module + "TRUE").instance
-    with pytest.raises(NotListed, match="infinite"):
+    with pytest.raises(NotExplored, match="infinite"):
         instance.explore(10)
     instance.reach = Reach(range(3), 2)
     again = type(instance)(instance.system, {}, reach=Reach(range(3), 2)).explore(10)
@@ -77,5 +77,5 @@ def test_a_search_goes_through_a_part_and_says_so(listed: Listed) -> None:
 def test_what_nobody_can_tell_is_told(listed: Listed) -> None:
     instance = listed(COUNTER + r"\A n \in Nat : (n * n + n + x) % 2 = 0").instance
     (symbol,) = [s for s in instance.system.definitions if s.name == "P"]
-    with pytest.raises(NotListed, match="quantifier over Nat"):
+    with pytest.raises(NotExplored, match="quantifier over Nat"):
         instance.call(instance.predicate(ref(symbol)), (0,))

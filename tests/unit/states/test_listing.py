@@ -14,7 +14,7 @@ import pytest
 from tlaverify.evaluate.values import FALSE, TRUE, Function, Model
 from tlaverify.explain.traces.trace import search_instance
 from tlaverify.kernel.term import ref
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.states.tlc.configured import Configured
 
 Listed = Callable[..., Configured]
@@ -65,7 +65,7 @@ def test_reachable_states(
 ) -> None:
     module = f"{HEAD}{before}\nInit == x = 0 /\\ y = 0\nNext == {action}\nSpec == Init /\\ [][Next]_vars"
     if expected is None:
-        with pytest.raises(NotListed):
+        with pytest.raises(NotExplored):
             listed(module).instance.explore(100)
         return
     reached = listed(module).instance.explore(100)
@@ -101,7 +101,7 @@ def test_many_disjunctions_in_turn(listed: Listed) -> None:
 )
 def test_what_cannot_be_listed_is_told_with_its_line(listed: Listed, action: str, why: str, line: int) -> None:
     module = f"{HEAD}Init == x = 0 /\\ y = 0\nNext ==\n  {action}\nSpec == Init /\\ [][Next]_vars"
-    with pytest.raises(NotListed) as refused:
+    with pytest.raises(NotExplored) as refused:
         listed(module).instance.explore(10)
     assert why in refused.value.reason and "tuple" not in refused.value.reason
     assert refused.value.place is not None and refused.value.place.line == line

@@ -31,7 +31,7 @@ from tlaverify.session.grounds import nothing_satisfies
 from tlaverify.session.prove import Prover
 from tlaverify.session.workspace import Workspace
 from tlaverify.states.constants.modelled import Modelled
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.systems.read import in_module
 from tlaverify.systems.system import TransitionSystem
 
@@ -101,7 +101,7 @@ class Asker:
             goal = goal_of(self.subject.program.main, formula)
             problem, outcome = self._searched(goal, budget, true_in_model)
             attempt = self._certified(formula, replace(problem, title=name), outcome)
-        except (NotListed, NotSearched, *TOO_LARGE) as error:
+        except (NotExplored, NotSearched, *TOO_LARGE) as error:
             attempt = ProofAttempt(refused=_reasons(error))
         except KeyboardInterrupt:
             attempt = ProofAttempt(interrupted=True)

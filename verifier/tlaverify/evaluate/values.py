@@ -41,7 +41,7 @@ class Undefined:
 class Unlisted(Exception):
     """A value cannot be computed, or a set is too large to be enumerated.
 
-    A caller that knows the place in the module raises ``states.problems.NotListed`` instead.
+    A caller that knows the place in the module raises ``states.problems.NotExplored`` instead.
     """
 
 

@@ -13,7 +13,7 @@ from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.explain.layout import enumerated
 from tlaverify.kernel.term import Symbol
 from tlaverify.states.constants import small_instances
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.systems.system import TransitionSystem
 
 _MAX_VARIABLES: Final = 3
@@ -68,7 +68,7 @@ def apart_from_reachable(system: TransitionSystem, found: Counterexample) -> Apa
     """Distinguish the state of a counterexample to induction from the reachable states.
 
     Constants that are numbers count as variables of the state, because the missing predicate may mention
-    them.  None if the states cannot be listed.
+    them.  None if the states cannot be explored.
     """
     given = {c: found.constants[c] for c in system.constants if c in found.constants}
     numbers = [c for c, value in given.items() if isinstance(value, int)]
@@ -84,6 +84,6 @@ def apart_from_reachable(system: TransitionSystem, found: Counterexample) -> Apa
             complete = complete and reached.complete and not reached.cut
             own = {c: explicit(instance.constants[c]) for c in numbers}
             rows += (own | dict(zip(system.variables, row, strict=True)) for row in reached.states)
-    except NotListed:
+    except NotExplored:
         return None
     return apart(state | {c: given[c] for c in numbers}, rows, complete)

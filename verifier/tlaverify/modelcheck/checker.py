@@ -31,7 +31,7 @@ from tlaverify.modelcheck.results import (
 from tlaverify.modelcheck.space import StateSpace
 from tlaverify.modelcheck.temporal import Ltl, StepAtom, both, negated, normal_form, operands, under
 from tlaverify.modelcheck.violations import unconfirmed, violation_of
-from tlaverify.states.problems import Fault, NotListed, OutOfSteps
+from tlaverify.states.problems import Fault, NotExplored, OutOfSteps
 from tlaverify.systems.unfold import all_conjuncts
 
 _ITERATIONS_PER_STATE: Final = 2_000
@@ -94,7 +94,7 @@ class ModelChecker:
         """The keys of the current random walk; empty during the breadth-first search."""
         self._walked = 0
         self._rejected: dict[str, None] = {}
-        self._stopped: NotListed | None = None
+        self._stopped: NotExplored | None = None
         self._failures = 0
         self._incomplete = ""
         """Why successors are missing although the exploration goes on."""
@@ -108,7 +108,7 @@ class ModelChecker:
         for check in checks:
             try:
                 self._add(check)
-            except NotListed as error:
+            except NotExplored as error:
                 self._give_up(check, error)
         predicates = (*model.constraints.values(), *(test.atom.term for test in self._state_tests))
         self._by_level: Final = any(map(model.instance.reads_level, predicates))
@@ -212,7 +212,7 @@ class ModelChecker:
         instance = self.model.instance
         try:
             holds = instance.call(instance.predicate(check.formula), ())
-        except NotListed as error:
+        except NotExplored as error:
             return _not_checked(coverage, error)
         return Finding(
             Status.TRUE_IN_ALL if holds else Status.VIOLATED, coverage, reason="" if holds else "it is false"
@@ -230,7 +230,7 @@ class ModelChecker:
         self._state_tests = [t for t in self._state_tests if t.check != check]
         self._step_tests = [t for t in self._step_tests if t.check != check]
 
-    def _give_up(self, check: Check, error: NotListed) -> None:
+    def _give_up(self, check: Check, error: NotExplored) -> None:
         self._close(check, _not_checked(self.coverage, error))
 
     @contextmanager
@@ -242,10 +242,10 @@ class ModelChecker:
             yield
         except OutOfSteps:
             self._more_initial = None  # the generator has ended, so the next call begins again
-        except NotListed as error:
+        except NotExplored as error:
             self._stopped = error
         except RecursionError:
-            self._stopped = NotListed("its values are nested too deeply", instance.system.place)
+            self._stopped = NotExplored("its values are nested too deeply", instance.system.place)
         finally:
             instance.allow(None)
 
@@ -274,7 +274,7 @@ class ModelChecker:
                 if len(self._parents) >= limit or not self._open:
                     self._more_initial = more
                     return
-        except NotListed as error:
+        except NotExplored as error:
             if error.fault is not None and not self._parents:
                 check = ASSERTIONS if error.fault is Fault.ASSERTION else EVALUATION
                 self._report(check, Finding(Status.VIOLATED, self.coverage, None, error.reason, error.place))
@@ -343,7 +343,7 @@ class ModelChecker:
             try:
                 if test.holds(key, after) or test.check not in self._open:
                     continue
-            except NotListed as error:
+            except NotExplored as error:
                 if test.check in self._open:
                     self._give_up(test.check, error)
                     self._fault([*self._path(parent), after], error, test.check.formula)
@@ -384,7 +384,7 @@ class ModelChecker:
             violation = self._violation(self._path(key), builtin("ENABLED", self.model.instance.system.next))
             self._violate(DEADLOCK, replace(violation, trace=replace(violation.trace, fault="a deadlock")))
 
-    def _failed(self, key: int, error: NotListed) -> None:
+    def _failed(self, key: int, error: NotExplored) -> None:
         """An action cannot be evaluated in a state.  After a fault, the other actions are still explored."""
         if error.fault is None:
             raise error
@@ -394,7 +394,7 @@ class ModelChecker:
         if _check_of(error) not in self._findings:
             self._fault(self._path(key), error, None)
 
-    def _fault(self, keys: Sequence[int], error: NotListed, formula: Term | None) -> None:
+    def _fault(self, keys: Sequence[int], error: NotExplored, formula: Term | None) -> None:
         """Report an error of the specification in the last state: in ``formula``, or else in an action."""
         check = _check_of(error)
         if error.fault is not None and check not in self._findings:
@@ -410,13 +410,13 @@ class ModelChecker:
                 continue
             try:
                 lasso = find_lasso(formula, self._roots, self._graph, self._compile_live)
-            except NotListed as error:
+            except NotExplored as error:
                 self._give_up(check, error)
                 continue
             if lasso is None:
                 self._live_coverage[check] = coverage
             elif (why := unconfirmed(self._space, lasso, formula)) is not None:
-                self._give_up(check, NotListed(f"the evaluator does not confirm the lasso found: {why}"))
+                self._give_up(check, NotExplored(f"the evaluator does not confirm the lasso found: {why}"))
             else:
                 assert check.formula is not None
                 self._violate(check, self._violation(lasso.keys, check.formula, loop=lasso.loop))
@@ -459,9 +459,9 @@ class ModelChecker:
         return bool(allowed)
 
 
-def _check_of(error: NotListed) -> Check:
+def _check_of(error: NotExplored) -> Check:
     return ASSERTIONS if error.fault is Fault.ASSERTION else EVALUATION
 
 
-def _not_checked(coverage: Coverage, error: NotListed) -> Finding:
+def _not_checked(coverage: Coverage, error: NotExplored) -> Finding:
     return Finding(Status.NOT_CHECKED, coverage, reason=error.reason, place=error.place, hints=error.hints)

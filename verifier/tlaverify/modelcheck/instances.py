@@ -16,7 +16,7 @@ from tlaverify.modelcheck.results import Check, Finding, Status
 from tlaverify.semantics.printing import show
 from tlaverify.states.constants import small_instances
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotListed, OutOfSteps
+from tlaverify.states.problems import NotExplored, OutOfSteps
 from tlaverify.systems.system import TransitionSystem
 
 _MAX_ITERATIONS: Final = 50_000_000
@@ -50,7 +50,7 @@ def evaluate_assumptions(instance: Instance, assumptions: Iterable[Hypothesis]) 
             if not isinstance(statement, Term):
                 continue
             holds = None
-            with suppress(NotListed, OutOfSteps, RecursionError):
+            with suppress(NotExplored, OutOfSteps, RecursionError):
                 holds = instance.call(instance.predicate(statement), ())
             if holds:
                 continue
@@ -76,7 +76,7 @@ def check_small_instances(system: TransitionSystem, check: Check, limit: int) ->
     """
     try:
         instances = small_instances(system, 2)
-    except NotListed as error:
+    except NotExplored as error:
         return Finding(Status.NOT_CHECKED, reason=error.reason, place=error.place, hints=error.hints)
     finding = Finding(Status.NOT_CHECKED, reason="there is no small instance")
     for instance in instances:
@@ -96,14 +96,14 @@ def lacks_initial_state(system: TransitionSystem) -> bool:
     tried = False
     for size in (2, 3, 1):
         instances: Iterable[Instance] = ()
-        with suppress(NotListed):
+        with suppress(NotExplored):
             instances = small_instances(system, size)
         for instance in instances:
             instance.allow(_MAX_INITIAL_ITERATIONS)
             try:
                 if next(instance.initial(), None) is not None or instance.reach.cut:
                     return False
-            except (NotListed, OutOfSteps, RecursionError):
+            except (NotExplored, OutOfSteps, RecursionError):
                 return False
             finally:
                 instance.allow(None)

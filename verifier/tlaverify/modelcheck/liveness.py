@@ -33,7 +33,7 @@ class Lasso:
 
 
 class StepTests:
-    """Compiles propositional formulas to tests of a step between two keys.  Both raise NotListed.
+    """Compiles propositional formulas to tests of a step between two keys.  Both raise NotExplored.
 
     size  the number of results that the test of each atom keeps.
     """
@@ -67,7 +67,7 @@ class StepTests:
 def find_lasso(
     formula: Ltl, initial: Sequence[int], graph: Mapping[int, Sequence[int]], tests: StepTests
 ) -> Lasso | None:
-    """A behaviour that satisfies the formula; None if the graph has none.  Raises NotListed.
+    """A behaviour that satisfies the formula; None if the graph has none.  Raises NotExplored.
 
     graph  the successors of each key.  A key without an entry can only stutter.
     """

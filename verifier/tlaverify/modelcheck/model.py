@@ -18,7 +18,7 @@ from tlaverify.semantics.scope import Defined
 from tlaverify.session.workspace import Workspace
 from tlaverify.states.constants.modelled import Modelled
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.states.tlc.configuration import Configuration
 from tlaverify.states.tlc.configured import formula_named, instance_of, modelled, system_of_model
 from tlaverify.states.tlc.find import configurations_of, load_configuration, module_of
@@ -79,7 +79,7 @@ def _is_outsider(instance: Instance, symbol: Symbol) -> bool:
         return False
     try:
         return bool(instance.call(instance.predicate(body.body, [chosen.symbol]), (), value))
-    except NotListed:
+    except NotExplored:
         return False
 
 

@@ -17,7 +17,7 @@ from tlaverify.evaluate.values import FiniteFunction, Function, Model, Value, pa
 from tlaverify.kernel.term import Term
 from tlaverify.modelcheck.model import FiniteModel
 from tlaverify.modelcheck.space import BITS, FIELD, StateSpace
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 
 _MAX_GROUP_SIZE: Final = 1_000
 """A fingerprint applies every permutation. With 13,824 of them, 625 initial states took over five minutes."""
@@ -26,14 +26,14 @@ _MAX_CACHED_VALUES: Final = 20_000
 
 def without_large_symmetry(model: FiniteModel) -> FiniteModel:
     """Drop a SYMMETRY whose group is too large. The exploration then finds more states, but much faster."""
-    with suppress(NotListed):  # ``fingerprints`` reports an invalid SYMMETRY
+    with suppress(NotExplored):  # ``fingerprints`` reports an invalid SYMMETRY
         if model.symmetry is not None and len(_group(model.instance.value(model.symmetry))) > _MAX_GROUP_SIZE:
             return replace(model, symmetry=None)
     return model
 
 
 def fingerprints(space: StateSpace, symmetry: Term | None, view: Term | None) -> Callable[[int], int]:
-    """A function that gives two keys the same number if their states count as the same.  Raises NotListed."""
+    """A function that maps the keys of states that count as the same to one number.  Raises NotExplored."""
     group = [_permuting(p) for p in _group(space.instance.value(symmetry) if symmetry else frozenset())]
     if view is not None:
         value_of = space.evaluator(view, formula=False)
@@ -62,7 +62,7 @@ def fingerprints(space: StateSpace, symmetry: Term | None, view: Term | None) ->
 def _group(generators: Value) -> list[dict[Value, Value]]:
     """The group that the permutations generate, with the identity first; only a part of a large one."""
     if not isinstance(generators, frozenset) or not all(map(_is_permutation, generators)):
-        raise NotListed("SYMMETRY is no set of permutations of model values")
+        raise NotExplored("SYMMETRY is no set of permutations of model values")
     maps = [pairs(g) for g in generators if isinstance(g, FiniteFunction)]
     moved = list({m: None for g in maps for m in g})
     found = {tuple(moved): None}

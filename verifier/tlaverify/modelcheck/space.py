@@ -19,7 +19,7 @@ from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, is_builtin, is_builtin_of
 from tlaverify.states.explore import State
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.systems.unfold import components
 
 Bindings: TypeAlias = tuple[tuple[Symbol, Value], ...]
@@ -50,7 +50,7 @@ class StateSpace:
         number = self._numbers[variable].setdefault(value, len(values))
         if number == len(values):
             if number > FIELD:
-                raise NotListed("a variable has too many values")
+                raise NotExplored("a variable has too many values")
             values.append(value)
         return number
 
@@ -70,7 +70,7 @@ class StateSpace:
         wanted = set(variables)
         return sum(FIELD << i * BITS for i, v in enumerate(self.instance.system.variables) if v in wanted)
 
-    def successors(self, key: int, failed: Callable[[int, NotListed], None]) -> list[int]:
+    def successors(self, key: int, failed: Callable[[int, NotExplored], None]) -> list[int]:
         """The successors in the order of the actions; some may occur twice.
 
         failed  called with the key and the error if an action cannot be evaluated.
@@ -81,7 +81,7 @@ class StateSpace:
             if changes is None:
                 try:
                     changes = compute(key)
-                except NotListed as error:
+                except NotExplored as error:
                     failed(key, error)
                     continue
                 if len(cache) >= MAX_CACHED:
@@ -97,7 +97,7 @@ class StateSpace:
             try:
                 if after - before in compute(before):
                     return number
-            except NotListed:
+            except NotExplored:
                 continue
         raise AssertionError("no action has this step")
 
@@ -131,7 +131,7 @@ class StateSpace:
     def evaluator(
         self, term: Term, bindings: Bindings = (), formula: bool = True, size: int = MAX_CACHED
     ) -> Callable[[int, int], Any]:
-        """A function that evaluates the term on a step from one key to another.  Raises NotListed.
+        """A function that evaluates the term on a step from one key to another.  Raises NotExplored.
 
         It ignores the second key if the term is a state function.  The result for a ``formula`` is a bool.
 

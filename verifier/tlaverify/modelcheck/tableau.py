@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.modelcheck.temporal import Connective, Ltl, either, is_propositional, operands, under
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 
 _MAX_TRANSITIONS: Final = 20_000
 
@@ -53,7 +53,7 @@ class Automaton:
 def automata(formula: Ltl) -> Iterator[Automaton]:
     """Automata that together accept exactly the behaviours that satisfy the formula.
 
-    Raises NotListed if one of them is too large.
+    Raises NotExplored if one of them is too large.
     """
     conjuncts = operands(formula, "and")
     pairs = {c: pair for c in conjuncts if (pair := _pair(c)) is not None}
@@ -100,7 +100,7 @@ def _transitions(initial: tuple[Ltl, ...]) -> tuple[tuple[Transition, ...], ...]
             own[Transition(guards, target, sum(bits.setdefault(f, 1 << len(bits)) for f in promises))] = None
             count += 1
             if count > _MAX_TRANSITIONS:
-                raise NotListed("the automaton of the temporal formula is too large")
+                raise NotExplored("the automaton of the temporal formula is too large")
         out.append(tuple(own))
     return tuple(out)
 

@@ -18,7 +18,7 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Term, builtin, is_b
 from tlaverify.modelcheck.space import Bindings
 from tlaverify.semantics.printing import show
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.systems.unfold import unfold_head
 
 
@@ -123,7 +123,7 @@ def negated(formula: Ltl) -> Ltl:
 
 
 def normal_form(instance: Instance, formula: Term) -> Ltl:
-    r"""The formula in negation normal form.  Raises NotListed for ``\EE``, ``-+->`` and infinite domains."""
+    r"""The negation normal form.  Raises NotExplored for ``\EE``, ``-+->`` and infinite domains."""
     return _Translation(instance).of(formula, ())
 
 
@@ -201,18 +201,18 @@ class _Translation:
         columns = []
         for bound in term.bounds:
             if bound.domain is None or instance.reads(bound.domain).now:
-                raise NotListed("a quantifier around a temporal formula has no constant domain")
+                raise NotExplored("a quantifier around a temporal formula has no constant domain")
             elements = instance.call(instance.function(bound.domain, list(known)), (), *known.values())
             if not isinstance(elements, frozenset):
-                raise NotListed(f"`{show(bound.domain)}` is no finite set")
+                raise NotExplored(f"`{show(bound.domain)}` is no finite set")
             columns.append([(bound.symbol, v) for v in instance.order.sorted(elements)])
         return product(*columns)
 
 
-def _unsupported(term: Term) -> NotListed:
+def _unsupported(term: Term) -> NotExplored:
     operator = term.binder.value if isinstance(term, Bind) else show(term, 1_000)
     operator = term.op.name if isinstance(term, Apply) else operator
-    return NotListed(f"a temporal formula with `{operator}` cannot be checked in a model")
+    return NotExplored(f"a temporal formula with `{operator}` cannot be checked in a model")
 
 
 def truth_on_lasso(

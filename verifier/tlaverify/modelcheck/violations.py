@@ -32,7 +32,7 @@ from tlaverify.modelcheck.temporal import Ltl, StepAtom, always, both, truth_on_
 from tlaverify.states.assuming import continuations
 from tlaverify.states.explore import State
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.systems.unfold import unfold_head
 
 
@@ -64,7 +64,7 @@ def _action(space: StateSpace, before: int, after: int) -> ActionTaken:
     number = space.action_between(before, after)
     try:
         return action_between(space.instance, number, space.state(before), space.state(after))
-    except NotListed:  # as a test of a given step, the action may have no value
+    except NotExplored:  # as a test of a given step, the action may have no value
         return ActionTaken(space.instance.system.actions[number].name)
 
 
@@ -91,7 +91,7 @@ def _readings(model: FiniteModel, states: Sequence[State], goal: Term, false: St
 
 def _replays(instance: Instance, states: Sequence[State], false: StepAtom) -> bool:
     system = instance.system
-    with suppress(NotListed):
+    with suppress(NotExplored):
         return (
             _holds(instance, system.init, {}, states[:1])
             and all(_holds(instance, system.next, {}, step) for step in pairwise(states))
@@ -112,7 +112,7 @@ def _culprit(
     def is_false(part: Term, values: dict[Symbol, Value]) -> bool:
         return not _holds(instance, part, values, step if instance.reads(part).after else step[:1])
 
-    with suppress(NotListed):
+    with suppress(NotExplored):
         while True:
             inner = unfold_head(term, instance.own_definitions)
             cases = _cases(instance, inner, bindings, step[0])

@@ -13,7 +13,7 @@ from tlaverify.kernel.term import Apply, Kind, Term
 from tlaverify.semantics.printing import show
 from tlaverify.states.compile.facts import Facts
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.systems.read import restrictions
 from tlaverify.systems.system import TransitionSystem
 
@@ -31,7 +31,7 @@ def conditions(instance: Instance) -> tuple[str, ...]:
 
     Each is a text such as ``ASSUME Even holds for N = 4``.  Conditions that are known to hold are left out.
 
-    Raises NotListed if an ASSUME is false.
+    Raises NotExplored if an ASSUME is false.
     """
     replaced = [s.name for s in (*instance.constants, *instance.replaced) if s.kind is not Kind.CONSTANT]
     said = [f"{name} is what the configuration says" for name in replaced]
@@ -51,6 +51,6 @@ def conditions(instance: Instance) -> tuple[str, ...]:
         values = [f"{c.name} = {show_value(known[c])}" for c in system.constants if c in used and c in known]
         about = f" for {', '.join(values)}" if values else ""
         if found is False:
-            raise NotListed(f"ASSUME {name or show(statement)} is false{about}", fact.hypothesis.place)
+            raise NotExplored(f"ASSUME {name or show(statement)} is false{about}", fact.hypothesis.place)
         said.append(f"ASSUME {name or show(statement)} holds{about}")
     return tuple(said)

@@ -1,4 +1,4 @@
-"""List the reachable states of an instance by breadth-first search, which finds shortest paths."""
+"""Explore the reachable states of an instance by breadth-first search, which finds shortest paths."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ def explore(
     allow  steps for which it is False are not taken, as by TLC's ACTION_CONSTRAINT.
     until  the search ends with the first state for which it is True; this state is then the last one.
 
-    The search also stops after about ``STEPS * limit`` iterations.  Raises NotListed.
+    The search also stops after about ``STEPS * limit`` iterations.  Raises NotExplored.
     """
     instance.allow(STEPS * (limit + 100))
     seen: dict[State, None] = {}

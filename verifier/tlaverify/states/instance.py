@@ -1,4 +1,4 @@
-"""A transition system with values for its constants, so that its states can be listed."""
+"""A transition system with values for its constants, so that its states can be explored."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from tlaverify.states.compile.source import Source
 from tlaverify.states.compile.successors import write_generator
 from tlaverify.states.compile.views import Here, Var
 from tlaverify.states.explore import Reached, State, explore
-from tlaverify.states.problems import AssertionFailed, Fault, NotListed
+from tlaverify.states.problems import AssertionFailed, Fault, NotExplored
 from tlaverify.systems.system import Action, TransitionSystem
 
 _FAILURES = (
@@ -47,7 +47,7 @@ class Instance:
     in_order   whether operators mean what TLC makes of them where TLA+ leaves it open: CASE takes the first
                of its arms that apply.  Otherwise it has no value if several arms apply and differ.
 
-    All methods raise NotListed, with a place, if a term cannot be evaluated.
+    All methods raise NotExplored, with a place, if a term cannot be evaluated.
     """
 
     def __init__(
@@ -122,7 +122,7 @@ class Instance:
     def action(self, number: int) -> Callable[[State], list[State]]:
         """A function that gives all successors of a state under one of ``system.actions``.
 
-        Unlike ``steps``, it takes every value of each RandomElement.  It raises NotListed.
+        Unlike ``steps``, it takes every value of each RandomElement.  It raises NotExplored.
         """
         own = self.system.actions[number]
         return self._enumerated(self._generator(own.closed, own.place, False), own.closed)
@@ -276,7 +276,7 @@ class Instance:
         return found
 
     def call(self, function: Callable[..., Any], *args: Any) -> Any:
-        """Call a function that this instance has made.  Raises NotListed with the place of a failure."""
+        """Call a function that this instance has made.  Raises NotExplored with the place of a failure."""
         try:
             return function(*args)
         except _FAILURES as error:
@@ -298,16 +298,16 @@ class Instance:
         except _FAILURES as error:
             raise self.failure(error) from None
 
-    def failure(self, error: BaseException) -> NotListed:
+    def failure(self, error: BaseException) -> NotExplored:
         """The error to raise for an exception of generated code, with the place in the module."""
         term, place = self._source.place_of(error)
         words = _words(error)
         hints = (error.hint,) if isinstance(error, Undecided) and error.hint else ()
         fault = Fault.NO_VALUE if isinstance(error, NoValue | KeyError) else None
         if isinstance(error, AssertionFailed):
-            return NotListed(words, place, hints, Fault.ASSERTION)
+            return NotExplored(words, place, hints, Fault.ASSERTION)
         if term is None:
-            return NotListed(words, place, hints, fault)
+            return NotExplored(words, place, hints, fault)
         return self._source.refused(term, words, place, hints, fault)
 
 

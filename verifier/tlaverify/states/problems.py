@@ -1,4 +1,4 @@
-"""The errors for states that cannot be listed."""
+"""The errors for states that cannot be explored."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ class Unspecified(NoValue, Undecided):
     """A term such as ``Head(<<>>)``.  The evaluator may still find the value of a formula around it."""
 
 
-class NotListed(DiagnosticError):
+class NotExplored(DiagnosticError):
     """The states cannot be explored: ``reason`` names the construct at ``place``.
 
     fault  the error of the specification; None if the cause may be a limit of this program.
@@ -38,7 +38,7 @@ class NotListed(DiagnosticError):
         self, reason: str, place: Place | None = None, hints: tuple[str, ...] = (), fault: Fault | None = None
     ) -> None:
         marks = () if place is None else (Annotation(place),)
-        message = f"the states cannot be listed: {reason}"
+        message = f"the states cannot be explored: {reason}"
         super().__init__([Diagnostic("not-listed", message, marks, hints=hints)])
         self.reason = reason
         self.place = place

@@ -16,7 +16,7 @@ from tlaverify.kernel.mentions import reached, variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Bind, Binder, Symbol, Term
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.systems.system import Action
 
 Classes: TypeAlias = list[list[Value]]
@@ -55,7 +55,7 @@ def representatives(
             continue
         try:
             values = instance.value(domain)
-        except NotListed:
+        except NotExplored:
             continue
         if isinstance(values, frozenset):
             left.remove(bound)

@@ -19,7 +19,7 @@ from tlaverify.semantics.load import library_modules
 from tlaverify.states.assuming import conditions
 from tlaverify.states.explore import Reached, State
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 
 LIMIT: Final = 5_000
 """The largest number of states listed for each instance."""
@@ -64,7 +64,7 @@ class TraceSearch:
     trace: Trace | None = None
     reached: Reached | None = None
     refused: str = ""
-    error: NotListed | None = None
+    error: NotExplored | None = None
     doubtful: Trace | None = None
 
     @property
@@ -110,10 +110,10 @@ def search_instance(
             for m, n in pairwise(way)
         )
         given = (*conditions(instance), *_only_in_tlc(instance, [states[n] for n in way], goal))
-    except NotListed as error:
+    except NotExplored as error:
         return TraceSearch(instance, refused=error.reason, error=error)
     except RecursionError:
-        deep = NotListed("the specification is nested too deeply", instance.system.place)
+        deep = NotExplored("the specification is nested too deeply", instance.system.place)
         return TraceSearch(instance, refused=deep.reason, error=deep)
     trace = Trace(instance, goal, tuple(_values(instance, states[n]) for n in way), actions, given)
     return (
@@ -134,7 +134,7 @@ def _only_in_tlc(instance: Instance, way: Sequence[State], goal: Term) -> tuple[
         )
         if sure and not strict.call(strict.predicate(goal), way[-1]):
             return ()
-    except NotListed:
+    except NotExplored:
         pass
     return instance.relied
 
@@ -150,7 +150,7 @@ def breaking_step(goal: Term, instance: Instance, state: State) -> Trace | None:
             if not instance.call(holds, after):
                 states = _values(instance, state), _values(instance, after)
                 return Trace(instance, goal, states, (action_between(instance, number, state, after),))
-    except (NotListed, RecursionError):
+    except (NotExplored, RecursionError):
         pass
     return None
 
@@ -184,7 +184,9 @@ def chosen_values(instance: Instance) -> dict[str, str]:
         if isinstance(body, Bind) and body.binder is Binder.CHOOSE and body.bounds[0].domain is None:
             try:
                 value = instance.value(ref(symbol))
-            except NotListed:  # it is another kind of CHOOSE, or a recursive function with an infinite domain
+            except (
+                NotExplored
+            ):  # it is another kind of CHOOSE, or a recursive function with an infinite domain
                 continue
             if isinstance(value, Model):
                 out.setdefault(value.name, symbol.name)

@@ -19,7 +19,7 @@ from tlaverify.kernel.term import builtin, is_builtin
 from tlaverify.states.constants import small_instances
 from tlaverify.states.explore import State
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.states.walks import random_walk
 from tlaverify.systems.system import Action, TransitionSystem
 from tlaverify.systems.unfold import all_conjuncts
@@ -49,7 +49,7 @@ def idle_actions(system: TransitionSystem) -> Iterator[Diagnostic]:
             instance = small_instances(system, 1)[0]
             alone, complete = _idle(instance, _MORE) if idle else ({}, True)
             idle = {n: idle[n] or alone[n] for n in idle.keys() & alone.keys()}
-    except (NotListed, RecursionError):
+    except (NotExplored, RecursionError):
         return
     if not complete or instance.reach.cut or first.reach.cut:
         return

@@ -24,7 +24,7 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.states.constants import small_instances
 from tlaverify.states.explore import State
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 
 _MAX_STATES: Final = 64
 """The largest number of states.  Each of them takes about half a second."""
@@ -51,7 +51,7 @@ def few_states(problem: Problem) -> dict[Term, Term]:
         formulas = {s: _formula(system.variables, s) for s in reached.states}
         after = {s: dict.fromkeys(instance.successors(s)) for s in formulas}
         return {formulas[s]: disjunction([formulas[t] for t in after[s]]) for s in formulas}
-    except NotListed:
+    except NotExplored:
         return {}
 
 
@@ -60,7 +60,7 @@ def _formula(variables: Sequence[Symbol], state: State) -> Term:
 
 
 def _term(value: Value) -> Term:
-    """Convert a value to a term. Raises NotListed if the value depends on the instance."""
+    """Convert a value to a term. Raises NotExplored if the value depends on the instance."""
     match value:
         case int():
             return Num(value) if value >= 0 else builtin("-.", Num(-value))
@@ -74,7 +74,7 @@ def _term(value: Value) -> Term:
             return builtin("{}", *map(_term, ORDER.sorted(value)))
         case Function():
             return _function(value)
-    raise NotListed("a value depends on the instance", None)
+    raise NotExplored("a value depends on the instance", None)
 
 
 def _function(value: Function) -> Term:

@@ -24,7 +24,7 @@ from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.term import Symbol, Term, conjunction
 from tlaverify.solvers.minimal import minimal
 from tlaverify.states.explore import State
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.states.symmetry import representatives, symmetric_values
 
 _SHARES: Final = (0.1, 0.3, 0.5, 0.7, 0.9)
@@ -162,7 +162,7 @@ class CtiOracle:
                 given = {s: v for s, v in values.items() if s in term.free}
                 later = mentions_next(term, self.sample.instance.system.definitions)
                 (changes if later else guards).append(self._step.formula(term, given).holds)
-        except (Unclear, TooLarge, NotListed):
+        except (Unclear, TooLarge, NotExplored):
             return None
         circuit = self._step.circuit
         preserves = circuit.and_([*changes, -self._fails[cti.target]])
@@ -175,7 +175,7 @@ class CtiOracle:
         own = {v for term in stated for v in variables_in(term, system.definitions)}
         try:
             parts = [term for term, _ in self._conjuncts(cti) if not changes_only_others(term, own)]
-        except (Unclear, NotListed):
+        except (Unclear, NotExplored):
             return frozenset(system.variables)
         return frozenset(own.union(*(variables_in(term, system.definitions) for term in parts)))
 
@@ -278,7 +278,7 @@ class CtiOracle:
             for action, after in instance.steps(state):
                 if not instance.call(holds, after):
                     return instance.system.actions[action].name
-        except NotListed:
+        except NotExplored:
             pass
         return ""
 

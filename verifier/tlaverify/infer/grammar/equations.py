@@ -39,7 +39,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.semantics.scope import Defined
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.systems.system import TransitionSystem
 from tlaverify.systems.unfold import unfold_head
 
@@ -176,7 +176,7 @@ def _values(term: Term, own: _Parameter, samples: Sequence[Sample]) -> list[int]
         try:
             value = sample.instance.function(term, [b.symbol for b in own.bounds])
             column += [sample.instance.call(value, s, *e) for s in states for e in elements]
-        except NotListed:
+        except NotExplored:
             return None
         if any(type(v) is not int for v in column):
             return None

@@ -18,7 +18,7 @@ from tlaverify.kernel.mentions import reached, symbols_in, variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.systems.system import TransitionSystem
 
 _MEMBER_SET = fresh("Q")
@@ -42,7 +42,7 @@ def families_in(instance: Instance, terms: Iterable[Term] | None = None) -> dict
         )
     out: dict[Term, frozenset[object]] = {}
     for term in dict.fromkeys(terms):
-        with suppress(NotListed):
+        with suppress(NotExplored):
             value = instance.value(term)
             if isinstance(value, frozenset) and value and all(isinstance(e, frozenset) and e for e in value):
                 out[term] = frozenset[object]().union(*value)  # type: ignore[arg-type]
@@ -82,7 +82,7 @@ def formulas_of_families(
 def _is(instance: Instance, domain: Term, members: frozenset[object]) -> bool:
     try:
         return instance.value(domain) == members
-    except NotListed:
+    except NotExplored:
         return False
 
 

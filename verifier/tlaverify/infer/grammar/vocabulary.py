@@ -10,7 +10,7 @@ from tlaverify.infer.samples.columns import UNDEFINED, Columns
 from tlaverify.infer.samples.sample import Sample
 from tlaverify.kernel.term import Term
 from tlaverify.states.explore import State
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 
 _ALONE: Final = 99
 """The tier of atoms that clauses do not combine with others."""
@@ -94,7 +94,7 @@ class AtomTable:
         """Whether the atom has few enough ground instances."""
         try:
             counts = [s.count(atom.sorts) for s in self._samples]
-        except NotListed:  # a parameter ranges over an infinite set, such as SUBSET Nat
+        except NotExplored:  # a parameter ranges over an infinite set, such as SUBSET Nat
             return False
         most = _MAX_GROUND[min(atom.tier, len(_MAX_GROUND) - 1)] * self._max_instances
         return all(

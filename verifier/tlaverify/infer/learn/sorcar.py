@@ -16,7 +16,7 @@ from tlaverify.infer.learn.cover import Refute, covers
 from tlaverify.infer.learn.generalise import Generaliser
 from tlaverify.infer.learn.learner import Learner, SynthesisState
 from tlaverify.infer.samples.sample import Sample, ones
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.states.walks import spread
 
 
@@ -49,7 +49,7 @@ class Sorcar(Learner):
         sample, both = cti.oracle.sample, (cti.before, cti.oracle.successor(cti))
         try:
             sample.add(*spread(sample.instance, self.walks, sample.bounds, both))
-        except NotListed:
+        except NotExplored:
             sample.add(*both)
         state.restart(x for x in state.lemmas if x.holds_in(sample))
 

@@ -53,7 +53,7 @@ class SizePlan:
     deep: Sequence[tuple[int, int]] = ()
 
     def samples(self, which: str, instances: Instances) -> Iterable[Sample]:
-        """Sample the instances that ``search``, ``held`` or ``tests`` names. Raises Violated, NotListed."""
+        """Sample the instances that ``search``, ``held`` or ``tests`` names. Raises Violated, NotExplored."""
         return _SAMPLES[which](instances, self)
 
 
@@ -77,7 +77,7 @@ class InferenceStrategy:
     reported: bool = True
 
     def applies(self, problem: Problem) -> bool:
-        """Whether the problem has what the strategy's atoms are about. Raises NotListed."""
+        """Whether the problem has what the strategy's atoms are about. Raises NotExplored."""
         return all(_REQUIREMENTS[name](problem) for name in self.requires)
 
 

@@ -52,7 +52,7 @@ class Synthesis:
     last       the most recent CTI.
 
     The constructor and all methods raise Violated if a sampled state violates the goal. The constructor
-    raises NotListed or NotSearched if no instance can be searched.
+    raises NotExplored or NotSearched if no instance can be searched.
     """
 
     def __init__(

@@ -26,7 +26,7 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
-from tlaverify.states.problems import NotListed, OutOfSteps
+from tlaverify.states.problems import NotExplored, OutOfSteps
 from tlaverify.systems.unfold import all_conjuncts, unfold_head
 
 _MAX_PREDICATES: Final = 60
@@ -43,7 +43,7 @@ def written_lemmas(problem: Problem, vocabulary: AtomTable, samples: Sequence[Sa
         try:
             if all(_always(s, term) for s in samples):
                 out.append(Lemma((), (), (Literal(vocabulary.state_predicate(term), (), False),)))
-        except (NotListed, OutOfSteps, RecursionError):
+        except (NotExplored, OutOfSteps, RecursionError):
             continue  # such as ENABLED, or a quantifier over an infinite set
     return out
 
@@ -58,7 +58,7 @@ def true_definitions(instances: Instances) -> list[Apply]:
     for term in (ref(s) for s in system.own if not s.arity and s.level is Level.STATE):
         parts = {term, *all_conjuncts(term, system.definitions)}
         if term != system.init and term.op.name in system.module.scope.names and not new.isdisjoint(parts):
-            with suppress(NotListed, OutOfSteps, RecursionError):
+            with suppress(NotExplored, OutOfSteps, RecursionError):
                 if (sample := instances.smallest()) is not None and _always(sample, term):
                     out.append(term)
                     new -= parts

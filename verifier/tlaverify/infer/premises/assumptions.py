@@ -24,7 +24,7 @@ from tlaverify.semantics.printing import show
 from tlaverify.states.bounds import StateBounds
 from tlaverify.states.constants import are_satisfiable, small_instances
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.systems.system import TransitionSystem
 
 _STATES: Final = 2_000
@@ -42,7 +42,7 @@ def require_instance(system: TransitionSystem, added: Sequence[str] = ()) -> Non
     try:
         small_instances(system, 2)
         return
-    except NotListed as error:
+    except NotExplored as error:
         refused = error
     assumed = system.assumptions
     if _satisfiable(system, assumed):
@@ -85,7 +85,7 @@ def false_without(problem: Problem) -> Iterator[tuple[Term, Trace]]:
             continue
         try:
             trace = _trace(problem, *formula.args)
-        except NotListed:
+        except NotExplored:
             continue
         if trace is not None:
             yield formula, trace
@@ -134,7 +134,7 @@ def _holds(goal: Term, system: TransitionSystem) -> bool:
     """Whether the goal holds in all explored states of small instances."""
     try:
         found = [i for size in _SIZES for i in small_instances(system, size)]
-    except NotListed:
+    except NotExplored:
         return False
     listed = (search_instance(goal, i, _STATES, StateBounds.of(_NUMBERS, i.constants)) for i in found)
     return all(search.trace is None and search.reached is not None for search in listed)

@@ -16,7 +16,7 @@ from tlaverify.infer.samples.sample import Sample
 from tlaverify.kernel.binders import forall
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Term, builtin, disjunction, is_builtin, ref
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 
 
 def conditional_types(typing: Typing, sample: Sample) -> Iterator[Term]:
@@ -34,7 +34,7 @@ def conditional_types(typing: Typing, sample: Sample) -> Iterator[Term]:
     unions = [(p, sets) for p, sets in parts if len(sets) > 1 and (p, sets) not in controls]
     for control, labels in controls:
         for part, sets in unions:
-            with suppress(NotListed):
+            with suppress(NotExplored):
                 for fact in _facts(control, labels, part, sets, sample):
                     yield with_plain_names(fact, set(system.module.scope.names))
 

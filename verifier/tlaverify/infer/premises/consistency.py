@@ -16,7 +16,7 @@ from tlaverify.session.prove import Prover
 from tlaverify.states.assuming import conditions
 from tlaverify.states.constants import small_instances
 from tlaverify.states.constants.modelled import Modelled
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.systems.system import TransitionSystem
 from tlaverify.systems.verification_conditions import initiation
 
@@ -55,7 +55,7 @@ def _some_constants_satisfy(system: TransitionSystem) -> bool:
         return True
     try:
         return not conditions(small_instances(system, 2)[0])
-    except NotListed:
+    except NotExplored:
         return False
 
 

@@ -38,7 +38,7 @@ from tlaverify.kernel.term import (
 from tlaverify.semantics.levels import level_of
 from tlaverify.states.constants import small_instances
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.systems.system import TransitionSystem
 
 _SIZES: Final = (2, 3)
@@ -67,7 +67,7 @@ def read_typing(system: TransitionSystem, declared: Mapping[Symbol, Term] | None
     for instance in _instances(system):
         try:
             found = instance.explore(_STATES)
-        except NotListed:
+        except NotExplored:
             continue
         whole = whole and found.complete and not found.cut
         states += [(len(instances), state) for state in found.states]
@@ -102,7 +102,7 @@ def _instances(system: TransitionSystem) -> Iterator[Instance]:
     for size, others in sizes:  # grows during the iteration
         try:
             instance = small_instances(system, size, sizes=others)[0]
-        except NotListed:
+        except NotExplored:
             continue
         if not seen:
             either = (c for c, v in instance.constants.items() if isinstance(v, Boolean | str))
@@ -124,7 +124,7 @@ def _has_all(
     try:
         holds = [i.predicate(formula) for i in instances]
         return all(instances[i].call(holds[i], state) for i, state in states)
-    except NotListed:
+    except NotExplored:
         return False
 
 
@@ -144,7 +144,7 @@ class _Sets:
         for term in dict.fromkeys(_constant_terms(system)):
             try:
                 values = tuple(i.value(term) for i in instances)
-            except NotListed:
+            except NotExplored:
                 continue
             name = (Model, str) if term in [*map(ref, system.constants)] else Model
             if all(isinstance(v, frozenset) for v in values):

@@ -21,7 +21,7 @@ from tlaverify.kernel.rewrite import replace_terms
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_builtin, is_builtin_of, ref
 from tlaverify.states.explore import State
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.systems.unfold import unfold_head
 
 Elements = tuple[Any, ...]
@@ -34,7 +34,7 @@ _MAX_SET_ELEMENTS: Final = 32
 """The largest number of elements for which a quantifier over a set in the state works on bit vectors."""
 UNDEFINED: Final = (
     TypeError, KeyError, IndexError, NotImplementedError, AttributeError, ValueError, ArithmeticError,
-    Unlisted, NotListed,
+    Unlisted, NotExplored,
 )
 """The exceptions for a formula without a value in a state."""
 
@@ -229,7 +229,7 @@ class Columns:
                 try:
                     if holds(state, *values):
                         true |= bits
-                except NotListed:
+                except NotExplored:
                     raise
                 except UNDEFINED:
                     undefined |= bits

@@ -21,7 +21,7 @@ from tlaverify.states.bounds import StateBounds, numbers_in
 from tlaverify.states.constants import small_instances
 from tlaverify.states.constants.modelled import Modelled
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.states.walks import spread, walks
 from tlaverify.systems.numerals import numerals_in
 from tlaverify.systems.unfold import unfold_head
@@ -100,7 +100,7 @@ class Instances:
         self._partial: Final[dict[tuple[object, ...], TraceSearch]] = {}
         self._used: frozenset[Symbol] = frozenset(problem.system.constants)
         self.largest = Size((), 2)
-        self.refused: NotListed | None = None
+        self.refused: NotExplored | None = None
         self.doubtful: Trace | None = None
 
     def first(self) -> list[Sample]:
@@ -109,7 +109,7 @@ class Instances:
         Some specifications have no state if all sets have three elements, but have states if one set has
         four, for example if nodes are linked in pairs.  Such an instance is then used.
 
-        Raises Violated if the goal is false in one of them, and NotListed if no instance has states.
+        Raises Violated if the goal is false in one of them, and NotExplored if no instance has states.
         """
         best = self._grown(self._small)
         sets = tuple((s, max(n, _MAX_ELEMENTS) if s in self._sets else n) for s, n in best.sets)
@@ -139,7 +139,7 @@ class Instances:
 
     def _required(self, samples: list[Sample]) -> list[Sample]:
         if not samples:
-            raise self.refused or NotListed("no small instance has a state", self.problem.system.place)
+            raise self.refused or NotExplored("no small instance has a state", self.problem.system.place)
         return samples
 
     def smallest(self) -> Sample | None:
@@ -311,7 +311,7 @@ class Instances:
         system = self.problem.system
         try:
             found = small_instances(system, 2, sizes=dict(size.sets))[-1 if size.other else 0]
-        except NotListed:
+        except NotExplored:
             return None
         width = self._width if size.longest else _ANY_LENGTH
         used = {s: v for s, v in found.constants.items() if s in self._used}
@@ -329,7 +329,7 @@ class Instances:
         numbers = {n for v in states for n in numbers_in(v) if n <= _MAX_WRITTEN}
         try:
             constants = small_instances(self.problem.system, 2, given)[0].constants
-        except NotListed:
+        except NotExplored:
             return None
         least = max(min((self._lowest, *numbers)), -_MAX_NUMBERS)
         bounds = StateBounds.of(self.largest.numbers, constants, least, self._large | numbers)

@@ -15,7 +15,7 @@ from tlaverify.kernel.term import Symbol, Term
 from tlaverify.states.bounds import StateBounds
 from tlaverify.states.explore import State
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 
 Ground = tuple[Atom, tuple[Any, ...]]
 """An atom with elements as arguments."""
@@ -125,7 +125,7 @@ class Sample:
         if state not in self._successors:
             try:
                 found = dict.fromkeys(islice(self.instance.successors(state), _MAX_SUCCESSORS))
-            except NotListed:
+            except NotExplored:
                 found = {}
             self._successors[state] = list(filter(self.bounds, found))
         return self._successors[state]

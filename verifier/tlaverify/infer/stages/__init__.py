@@ -20,7 +20,7 @@ from tlaverify.infer.stages.state import InferenceRun
 from tlaverify.infer.stages.with_lemmas import refuted_steps, take_turn
 from tlaverify.infer.stages.without_search import by_enumeration, with_own_predicates, without_lemmas
 from tlaverify.states.constants import small_instances
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 
 _UNBOUNDED_SIZES: Final = (2, 3)
 _UNBOUNDED_STATES: Final = 20_000
@@ -79,7 +79,7 @@ def _give_up(run: InferenceRun) -> Inference:
     """Return the best result, unless a last exploration finds a violation."""
     system = run.problem.system
     if run.best is None and run.refused is not None:
-        if isinstance(run.refused, NotListed):
+        if isinstance(run.refused, NotExplored):
             require_instance(system, tuple(run.problem.additions.assumed))
         raise run.refused
     best = run.best or Inconclusive((), None)
@@ -87,7 +87,7 @@ def _give_up(run: InferenceRun) -> Inference:
     if isinstance(best, Synthesised) and (refuted := refuted_steps(best)):
         best = replace(best, apart=apart_from_reachable(system, refuted[0]))
     for size in _UNBOUNDED_SIZES:
-        with suppress(NotListed):
+        with suppress(NotExplored):
             if trace := find_trace(run.problem.goal, small_instances(system, size), _UNBOUNDED_STATES).trace:
                 raise Violated(trace)
     return best if run.doubtful is None else Falsified(run.doubtful)

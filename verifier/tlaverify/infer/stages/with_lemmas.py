@@ -38,7 +38,7 @@ from tlaverify.infer.stages.state import InferenceRun
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 
 _FIRST_PASS_EFFORT: Final = 0.95
 """The share of the prover's budget for an invariant that has not been tested in other instances yet."""
@@ -70,7 +70,7 @@ def take_turn(run: InferenceRun, name: str, first: bool = False) -> Inference | 
             run.closed.add(variant)
             run.syntheses[key] = None
             continue
-        except (NotListed, NotSearched) as error:
+        except (NotExplored, NotSearched) as error:
             run.syntheses[key] = None
             if not strategy.requires and strategy.reported:
                 run.refused = error

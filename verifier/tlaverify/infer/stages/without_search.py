@@ -30,7 +30,7 @@ from tlaverify.infer.stages.state import InferenceRun
 from tlaverify.infer.stages.with_lemmas import complete, search_and_prove
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Apply, disjunction
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.systems.houdini import houdini
 
 _PLAIN_EFFORT: Final = 0.1
@@ -87,7 +87,7 @@ def _check_briefly(plan: ProofPlan, checker: ProofChecker, effort: float = QUICK
 
 def _needs_lemmas(run: InferenceRun) -> bool:
     """Whether the goal has a CTI in the smallest instance."""
-    with suppress(NotListed, *TOO_LARGE):
+    with suppress(NotExplored, *TOO_LARGE):
         if len(run.problem.typing.types) == len(run.problem.system.variables) and (
             sample := run.few().smallest()
         ):
@@ -100,7 +100,7 @@ def _conditional_types(run: InferenceRun) -> Iterator[Typing]:
     problem, whole = run.problem, run.problem.typing
     try:
         sample = run.few().smallest()
-    except NotListed:
+    except NotExplored:
         return
     needed = whole.only(variables_in(problem.goal, problem.system.definitions))
     for typing in (whole,) if needed.types == whole.types else (whole, needed):
@@ -134,7 +134,7 @@ def with_own_predicates(run: InferenceRun) -> Synthesised | Inconclusive | None:
     if own is not None and not problem.typing.name and len(own.types) < len(problem.system.variables):
         problem = replace(problem, typing=own)  # the predicates state the other types in other words
     elif problem.typing.missing is None:
-        with suppress(NotListed, NotSearched):
+        with suppress(NotExplored, NotSearched):
             result = search_and_prove(run, Synthesis(problem, _STRATEGY, instances=run.few()))
             return None if result is None or is_open(result := complete(run, result)) else result
     run.on_slow()

@@ -20,7 +20,7 @@ from tlaverify.proof_search.ranking.linear_ranks import Point, linear_ranks, lin
 from tlaverify.states.constants import small_instances
 from tlaverify.states.explore import State
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.systems.numerals import numerals_in
 from tlaverify.systems.system import TransitionSystem
 
@@ -75,7 +75,7 @@ def find_ranking(system: TransitionSystem, progress: ProgressGoal) -> Ranking | 
         nodes = list(_nodes(system, progress.parameters))
         steps = _steps(nodes, progress)
         return _ranking(system, progress, nodes, steps) if steps else None
-    except NotListed:
+    except NotExplored:
         return None
 
 

@@ -44,7 +44,7 @@ from tlaverify.states.compile.operators import FORMULAS, value_of
 from tlaverify.states.compile.source import Source
 from tlaverify.states.compile.successors import write_generator
 from tlaverify.states.compile.views import Here, Var, View, kind_name
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 
 _DEEPEST: Final = 30
 """The depth from which a term becomes a function of its own.  Python allows at most 200 nested
@@ -98,7 +98,7 @@ class Expressions:
         exec(self.source.compiled(self.sets.opened(text)), self.names)
         return self.names[name]
 
-    def refuse(self, term: Term, why: str = "its value cannot be computed") -> NotListed:
+    def refuse(self, term: Term, why: str = "its value cannot be computed") -> NotExplored:
         """The error to raise for a term."""
         return self.source.refused(term, why)
 
@@ -283,7 +283,7 @@ class Expressions:
         names = {s: v.named(self.fresh("p")) for s, v in free.items()}
         try:
             name = write_generator(self, action, False, None, names, whole=False)
-        except NotListed:
+        except NotExplored:
             return None
         return f"possible({name}({', '.join([here.now.text, *(v.text for v in free.values())])}))"
 

@@ -12,7 +12,7 @@ from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.semantics.places import Places
 from tlaverify.semantics.printing import show
-from tlaverify.states.problems import Fault, NotListed
+from tlaverify.states.problems import Fault, NotExplored
 
 _MARK: Final = re.compile(r"#(\d+)$")
 
@@ -69,9 +69,9 @@ class Source:
     def refused(
         self, term: Term, why: str, place: Place | None = None, hints: tuple[str, ...] = (),
         fault: Fault | None = None,
-    ) -> NotListed:
+    ) -> NotExplored:
         """The error to raise for a term."""
-        return NotListed(f"`{show(term)}`: {why}", place or self.place(term), hints, fault)
+        return NotExplored(f"`{show(term)}`: {why}", place or self.place(term), hints, fault)
 
     def _at(self, lines: list[str], number: int, owner: Symbol | None) -> tuple[Term | None, Place | None]:
         mark = _MARK.search(lines[number - 1]) if number <= len(lines) else None

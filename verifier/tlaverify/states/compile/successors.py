@@ -19,7 +19,7 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, 
 from tlaverify.states.compile import binders, lets
 from tlaverify.states.compile.membership import element_of
 from tlaverify.states.compile.views import Here, Var, View
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.systems.unfold import components
 
 if TYPE_CHECKING:
@@ -46,7 +46,7 @@ def write_generator(
     name   the name to give it; if empty, a new one.
     whole  whether each variable must get a value; if not, the generator also yields partial states.
 
-    The generator raises NotListed at a step for which no conjunct determines a variable.  If ``whole`` is
+    The generator raises NotExplored at a step for which no conjunct determines a variable.  If ``whole`` is
     False, this function raises it.
     """
     name = name or w.fresh("g")
@@ -148,7 +148,7 @@ class _Writer:
         open_ones = [v.name for v in self.w.variables if v not in state.known]
         if open_ones and self.whole:
             prime = "" if self.initial else "'"
-            self._refuse(NotListed(f"nothing gives {open_ones[0]}{prime} a value", self._place), depth)
+            self._refuse(NotExplored(f"nothing gives {open_ones[0]}{prime} a value", self._place), depth)
             return
         self.line(depth, f"yield {state.text if self.w.variables else '()'}")
 
@@ -160,7 +160,7 @@ class _Writer:
             why = f"nothing gives {missing[0]}{prime} a value before this test"
             self._refuse(self.w.refuse(item.term, why), depth)
 
-    def _refuse(self, error: NotListed, depth: int) -> None:
+    def _refuse(self, error: NotExplored, depth: int) -> None:
         """Write code that raises the error.  As in TLC, it is none if no step comes this far."""
         if not self.whole:
             raise error

@@ -21,7 +21,7 @@ from tlaverify.states.constants.candidates import Candidates
 from tlaverify.states.constants.modelled import Modelled
 from tlaverify.states.constants.operators_chosen import with_operators
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotListed
+from tlaverify.states.problems import NotExplored
 from tlaverify.systems.system import TransitionSystem
 
 _CHECKS: Final = 10_000
@@ -30,7 +30,7 @@ _DEAR: Final = 100
 because the evaluator may have used all its steps for it."""
 _TRIED: Final = 20
 _FIRST: Final = 200
-"""Of the first ``_TRIED`` choices, take the first one for which ``_FIRST`` states can be listed."""
+"""Of the first ``_TRIED`` choices, take the first one for which ``_FIRST`` states can be explored."""
 _CHOSEN: Final[WeakKeyDictionary[TransitionSystem, dict[Hashable, list[Constants]]]] = WeakKeyDictionary()
 """The constants that were chosen for each system, by the other arguments of ``small_instances``."""
 
@@ -48,8 +48,8 @@ def small_instances(
     A family of sets, such as quorums, is chosen in two ways.  The first instance has the largest family that
     treats all elements alike.  In the second instance, all sets of the family share one element.
 
-    States have ``size`` values from Nat and Int, and sequences of at most this length.  Raises NotListed if
-    no values satisfy the ASSUMEs, or if the states cannot be listed for any of them.
+    States have ``size`` values from Nat and Int, and sequences of at most this length.  Raises NotExplored if
+    no values satisfy the ASSUMEs, or if the states cannot be explored for any of them.
     """
     known = _CHOSEN.setdefault(system, {})
     key = size, tuple((given or {}).items()), tuple((sizes or {}).items())
@@ -71,7 +71,7 @@ def _instances(chooser: _Chooser) -> tuple[Instance, ...]:
         return (first,)
     try:
         second = _instance(chooser, chooser.families)
-    except NotListed:
+    except NotExplored:
         return (first,)
     return (first,) if second.constants == first.constants else (first, second)
 
@@ -82,12 +82,12 @@ def are_satisfiable(system: TransitionSystem) -> bool:
 
 
 def _instance(chooser: _Chooser, centred: Sequence[Symbol]) -> Instance:
-    """The first instance whose states can be listed and that has more than one state.
+    """The first instance whose states can be explored and that has more than one state.
 
     Other values may apply a function outside its domain, or allow no step.  If every choice has a single
     state, the first choice is taken.
     """
-    refused: NotListed | None = None
+    refused: NotExplored | None = None
     still: Instance | None = None
     for constants in itertools.islice(chooser.choose(centred), _TRIED):
         instance = _with(chooser.system, constants, chooser.size)
@@ -95,7 +95,7 @@ def _instance(chooser: _Chooser, centred: Sequence[Symbol]) -> Instance:
             if len(instance.explore(_FIRST).states) > 1:
                 return instance
             still = still or instance
-        except NotListed as error:
+        except NotExplored as error:
             refused = refused or error
     if still is not None:
         return still
@@ -136,12 +136,12 @@ class _Chooser:
     def _open(self) -> list[Symbol]:
         return [c for c in self.system.constants if c not in self._given and not c.arity]
 
-    def refuse(self) -> NotListed:
+    def refuse(self) -> NotExplored:
         """The error to raise if there are no values."""
         names = ", ".join(c.name for c in self._open())
         why = f"no small values for {names} satisfy the ASSUMEs"
         hint = "give the constants values in a TLC configuration beside the module"
-        return NotListed(why, self.system.place, (hint,))
+        return NotExplored(why, self.system.place, (hint,))
 
     def _search(self, order: Sequence[Symbol], chosen: dict[Symbol, Value]) -> Iterator[Constants]:
         if not order:
