@@ -20,7 +20,7 @@ PYTEST_ARGS ?= -q -n auto --dist worksteal
 SPECS ?=
 
 .DEFAULT_GOAL := help
-.PHONY: help verify test test-drills test-all lint bench infer-bench drills corpus find-again soundness answers differential drill-missing lock release-check clean
+.PHONY: help verify test test-drills test-all lint bench infer-bench drills corpus find-again soundness differential drill-missing lock release-check clean
 
 help:
 	@echo 'make verify                 prove the systems in specs/'
@@ -34,7 +34,6 @@ help:
 	@echo 'make corpus CORPUS=DIR      read every module with proofs below DIR'
 	@echo 'make find-again CORPUS=DIR  take out each proof below DIR, one at a time, and look for it again'
 	@echo 'make soundness              the soundness suite under full budgets'
-	@echo 'make answers                keep what the tests ask solvers in vain, after a change to an encoding'
 	@echo 'make drill-missing          delete 100 citations at random: are they named again? and all that are spare'
 	@echo 'make lock                   write requirements/locked.txt anew, with hashes'
 	@echo 'make release-check          build the release, install it in clean environments, use it'
@@ -91,17 +90,11 @@ find-again: .venv/.runtime-stamp
 # What is left out asks how good advice on citations is; "make drill-missing" does that.
 soundness: .venv/.dev-stamp
 	TLAVERIFY_ANSWERS=.tlaverify/answers TLAVERIFY_CANDIDATES=60 TLAVERIFY_DIFFERENTIAL=2000 TLAVERIFY_FOLLOWS=20000 TLAVERIFY_INSTANCES=2000 \
+	TLAVERIFY_INTERPRETATIONS=12 TLAVERIFY_RENAMED=40 \
 	TLAVERIFY_LIBRARY_TRIES=400 TLAVERIFY_RANDOM_BUDGET=0.2 TLAVERIFY_SOUNDNESS_BUDGET=2 TLAVERIFY_SEARCH_BUDGET=20 \
 	$(BIN)/python -m pytest $(PYTEST_ARGS) tests/soundness tests/systems tests/unit/explain/test_counterexample.py \
 	tests/unit/proof_search/test_strategies.py --full-budget \
-	--ignore tests/systems/test_minimise.py --ignore tests/systems/test_missing_drill.py; failed=$$?; \
-	$(BIN)/python tools/kept_answers.py .tlaverify/answers && exit $$failed
-
-# After a change to an encoding: let the tests ask anew what they ask in vain, and keep the answers.
-answers: .venv/.dev-stamp
-	TLAVERIFY_ANSWERS=.tlaverify/answers $(BIN)/python -m pytest $(PYTEST_ARGS) \
-	tests/soundness tests/systems tests/unit/proof_search; failed=$$?; \
-	$(BIN)/python tools/kept_answers.py .tlaverify/answers && exit $$failed
+	--ignore tests/systems/test_minimise.py --ignore tests/systems/test_missing_drill.py
 
 drill-missing: .venv/.dev-stamp
 	$(BIN)/python tools/drill_missing.py $(DRILL_ARGS) specs/paxos/PaxosHistVar.tla specs/bakery/Bakery*Proof.tla

@@ -15,7 +15,6 @@ from pathlib import Path
 
 os.environ["TLAVERIFY_LINT"] = "1"  # before the program is imported: check terms after each trusted pass
 
-import kept_answers
 import preloaded
 import pytest
 
@@ -58,16 +57,12 @@ def own_cache_folder(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]
 def answers(tmp_path_factory: pytest.TempPathFactory) -> SqliteCache:
     """What solvers have answered, by the exact text, solver and budget, for all processes of the run.
 
-    It begins with what earlier runs were told after much work in vain (``tools/kept_answers.py``).
-
     Several encodings of a small theorem are one text as a rule.  TLAVERIFY_ANSWERS names a folder that keeps
     them for later runs.
     """
     own = tmp_path_factory.getbasetemp()
     shared = own.parent if "PYTEST_XDIST_WORKER" in os.environ else own
-    cache = SqliteCache(Path(os.environ.get("TLAVERIFY_ANSWERS") or shared / "answers").absolute())
-    kept_answers.recall(cache)
-    return cache
+    return SqliteCache(Path(os.environ.get("TLAVERIFY_ANSWERS") or shared / "answers").absolute())
 
 
 @pytest.fixture(scope="session", autouse=True)

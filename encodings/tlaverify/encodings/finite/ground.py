@@ -179,6 +179,7 @@ class Grounder:
                     found.memo[frame] = self.value(found.term, found.env, frame)
                 return found.memo[frame]
             if isinstance(found, Closure):
+                self.spend(1)
                 return self.value(found.body, found.env | self._arguments(found.params, args, env), frame)
             return found
         if self._is_defined(op):
