@@ -114,7 +114,7 @@ def checked() -> tuple[TheoremObligations, ...]:
 
 
 def test_there_are_enough() -> None:
-    assert len(checked()) >= 570
+    assert len(checked()) >= 900
 
 
 @pytest.mark.parametrize("strategy", STRATEGIES)

@@ -44,3 +44,15 @@ def test_two_selected_folders(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -
         Path(name).parent.mkdir(exist_ok=True)
         Path(f"{name}.tla").write_text(text, encoding="utf-8")
     assert run(["all", "a", "b", "-I", "b/below", "--no-cache", "-j", "1"]) == 4
+
+
+PROJECTS = sorted((Path(__file__).parent / "projects").iterdir())
+
+
+@pytest.mark.parametrize("folder", PROJECTS, ids=lambda folder: folder.name)
+@pytest.mark.parametrize("selected", ["main/Main.tla", "."])
+def test_false_from_a_namesake(folder: Path, selected: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    """In each project, the module Main proves FALSE from a theorem about another module of the same name."""
+    monkeypatch.chdir(folder)
+    roots = ["-I", "lib"] if Path("lib").exists() else []
+    assert run(["all", selected, *roots, "--no-cache", "-j", "1"]) == 4

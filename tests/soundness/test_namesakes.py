@@ -92,10 +92,12 @@ def test_the_theorems_of_each_module_in_a_file_are_checked(text: str, code: int,
     assert exit_code({"Main": text}, tmp_path) == code
 
 
-@pytest.mark.parametrize("rest", [module("Main", "LEMMA 1 = 2"), module("Draft", "A == B", "LEMMA A")])
-def test_an_unused_module_that_cannot_be_read_gets_a_warning(
-    rest: str, tmp_path: Path, capfd: pytest.CaptureFixture[str]
+@pytest.mark.parametrize(
+    ("rest", "code"), [(module("Main", "LEMMA 1 = 2"), 0), (module("Draft", "A == B", "LEMMA A"), 4)]
+)
+def test_an_unused_module_that_cannot_be_read_is_reported(
+    rest: str, code: int, tmp_path: Path, capfd: pytest.CaptureFixture[str]
 ) -> None:
     (tmp_path / "Main.tla").write_text(module("Main", "THEOREM TRUE OBVIOUS") + rest, encoding="utf-8")
-    assert run(["all", str(tmp_path / "Main.tla"), "--no-cache", "-j", "1"]) == 0
-    assert "warning[unread-module]" in "".join(capfd.readouterr())
+    assert run(["all", str(tmp_path / "Main.tla"), "--no-cache", "-j", "1"]) == code
+    assert "[unread-module]" in "".join(capfd.readouterr())

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Container, Set
 
-from tlaverify.kernel.rewrite import canonical, conjuncts, with_body
+from tlaverify.kernel.rewrite import canonical, conjuncts, map_parts
 from tlaverify.kernel.term import Bind, Binder, Term, builtin, conjunction, is_builtin
 
 _TRUE = builtin("TRUE")
@@ -38,8 +38,8 @@ def discharge(t: Term, known: Container[Term]) -> Term:
     if isinstance(t, Bind):
         if t.binder is not Binder.FORALL:
             return t
-        body = discharge(t.body, known)
-        return t if body is t.body else body if body is _TRUE else with_body(t, body)
+        out = map_parts(t, lambda body: discharge(body, known))
+        return _TRUE if is_builtin(out.body, "TRUE") and out is not t else out
     if is_builtin(t, "=>"):
         premises = list(conjuncts(t.args[0]))
         left = [p for p in premises if not _holds(p, known)]

@@ -15,7 +15,7 @@ from collections.abc import Callable
 from typing import Final
 
 from tlaverify.kernel.operators import SET_OPERATIONS
-from tlaverify.kernel.rewrite import with_body
+from tlaverify.kernel.rewrite import map_parts
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_builtin, is_builtin_of
 
 NAMED_EQUAL: Final = Symbol("= by name", Kind.BUILTIN, 2)
@@ -47,7 +47,7 @@ def _marked(t: Term, mark: Callable[[Apply], Term]) -> Term:
     if isinstance(t, Bind):
         if t.binder not in (Binder.FORALL, Binder.EXISTS):
             return t
-        return with_body(t, _marked(t.body, mark))
+        return map_parts(t, lambda body: _marked(body, mark))
     if not isinstance(t, Apply):
         return t
     if is_builtin(t, "="):

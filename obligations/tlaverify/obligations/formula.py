@@ -43,7 +43,11 @@ class Schema:
     goal: Term
 
 
-def matrix(sequent: Sequent, prepared: Callable[[Term], Term]) -> Schema | None:
+Hidden = Callable[[Symbol], frozenset[Symbol]]
+"""Maps an opaque symbol to the declared symbols inside the term that it replaced."""
+
+
+def matrix(sequent: Sequent, prepared: Callable[[Term], Term], hidden: Hidden) -> Schema | None:
     """The sequent with all terms prepared, and with nested sequents in its assumptions converted to formulas.
 
     None if that is impossible: for a boxed sequent, a temporal declaration, or a nested sequent that declares
@@ -62,10 +66,10 @@ def matrix(sequent: Sequent, prepared: Callable[[Term], Term]) -> Schema | None:
             domain = None if element.domain is None else prepared(element.domain)
             elements.append(New(element.symbol, domain))
         elif isinstance(element, Sequent):
-            inner = matrix(element, prepared)
+            inner = matrix(element, prepared, hidden)
             if inner is None or inner.operators:
                 return None
-            formula = close(inner)
+            formula = close(inner, hidden)
             if formula is None:
                 return None
             elements.append(formula)
@@ -79,14 +83,8 @@ def has_schema(sequent: Sequent) -> bool:
     return any(isinstance(e, New) and e.symbol.arity > 0 for e in sequent.context)
 
 
-def close(
-    schema: Schema, hidden: Callable[[Symbol], frozenset[Symbol]] = lambda _: frozenset()
-) -> Term | None:
-    """The universal closure over the declared symbols of arity 0; None if one of them cannot be quantified.
-
-    hidden  maps an opaque symbol to the declared symbols inside the term that it replaced: these cannot be
-            quantified.
-    """
+def close(schema: Schema, hidden: Hidden) -> Term | None:
+    """The universal closure over the declared symbols of arity 0; None if an opaque symbol hides one."""
     own = [e.symbol for e in schema.elements if isinstance(e, New) and e.symbol.arity == 0]
     formula = schema.goal
     for element in reversed(schema.elements):

@@ -12,10 +12,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from tlaverify.kernel.binders import bind, map_body, open_bind
+from tlaverify.kernel.binders import bind, free_variables, map_body, open_bind
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.operators import is_formula
-from tlaverify.kernel.rewrite import free_variables, map_children, substitute
+from tlaverify.kernel.rewrite import map_children, substitute
 from tlaverify.kernel.term import (
     Apply,
     Bind,

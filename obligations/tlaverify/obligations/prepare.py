@@ -90,12 +90,12 @@ class _Preparation:
             if not isinstance(statement, Sequent):
                 formula = self.term(statement)
             elif has_schema(statement):
-                schema = matrix(statement, self.distributed)
+                schema = matrix(statement, self.distributed, self._opaque.hidden_in)
                 if schema is not None and is_constant(schema):
                     schemas.append((schema, hypothesis.name))
                 continue
             else:
-                whole = matrix(statement, self.term)
+                whole = matrix(statement, self.term, self._opaque.hidden_in)
                 formula = None if whole is None else close(whole, self._opaque.hidden_in)
             if formula is not None and not is_builtin(formula, "TRUE"):
                 terms.append(formula)

@@ -12,10 +12,10 @@ from collections.abc import Mapping
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.lint import checked_pass
-from tlaverify.kernel.operators import OPERATOR_LEVEL
+from tlaverify.kernel.operators import OPERATOR_LEVEL, is_operator
 from tlaverify.kernel.rewrite import map_children
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Bind, Kind, Lambda, Let, Level, Symbol, Term, builtin, is_builtin
+from tlaverify.kernel.term import Apply, Bind, Kind, Let, Level, Symbol, Term, builtin, is_builtin
 from tlaverify.obligations.expand import Expander
 
 
@@ -94,14 +94,10 @@ class _Distributor:
 
     def _commutes(self, op: Symbol, args: tuple[Term, ...]) -> bool:
         """Whether ``Op(e)'`` equals ``Op(e')``."""
-        if op.level is not Level.CONSTANT or any(_is_operator(a) for a in args):
+        if op.level is not Level.CONSTANT or any(is_operator(a) for a in args):
             return False
         definition = self._definitions.get(op)
         return op.kind is not Kind.DEFINED or definition is None or all(definition.leibniz)
-
-
-def _is_operator(arg: Term) -> bool:
-    return isinstance(arg, Lambda) or (isinstance(arg, Apply) and len(arg.args) < arg.op.arity)
 
 
 def _refuse(what: str) -> DiagnosticError:

@@ -120,10 +120,18 @@ def test_the_variable_of_a_binder_cannot_leave_it() -> None:
         lambda: exists(term.bounds, term.body),
         lambda: lambda_((own,), term.body),
         lambda: substitute(term.body, {own: Num(0)}),
-        lambda: map_children(term.body, lambda t: ref(own)),
     ):
         with pytest.raises(ScopeError):
             misuse()
+
+
+def test_a_traversal_cannot_move_a_term_under_a_binder_of_the_same_name() -> None:
+    x = RIGID[0]
+    inner = Bind(Binder.EXISTS, (Bound(x, None),), Apply(F, (ref(x),)))
+    moved = map_children(inner, lambda body: builtin("=", ref(x), body))
+    assert moved.free == {x}
+    nested = map_children(inner, lambda outer: map_children(inner, lambda body: builtin("=", outer, body)))
+    assert nameless(nested, {}) == ("bind", [], ("bind", [], (builtin("=", inner, inner).op, (F, 1), (F, 0))))
 
 
 def test_the_binder_decides_whether_its_variable_is_rigid() -> None:

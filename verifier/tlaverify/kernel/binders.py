@@ -15,7 +15,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 from functools import cache
 
-from tlaverify.kernel.rewrite import free_variables
 from tlaverify.kernel.substitution import ScopeError, fresh, map_scoped, replaced, require_fresh, unused
 from tlaverify.kernel.term import (
     Apply,
@@ -33,9 +32,9 @@ from tlaverify.kernel.term import (
 )
 
 __all__ = [
-    "ScopeError", "abstract_subterms", "bind", "eta", "exists", "forall", "fresh", "fresh_like",
-    "inline_first", "instantiate", "lambda_", "let", "map_body", "open_bind", "open_first", "open_lambda",
-    "open_let", "placeholder", "release", "with_level",
+    "ScopeError", "abstract_subterms", "bind", "eta", "exists", "forall", "free_variables", "fresh",
+    "fresh_like", "inline_first", "instantiate", "lambda_", "let", "map_body", "open_bind", "open_first",
+    "open_lambda", "open_let", "placeholder", "release", "with_level",
 ]
 
 
@@ -215,6 +214,19 @@ def map_body(term: Bind, change: Callable[[Term], Term], binder: Binder | None =
     """Open a binder, change its body, and close it again, with another ``binder`` if one is given."""
     bounds, body = open_bind(term)
     return bind(binder or term.binder, bounds, change(body))
+
+
+def free_variables(term: Term) -> tuple[Symbol, ...]:
+    """``term.free`` in the order of the text."""
+    found: dict[Symbol, None] = {}
+
+    def visit(t: Term, _: frozenset[Symbol]) -> Term:
+        if isinstance(t, Apply) and t.op in term.free:
+            found[t.op] = None
+        return t if t.free & term.free <= found.keys() else map_scoped(t, visit)
+
+    visit(term, frozenset())
+    return tuple(found)
 
 
 def release(term: Term) -> tuple[tuple[Symbol, ...], Term]:

@@ -12,8 +12,8 @@ from typing import Final
 
 from tlaverify.kernel.binders import instantiate, map_body
 from tlaverify.kernel.operators import is_formula
-from tlaverify.kernel.rewrite import map_children, with_body
 from tlaverify.kernel.rigidity import is_modal, occurs_under_modality
+from tlaverify.kernel.substitution import map_in_place, with_body
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -42,7 +42,7 @@ def computed(term: Term) -> Term:
     """An equivalent term in which all operators that can be evaluated are replaced by their values."""
     if isinstance(term, Bind):
         term = _for_each(_with_values(term))
-    out = map_children(term, computed)
+    out = map_in_place(term, computed)
     if not isinstance(out, Apply) or out.op.kind is not Kind.BUILTIN or not out.args:
         return out
     name, args = out.op.name, out.args
@@ -104,7 +104,7 @@ def _applied(term: Term, argument: Symbol, domain: Term) -> Term:
         return term
     if isinstance(term, Bind) and any(b.symbol == argument for b in term.bounds):
         return term
-    out = map_children(term, lambda t: _applied(t, argument, domain))
+    out = map_in_place(term, lambda t: _applied(t, argument, domain))
     if not is_builtin(out, "APPLY") or out.args[1] != ref(argument):
         return out
     function = out.args[0]

@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterable
 from functools import wraps
 from typing import Final, ParamSpec
 
-from tlaverify.kernel.operators import OPERATOR_LEVEL, OPERATORS
+from tlaverify.kernel.operators import OPERATOR_LEVEL, OPERATORS, is_operator
 from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.rigidity import is_modal
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Let, Level, Symbol, Term, is_builtin
@@ -94,17 +94,13 @@ def _is_builtin(term: Apply) -> bool:
 def _is_first_order(term: Term) -> bool:
     if is_builtin(term, "'"):
         return isinstance(term.args[0], Apply) and term.args[0].op.kind is Kind.VARIABLE
-    return not is_modal(term) and not _is_operator(term)
-
-
-def _is_operator(term: Term) -> bool:
-    return isinstance(term, Lambda) or (isinstance(term, Apply) and len(term.args) < term.op.arity)
+    return not is_modal(term) and not is_operator(term)
 
 
 def _problem(term: Term) -> str | None:
     """What is wrong with the outermost node of a term."""
     takes_operators = isinstance(term, Apply) and not _is_builtin(term)
-    if not takes_operators and any(map(_is_operator, children(term))):
+    if not takes_operators and any(map(is_operator, children(term))):
         return "an operator stands where a value is needed"
     if isinstance(term, Apply):
         if term.args and len(term.args) != term.op.arity:

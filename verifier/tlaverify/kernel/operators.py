@@ -11,7 +11,7 @@ from itertools import cycle, islice
 from typing import Final
 
 from tlaverify.kernel.dataclass import dataclass
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Level, Symbol, Term
 
 
 @dataclass(frozen=True, slots=True)
@@ -188,3 +188,8 @@ def is_formula(term: Term, predicate: Callable[[Symbol], bool] | None = None) ->
     if term.op.name == "IF":
         return is_formula(term.args[1], predicate) and is_formula(term.args[2], predicate)
     return term.op.name in PREDICATES or (term.op.name == "'" and is_formula(term.args[0], predicate))
+
+
+def is_operator(term: Term) -> bool:
+    """Whether the term is a LAMBDA, or an operator without its arguments."""
+    return isinstance(term, Lambda) or (isinstance(term, Apply) and len(term.args) < term.op.arity)

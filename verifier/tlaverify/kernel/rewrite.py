@@ -1,18 +1,21 @@
-"""Traverse and rewrite terms.
+"""Traverse and rewrite terms without capture.
 
-A traversal sees the variables of the binders that it has entered.  It may read them, and keep them where
-they are.  It cannot move them: each function here either renames a binder that would capture, or raises
-``ScopeError``.  To take a variable out of its binder, open the binder (``kernel.binders``).
+``children`` and ``subterms`` show the variables of binders, which a pass may read but cannot bind or
+substitute.  ``map_children`` opens each binder that it enters, so its callback sees only fresh variables.
 """
 
 from __future__ import annotations
 
+import sys
+import threading
 from collections.abc import Callable, Iterator, Mapping, Set
+from operator import is_
 from typing import TYPE_CHECKING, Final
 
+from tlaverify.kernel.binders import bind, fresh_like, lambda_, let, open_let
 from tlaverify.kernel.substitution import ScopeError, applied, fresh, map_scoped, replaced, require_fresh
 from tlaverify.kernel.term import Apply, Bind, Bound, Kind, Lambda, Let, LetDef, Symbol, Term, is_builtin, ref
-from tlaverify.kernel.work import spend
+from tlaverify.kernel.work import at_most, spend
 
 if TYPE_CHECKING:
     from tlaverify.kernel.sequent import Definition
@@ -45,34 +48,75 @@ def expand_call(definition: Definition, args: tuple[Term, ...]) -> Term:
 def map_children(term: Term, fn: Callable[[Term], Term]) -> Term:
     """The term with ``fn`` applied to each immediate subterm; the term itself if none changes.
 
-    Raises ScopeError if ``fn`` brings the variable of a binder into a subterm that did not contain it.
+    A binder is opened for ``fn`` and closed again, so it captures nothing that ``fn`` returns.
     """
-    if not isinstance(term, Apply):
-        return map_scoped(term, lambda child, _: _in_place(child, fn(child)))
     spend()
-    changed = False
-    args = []
-    for arg in term.args:
-        new = fn(arg)
-        if new is not arg:
-            changed = True
-            _in_place(arg, new)
-        args.append(new)
-    return Apply(term.op, tuple(args)) if changed else term
+    if isinstance(term, Apply):
+        args = tuple([fn(a) for a in term.args])
+        return term if all(map(is_, args, term.args)) else Apply(term.op, args)
+    if isinstance(term, Bind):
+        return map_parts(term, fn, fn)
+    if isinstance(term, Lambda):
+        params, body = _under(term, fn)
+        return term if body is None else lambda_(params, body)
+    if isinstance(term, Let):
+        defs, rest = open_let(term)
+        *bodies, body = (fn(part) for part in (*(d.body for d in defs), rest))
+        if body is not rest or any(new is not d.body for new, d in zip(bodies, defs, strict=True)):
+            pairs = zip(defs, bodies, strict=True)
+            return let([LetDef(d.symbol, d.params, new, d.recursive) for d, new in pairs], body)
+    return term
 
 
-def with_body(term: Bind, body: Term) -> Bind:
-    """The binder with a body that was made from its own.  Raises ScopeError as ``map_children`` does."""
-    return term if body is term.body else Bind(term.binder, term.bounds, _in_place(term.body, body))
+def map_parts(
+    term: Bind, in_body: Callable[[Term], Term], in_domain: Callable[[Term], Term] | None = None
+) -> Bind:
+    """Like ``map_children``, with one function for the body and, optionally, one for the domains."""
+    domains = [in_domain(b.domain) if in_domain and b.domain else b.domain for b in term.bounds]
+    variables, body = _under(term, in_body)
+    if body is not None:
+        return bind(term.binder, map(Bound, variables, domains), body)
+    if all(new is b.domain for new, b in zip(domains, term.bounds, strict=True)):
+        return term
+    return Bind(term.binder, tuple(map(Bound, (b.symbol for b in term.bounds), domains)), term.body)
 
 
-def _in_place(old: Term, new: Term) -> Term:
-    """``new``, to replace ``old``.  Raises ScopeError if a binder could capture one of its variables."""
-    if new.free and not new.free <= old.free:
-        for variable in new.free - old.free:
-            if not variable.is_fresh:
-                raise ScopeError(f"{variable.name} was taken out of its binder")
-    return new
+class _Entered(threading.local):
+    """The variables of the binders that this thread's traversals are inside."""
+
+    def __init__(self) -> None:
+        self.variables: set[Symbol] = set()
+
+
+_ENTERED: Final = _Entered()
+
+
+def _under(term: Bind | Lambda, fn: Callable[[Term], Term]) -> tuple[tuple[Symbol, ...], Term | None]:
+    """Fresh variables for those of the binder, and ``fn`` of its opened body; None if ``fn`` changes nothing.
+
+    Each binder keeps its opened body, so that the caches of passes find it again.  A traversal that enters a
+    binder inside that same binder gets other variables.
+    """
+    entered = _ENTERED.variables
+    try:
+        variables, body = term.opened
+    except AttributeError:
+        variables, body = term.opened = _opened(term)
+    if not entered.isdisjoint(variables):
+        variables, body = _opened(term)
+    entered.update(variables)
+    try:
+        new = fn(body)
+    finally:
+        entered.difference_update(variables)
+    return variables, None if new is body else new
+
+
+def _opened(term: Bind | Lambda) -> tuple[tuple[Symbol, ...], Term]:
+    own = term.params if isinstance(term, Lambda) else tuple(b.symbol for b in term.bounds)
+    variables = tuple(map(fresh_like, own))
+    with at_most(sys.maxsize, "open a binder"):  # the caller's budget must not depend on what is cached
+        return variables, replaced(term.body, dict(zip(own, map(ref, variables), strict=True)))
 
 
 def replace_terms(term: Term, values: Mapping[Term, Term]) -> Term:
@@ -117,7 +161,7 @@ def replace_symbols(term: Term, values: Mapping[Symbol, Term]) -> Term:
     def visit(t: Term) -> Term:
         out = done.get(id(t))
         if out is None:
-            out = map_children(t, visit)
+            out = map_scoped(t, lambda child, _: visit(child))
             if isinstance(out, Apply) and out.op in holes:
                 out = Apply(holes[out.op], out.args)
             done[id(t)] = out
@@ -167,12 +211,6 @@ def _numbered(
         Symbol(f"?{n}", Kind.BOUND, s.arity, s.level, rigid=s.rigid) for n, s in enumerate(symbols, depth)
     )
     return new, {**names, **dict(zip(symbols, new, strict=True))}
-
-
-def free_variables(term: Term) -> tuple[Symbol, ...]:
-    """``term.free`` in the order of the text."""
-    found = (t.op for t in subterms(term) if isinstance(t, Apply) and t.op in term.free) if term.free else ()
-    return tuple(dict.fromkeys(found))
 
 
 def conjuncts(term: Term) -> Iterator[Term]:

@@ -19,9 +19,10 @@ from typing import Final, TypeGuard
 
 from tlaverify.kernel import binders
 from tlaverify.kernel.compute import computed
-from tlaverify.kernel.rewrite import children, conjuncts, map_children, with_body
+from tlaverify.kernel.operators import is_operator
+from tlaverify.kernel.rewrite import children, conjuncts
 from tlaverify.kernel.rigidity import is_modal, is_rigid, occurs_under_modality
-from tlaverify.kernel.substitution import require_fresh
+from tlaverify.kernel.substitution import map_in_place, require_fresh, with_body
 from tlaverify.kernel.term import Bind, Binder, Bound, Lambda, Term, builtin, disjunction, is_builtin, ref
 
 _KEY: Final = object()
@@ -43,8 +44,13 @@ class Fact:
         if key is not _KEY:
             raise TypeError("a Fact is made by kernel.rules only")
 
+    def __init_subclass__(cls) -> None:
+        raise TypeError("Fact has no subclasses")
+
 
 def _derived(term: Term, *premises: Fact) -> Fact:
+    if any(type(premise) is not Fact for premise in premises):
+        raise RuleError("a premise is no fact")
     return Fact(_KEY, term, premises[0].hypotheses.union(*(p.hypotheses for p in premises[1:])))
 
 
@@ -124,7 +130,7 @@ def _with_values(term: Bind, values: Sequence[Term | None]) -> tuple[list[Bound]
             given.append(ref(kept[-1].symbol))
             continue
         require_fresh(value.free)
-        if bound.symbol.arity or isinstance(value, Lambda) or not all(v.rigid for v in value.free):
+        if bound.symbol.arity or is_operator(value) or not all(v.rigid for v in value.free):
             raise RuleError(f"the value for {bound.symbol.name} is not an ordinary value")
         if occurs_under_modality({bound.symbol}, term.body) and not is_rigid(value):
             raise RuleError(f"{bound.symbol.name} is rigid, and its value is not")
@@ -302,7 +308,7 @@ class _Rewriter:
             found = self._rules.get(term)
             if found is None:
                 modal = is_modal(term) or any(isinstance(part, Lambda) for part in children(term))
-                found = map_children(term, self._in_other_states().of if modal else self.of)
+                found = map_in_place(term, self._in_other_states().of if modal else self.of)
                 if found is not term:  # rewriting its parts may have made it a left side
                     found = self._rules.get(found, found)
             self._done[term] = found

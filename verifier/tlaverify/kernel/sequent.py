@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import field
+from functools import lru_cache
 from typing import Protocol
 
 from tlaverify.kernel.dataclass import dataclass
@@ -19,6 +20,10 @@ class Place:
     column: int
     end_line: int
     end_column: int
+
+
+_lambda = lru_cache(4096)(Lambda)
+"""One object for each definition, so that traversals open it only once."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,7 +48,7 @@ class Definition:
     @property
     def operator(self) -> Lambda:
         """``LAMBDA params : body``."""
-        return Lambda(self.params, self.body)
+        return _lambda(self.params, self.body)
 
     @property
     def opaque(self) -> bool:

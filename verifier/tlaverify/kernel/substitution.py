@@ -196,3 +196,13 @@ def map_scoped(term: Term, fn: Callable[[Term, frozenset[Symbol]], Term]) -> Ter
         same = body is term.body and all(a.body is b.body for a, b in zip(defs, term.defs, strict=True))
         return term if same else Let(tuple(defs), body)
     return term
+
+
+def with_body(term: Bind, body: Term) -> Bind:
+    """The binder with a body that was made from its own, in the same scope."""
+    return term if body is term.body else Bind(term.binder, term.bounds, body)
+
+
+def map_in_place(term: Term, fn: Callable[[Term], Term]) -> Term:
+    """Apply ``fn`` to each immediate subterm without opening binders.  ``fn`` must bring in no variable."""
+    return map_scoped(term, lambda child, _: fn(child))

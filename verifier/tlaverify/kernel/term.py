@@ -193,7 +193,10 @@ class Decimal(Term):
 class Lambda(Term):
     """An operator as an argument; ``params`` are BOUND symbols of any arity."""
 
-    __slots__ = ("body", "params")
+    __slots__ = ("body", "opened", "params")
+
+    opened: tuple[tuple[Symbol, ...], Term]
+    """Set by ``map_children``: fresh variables for the parameters, and the body with these variables."""
 
     def __init__(self, params: tuple[Symbol, ...], body: Term) -> None:
         self.params: Final = params
@@ -271,7 +274,10 @@ class Bound:
 class Bind(Term):
     """A quantifier, CHOOSE, set or function constructor."""
 
-    __slots__ = ("binder", "body", "bounds")
+    __slots__ = ("binder", "body", "bounds", "opened")
+
+    opened: tuple[tuple[Symbol, ...], Term]
+    """Set by ``map_children``: fresh variables for the bound ones, and the body with these variables."""
 
     def __init__(self, binder: Binder, bounds: tuple[Bound, ...], body: Term) -> None:
         self.binder: Final = binder
@@ -308,6 +314,7 @@ class LetDef:
             isinstance(other, LetDef)
             and self.symbol == other.symbol
             and self.params == other.params
+            and self.recursive == other.recursive
             and self.body == other.body
         )
 

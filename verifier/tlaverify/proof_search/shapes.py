@@ -9,7 +9,7 @@ from functools import partial
 from tlaverify.kernel.binders import map_body, open_bind
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.operators import CONNECTIVES
-from tlaverify.kernel.rewrite import conjuncts, with_body
+from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Definition, Hypothesis, New, Obligation, Sequent
 from tlaverify.kernel.term import (
     Apply,
@@ -111,7 +111,7 @@ def exposed(term: Term, definitions: Definitions) -> Term:
         # a prime also applies to a domain that is not constant: such a goal stays as it is
         domains = [b.domain for b in inner.bounds if b.domain is not None]
         if all(level_of(d, definitions) is Level.CONSTANT for d in domains):
-            return with_body(inner, builtin("'", inner.body))
+            return map_body(inner, partial(builtin, "'"))
     return term
 
 

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, TypeVar
 
 from tlaverify.kernel.binders import bind, fresh, lambda_, with_level
@@ -190,19 +189,14 @@ def _found(scope: Scope, name: str, assumed: OperatorInfo) -> OperatorInfo:
     return entry.info if isinstance(entry, (Defined, LetDefined)) else assumed
 
 
-@contextmanager
 def let_definitions(
     elab: Elaborator, units: Sequence[ast.Unit], scope: Scope
-) -> Iterator[tuple[Scope, tuple[LetDef, ...]]]:
-    """Elaborate the definitions of a LET.  Inside the ``with`` block, its operators' levels are known."""
-    saved: list[tuple[Symbol, OperatorInfo | None]] = []
-
-    def known(symbol: Symbol, info: OperatorInfo) -> None:
-        saved.append((symbol, elab.levels.enter(symbol, info)))
+) -> tuple[Scope, tuple[LetDef, ...]]:
+    """Elaborate the definitions of a LET.  Their symbols and parameters are fresh variables."""
 
     def forward(op: ast.Arity, arities: tuple[int, ...], info: OperatorInfo, inner: Scope) -> Forward:
         symbol = fresh(op.name, op.arity, level=info.level, rigid=False)
-        known(symbol, info)
+        elab.levels.enter(symbol, info)
         return Forward(symbol, info, arities, inner.place(op.span))
 
     def step(unit: ast.Unit, inner: Scope) -> tuple[Scope, LetDef | None]:
@@ -228,13 +222,9 @@ def let_definitions(
             )
         info = info_of(elab.levels.of(body), params)
         symbol = with_level(symbol, info.level)
-        known(symbol, info)
+        elab.levels.enter(symbol, info)
         entry = LetDefined(symbol, info, tuple(p.arity for p in params), text, inner.place(unit.span))
         return inner.bind(unit.name, entry), LetDef(symbol, params, body, declared is not None)
 
     inner, results = run_units(units, scope, step, forward)
-    try:
-        yield inner, tuple(d for d in results if d is not None)
-    finally:
-        for symbol, old in reversed(saved):
-            elab.levels.leave(symbol, old)
+    return inner, tuple(d for d in results if d is not None)

@@ -192,8 +192,8 @@ class Elaborator(Names):
         return builtin(node.kind, sub, action)
 
     def _let(self, node: ast.Let, scope: Scope) -> Term:
-        with let_definitions(self, node.units, scope) as (inner, defs):
-            return let(defs, self.expression(node.body, inner))
+        inner, defs = let_definitions(self, node.units, scope)
+        return let(defs, self.expression(node.body, inner))
 
     def _label(self, node: ast.Label, scope: Scope) -> Term:
         if isinstance(node.body, ast.AssumeProve):

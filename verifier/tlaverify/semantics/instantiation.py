@@ -17,10 +17,21 @@ from collections.abc import Callable, Collection, Iterator
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from tlaverify.kernel.binders import eta, fresh, fresh_like, lambda_, let, open_lambda, open_let, with_level
+from tlaverify.kernel.binders import (
+    eta,
+    free_variables,
+    fresh,
+    fresh_like,
+    lambda_,
+    let,
+    open_lambda,
+    open_let,
+    release,
+    with_level,
+)
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.rewrite import expand_call, free_variables, map_children, substitute, subterms
+from tlaverify.kernel.rewrite import expand_call, map_children, substitute, subterms
 from tlaverify.kernel.sequent import Definition, New, Sequent
 from tlaverify.kernel.term import Apply, Kind, Let, LetDef, Level, Symbol, Term, builtin, ref
 from tlaverify.semantics.instance_values import parameter_limits, substituted_values
@@ -95,7 +106,7 @@ class Instantiation:
         self._new: dict[Symbol, Symbol] = {}
         self.touched = self._find_touched()
         self._declared = frozenset(self.module.scope.declared)
-        self._opaque: dict[Term, Symbol] = {}
+        self._opaque: dict[tuple[Term, tuple[int, ...]], Symbol] = {}
         self._place = {p: fresh(p.name, p.arity, rigid=False) for p in self.values}
         self._final: dict[Symbol, Term] = {self._place[p]: v for p, v in self.values.items()}
         self._renaming = self._only_renames_variables()
@@ -129,7 +140,7 @@ class Instantiation:
         return touched
 
     def _find_risky(self) -> frozenset[Symbol]:
-        """The operators that use a parameter under ENABLED or a similar operator, which binds variables."""
+        """The operators whose arguments may come under ENABLED or a similar operator, also through a LET."""
         risky: set[Symbol] = set()
         grown = True
         while grown:
@@ -138,7 +149,7 @@ class Instantiation:
                 if symbol in risky or not d.params:
                     continue
                 if d.opaque or any(
-                    (_binds_next(t) or _operator(t) in risky) and not t.free.isdisjoint(d.params)
+                    (_binds_next(t) or _operator(t) in risky) and not all(s.rigid for s in t.free)
                     for t in subterms(d.body)
                 ):
                     risky.add(symbol)
@@ -251,11 +262,12 @@ class Instantiation:
         if new:
             raise NotCarried(f"`{min(s.name for s in new)}` occurs under {term.op.name}, and is NEW")
         free = sorted(free_variables(term), key=lambda s: s.name)
-        symbol = self._opaque.get(term)
+        key = lambda_(*release(term)), tuple(map(free_variables(term).index, free))
+        symbol = self._opaque.get(key)
         if symbol is None:
             level = {"ENABLED": Level.STATE, "\\cdot": Level.ACTION}.get(term.op.name, Level.TEMPORAL)
             name = f"{term.op.name}${len(self._opaque) + 1}"
-            symbol = self._opaque[term] = self._new_unspecified(name, len(free), level, self.module.name)
+            symbol = self._opaque[key] = self._new_unspecified(name, len(free), level, self.module.name)
         return Apply(symbol, (*self._own_params(), *(ref(s) for s in free)))
 
     def _is_new(self, symbol: Symbol) -> bool:

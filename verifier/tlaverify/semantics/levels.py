@@ -7,10 +7,11 @@ checker, but applied to terms instead of parse trees.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import field
+from dataclasses import field, replace
 from types import MappingProxyType
 from typing import Final
 
+from tlaverify.kernel.binders import open_let
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.operators import OPERATOR_LEVEL, OPERATORS
 from tlaverify.kernel.rewrite import expand_call, subterms
@@ -111,21 +112,12 @@ class Analysis:
     def __init__(self, lookup: Callable[[Symbol], OperatorInfo | None]) -> None:
         self.lookup = lookup
         self._lets: dict[Symbol, OperatorInfo] = {}
-        # The keys are ids: equal terms may contain LET operators with different levels.
+        # The keys are ids, because each round of a RECURSIVE section assumes other levels.
         self._memo: dict[int, tuple[Term, Info]] = {}
 
-    def enter(self, symbol: Symbol, info: OperatorInfo) -> OperatorInfo | None:
-        """Set the information of a LET operator.  Returns the information that it hides, for ``leave``."""
-        old = self._lets.get(symbol)
+    def enter(self, symbol: Symbol, info: OperatorInfo) -> None:
+        """Set the information of a LET operator, which is a fresh variable."""
         self._lets[symbol] = info
-        return old
-
-    def leave(self, symbol: Symbol, old: OperatorInfo | None) -> None:
-        """Undo ``enter``."""
-        if old is None:
-            self._lets.pop(symbol, None)
-        else:
-            self._lets[symbol] = old
 
     def level(self, term: Term) -> Level:
         """The level of a term if its free BOUND symbols are constants (state functions under ``\\EE``)."""
@@ -188,17 +180,21 @@ class Analysis:
         return _CONSTANT
 
     def _let(self, term: Let) -> Info:
-        saved: list[tuple[Symbol, OperatorInfo | None]] = []
-        free: list[Info] = []
-        for d in term.defs:
-            body = self._recursive(d) if d.recursive else self.of(d.body)
-            saved.append((d.symbol, self.enter(d.symbol, info_of(body, d.params))))
-            # An upper bound: the definition's free symbols count even if the definition is not used.
-            free.append(_without(Info(Level.CONSTANT, body.params, body.limits, body.fragile), d.params))
-        info = _join([self.of(term.body), *free])
-        for symbol, old in reversed(saved):
-            self.leave(symbol, old)
-        return _without(info, [d.symbol for d in term.defs])
+        defs, body = open_let(term)  # the memo needs a symbol for each operator, and terms share their bodies
+        outer: list[Info] = []
+        for d in defs:
+            own = self._recursive(d) if d.recursive else self.of(d.body)
+            self.enter(d.symbol, info_of(own, d.params))
+            outer.append(_without(Info(Level.CONSTANT, own.params, own.limits, own.fragile), d.params))
+        # An upper bound: a definition's free symbols count even if the definition is not used.
+        info = _join([self.of(body), *outer])
+        for d, free in reversed(list(zip(defs, outer, strict=True))):
+            # where the operator is primed, so are the free symbols of its definition
+            limit = info.limits.get(d.symbol, Level.TEMPORAL)
+            fragile = info.fragile | free.params if d.symbol in info.fragile else info.fragile
+            limits = _lower(info.limits, [(p, limit) for p in free.params])
+            info = Info(info.level, info.params, limits, fragile)
+        return _without(info, [d.symbol for d in defs])
 
     def _recursive(self, d: LetDef) -> Info:
         """The information of a recursive definition's body: the least fixed point."""
@@ -226,7 +222,8 @@ class Analysis:
             return self._builtin(op.name, args)
         known = self.lookup(op) if op.kind is Kind.DEFINED else self._lets.get(op)
         if known is not None:
-            return _application(known, args)
+            info = _application(known, args)
+            return info if op.kind is Kind.DEFINED else replace(info, params=info.params | {op})
         joined = _join(args)
         if op.kind is Kind.CONSTANT:
             return joined

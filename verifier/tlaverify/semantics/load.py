@@ -12,7 +12,7 @@ from typing import Final
 from weakref import WeakKeyDictionary
 
 from tlaverify.kernel.dataclass import dataclass
-from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, Severity, error_at
 from tlaverify.kernel.identity import Identity
 from tlaverify.kernel.sequent import Place
 from tlaverify.semantics.files import DISK, Files, file_state
@@ -27,6 +27,7 @@ from tlaverify.syntax.recover import parse_readable
 from tlaverify.syntax.source import Source
 
 _THEOREM: Final = re.compile(r"\b(THEOREM|LEMMA|PROPOSITION|COROLLARY)\b")
+_UNREAD: Final = ("mend the module, or move it to a file of its own",)
 _RENAME: Final = ("rename or remove one of them",)
 
 
@@ -84,7 +85,8 @@ def load_module(
     main = loader.with_appended(loader.main(path_or_name))
     program = Program(loader.by_name(), main, loader.states, tuple(loader.unread))
     _refuse_namesakes(program.modules.values())
-    if loader.hidden and any(m.theorems for m in program.modules.values() if not (m.library or m is main)):
+    others = (top for top in program.modules.values() if not (top.library or top is main))
+    if loader.hidden and any(m.theorems for top in others for m in top.with_nested):
         # these theorems are checked when their own module is read, which may then see the other module
         used, other = loader.hidden[0]
         raise error_at(
@@ -186,7 +188,7 @@ class _Loader:
         return self._loaded[file]
 
     def _read_unused(self, name: str, text: Source, known: Sequence[ModuleInfo]) -> None:
-        """Read an appended module that is not ``known``.  TLA+ ignores such text, so errors only warn."""
+        """Read an appended module that is not ``known``.  TLA+ ignores such text, so the others are read."""
         source = known[0].source
         before, hidden = dict(self._loaded), len(self.hidden)
         line = text.text.count("\n", 0, text.text.index("MODULE")) + 1
@@ -204,7 +206,8 @@ class _Loader:
             place = Annotation(Place(source.path, line, 1, line, 1))
             message = f"the theorems of module {name} are not checked: it cannot be read"
             notes = tuple(d.message for d in error.diagnostics[:1])
-            self.unread.append(Diagnostic("unread-module", message, (place,), "warning", notes=notes))
+            severity: Severity = "warning" if name == known[0].name else "error"  # an old copy of the module
+            self.unread.append(Diagnostic("unread-module", message, (place,), severity, notes, _UNREAD))
 
     def by_name(self) -> dict[str, ModuleInfo]:
         """All modules by name; a library module hidden by a file of the same name is ``library:M``."""
@@ -272,9 +275,23 @@ class _Loader:
         return known
 
     def _is_copy(self, path: Path, known: ModuleInfo) -> bool:
-        """Whether the file has the text of ``known``, and the modules beside it those that are loaded."""
-        beside = ((path.with_name(f"{m.name}.tla"), m) for m in (known, *self.by_name().values()))
-        return all(self._files.read(file).text == m.source.text for file, m in beside if self._is_file(file))
+        """Whether the file has the text of ``known``, and finds the same texts from its folder."""
+        if self._files.read(path).text != known.source.text:
+            return False
+
+        def texts(file: Path) -> dict[str, tuple[bool, str]] | None:
+            loader = _Loader(self._roots, self._known, self._files)
+            try:
+                loader.main(file)
+            except DiagnosticError:
+                return None
+            for other in loader.states:
+                self._is_file(other)  # this load depends on those files, too
+            modules = loader.by_name().items()
+            return None if loader.hidden else {name: (m.library, m.source.text) for name, m in modules}
+
+        own = texts(path)
+        return own is not None and own == texts(Path(known.path))
 
     def _stay_inside(self, candidate: Path, folder: Path, span: ast.Span, scope: Scope) -> None:
         real = candidate.resolve()

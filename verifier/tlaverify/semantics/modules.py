@@ -408,8 +408,7 @@ class _Module:
                 "redefinition", f"another module in this file is called {unit.name}", scope, unit.span
             )
         self.around.add(unit.name)
-        info = elaborate_module(
-            unit, scope.source, self.find, f"{scope.origin}!{unit.name}", scope.library, scope, self.around
-        )
+        origin = f"{scope.origin}!{key}"  # differs from that of a theorem with the module's name
+        info = elaborate_module(unit, scope.source, self.find, origin, scope.library, scope, self.around)
         self.refused.extend(info.refused)
         return scope.bind(key, ModuleEntry(info)), NestedUnit(info, scope.place(unit.span))

@@ -233,8 +233,8 @@ class _Walker:
 
     def _enter_let(self, at: _Position, node: ast.Let) -> None:
         """Move the position into a LET, and add its definitions to the scope."""
-        with let_definitions(self.elab, node.units, at.scope) as (at.scope, defs):
-            at.lets.append(defs)
+        at.scope, defs = let_definitions(self.elab, node.units, at.scope)
+        at.lets.append(defs)
 
     def _assume(self, at: _Position, node: ast.AssumeProve, part: ast.Select) -> _Position:
         n = self._number(part, len(node.assumes) + 1)
@@ -351,34 +351,33 @@ class _Walker:
         local = bare(at.node)
         if at.operands or not isinstance(local, ast.Let):
             raise self._refuse(f"`!{part.name}` is a name, but the expression reached is no LET", part.span)
-        with let_definitions(self.elab, local.units, at.scope) as (at.scope, defs):
-            at.lets.append(defs)
-            entry = at.scope.lookup(part.name)
-            if not isinstance(entry, LetDefined) or entry.symbol not in {d.symbol for d in at.lets[-1]}:
-                known = [d.symbol.name for d in at.lets[-1]]
-                raise self._refuse(
-                    f"this LET does not define `{part.name}`", part.span, did_you_mean(part.name, known)
-                )
-            text = entry.text
-            if text is not None and rest:
-                at.scope, at.node = text.scope, text.body
-                for name, symbol in text.params:
-                    at.params.append(symbol)
-                    at.scope = at.scope.bind(name, Declared(symbol))
-                self.args.extend(self.elab.expression(a, self.scope) for a in part.args)
-                return at
-            params = anonymous(entry.arities)
-            call = self.elab.applied(
-                entry, tuple(ref(p) for p in params), [part.span] * len(params), node, at.scope
+        self._enter_let(at, local)
+        entry = at.scope.lookup(part.name)
+        if not isinstance(entry, LetDefined) or entry.symbol not in {d.symbol for d in at.lets[-1]}:
+            known = [d.symbol.name for d in at.lets[-1]]
+            raise self._refuse(
+                f"this LET does not define `{part.name}`", part.span, did_you_mean(part.name, known)
             )
-            at.params.extend(params)
-            if not part.args and params:
-                at.operator = True
-            self.args.extend(
-                self.elab.expression(a, self.scope) if k == 0 else self.elab.operator(a, k, self.scope)
-                for a, k in zip(part.args, entry.arities, strict=False)
-            )
-            return self._close(at, call, node)
+        text = entry.text
+        if text is not None and rest:
+            at.scope, at.node = text.scope, text.body
+            for name, symbol in text.params:
+                at.params.append(symbol)
+                at.scope = at.scope.bind(name, Declared(symbol))
+            self.args.extend(self.elab.expression(a, self.scope) for a in part.args)
+            return at
+        params = anonymous(entry.arities)
+        call = self.elab.applied(
+            entry, tuple(ref(p) for p in params), [part.span] * len(params), node, at.scope
+        )
+        at.params.extend(params)
+        if not part.args and params:
+            at.operator = True
+        self.args.extend(
+            self.elab.expression(a, self.scope) if k == 0 else self.elab.operator(a, k, self.scope)
+            for a, k in zip(part.args, entry.arities, strict=False)
+        )
+        return self._close(at, call, node)
 
     def _finish(self, at: _Position, node: ast.OpApp) -> Term | Sequent:
         if at.operands:

@@ -44,7 +44,7 @@ def assume_prove(elab: Elaborator, node: ast.AssumeProve, scope: Scope) -> tuple
             continue
         inner = strip_label(a)
         if isinstance(inner, ast.AssumeProve):
-            nested, _ = assume_prove(elab, inner, scope)
+            nested, _ = assume_prove(elab, inner, scope.at(f"{scope.origin}/{len(context)}"))  # its own NEWs
             context.append(nested)
         else:
             context.append(elab.body(inner, scope))

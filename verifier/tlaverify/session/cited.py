@@ -90,11 +90,17 @@ class _Citations:
 
     def _clashes(self, user: SelectedModule, path: str) -> Iterator[Diagnostic]:
         """An error if the module in ``path``, with its own roots, finds other modules than ``user`` does."""
-        known = {Path(file).name: file for file in user.files}
-        for file in self._modules[path].files if path in self._modules else ():
-            other = known.get(Path(file).name, file)
-            if self._real(other) != self._real(file) and not filecmp.cmp(other, file, shallow=False):
-                message = f"{user.name} uses {other}, but cites a theorem that is checked with {file}"
+        module = self._modules.get(path)
+        if module is None or module.roots == user.roots:
+            return
+        program = self._project.workspace().snapshot(module.path, user.roots).program
+        used = () if program is None else [m.source.path for m in program.modules.values() if not m.library]
+        there, here = ({Path(file).name: file for file in files} for files in (used, module.files))
+        for name in sorted(there.keys() | here.keys()):
+            files = there.get(name), here.get(name)
+            if not files[0] or not files[1] or not filecmp.cmp(files[0], files[1], shallow=False):
+                seen, checked = (file or f"no file {name}" for file in files)
+                message = f"{user.name} uses {seen}, but cites a theorem that is checked with {checked}"
                 yield Diagnostic("module-name", message, hints=("rename or remove one of them",))
 
     def module(self, path: str, user: SelectedModule) -> SelectedModule | None:

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.operators import OPERATOR_LEVEL
-from tlaverify.kernel.rewrite import children, map_children
+from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Bind, Kind, Level, Symbol, Term, is_builtin
+from tlaverify.kernel.term import Apply, Bind, Bound, Kind, Level, Symbol, Term, is_builtin
 
 
 class Levels:
@@ -62,10 +63,12 @@ class _Unprimer:
             args = self._all(term.args)
             return None if args is None else Apply(term.op, args)
         if isinstance(term, Bind) and not term.binder.temporal:
-            parts = tuple(children(term))
-            before = self._all(parts)
-            if before is not None:
-                return map_children(term, dict(zip(parts, before, strict=True)).__getitem__)
+            bounds, inside = open_bind(term)
+            parts = self._all((inside, *(b.domain for b in bounds if b.domain is not None)))
+            if parts is not None:
+                domains = iter(parts[1:])
+                before = [Bound(b.symbol, b.domain and next(domains)) for b in bounds]
+                return bind(term.binder, before, parts[0])
         return None  # a Lambda or a recursive LET
 
     def _all(self, terms: tuple[Term, ...]) -> tuple[Term, ...] | None:

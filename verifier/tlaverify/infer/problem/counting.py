@@ -11,7 +11,7 @@ from typing import Final
 
 from tlaverify.kernel.binders import bind, fresh, instantiate
 from tlaverify.kernel.mentions import symbols_in, variables_in
-from tlaverify.kernel.rewrite import subterms, with_body
+from tlaverify.kernel.rewrite import map_parts, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
     Apply,
@@ -66,8 +66,8 @@ def _rewritten(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
         return term
     found = unfold_head(term, definitions)
     if isinstance(found, Bind) and found.binder in (Binder.FORALL, Binder.EXISTS):
-        body = _rewritten(found.body, definitions)
-        return term if body == found.body else with_body(found, body)
+        out = map_parts(found, lambda body: _rewritten(body, definitions))
+        return term if out == found else out
     if not isinstance(found, Apply):
         return term
     args = found.args

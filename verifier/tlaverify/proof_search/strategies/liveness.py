@@ -7,9 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from functools import partial
 
-from tlaverify.kernel.binders import instantiate, open_bind
-from tlaverify.kernel.rewrite import conjuncts, with_body
+from tlaverify.kernel.binders import instantiate, map_body, open_bind
+from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import New, Sequent
 from tlaverify.kernel.term import (
     Apply,
@@ -164,7 +165,7 @@ def _outside(term: Term) -> Term:
     if not isinstance(inner, Bind) or inner.binder is not Binder.FORALL:
         return term
     found = unbounded(inner)
-    return with_body(found, builtin("[]", found.body))
+    return map_body(found, partial(builtin, "[]"))
 
 
 def _recurrent(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:

@@ -1,0 +1,6 @@
+---- MODULE Mid ----
+EXTENDS X
+====
+---- MODULE X ----
+K == 2
+====

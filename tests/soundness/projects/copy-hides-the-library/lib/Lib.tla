@@ -1,0 +1,4 @@
+---- MODULE Lib ----
+EXTENDS Mid
+THEOREM T == Cardinality({}) = 0 OBVIOUS
+====

@@ -1,0 +1,3 @@
+---- MODULE Mid ----
+EXTENDS FiniteSets
+====

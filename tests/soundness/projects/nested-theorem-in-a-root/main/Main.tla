@@ -1,0 +1,4 @@
+---- MODULE Main ----
+EXTENDS Defs, Lib
+THEOREM Bad == FALSE BY T DEF K
+====

@@ -1,0 +1,6 @@
+---- MODULE A ----
+EXTENDS X
+====
+---- MODULE X ----
+K == 1
+====

@@ -1,0 +1,4 @@
+---- MODULE Main ----
+EXTENDS A, B
+THEOREM Bad == FALSE BY T DEF K
+====
