@@ -218,10 +218,17 @@ class Apply(Term):
     def __init__(self, op: Symbol, args: tuple[Term, ...] = ()) -> None:
         self.op: Final = op
         self.args: Final = args
-        free = _free(args)
-        if op.kind is Kind.BOUND:
-            free = free | {op}
-        self._seal(free)
+        free = _free(args) if args else _NONE
+        self.free = free | {op} if op.kind is Kind.BOUND else free
+        self._hash = hash((op._hash, *[a._hash for a in args]))
+
+    __hash__ = Term.__hash__
+
+    def __eq__(self, other: object) -> bool:  # most terms are applications, so this is worth its own code
+        return self is other or (
+            type(other) is Apply and self._hash == other._hash
+            and (self.op is other.op or self.op == other.op) and self.args == other.args
+        )
 
     def _parts(self) -> tuple[object, ...]:
         return (self.op, self.args)
