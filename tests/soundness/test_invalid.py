@@ -6,9 +6,9 @@ remaining ones of the theorem must hold the mistake, unless the comment ends in
 ``[omitted]``.  The modules of ``refused/`` must either be refused with a diagnostic or
 stay unproved.
 
-TLAVERIFY_SOUNDNESS_BUDGET (default 0.02) is the budget of a query in nominal seconds; a
-release is checked with a larger one.  A mistake in an encoding makes a query
-contradictory as a rule, which shows at once.
+``make test`` asks Z3 with a tiny budget, because a mistake in an encoding usually makes a query contradictory,
+which shows at once.  The drill asks both solvers, with TLAVERIFY_SOUNDNESS_BUDGET (default 0.02) nominal
+seconds for each query; ``make soundness`` raises that budget.
 """
 
 from __future__ import annotations
@@ -47,7 +47,9 @@ from tlaverify.semantics.load import load_module
 
 HERE = Path(__file__).parent
 BUDGET = float(os.environ.get("TLAVERIFY_SOUNDNESS_BUDGET", "0.02"))
-SOLVERS = ("z3", "cvc5")
+QUICK = {"z3": 0.002}
+THOROUGH = {"z3": BUDGET, "cvc5": BUDGET}
+"""The budget of a query for each solver, in nominal seconds."""
 
 
 @cache
@@ -69,11 +71,11 @@ def meant_to_be_omitted() -> frozenset[str]:
     return frozenset(found)
 
 
-def proof(queries: tuple[Query, ...], solver: str, answers: SqliteCache) -> Verdict:
+def proof(queries: tuple[Query, ...], solver: str, budget: float, answers: SqliteCache) -> Verdict:
     """The verdict on what the queries stand for; none is asked after one that is not unsat."""
     answered: list[tuple[Query, Outcome]] = []
-    for query in queries:  # as ``run`` asks, so that kept answers serve both
-        said = answer(query.text, solver, BUDGET, answers, Options().memory)
+    for query in queries:
+        said = answer(query.text, solver, budget, answers, Options().memory)
         if said.answer is Answer.ERROR:
             return Error(f"{solver}: {said.reason}")
         if said.answer is not Answer.UNSAT:
@@ -83,10 +85,10 @@ def proof(queries: tuple[Query, ...], solver: str, answers: SqliteCache) -> Verd
 
 
 def verdicts(
-    found: tuple[TheoremObligations, ...], strategy: str, answers: SqliteCache
+    found: tuple[TheoremObligations, ...], strategy: str, answers: SqliteCache, budgets: dict[str, float]
 ) -> dict[str, dict[str, Verdict]]:
-    """By solver and obligation.  Each obligation is encoded once for both solvers."""
-    out: dict[str, dict[str, Verdict]] = {solver: {} for solver in SOLVERS}
+    """By solver and obligation.  Each obligation is encoded once for all solvers."""
+    out: dict[str, dict[str, Verdict]] = {solver: {} for solver in budgets}
     for obligation in (o for t in found for o in t.obligations):
         known = at_once(obligation)
         queries: tuple[Query, ...] = ()
@@ -95,7 +97,7 @@ def verdicts(
         except NotApplicable as problem:
             known = Unknown(str(problem))
         for solver, told in out.items():
-            told[obligation.id] = known or proof(queries, solver, answers)
+            told[obligation.id] = known or proof(queries, solver, budgets[solver], answers)
     return out
 
 
@@ -118,12 +120,15 @@ def test_there_are_enough() -> None:
 
 
 @pytest.mark.parametrize("strategy", STRATEGIES)
-def test_never_proved(strategy: str, answers: SqliteCache) -> None:
-    for told in verdicts(checked(), strategy, answers).values():
+@pytest.mark.parametrize(
+    "budgets", [QUICK, pytest.param(THOROUGH, marks=pytest.mark.drill)], ids=["quick", "thorough"]
+)
+def test_never_proved(strategy: str, budgets: dict[str, float], answers: SqliteCache) -> None:
+    for told in verdicts(checked(), strategy, answers, budgets).values():
         assert wrongly_proved(checked(), told) == []
         assert [f"{i}: {v.reason}" for i, v in told.items() if isinstance(v, Error)] == []
         # steps on the way to what is false hold as a rule: were nothing asked, all would pass
-        assert sum(isinstance(v, Proved) and v.solver in SOLVERS for v in told.values()) >= 20
+        assert sum(isinstance(v, Proved) and v.solver in budgets for v in told.values()) >= 20
 
 
 def test_never_proved_by_temporal_reasoning() -> None:
@@ -144,4 +149,5 @@ def test_refused_or_unproved(path: Path, answers: SqliteCache) -> None:
     except DiagnosticError:
         return
     own = tuple(t for t in found if t.id.startswith(f"{path.stem}!"))
-    assert [wrongly_proved(own, told) for told in verdicts(own, "untyped", answers).values()] == [[], []]
+    by_solver = verdicts(own, "untyped", answers, THOROUGH)
+    assert [wrongly_proved(own, told) for told in by_solver.values()] == [[], []]

@@ -119,9 +119,7 @@ def test_what_finds_it_is_small(tmp_path: Path, full_budget: bool) -> None:
     assert len(goal) < 80
 
 
-def test_a_copy_without_a_mistake_passes(tmp_path: Path, full_budget: bool) -> None:
-    """What finds the mistakes is not the copy."""
-    if not full_budget:
-        pytest.skip("the theorems of test_differential.py: make soundness")
+def test_a_copy_without_a_mistake_passes(tmp_path: Path) -> None:
+    """The control: the differential test fails because of the mistakes, not because of the copy."""
     done = run_on(copy_with(Mistake("def encode(", "def encode("), tmp_path))
     assert done.returncode == 0, done.stdout + done.stderr

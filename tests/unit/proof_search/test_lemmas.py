@@ -11,6 +11,8 @@ from test_strategies import found
 
 from tlaverify.schedule.sqlite_cache import SqliteCache
 
+pytestmark = pytest.mark.drill
+
 PROOFS = Path(__file__).parents[2] / "data" / "proofs"
 
 

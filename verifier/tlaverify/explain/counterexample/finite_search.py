@@ -283,8 +283,12 @@ def _closed(statement: Sequent) -> Term | None:
     for e in statement.context:
         if isinstance(e, New) and (e.symbol.arity or e.symbol.kind is not Kind.CONSTANT):
             return None
-    schema = matrix(statement, lambda t: t)
-    return None if schema is None or schema.operators else close(schema)
+
+    def hidden(symbol: Symbol) -> frozenset[Symbol]:
+        return frozenset()  # the terms stay as they are, so no symbol is opaque
+
+    schema = matrix(statement, lambda t: t, hidden)
+    return None if schema is None or schema.operators else close(schema, hidden)
 
 
 def _general(statement: Sequent, own: frozenset[Symbol]) -> bool:
