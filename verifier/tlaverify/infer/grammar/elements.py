@@ -15,16 +15,7 @@ from tlaverify.infer.problem.type_structure import TypeStructure
 from tlaverify.kernel.binders import exists
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.operators import RELATIONS
-from tlaverify.kernel.term import (
-    Apply,
-    Bound,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Bound, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.systems.system import TransitionSystem
 
 _MAX_CHOSEN: Final = 2

@@ -9,15 +9,7 @@ from tlaverify.infer.problem.atoms import Template, read_off
 from tlaverify.infer.problem.type_structure import TypeStructure
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.operators import NUMBERS
-from tlaverify.kernel.term import (
-    Apply,
-    Kind,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    is_builtin_of,
-)
+from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.systems.system import TransitionSystem
 
 

@@ -11,17 +11,7 @@ from dataclasses import replace
 
 from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Kind,
-    Term,
-    builtin,
-    disjunction,
-    is_builtin,
-    negation,
-)
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Term, builtin, disjunction, is_builtin, negation
 from tlaverify.proof_search.problem import Subgoal
 from tlaverify.proof_search.ranking.ranking import ProgressGoal, find_ranking
 from tlaverify.proof_search.shapes import terms_assumed
