@@ -20,13 +20,14 @@ PYTEST_ARGS ?= -q -n auto --dist worksteal
 SPECS ?=
 
 .DEFAULT_GOAL := help
-.PHONY: help verify test test-drills test-all lint bench infer-bench drills corpus find-again soundness differential drill-missing lock release-check clean
+.PHONY: help verify test test-drills test-ci test-all lint bench infer-bench drills corpus find-again soundness differential drill-missing lock release-check clean
 
 help:
 	@echo 'make verify                 prove the systems in specs/'
 	@echo 'make test                   run the test suite, but for its drills'
 	@echo 'make test-drills            whole systems, searches and random modules: the longest tests'
 	@echo 'make test-all               both'
+	@echo 'make test-ci                make test, and the drills that every change must pass'
 	@echo 'make lint                   ruff, mypy --strict, import-linter'
 	@echo 'make bench                  speed and memory, as ratios'
 	@echo 'make infer-bench DIR=D      find the invariants of the public benchmarks in D (will62794/endive); refute them without a guard'
@@ -55,6 +56,9 @@ test-drills: .venv/.dev-stamp
 	$(BIN)/python -m pytest $(PYTEST_ARGS) -m drill
 
 # The longest tests come first (tests/conftest.py), and few wait for one process, so that all end at the same time.
+test-ci: .venv/.dev-stamp
+	$(BIN)/python -m pytest -q -n auto --dist load --maxschedchunk 4 --durations 20 -m "not drill or ci"
+
 test-all: .venv/.dev-stamp
 	$(BIN)/python -m pytest -q -n auto --dist load --maxschedchunk 4 --durations 20
 

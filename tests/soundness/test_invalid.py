@@ -6,9 +6,9 @@ remaining ones of the theorem must hold the mistake, unless the comment ends in
 ``[omitted]``.  The modules of ``refused/`` must either be refused with a diagnostic or
 stay unproved.
 
-``make test`` asks Z3 with a tiny budget, because a mistake in an encoding usually makes a query contradictory,
-which shows at once.  The drill asks both solvers, with TLAVERIFY_SOUNDNESS_BUDGET (default 0.02) nominal
-seconds for each query; ``make soundness`` raises that budget.
+``make test`` asks Z3 with a tiny budget, because a mistake in an encoding usually makes a query
+contradictory, which shows at once.  The drill asks both solvers, with TLAVERIFY_SOUNDNESS_BUDGET
+(default 0.02) nominal seconds for each query; ``make soundness`` raises that budget.
 """
 
 from __future__ import annotations
