@@ -59,18 +59,18 @@ def main() -> int:
     parser.add_argument("--builds", type=Path, default=Path(tempfile.gettempdir()) / "tlaverify-builds")
     parser.add_argument("--hints", action="store_true", help="the rows about hints instead; only printed")
     parser.add_argument("--z3", type=Path, metavar="DIR", help="with --hints: has another package z3")
-    told = parser.parse_args()
+    flags = parser.parse_args()
     adopt_orphans()
-    before, now = built(told.revision, told.builds), built(state_of_this(), told.builds)
+    before, now = built(flags.revision, flags.builds), built(state_of_this(), flags.builds)
     with tempfile.TemporaryDirectory() as folder:
-        given = before, Path(folder), told.examples, told.whole
-        every = hint_rows(*given, told.z3) if told.hints else all_rows(*given)
-        rows = [r for r in every if told.only in r.name and not (told.quick and r.long)]
-        figures = measured(rows, before, now, max(LEAST, told.runs))
+        given = before, Path(folder), flags.examples, flags.whole
+        every = hint_rows(*given, flags.z3) if flags.hints else all_rows(*given)
+        rows = [r for r in every if flags.only in r.name and not (flags.quick and r.long)]
+        figures = measured(rows, before, now, max(LEAST, flags.runs))
     table = "\n".join(table_of(rows, *figures))
     print(table)
-    if not (told.only or told.hints):
-        write(README, f"{heading(before, now, max(LEAST, told.runs))}\n\n{table}")
+    if not (flags.only or flags.hints):
+        write(README, f"{heading(before, now, max(LEAST, flags.runs))}\n\n{table}")
     return 0
 
 

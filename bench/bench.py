@@ -60,11 +60,11 @@ def main() -> int:
     parser.add_argument("--jobs", type=int, default=os.cpu_count() or 1)
     parser.add_argument("--json", type=Path, default=ROOT / "results.json")
     parser.add_argument("--sizes", type=int, nargs="*", default=list(SIZES), metavar="N")
-    told = parser.parse_args()
+    flags = parser.parse_args()
     compile_sources()
-    figures: dict[str, Any] = {"help_s": help_seconds(), "jobs": told.jobs, **cold_and_warm(told)}
-    if told.sizes:
-        figures |= generated(told.sizes, told.jobs)
+    figures: dict[str, Any] = {"help_s": help_seconds(), "jobs": flags.jobs, **cold_and_warm(flags)}
+    if flags.sizes:
+        figures |= generated(flags.sizes, flags.jobs)
     for key, words in WORDS.items():
         if key in figures:
             print(f"{words:<50}{figures[key]:>10.3f}   {verdict(figures[key], AIMS[key])}")
@@ -72,13 +72,13 @@ def main() -> int:
         f"{figures['proved']} of {figures['obligations']} obligations proved; cold: wall "
         f"{figures['wall_s']:.2f} s, solvers {figures['solver_s']:.2f} s, encoding "
         f"{figures['encode_s']:.2f} s, the rest of the workers {figures['worker_rest_s']:.2f} s, the command "
-        f"{figures['command_s']:.2f} s (reading {figures['read_s']:.2f} s), {told.jobs} workers; warm: CPU "
+        f"{figures['command_s']:.2f} s (reading {figures['read_s']:.2f} s), {flags.jobs} workers; warm: CPU "
         f"{figures['warm_cpu_s']:.2f} s"
     )
     for size in figures.get("generated", ()):
         print("generated: " + ", ".join(f"{key} {value}" for key, value in size.items()))
-    told.json.write_text(json.dumps(figures | {"aims": AIMS}, indent=1) + "\n", encoding="utf-8")
-    plot(figures, told.json.with_suffix(".png"))
+    flags.json.write_text(json.dumps(figures | {"aims": AIMS}, indent=1) + "\n", encoding="utf-8")
+    plot(figures, flags.json.with_suffix(".png"))
     return 0
 
 
@@ -103,11 +103,11 @@ def help_seconds() -> float:
     return sorted(times[1:])[2]
 
 
-def cold_and_warm(told: argparse.Namespace) -> dict[str, Any]:
+def cold_and_warm(flags: argparse.Namespace) -> dict[str, Any]:
     """A cold run, and the command over what nothing has changed of."""
-    figures = measured(told.paths, told.jobs)
+    figures = measured(flags.paths, flags.jobs)
     with tempfile.TemporaryDirectory() as folder:
-        command = [*VERIFY, "all", "-q", "--cache-dir", folder, *told.paths]
+        command = [*VERIFY, "all", "-q", "--cache-dir", folder, *flags.paths]
         subprocess.run(command, stdout=subprocess.DEVNULL, check=False)
         walls, cpus = [], []
         for _ in range(5):
@@ -163,8 +163,8 @@ def median(runs: list[dict[str, Any]]) -> dict[str, Any]:
 def measured(paths: list[str], jobs: int) -> dict[str, Any]:
     """One run without a cache, in a process of its own so that its memory is its own."""
     command = [sys.executable, __file__, "--inner"]
-    told = json.dumps({"paths": paths, "jobs": jobs})
-    done = subprocess.run(command, input=told, capture_output=True, text=True, check=False)
+    request = json.dumps({"paths": paths, "jobs": jobs})
+    done = subprocess.run(command, input=request, capture_output=True, text=True, check=False)
     if done.returncode:
         sys.exit(done.stderr or "the run failed")
     figures: dict[str, Any] = json.loads(done.stdout.strip().splitlines()[-1])

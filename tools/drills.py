@@ -149,8 +149,8 @@ def kill_drill(
     done = round_ = 0
     while done < kills:
         round_ += 1
-        told = ("all", "--output-format", "jsonl", "--seed", str(round_))
-        pair = [start(folder, *told) for _ in range(2)]
+        words = ("all", "--output-format", "jsonl", "--seed", str(round_))
+        pair = [start(folder, *words) for _ in range(2)]
         doomed = pair if dice.random() < 0.5 and kills - done > 1 else pair[:1]
         for process in doomed:
             moment(process, dice)
@@ -265,12 +265,12 @@ def main() -> int:
         "specs/paxos", "specs/bakery/BakeryData.tla", "specs/bakery/BakeryDeconstructedAtomicAuto.tla",
     ])  # fmt: skip
     throttle.add_argument("--budget", default="1")
-    told = parser.parse_args()
-    if told.drill == "kill":
+    flags = parser.parse_args()
+    if flags.drill == "kill":
         with tempfile.TemporaryDirectory() as folder:
-            wrong = list(kill_drill(Path(folder), told.kills, told.seed))
+            wrong = list(kill_drill(Path(folder), flags.kills, flags.seed))
     else:
-        wrong = list(throttle_drill(told.modules, told.budget))
+        wrong = list(throttle_drill(flags.modules, flags.budget))
     print("\n".join(wrong) or "all verdicts right")
     return 1 if wrong else 0
 

@@ -26,7 +26,7 @@ _SHARE = 0.25
 """After so much of all changes memory is what it will be at the end."""
 _MORE = 1.2
 """So much more memory than then may be in use at the end."""
-_MOST = 3 + (os.cpu_count() or 1)
+_MAX_PROCESSES = 3 + (os.cpu_count() or 1)
 """Processes: the server, two helpers of multiprocessing, and a worker for each core.
 
 How many workers there are at a given moment is chance: a cancelled check costs one, and the next that needs
@@ -56,8 +56,8 @@ def typing_drill(
             yield f"marks are {found}, not {right}"
         if now[0] > then[0] * _MORE:
             yield f"{now[0]} MiB are in use, not {then[0]}"
-        if now[1] > _MOST:
-            yield f"there are {now[1]} processes, not {_MOST} at most"
+        if now[1] > _MAX_PROCESSES:
+            yield f"there are {now[1]} processes, not {_MAX_PROCESSES} at most"
         if editor.leave() != 0:
             yield "the server did not end well"
     finally:
@@ -157,9 +157,9 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=(__doc__ or "").splitlines()[0])
     parser.add_argument("--changes", type=int, default=4000)
     parser.add_argument("--seed", type=int, default=0)
-    told = parser.parse_args()
+    flags = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
-        wrong = list(typing_drill(Path(folder), told.changes, told.seed))
+        wrong = list(typing_drill(Path(folder), flags.changes, flags.seed))
     print("\n".join(wrong) or "it ended as it began")
     return 1 if wrong else 0
 

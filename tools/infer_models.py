@@ -94,8 +94,8 @@ def _specification(module: Path) -> Path:
         other = module.with_name(f"{name}.tla")
         if other.is_file():
             deeper = _specification(other)
-            told = deeper.read_text(encoding="utf-8", errors="replace")
-            if VARIABLES.search(told) and STEPS.search(told):
+            source = deeper.read_text(encoding="utf-8", errors="replace")
+            if VARIABLES.search(source) and STEPS.search(source):
                 return deeper
     return module
 
@@ -126,7 +126,7 @@ def ask(model: Model, seconds: int, top: Path) -> tuple[str, str, float]:
             found = json.load(out)
         except ValueError:
             return "no answer", (errors.read().strip().splitlines() or [f"exit {ran.returncode}"])[-1], used
-    return str(found.get("result") or "unread"), _told(found), used
+    return str(found.get("result") or "unread"), _detail(found), used
 
 
 def _cpu(pid: int) -> float:
@@ -143,7 +143,7 @@ def _cpu(pid: int) -> float:
     return total / os.sysconf("SC_CLK_TCK")
 
 
-def _told(found: dict[str, Any]) -> str:
+def _detail(found: dict[str, Any]) -> str:
     model = found.get("model") or {}
     messages = [*(found.get("refused") or ()), *(d["message"] for d in found["diagnostics"])]
     listed = f"{'all ' if model.get('complete') else ''}{model.get('states', 0)} states; "
@@ -166,9 +166,9 @@ def main() -> int:
         if flags.list:
             print(name, model.property)
             continue
-        result, told, used = ask(model, flags.cpu, flags.folder)
+        result, detail, used = ask(model, flags.cpu, flags.folder)
         results[result] += 1
-        print(f"{name:56} {result:12} {used:6.1f}  {told[:150]}", flush=True)
+        print(f"{name:56} {result:12} {used:6.1f}  {detail[:150]}", flush=True)
     print(", ".join(f"{n} {result}" for result, n in results.most_common()))
     return 0
 

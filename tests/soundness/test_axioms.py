@@ -151,24 +151,25 @@ def _check_pass(name: str) -> None:
 
 
 def _check_recursion() -> None:
-    laws = {
-        (unfolding.ends, law.statement): obligation
-        for obligation, form, _ in prepared() for unfolding in form.recursive for law in unfolding.laws
+    axioms = {
+        (unfolding.termination_condition, axiom.statement): obligation
+        for obligation, form, _ in prepared() for unfolding in form.recursive for axiom in unfolding.axioms
     }
     noticed = 0
-    for (ends, statement), obligation in laws.items():
-        assert False not in verdicts(statement, obligation.definitions, ends), (obligation.id, statement)
-        noticed += noticed < 20 and False in verdicts(_denied(statement), obligation.definitions, ends)
-    assert len(laws) > 200 and noticed == 20
+    for (termination, statement), obligation in axioms.items():
+        truths = verdicts(statement, obligation.definitions, termination)
+        assert False not in truths, (obligation.id, statement)
+        noticed += noticed < 20 and False in verdicts(_denied(statement), obligation.definitions, termination)
+    assert len(axioms) > 200 and noticed == 20
 
 
-def _denied(law: Term) -> Term:
-    """The law with its conclusion negated."""
-    if is_builtin(law, "=>"):
-        return builtin("=>", law.args[0], _denied(law.args[1]))
-    if isinstance(law, Bind) and law.binder is Binder.FORALL:
-        return map_body(law, _denied)
-    return builtin("~", law)
+def _denied(axiom: Term) -> Term:
+    """The axiom with its conclusion negated."""
+    if is_builtin(axiom, "=>"):
+        return builtin("=>", axiom.args[0], _denied(axiom.args[1]))
+    if isinstance(axiom, Bind) and axiom.binder is Binder.FORALL:
+        return map_body(axiom, _denied)
+    return builtin("~", axiom)
 
 
 def _check_first_order_forms() -> None:

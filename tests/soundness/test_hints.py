@@ -53,16 +53,16 @@ def verdict(obligation: Obligation, hint: Hint) -> Verdict:
 
 def test_no_hint_proves_what_is_false() -> None:
     chance, foreign = random.Random(28), everything(next(o for t in checked() for o in t.obligations))
-    told: dict[str, Verdict] = {}
+    outcomes: dict[str, Verdict] = {}
     for obligation in (o for t in checked() for o in t.obligations):
-        told[obligation.id] = at_once(obligation) or Unknown("no hint")
-        if isinstance(told[obligation.id], Unknown):
+        outcomes[obligation.id] = at_once(obligation) or Unknown("no hint")
+        if isinstance(outcomes[obligation.id], Unknown):
             try:
                 tried = [*hints(obligation, foreign, chance)]
                 found = (verdict(obligation, hint) for hint in tried)
-                told[obligation.id] = next((v for v in found if isinstance(v, Proved)), Unknown(""))
+                outcomes[obligation.id] = next((v for v in found if isinstance(v, Proved)), Unknown(""))
                 foreign = tried[0]
             except NotApplicable:  # the encoding has no word for it, or a foreign hint does not fit
                 continue
-    assert wrongly_proved(checked(), told) == []
-    assert sum(isinstance(v, Proved) and v.solver == "z3" for v in told.values()) >= 20
+    assert wrongly_proved(checked(), outcomes) == []
+    assert sum(isinstance(v, Proved) and v.solver == "z3" for v in outcomes.values()) >= 20

@@ -96,8 +96,8 @@ def verdicts(
             queries = () if known else encode(obligation, strategy)
         except NotApplicable as problem:
             known = Unknown(str(problem))
-        for solver, told in out.items():
-            told[obligation.id] = known or proof(queries, solver, budgets[solver], answers)
+        for solver, outcomes in out.items():
+            outcomes[obligation.id] = known or proof(queries, solver, budgets[solver], answers)
     return out
 
 
@@ -124,11 +124,11 @@ def test_there_are_enough() -> None:
     "budgets", [QUICK, pytest.param(THOROUGH, marks=pytest.mark.drill)], ids=["quick", "thorough"]
 )
 def test_never_proved(strategy: str, budgets: dict[str, float], answers: SqliteCache) -> None:
-    for told in verdicts(checked(), strategy, answers, budgets).values():
-        assert wrongly_proved(checked(), told) == []
-        assert [f"{i}: {v.reason}" for i, v in told.items() if isinstance(v, Error)] == []
+    for outcomes in verdicts(checked(), strategy, answers, budgets).values():
+        assert wrongly_proved(checked(), outcomes) == []
+        assert [f"{i}: {v.reason}" for i, v in outcomes.items() if isinstance(v, Error)] == []
         # steps on the way to what is false hold as a rule: were nothing asked, all would pass
-        assert sum(isinstance(v, Proved) and v.solver in budgets for v in told.values()) >= 20
+        assert sum(isinstance(v, Proved) and v.solver in budgets for v in outcomes.values()) >= 20
 
 
 def test_never_proved_by_temporal_reasoning() -> None:
@@ -150,4 +150,4 @@ def test_refused_or_unproved(path: Path, answers: SqliteCache) -> None:
         return
     own = tuple(t for t in found if t.id.startswith(f"{path.stem}!"))
     by_solver = verdicts(own, "untyped", answers, THOROUGH)
-    assert [wrongly_proved(own, told) for told in by_solver.values()] == [[], []]
+    assert [wrongly_proved(own, outcomes) for outcomes in by_solver.values()] == [[], []]

@@ -155,8 +155,8 @@ def normal(formulas: Iterable[Any]) -> frozenset[Term]:
 
 def first_order(obligation: Obligation) -> tuple[frozenset[Term], ...]:
     given = prepare(obligation)
-    laws = (law.statement for unfolding in given.recursive for law in unfolding.laws)
-    return normal(given.hypotheses), normal((given.goal,)), normal(laws)
+    axioms = (axiom.statement for unfolding in given.recursive for axiom in unfolding.axioms)
+    return normal(given.hypotheses), normal((given.goal,)), normal(axioms)
 
 
 def generated_names(obligation: Obligation, monkeypatch: pytest.MonkeyPatch) -> list[str]:

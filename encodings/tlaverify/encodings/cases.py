@@ -17,7 +17,7 @@ from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import Kind, Symbol, Term, is_builtin, is_builtin_of
 
-_MOST: Final = 4
+_MAX_CASES: Final = 4
 """The largest number of cases; a hypothesis with more is left to the solver."""
 
 
@@ -26,7 +26,7 @@ def hypothesis_to_split(hypotheses: Sequence[Term], goal: Term) -> tuple[Term, F
     sought = _symbols(goal)
     equal = equal_sets(hypotheses)
     best: tuple[Term, Fact] | None = None
-    limit = _MOST
+    limit = _MAX_CASES
     for h in hypotheses:
         either, cases = rules.cases(rules.assume(h), equal)
         if 1 < len(cases) <= limit and not sought.isdisjoint(_symbols(_subject(h))):

@@ -18,7 +18,7 @@ from tlaverify.kernel.binders import bind, forall, fresh_like, instantiate, open
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Bind, Binder, Bound, Term, builtin, ref
 
-_MOST: Final = 4
+_MAX_CHOOSE_TERMS: Final = 4
 """The largest number of CHOOSE terms, those of the goal first."""
 
 
@@ -37,7 +37,7 @@ def closed_choices(hypotheses: Sequence[Term], goal: Term) -> list[Bind]:
     """The first closed CHOOSE terms in the sequent."""
     binds = (t for whole in (goal, *hypotheses) for t in subterms(whole) if isinstance(t, Bind))
     found = dict.fromkeys(t for t in binds if t.binder is Binder.CHOOSE and not t.free)
-    return list(islice(found, _MOST))
+    return list(islice(found, _MAX_CHOOSE_TERMS))
 
 
 def _may_be(choice: Bind, value: Term) -> Term:

@@ -12,7 +12,7 @@ from tlaverify.encodings.confine import Options
 from tlaverify.encodings.encoder import Unsupported
 from tlaverify.encodings.sequent import Goal, Splitting, split
 from tlaverify.encodings.shared_prefix import SharedPrefix
-from tlaverify.encodings.statement import MOST_TEXT, TooLong
+from tlaverify.encodings.statement import MAX_TEXT, TooLong
 from tlaverify.encodings.stating import EVERYTHING, Digests, Hint, Stating, digest
 from tlaverify.encodings.uninterpreted import without_values
 from tlaverify.kernel.dataclass import dataclass
@@ -24,7 +24,7 @@ from tlaverify.kernel.sequent import Definition, Obligation
 from tlaverify.kernel.term import Symbol
 from tlaverify.kernel.verdict import NotApplicable, Query, text_digest
 from tlaverify.kernel.work import OutOfWork, at_most
-from tlaverify.obligations.prepare import MOST_STEPS, Prepared, prepare
+from tlaverify.obligations.prepare import MAX_STEPS, Prepared, prepare
 
 __all__ = ["STRATEGIES", "VERSION", "NotApplicable", "encode", "encode_named", "form_digest", "hypotheses_of"]
 
@@ -147,7 +147,7 @@ def _encoding() -> Iterator[None]:
         except Unsupported as e:
             raise NotApplicable(str(e)) from e
         except (OutOfWork, TooLong) as e:
-            raise NotApplicable(str(e), MOST_TEXT) from e
+            raise NotApplicable(str(e), MAX_TEXT) from e
 
 
 def _sequents(work: _Work, strategy: str) -> list[Goal]:
@@ -157,7 +157,7 @@ def _sequents(work: _Work, strategy: str) -> list[Goal]:
         if isinstance(given, OutOfWork):
             raise given
         unfolds = s.options == _DEF and not s.splitting.by_conjunct
-        with at_most(MOST_STEPS, "match the facts with the goal; cite fewer facts"):
+        with at_most(MAX_STEPS, "match the facts with the goal; cite fewer facts"):
             goals = split(given.hypotheses, given.goal, s.splitting, given.recursive if unfolds else ())
         work.sequents[strategy] = [without_values(g) for g in goals] if s.uninterpreted else goals
         check_first_order(t for g in work.sequents[strategy] for t in (*g.hypotheses, g.goal))
@@ -179,7 +179,7 @@ class _Work:
     scripts: dict[tuple[Options, Goal, Stating, bool], list[str]]
 
 
-_MOST_EXPRESSIONS: Final = 10_000
+_MAX_EXPRESSIONS: Final = 10_000
 """The largest number of SMT expressions kept between obligations, about 5 MB."""
 
 _latest: list[_Work] = []
@@ -190,7 +190,7 @@ _prefixes: Final[dict[Options, SharedPrefix]] = {}
 
 def _work_for(obligation: Obligation) -> _Work:
     if not _latest or _latest[0].obligation is not obligation:
-        if smt.made() > _MOST_EXPRESSIONS:
+        if smt.made() > _MAX_EXPRESSIONS:
             while _prefixes:
                 _prefixes.popitem()[1].clear()
             smt.forget()

@@ -45,7 +45,7 @@ BindRule: TypeAlias = Callable[["Encoder", Bind, Env], Value]
 Mark: TypeAlias = tuple[int, int, tuple[int, ...]]
 """A backtracking point: the number of assumptions, the number of steps made, and the size of each table."""
 
-MOST_CASES: Final = 256
+MAX_CASES: Final = 256
 """A conditional value with more cases than this becomes a plain value of sort U."""
 
 
@@ -220,7 +220,7 @@ class Encoder(Vocabulary):
             case UVal(x), UVal(y):
                 return UVal(smt.ite(test, x, y))
         cases = sum(v.cases if isinstance(v, IteVal) else 1 for v in (a, b))
-        if cases > MOST_CASES:  # each operator around it would have to treat all cases
+        if cases > MAX_CASES:  # each operator around it would have to treat all cases
             return UVal(smt.ite(test, self.to_u(a), self.to_u(b)))
         return IteVal(test, a, b, cases)
 

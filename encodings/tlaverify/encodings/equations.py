@@ -18,7 +18,7 @@ from tlaverify.kernel.rewrite import children, subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import Apply, Bind, Kind, Term, builtin, is_builtin
 
-_MOST: Final = 32
+_MAX_REWRITE_RULES: Final = 32
 """The largest number of rewrite rules made; a rule that others have simplified counts again."""
 
 _LARGEST: Final = 1000
@@ -42,7 +42,7 @@ def _oriented(hypotheses: Sequence[Term]) -> list[Fact]:
     """The equations as rewrite rules, from left to right; no left side occurs in any other side."""
     done: list[Fact] = []
     todo = [rules.assume(h) for h in hypotheses if is_builtin(h, "=")]
-    for _ in range(_MOST):
+    for _ in range(_MAX_REWRITE_RULES):
         if not todo:
             break
         new = rules.rewrite(todo.pop(0), done)

@@ -9,7 +9,7 @@ from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import Encoder
 from tlaverify.encodings.smt import BOOL, Expr, U
 
-_MOST = 6
+_MAX_COMPARED_TERMS = 6
 
 
 def compare_arguments(enc: Encoder) -> list[Expr]:
@@ -24,7 +24,7 @@ def compare_arguments(enc: Encoder) -> list[Expr]:
         found = places.setdefault((name, i), {})
         found[argument] = by_form or found.get(argument, False)
     for found in places.values():
-        if len(found) > _MOST:
+        if len(found) > _MAX_COMPARED_TERMS:
             continue
         for (a, by_form), (b, also) in combinations(found.items(), 2):
             if by_form or also:

@@ -22,7 +22,7 @@ from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Term, is_builtin, is_builtin_of
 
-_MOST: Final = 64
+_MAX_INSTANCES: Final = 64
 """The largest number of instances of one fact; one with more stays as it is."""
 
 
@@ -35,8 +35,8 @@ def within_horizon(hypotheses: Sequence[Term]) -> list[Fact]:
     out: list[Fact] = []
     for fact in map(rules.assume, hypotheses):
         for part in rules.split(fact) if _claims_existence(fact.term) else (fact,):
-            found = list(islice(_instances(part, members), _MOST + 1))
-            out += found if len(found) <= _MOST else [part]
+            found = list(islice(_instances(part, members), _MAX_INSTANCES + 1))
+            out += found if len(found) <= _MAX_INSTANCES else [part]
     return out
 
 

@@ -23,7 +23,7 @@ from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_builtin, is_builtin_of
 
 _FORMS: Final = ("Seq", "[->]", "SUBSET", "\\X")
-_MOST: Final = 4
+_MAX_MATCHES: Final = 4
 _SUBSETS: Final = 6
 
 
@@ -118,7 +118,7 @@ def _matches(h: Term, present: dict[Apply, None]) -> list[dict[Symbol, Term]]:
                 continue
             if _is_form(t) or any(map(_is_known_by_its_elements, values.values())):
                 out.append(values)
-    return out[:_MOST]
+    return out[:_MAX_MATCHES]
 
 
 def _match(pattern: Apply, t: Apply, variables: set[Symbol]) -> dict[Symbol, Term] | None:

@@ -11,7 +11,7 @@ from tlaverify.encodings.bounds import Bounds
 from tlaverify.encodings.smt import FALSE, TRUE, Expr
 from tlaverify.kernel.work import OutOfWork
 
-MOST_STEPS: Final = 1_000_000
+MAX_STEPS: Final = 1_000_000
 """The largest number of steps for encoding one sequent.  The steps for reused hypotheses count again
 (``shared_prefix.py``), so that the limit does not depend on what was encoded before."""
 
@@ -44,9 +44,9 @@ class Knowledge:
     def step(self) -> None:
         """Count one step.  Raises OutOfWork if the limit is reached."""
         self.steps += 1
-        if self.steps > MOST_STEPS:
+        if self.steps > MAX_STEPS:
             doing = "write it in SMT-LIB; cite fewer facts and definitions"
-            raise OutOfWork(f"it takes more than {MOST_STEPS:,} steps to {doing}")
+            raise OutOfWork(f"it takes more than {MAX_STEPS:,} steps to {doing}")
 
     def forget_after(self, assumed: int) -> None:
         """Drop all lasting assumptions but the first ``assumed``."""

@@ -11,7 +11,7 @@ from typing import Final
 
 from tlaverify.encodings.smt import BOOL, Expr
 
-_MOST: Final = 3
+_MAX_TRIGGERS: Final = 3
 
 
 def without_loop(e: Expr) -> tuple[Expr, tuple[tuple[Expr, ...], ...]] | None:
@@ -25,11 +25,11 @@ def without_loop(e: Expr) -> tuple[Expr, tuple[tuple[Expr, ...], ...]] | None:
     wanted = frozenset(bound)
     found: dict[Expr, None] = {}
     for c in core:
-        _made(c, wanted, found)
+        _collect_candidates(c, wanted, found)
     most = max((len(t.free & wanted) for t in found), default=0)
     best = [t for t in found if len(t.free & wanted) == most > 1]
-    least = [t for t in best if not any(o is not t and o in parts_of(t) for o in best)][:_MOST]
-    terms = least or _fed(guards, wanted, core)
+    least = [t for t in best if not any(o is not t and o in parts_of(t) for o in best)][:_MAX_TRIGGERS]
+    terms = least or _closure_triggers(guards, wanted, core)
     patterns = tuple(p for p in (_covered(t, wanted, guards) for t in terms) if p)
     if not patterns:
         return None
@@ -73,7 +73,7 @@ def _recurs(guard: Expr, bound: frozenset[Expr], e: Expr) -> bool:
     return any(_recurs(guard, bound, a) for a in e.args)
 
 
-def _fed(guards: list[Expr], wanted: frozenset[Expr], core: list[Expr]) -> list[Expr]:
+def _closure_triggers(guards: list[Expr], wanted: frozenset[Expr], core: list[Expr]) -> list[Expr]:
     """The triggers for a lemma that only concludes ``f[x] \\in S`` for x in S: the term ``f[x]``."""
     if len(core) != 1:
         return []
@@ -82,16 +82,16 @@ def _fed(guards: list[Expr], wanted: frozenset[Expr], core: list[Expr]) -> list[
     return [
         a for g in fed for a, b in zip(atom.args, g.args, strict=True)
         if a != b and a.kind == "app" and a.free & wanted and _plain(a)
-    ][:_MOST]  # fmt: skip
+    ][:_MAX_TRIGGERS]  # fmt: skip
 
 
-def _made(e: Expr, wanted: frozenset[Expr], found: dict[Expr, None]) -> None:
+def _collect_candidates(e: Expr, wanted: frozenset[Expr], found: dict[Expr, None]) -> None:
     """Collect the terms in ``e`` that apply a defined operator, or that name a set, function or sequence."""
     ours = e.kind == "app" and e.sort != BOOL and e.args and named(e)
     if ours and e.free & wanted and e.free <= wanted and _plain(e):
         found[e] = None
     for a in e.args:
-        _made(a, wanted, found)
+        _collect_candidates(a, wanted, found)
 
 
 def named(e: Expr) -> bool:

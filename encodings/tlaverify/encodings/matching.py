@@ -24,7 +24,7 @@ from tlaverify.kernel.rewrite import conjuncts, replace_terms, subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Symbol, Term, builtin, is_builtin, ref
 
-MOST: Final = 4
+MAX_INSTANCES: Final = 4
 """The largest number of instances of one lemma per round, and of witnesses for one goal."""
 
 TRIES: Final = 500
@@ -117,7 +117,7 @@ def lemma_instances(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
 def _parts(h: Fact) -> Iterator[Fact]:
     """The hypothesis itself, and one for each universally quantified conjunct of its conclusion."""
     yield h
-    yield from islice((p for p in _by_conjunct(h) if p is not h), MOST)
+    yield from islice((p for p in _by_conjunct(h) if p is not h), MAX_INSTANCES)
 
 
 def _by_conjunct(h: Fact) -> Iterator[Fact]:
@@ -147,7 +147,7 @@ def _rewriting(h: Fact, stages: Sequence[_Stage], goal: Term) -> Iterator[tuple[
                     value = replace_terms(right, {ref(v): e for v, e in values.items()})
                     yield rules.compute(instance(h, values)), replace_terms(goal, {t: value})
                     done += 1
-                    if done == MOST:
+                    if done == MAX_INSTANCES:
                         return
 
 
@@ -161,7 +161,7 @@ def _completed(h: Fact, hypotheses: Sequence[Term]) -> list[Fact]:
     parts.sort(key=lambda p: -len(p.free & every))
     variables = every & frozenset[Symbol]().union(*(p.free for p in parts))
     found = covers(parts, hypotheses, variables, {}, iter(range(TRIES))) if variables else iter(())
-    return [instance(h, values) for values in islice(found, MOST)]
+    return [instance(h, values) for values in islice(found, MAX_INSTANCES)]
 
 
 def _conditions(h: Term) -> Iterator[Term]:
@@ -186,7 +186,7 @@ def _fitting(stages: Sequence[_Stage], sought: Iterable[Term]) -> list[_Values]:
                 values = match(part, goal, variables, {})
                 if values and values not in out:
                     out.append(values)
-                    if len(out) >= MOST:
+                    if len(out) >= MAX_INSTANCES:
                         return out
     return out
 

@@ -26,8 +26,8 @@ from tlaverify.encodings.names import symbol_text
 from tlaverify.encodings.smt import BOOL, FALSE, INT, TRUE, Expr
 from tlaverify.kernel.dataclass import dataclass
 
-_MOST_MONOMIALS: Final = 60
-_MOST_DEGREE: Final = 12
+_MAX_MONOMIALS: Final = 60
+_MAX_DEGREE: Final = 12
 _RESOURCES: Final = 200_000
 """Z3's rlimit for one confirmation: a few milliseconds."""
 
@@ -230,7 +230,7 @@ class _Normalizer:
             return e
         difference = Expr("op", "-", terms, INT) if len(terms) == 2 else e
         count, degree = _size(difference)
-        if count > _MOST_MONOMIALS or degree > _MOST_DEGREE:
+        if count > _MAX_MONOMIALS or degree > _MAX_DEGREE:
             return e
         polynomial = self._expand(difference, _indeterminates(terms))
         form = polynomial.comparison(e.op) if _is_comparison(e) else polynomial.term()

@@ -16,14 +16,14 @@ from tlaverify.kernel.compute import computed
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Num, Term, builtin, is_builtin
 
-_MOST: Final = 6
+_MAX_POWER_TERMS: Final = 6
 
 
 def power_facts(hypotheses: Sequence[Term], goal: Term) -> Iterator[Term]:
     """Valid formulas about the closed powers in the sequent."""
     parts = (t for whole in (goal, *hypotheses) for t in subterms(whole))
     found = dict.fromkeys(t for t in parts if is_builtin(t, "^") and not t.free)
-    chosen = list(islice(found, _MOST))
+    chosen = list(islice(found, _MAX_POWER_TERMS))
     for power in dict.fromkeys((*chosen, *map(_before, chosen))):
         base, exponent = power.args
         zero, one, integer = Num(0), Num(1), builtin("Int")

@@ -13,7 +13,7 @@ from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import Encoder
 from tlaverify.encodings.names import symbol_text
 from tlaverify.encodings.smt import BOOL, INT, TRUE, Expr, U
-from tlaverify.encodings.statement import MOST_TEXT, Statement, TooLong, stated, text
+from tlaverify.encodings.statement import MAX_TEXT, Statement, TooLong, stated, text
 from tlaverify.encodings.triggers import ANY_MARK, INT_MARK
 from tlaverify.encodings.values import BoolVal, IntVal
 from tlaverify.kernel.term import Kind
@@ -63,7 +63,7 @@ def script(enc: Encoder, assertions: Iterable[Statement], names: Sequence[str] =
 
     names  the names of the first assertions, for unsat cores.
 
-    Raises TooLong if the text exceeds ``MOST_TEXT`` characters.
+    Raises TooLong if the text exceeds ``MAX_TEXT`` characters.
     """
     final = stated(assertions)
     for n in list(enc.tuples):
@@ -109,7 +109,7 @@ def _asserted(statements: Iterable[Statement], names: Sequence[str] = ()) -> lis
         assert isinstance(statement, Statement)
         if statement.triggered != TRUE:
             length += len(statement.text)
-            if length > MOST_TEXT:
+            if length > MAX_TEXT:
                 raise TooLong
             stated = f"(! {statement.text} :named |{name}|)" if name else statement.text
             lines.append(f"(assert {stated})")

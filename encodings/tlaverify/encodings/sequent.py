@@ -89,8 +89,8 @@ def split(
     recursive  facts about recursive definitions, which are only added as instances for single terms.
     """
     if recursive:
-        laws = frozenset(r.always for r in recursive if r.laws)
-        hypotheses = tuple(h for h in hypotheses if h not in laws)
+        axioms = frozenset(r.always for r in recursive if r.axioms)
+        hypotheses = tuple(h for h in hypotheses if h not in axioms)
     state = Branch(hypotheses, (goal,))
     final = _introduce(state, goal)
     _discharge(state)

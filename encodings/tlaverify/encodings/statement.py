@@ -11,17 +11,17 @@ from tlaverify.encodings.polynomials import multiplies, normalize
 from tlaverify.encodings.smt import Expr
 from tlaverify.encodings.triggers import add_triggers
 
-MOST_TEXT: Final = 8_000_000
+MAX_TEXT: Final = 8_000_000
 """The largest number of characters for the axioms of a script, and also for its other assertions.
 
 An expression is a graph that shares subterms, but its text is a tree, which can be exponentially larger."""
 
 
 class TooLong(Exception):
-    """The text would have more than ``MOST_TEXT`` characters."""
+    """The text would have more than ``MAX_TEXT`` characters."""
 
     def __init__(self) -> None:
-        super().__init__(f"in SMT-LIB it has more than {MOST_TEXT // 1_000_000} million characters")
+        super().__init__(f"in SMT-LIB it has more than {MAX_TEXT // 1_000_000} million characters")
 
 
 class Statement:
@@ -97,7 +97,7 @@ def _text(e: Expr, made: dict[int, str]) -> str:
     else:
         head = e.op if e.kind == "op" else symbol_text(e.op)
         out = f"({head} {' '.join([_text(a, made) for a in e.args])})" if e.args else head
-    if len(out) > MOST_TEXT:
+    if len(out) > MAX_TEXT:
         raise TooLong
     made[id(e)] = out
     return out

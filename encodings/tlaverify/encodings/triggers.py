@@ -19,7 +19,7 @@ from tlaverify.encodings.smt import BOOL, INT, Expr, U
 
 INT_MARK: Final = "int?"
 ANY_MARK: Final = "any?"
-_MOST: Final = 6
+_MAX_TRIGGERS: Final = 6
 _CASTS: Final = ("i2u!", "isint!", "u2i!", INT_MARK, ANY_MARK)
 
 
@@ -118,7 +118,7 @@ def _body_triggers(
     full = [t for t in terms if loose <= t.free]
     smallest = [t for t in full if not any(o is not t and o in parts_of(t) for o in full)]
     if smallest:
-        return tuple(_completed(t, wanted, chosen) for t in smallest[:_MOST])
+        return tuple(_completed(t, wanted, chosen) for t in smallest[:_MAX_TRIGGERS])
     for size in (2, 3):
         many = [c for c in combinations(terms[:12], size) if loose <= frozenset().union(*(t.free for t in c))]
         if many:

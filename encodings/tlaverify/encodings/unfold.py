@@ -3,7 +3,7 @@
 Before: ``\\A n \\in Nat : Sum(n) = IF n = 0 THEN 0 ELSE n + Sum(n - 1)``, and ``Sum(k + 1)`` occurs.
 After:  only the equation for ``k + 1``; for ``Sum(3)``, the equations for 3, 2, 1 and 0.
 
-With the universal law itself, a solver would make terms without end: Sum(k), Sum(k - 1), Sum(k - 2) ...
+With the universal axiom itself, a solver would make terms without end: Sum(k), Sum(k - 1), Sum(k - 2) ...
 """
 
 from __future__ import annotations
@@ -18,44 +18,44 @@ from tlaverify.kernel.compute import is_literal
 from tlaverify.kernel.rewrite import children, subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import Apply, Symbol, Term, is_builtin
-from tlaverify.obligations.recursion import Law, Unfolding
+from tlaverify.obligations.recursion import Axiom, Unfolding
 
-_MOST: Final = 24
-"""The largest number of instances of one definition's laws for the terms in the sequent."""
-_STEPS: Final = 60
+_MAX_INSTANCES: Final = 24
+"""The largest number of instances of one definition's axioms for the terms in the sequent."""
+_MAX_FURTHER_INSTANCES: Final = 60
 """The largest number of further instances, for arguments that are explicit numbers, tuples or sets."""
 
 
 def unfolded(unfolding: Unfolding, hypotheses: Sequence[Term], goal: Term) -> tuple[Fact, ...]:
-    """Instances of a definition's laws for the closed terms in the sequent.
+    """Instances of a definition's axioms for the closed terms in the sequent.
 
     These instances contain new terms.  They are only unfolded further if their arguments are literals or
-    occur in the sequent; otherwise only laws about the type of their values are instantiated.
+    occur in the sequent; otherwise only axioms about the type of their values are instantiated.
     """
     found: dict[Term, Fact] = {}
     own = _terms((goal, *hypotheses))
-    several = any(len(_arguments(law.pattern, True)) > 2 for law in unfolding.laws)
-    given = frozenset((t.op, n, a) for t in own for n, a in enumerate(_arguments(t, several)))
+    flatten = any(len(_arguments(axiom.pattern, True)) > 2 for axiom in unfolding.axioms)
+    given = frozenset((t.op, n, a) for t in own for n, a in enumerate(_arguments(t, flatten)))
     for term in own:
-        if len(found) < _MOST:
-            found |= {f.term: f for f in _law_instances(unfolding.laws, term)}
-    kinds = tuple(law for law in unfolding.laws if not law.unfolds)
+        if len(found) < _MAX_INSTANCES:
+            found |= {f.term: f for f in _axiom_instances(unfolding.axioms, term)}
+    type_axioms = tuple(axiom for axiom in unfolding.axioms if not axiom.unfolds)
     todo = list(found)
     for statement in todo:  # the loop appends to the list
         for term in _terms((statement,)):
-            if len(todo) > _MOST + _STEPS:
+            if len(todo) > _MAX_INSTANCES + _MAX_FURTHER_INSTANCES:
                 break
-            args = enumerate(_arguments(term, several))
-            ends = all(is_literal(a) or (term.op, n, a) in given for n, a in args)
-            laws = unfolding.laws if ends else kinds
-            new = {f.term: f for f in _law_instances(laws, term) if f.term not in found}
+            args = enumerate(_arguments(term, flatten))
+            unfold_further = all(is_literal(a) or (term.op, n, a) in given for n, a in args)
+            axioms = unfolding.axioms if unfold_further else type_axioms
+            new = {f.term: f for f in _axiom_instances(axioms, term) if f.term not in found}
             found |= new
-            todo.extend(s for s in new if laws is not kinds)
-    found |= {f.term: f for f in islice(_of_pairs(unfolding.laws, own), _MOST)}
+            todo.extend(s for s in new if axioms is not type_axioms)
+    found |= {f.term: f for f in islice(_of_pairs(unfolding.axioms, own), _MAX_INSTANCES)}
     return tuple(found.values())
 
 
-def _arguments(term: Term, several: bool) -> tuple[Term, ...]:
+def _arguments(term: Term, flatten: bool) -> tuple[Term, ...]:
     """The arguments of a term; with ``several`` parameters, those of ``f[a, b]`` are f, a and b.
 
     ``f[a, b]`` stands for ``f[<<a, b>>]``.  The tuple as a whole must not count as a literal: in
@@ -63,7 +63,7 @@ def _arguments(term: Term, several: bool) -> tuple[Term, ...]:
     """
     if not isinstance(term, Apply):
         return ()
-    if several and is_builtin(term, "APPLY") and is_builtin(term.args[1], "<<>>"):
+    if flatten and is_builtin(term, "APPLY") and is_builtin(term.args[1], "<<>>"):
         return (term.args[0], *term.args[1].args)
     return term.args
 
@@ -73,42 +73,44 @@ def _terms(statements: Sequence[Term]) -> dict[Apply, None]:
     return dict.fromkeys(t for t in parts if isinstance(t, Apply) and t.args and not t.free)
 
 
-def _law_instances(laws: Sequence[Law], term: Apply) -> Iterator[Fact]:
-    """The instances of the laws for one term."""
-    for law in laws:
-        if not isinstance(law.pattern, Apply) or law.pattern.op != term.op or law.other is not None:
+def _axiom_instances(axioms: Sequence[Axiom], term: Apply) -> Iterator[Fact]:
+    """The instances of the axioms for one term."""
+    for axiom in axioms:
+        if not isinstance(axiom.pattern, Apply) or axiom.pattern.op != term.op or axiom.other is not None:
             continue
-        yield from map(rules.compute, _instances(law, term))
+        yield from map(rules.compute, _instances(axiom, term))
         for n, arg in enumerate(term.args):  # read {a, b, c} as {a, b} \\cup {c}
             if is_builtin(arg, "{}") and arg.args:
                 equation = rules.enumeration(arg.args)
                 split = Apply(term.op, (*term.args[:n], next(children(equation.term)), *term.args[n + 1 :]))
-                yield from (rules.rewrite(i, (equation,)) for i in _instances(law, split))
+                yield from (rules.rewrite(i, (equation,)) for i in _instances(axiom, split))
 
 
-def _instances(law: Law, term: Term) -> Iterator[Fact]:
-    variables = frozenset(law.variables)
-    values = match(law.pattern, term, variables, {})
+def _instances(axiom: Axiom, term: Term) -> Iterator[Fact]:
+    variables = frozenset(axiom.variables)
+    values = match(axiom.pattern, term, variables, {})
     if values is not None and values.keys() == variables:
-        yield _instance(law, values)
+        yield _instance(axiom, values)
 
 
-def _instance(law: Law, values: Mapping[Symbol, Term]) -> Fact:
-    return rules.instantiate(rules.assume(law.statement), [values[v] for v in law.variables])
+def _instance(axiom: Axiom, values: Mapping[Symbol, Term]) -> Fact:
+    return rules.instantiate(rules.assume(axiom.statement), [values[v] for v in axiom.variables])
 
 
-def _of_pairs(laws: Sequence[Law], terms: Iterable[Apply]) -> Iterator[Fact]:
-    """The instances of the laws about two terms, for each two different ones of ``terms``."""
+def _of_pairs(axioms: Sequence[Axiom], terms: Iterable[Apply]) -> Iterator[Fact]:
+    """The instances of the axioms about two terms, for each two different ones of ``terms``."""
     places = dict.fromkeys(t.args[1] for t in terms if is_builtin(t, "EXCEPT"))
-    for law in laws:
-        if law.other is None:
+    for axiom in axioms:
+        if axiom.other is None:
             continue
-        variables = frozenset(law.variables).difference(law.changed)
+        variables = frozenset(axiom.variables).difference(axiom.changed)
         for one in terms:
-            values = match(law.pattern, one, variables, {})
+            values = match(axiom.pattern, one, variables, {})
             for other in terms if values is not None else ():
-                both = None if other == one or values is None else match(law.other, other, variables, values)
+                both = (
+                    None if other == one or values is None else match(axiom.other, other, variables, values)
+                )
                 if both is not None and both.keys() == variables:
-                    for at in combinations(places, len(law.changed)):
-                        chosen = dict(zip(law.changed, at, strict=True))
-                        yield rules.compute(_instance(law, {**both, **chosen}))
+                    for at in combinations(places, len(axiom.changed)):
+                        chosen = dict(zip(axiom.changed, at, strict=True))
+                        yield rules.compute(_instance(axiom, {**both, **chosen}))

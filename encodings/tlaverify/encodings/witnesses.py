@@ -12,7 +12,7 @@ from typing import TypeGuard
 
 from tlaverify.encodings.cases import equal_sets
 from tlaverify.encodings.instances import new_facts
-from tlaverify.encodings.matching import MOST, TRIES, covers
+from tlaverify.encodings.matching import MAX_INSTANCES, TRIES, covers
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.rewrite import children, conjuncts
@@ -57,7 +57,7 @@ def _denials(fact: Fact, possible: Sequence[Term]) -> Iterator[Fact]:
     parts = [p for p in (*conjuncts(body), *guards) if not p.free.isdisjoint(variables)]
     parts.sort(key=lambda p: -len(p.free & variables))
     smallest = _smallest_sets(parts, variables)
-    found = list(islice(covers(parts, possible, variables, {}, iter(range(TRIES))), MOST))
+    found = list(islice(covers(parts, possible, variables, {}, iter(range(TRIES))), MAX_INSTANCES))
     for values in (*found, smallest) if smallest.keys() == variables else found:
         yield rules.deny(fact, [values.get(b.symbol) for b in bounds])
 

@@ -15,7 +15,7 @@ from tlaverify.kernel.term import Symbol, Term
 from tlaverify.kernel.work import at_most
 from tlaverify.obligations.actions import expand_actions
 from tlaverify.obligations.enabled import expand_enabled
-from tlaverify.obligations.expand import MOST_STEPS, WRITE_OUT, Expander
+from tlaverify.obligations.expand import MAX_STEPS, WRITE_OUT, Expander
 from tlaverify.obligations.opaque import Opaque
 from tlaverify.obligations.prime import distribute_prime
 from tlaverify.obligations.replace import symbols_of
@@ -50,7 +50,7 @@ class Distributor:
         known = self._scope.done.get(key)
         if known is not None:
             return known
-        with at_most(MOST_STEPS, WRITE_OUT):
+        with at_most(MAX_STEPS, WRITE_OUT):
             out = self._expander.expand(term)
             if self._enabled:
                 out = expand_enabled(out, self._definitions)
@@ -66,7 +66,7 @@ class Distributor:
         if known is None:
             if len(self._scope.first_order) >= _TERMS:
                 self._scope.first_order.clear()
-            with at_most(MOST_STEPS, WRITE_OUT):
+            with at_most(MAX_STEPS, WRITE_OUT):
                 known = self._scope.first_order[term] = Opaque(self._definitions).hide(term) is term
         return known
 

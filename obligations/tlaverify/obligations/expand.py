@@ -15,7 +15,7 @@ from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Kind, Lambda, Let, LetDef, Symbol, Term
 from tlaverify.kernel.work import at_most
 
-MOST_STEPS: Final = 200_000
+MAX_STEPS: Final = 200_000
 """The largest number of steps for expanding one term or one definition."""
 WRITE_OUT: Final = "write out the definitions; cite fewer of them after DEF"
 
@@ -34,10 +34,10 @@ class Expander:
 
     @checked_pass()
     def expand(self, term: Term) -> Term:
-        """Raises OutOfWork if this takes more than ``MOST_STEPS`` steps, counted for this term alone."""
+        """Raises OutOfWork if this takes more than ``MAX_STEPS`` steps, counted for this term alone."""
         before, self._done = self._done, {}
         try:
-            with at_most(MOST_STEPS, WRITE_OUT):
+            with at_most(MAX_STEPS, WRITE_OUT):
                 return self._known(term)
         finally:
             self._done = before

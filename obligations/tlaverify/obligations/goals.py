@@ -37,7 +37,7 @@ from tlaverify.syntax import ast
 
 
 @checked_pass()
-def expose(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+def unfold_head(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
     """Expand the definition at the top of ``term`` until a built-in operator is there.
 
     A prime is moved below a quantifier or an implication.
@@ -50,7 +50,7 @@ def expose(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
             term = expand_call(definition, term.args)
             continue
         if is_builtin(term, "'"):
-            return _primed(expose(term.args[0], definitions), term)
+            return _primed(unfold_head(term.args[0], definitions), term)
         return term
     return term
 
@@ -69,7 +69,7 @@ def have(context: Context, node: ast.Have, step: str, name: str | None, emitter:
     Raises DiagnosticError if the goal is not an implication.
     """
     place = context.scope.place(node.span)
-    goal = expose(context.goal, context.definitions)
+    goal = unfold_head(context.goal, context.definitions)
     if not is_builtin(goal, "=>"):
         raise error_at("proof-goal", "HAVE needs a goal that is an implication", place)
     premise, conclusion = goal.args
@@ -91,7 +91,7 @@ def take(context: Context, node: ast.Take, step: str, name: str | None, emitter:
         values: dict[str, Term] = {new.symbol.name: ref(new.symbol) for new in introduced.news}
         domains = {new.symbol.name: new.domain for new in introduced.news}
         for variable in group.names:
-            goal = expose(goal, context.definitions)
+            goal = unfold_head(goal, context.definitions)
             if not isinstance(goal, Bind) or goal.binder is not Binder.FORALL:
                 raise error_at("proof-goal", "TAKE needs a goal that is a universal formula", place)
             bound, goal = goal.bounds[0], instantiate(goal, (values[variable],))
@@ -129,7 +129,7 @@ def witness(context: Context, node: ast.Witness, step: str, emitter: Emitter) ->
     goal = context.goal
     start = context
     for number, expr in enumerate(node.exprs, 1):
-        goal = expose(goal, context.definitions)
+        goal = unfold_head(goal, context.definitions)
         if not isinstance(goal, Bind) or goal.binder is not Binder.EXISTS:
             raise error_at("proof-goal", "WITNESS needs a goal that is an existential formula", place)
         domain = goal.bounds[0].domain

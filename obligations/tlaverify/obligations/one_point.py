@@ -30,7 +30,7 @@ from tlaverify.kernel.term import (
     is_builtin,
 )
 
-_MOST = 64  # the largest number of disjuncts; beyond that, the quantifier stays
+_MAX_DISJUNCTS = 64  # the largest number of disjuncts; beyond that, the quantifier stays
 
 
 def eliminate(variables: Sequence[Symbol], body: Term) -> Term:
@@ -84,7 +84,7 @@ class _Elimination:
         for i, c in enumerate(inside):
             rest = inside[:i] + inside[i + 1 :]
             cases = _cases(c)
-            if cases is not None and self._made + len(cases) <= _MOST:
+            if cases is not None and self._made + len(cases) <= _MAX_DISJUNCTS:
                 self._made += len(cases)
                 return _disjunction([self.exists(variables, [case, *rest]) for case in cases])
             if isinstance(c, Bind) and c.binder is Binder.EXISTS:

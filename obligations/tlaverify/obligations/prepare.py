@@ -21,7 +21,7 @@ from tlaverify.obligations.recursion import Specialiser, Unfolding, recursive_fa
 from tlaverify.obligations.replace import symbols_of, terms_of
 from tlaverify.obligations.schema import instances, is_constant
 
-MOST_STEPS: Final = 4_000_000
+MAX_STEPS: Final = 4_000_000
 """The largest number of steps for preparing an obligation, and again for making its sequents."""
 
 
@@ -52,7 +52,7 @@ def prepare(obligation: Obligation) -> Prepared:
 
     Raises DiagnosticError for a prime within a prime, and OutOfWork if there are too many steps.
     """
-    with at_most(MOST_STEPS, "convert it to first order; cite fewer facts and definitions, or state a lemma"):
+    with at_most(MAX_STEPS, "convert it to first order; cite fewer facts and definitions, or state a lemma"):
         return _Preparation(obligation).run()
 
 
@@ -110,7 +110,7 @@ class _Preparation:
         )
         terms.extend(r.always for r in recursive if not r.unused)
         names.extend(r.name for r in recursive if not r.unused)
-        check_first_order((*terms, goal, *(law.statement for r in recursive for law in r.laws)))
+        check_first_order((*terms, goal, *(axiom.statement for r in recursive for axiom in r.axioms)))
         return Prepared(tuple(terms), goal, tuple(names), recursive)
 
     def _instances(self, schema: Schema) -> Iterator[Term]:

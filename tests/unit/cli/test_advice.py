@@ -72,14 +72,14 @@ def missing(loaded: str, tmp_path: Path):  # type: ignore[no-untyped-def]
 def test_facts_that_do_not_hold_are_not_suggested(missing) -> None:  # type: ignore[no-untyped-def]
     found = missing("Advice", FACTS)
     assert [found[name] for name in ("ByBad", "ByOnBad", "Steps!<1>2", "ByNever")] == [None] * 4
-    left, told = found["ByLeft"]
+    left, output = found["ByLeft"]
     assert (left["facts"], left["unproved"]) == (["Left"], {"Left": "omitted"})
-    assert told.endswith("add: Left (but Left is omitted)")
-    trusted, told = found["ByLibrary"]
+    assert output.endswith("add: Left (but Left is omitted)")
+    trusted, output = found["ByLibrary"]
     assert len(trusted["facts"]) == 1 and trusted["unproved"] == {}
-    fine, told = found["ByFine"]
+    fine, output = found["ByFine"]
     assert (fine["facts"], fine["unproved"]) in ((["Fine"], {}), (["Known"], {}))
-    assert "but" not in told.rpartition("hint:")[2]
+    assert "but" not in output.rpartition("hint:")[2]
 
 
 def test_a_proof_is_not_found_by_what_does_not_hold(loaded: str, tmp_path: Path) -> None:

@@ -73,8 +73,8 @@ def test_the_same_answer_of_all_commands(verify: Verify, tmp_path: Path) -> None
 def test_every_report_has_it(verify: Verify, tmp_path: Path) -> None:
     (tmp_path / "Grounds.tla").write_text(MODULE, encoding="utf-8")
     done = verify("all", "Grounds.tla", "--json", "--report", "page.html", "--report", "junit.xml")
-    told = json.loads(done.stdout)
-    theorems = {t["name"]: t for t in told["modules"][0]["theorems"]}
+    output = json.loads(done.stdout)
+    theorems = {t["name"]: t for t in output["modules"][0]["theorems"]}
     assert {name: t["verdict"] for name, t in theorems.items()} == {
         "Sound": "proved", "Absurd": "conditional", "User": "conditional"
     }

@@ -39,7 +39,7 @@ def test_an_edited_module_is_told_of_as_a_new_one(
 ) -> None:
     file, cache = tmp_path / "Edited.tla", ["--cache-dir", str(tmp_path / "cache")]
 
-    def told(*flags: str) -> Any:
+    def output(*flags: str) -> Any:
         run(["all", str(file), "--json", "--solver", "z3", "--budget", "0.1", "--jobs", "1", *flags])
         theorems = json.loads(capsys.readouterr().out)["modules"][0]["theorems"]
         return [
@@ -48,6 +48,6 @@ def test_an_edited_module_is_told_of_as_a_new_one(
         ]
 
     file.write_text(TEXT.lstrip(), encoding="utf-8")
-    told(*cache)
+    output(*cache)
     file.write_text(TEXT.lstrip().replace(*EDITS[edit]) + " ", encoding="utf-8")
-    assert told(*cache) == told("--no-cache")
+    assert output(*cache) == output("--no-cache")

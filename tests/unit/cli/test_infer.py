@@ -162,10 +162,10 @@ def test_what_tla_leaves_open_is_told(folder: Path, capsys: pytest.CaptureFixtur
     text = 'EXTENDS Naturals\nVARIABLE x\nInit == x = 1\nNext == x\' = x\nInv ==\n  x = "a"'
     (folder / "Open.tla").write_text(f"---- MODULE Open ----\n{text}\n====\n", encoding="utf-8")
     assert run(["infer", "Open.tla", "-p", "Inv"]) != 0
-    told = "".join(capsys.readouterr())
-    assert "is false" not in told
-    assert 'TLA+ does not say whether 1 = "a"' in told and "Open.tla:6" in told
-    assert "declare a constant in place of \"a\"" in told
+    reported = "".join(capsys.readouterr())
+    assert "is false" not in reported
+    assert 'TLA+ does not say whether 1 = "a"' in reported and "Open.tla:6" in reported
+    assert "declare a constant in place of \"a\"" in reported
 
 
 def test_a_hint_goes_on_where_the_search_gave_up(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
@@ -233,7 +233,7 @@ def test_what_cannot_be_asked(
     ],
 )
 def test_ctrl_c_keeps_what_was_found(folder: Path, moment: str, expected: str) -> None:
-    def told(message: object) -> None:
+    def reported(message: object) -> None:
         if moment in (message if isinstance(message, str) else "a result"):
             raise KeyboardInterrupt
 
@@ -241,8 +241,8 @@ def test_ctrl_c_keeps_what_was_found(folder: Path, moment: str, expected: str) -
     module, additions = open_module(workspace, folder / "Lock.tla", (), (), ())
     problem = read_problem(module, "Safe", additions=additions)
     with Prover(Options(jobs=1)) as prover:
-        checker = ProofChecker(folder / "LockInductive.tla", (folder,), workspace, prover, told)
-        outcome: Inference = infer(problem, checker, told)
+        checker = ProofChecker(folder / "LockInductive.tla", (folder,), workspace, prover, reported)
+        outcome: Inference = infer(problem, checker, reported)
     assert isinstance(outcome, Inconclusive) or (
         isinstance(outcome, Synthesised) and outcome.checked.interrupted
     )

@@ -54,11 +54,11 @@ def test_a_module_that_was_not_looked_over_is_not_kept(tmp_path, monkeypatch, ca
     monkeypatch.chdir(tmp_path)
     path = tmp_path / "Absurd.tla"
     path.write_text(ABSURD, encoding="utf-8")
-    monkeypatch.setattr("tlaverify.cli.prove.WorkerPool", lambda *told: stopped(WorkerPool(*told), 1))
+    monkeypatch.setattr("tlaverify.cli.prove.WorkerPool", lambda *args: stopped(WorkerPool(*args), 1))
     assert prove([str(path)], Flags(), settings(tmp_path)) == 130
-    told = capsys.readouterr()
-    assert "interrupted" in told.out
-    assert "contradict one another" not in told.err
+    output = capsys.readouterr()
+    assert "interrupted" in output.out
+    assert "contradict one another" not in output.err
     monkeypatch.undo()
     monkeypatch.chdir(tmp_path)
     assert prove([str(path)], Flags(), settings(tmp_path)) == 10

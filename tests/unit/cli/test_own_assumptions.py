@@ -34,7 +34,7 @@ THEOREM T == TRUE
 
 
 @pytest.fixture
-def told(loaded: str, tmp_path: Path) -> dict[str, Any]:
+def output(loaded: str, tmp_path: Path) -> dict[str, Any]:
     """What ``verify explain`` says of each step."""
     (tmp_path / "Own.tla").write_text(MODULE, encoding="utf-8")
     done = subprocess.run(
@@ -45,19 +45,19 @@ def told(loaded: str, tmp_path: Path) -> dict[str, Any]:
     return {e["step"].partition("!T!")[2]: e for e in json.loads(done.stdout)["explanations"]}
 
 
-def test_the_step_is_to_be_cited(told: dict[str, Any]) -> None:
+def test_the_step_is_to_be_cited(output: dict[str, Any]) -> None:
     for name in ("<1>a", "<1>b", "<1>c", "<1>d"):
-        assert f"the assumptions of {name} are not used: cite {name}" in told[name]["text"]
-        assert told[name]["missing"]["facts"] == [name] and not told[name]["missing"]["unproved"]
-        assert "all that is assumed" not in told[name]["text"]
-    assert told["<1>a"]["missing"]["definitions"] == []
-    assert told["<1>d"]["missing"]["definitions"] == ["Up"]
-    assert "cite <1>e" in told["<1>e!<2>1"]["text"]
+        assert f"the assumptions of {name} are not used: cite {name}" in output[name]["text"]
+        assert output[name]["missing"]["facts"] == [name] and not output[name]["missing"]["unproved"]
+        assert "all that is assumed" not in output[name]["text"]
+    assert output["<1>a"]["missing"]["definitions"] == []
+    assert output["<1>d"]["missing"]["definitions"] == ["Up"]
+    assert "cite <1>e" in output["<1>e!<2>1"]["text"]
 
 
-def test_a_step_that_is_false_as_stated_is_told_to_be(told: dict[str, Any]) -> None:
-    assert "not used" not in told["<1>f"]["text"]
-    assert told["<1>f"]["verdict"] == "refuted" and told["<1>f"]["missing"] is None
+def test_a_step_that_is_false_as_stated_is_told_to_be(output: dict[str, Any]) -> None:
+    assert "not used" not in output["<1>f"]["text"]
+    assert output["<1>f"]["verdict"] == "refuted" and output["<1>f"]["missing"] is None
 
 
 def test_every_run_says_it(loaded: str, tmp_path: Path) -> None:

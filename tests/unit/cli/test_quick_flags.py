@@ -32,9 +32,9 @@ WORDS = st.lists(st.one_of(
 ), max_size=5).map(lambda parts: [word for part in parts for word in part])  # fmt: skip
 
 
-def meaning(told: tuple[tuple[str, ...], RunFlags] | None) -> Any:
+def meaning(parsed: tuple[tuple[str, ...], RunFlags] | None) -> Any:
     """What a command makes of selectors and flags."""
-    return told and (told[0], told[1].keywords, told[1].settings(), [*(told[1].reports or ())])
+    return parsed and (parsed[0], parsed[1].keywords, parsed[1].settings(), [*(parsed[1].reports or ())])
 
 
 def by_typer(words: list[str]) -> tuple[tuple[str, ...], RunFlags] | None:
@@ -42,11 +42,11 @@ def by_typer(words: list[str]) -> tuple[tuple[str, ...], RunFlags] | None:
     command: Any = typer.main.get_command(app)
     usage_error: Any = typer.BadParameter.__bases__[0]
     try:
-        told = command.commands["all"].make_context("all", list(words)).params
+        parsed = command.commands["all"].make_context("all", list(words)).params
     except (typer.Exit, usage_error):
         return None
-    selectors = tuple(told.pop("selectors") or ())
-    return selectors, RunFlags(**told)
+    selectors = tuple(parsed.pop("selectors") or ())
+    return selectors, RunFlags(**parsed)
 
 
 @given(WORDS)

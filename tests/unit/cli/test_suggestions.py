@@ -63,9 +63,9 @@ def test_a_suggested_command_leads_on(name: str, loaded: str, tmp_path: Path) ->
         )  # fmt: skip
         return done.stdout + done.stderr
 
-    told = say(*command.split(), "--budget", "0.1")
-    found = re.search(rf"verify ({suggested}(?: [^\n]*?)?) (?:shows|looks|finds|searches|writes)\b", told)
-    assert found, told
+    output = say(*command.split(), "--budget", "0.1")
+    found = re.search(rf"verify ({suggested}(?: [^\n]*?)?) (?:shows|looks|finds|searches|writes)\b", output)
+    assert found, output
     assert expected in say(*shlex.split(found[1]))
 
 
@@ -80,7 +80,7 @@ THEOREM Init /\ [][Next]_x => []Inv
 
 
 @pytest.mark.parametrize(
-    ("old", "new", "told"),
+    ("old", "new", "suggests"),
     [
         ("", "", True),
         (r"Inv /\ Next => Inv'", r"ASSUME Inv, Next PROVE Inv'", True),
@@ -90,7 +90,7 @@ THEOREM Init /\ [][Next]_x => []Inv
     ids=["a formula", "a sequent", "nothing is left out", "it would not hold"],
 )
 def test_an_open_stuttering_step_is_named(
-    old: str, new: str, told: bool, loaded: str, tmp_path: Path
+    old: str, new: str, suggests: bool, loaded: str, tmp_path: Path
 ) -> None:
     text = COUNTER + STUTTERING.replace(old, new, 1)
     module = f"---- MODULE M ----\nEXTENDS Integers, TLAPS\n{text}====\n"
@@ -101,4 +101,4 @@ def test_an_open_stuttering_step_is_named(
             check=False,
         )  # fmt: skip
         said = "Step says nothing of stuttering steps: with [Next]_x there in place of Next"
-        assert (said in done.stdout) is told, done.stdout
+        assert (said in done.stdout) is suggests, done.stdout

@@ -39,10 +39,10 @@ def test_the_sentence_is_what_was_proved(loaded: str, tmp_path: Path) -> None:
 
     (tmp_path / "Told.tla").write_text(MODULE, encoding="utf-8")
     said = verify("explain", "Told", "--json")
-    told = {e["step"]: e for e in json.loads(said.stdout)["explanations"]}
-    assert all(told[f"Told!{step}"]["condition"] for step in ("Premise", "Each", "Inner!<1>1"))
+    output = {e["step"]: e for e in json.loads(said.stdout)["explanations"]}
+    assert all(output[f"Told!{step}"]["condition"] for step in ("Premise", "Each", "Inner!<1>1"))
     again = [f"---- MODULE Again ----\nEXTENDS Told\nUSE DEF {', '.join(DEFINITIONS)}"]
-    for one in told.values():
+    for one in output.values():
         if one["condition"]:
             theorem = one["condition"]["theorem"]
             assert "".join(theorem.split()) in "".join(one["text"].split())

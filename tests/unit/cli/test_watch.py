@@ -23,7 +23,7 @@ def test_each_save_is_checked_until_ctrl_c(installed: str, tmp_path: Path) -> No
     )
     assert process.stdout is not None
 
-    def told() -> str:
+    def output() -> str:
         """All until it waits."""
         lines: list[str] = []
         for line in process.stdout or ():
@@ -32,9 +32,9 @@ def test_each_save_is_checked_until_ctrl_c(installed: str, tmp_path: Path) -> No
                 break
         return "".join(lines)
 
-    first = told()
+    first = output()
     assert "Second" in first and "LEMMA First" not in first  # only what fails
     file.write_text(MODULE, encoding="utf-8")
-    assert "2 theorems and 2 obligations proved" in told()
+    assert "2 theorems and 2 obligations proved" in output()
     process.send_signal(signal.SIGINT)
     assert process.wait(60) == 0

@@ -34,8 +34,8 @@ for obligation in found[::-1]:  # what is made once for all is made now
     encoding.encode(obligation, "typed-def")
 gc.collect()
 gc.disable()
-for most in (encoding._MOST_EXPRESSIONS, 100):
-    encoding._MOST_EXPRESSIONS = most
+for most in (encoding._MAX_EXPRESSIONS, 100):
+    encoding._MAX_EXPRESSIONS = most
     assert all(encoding.encode(obligation, "typed-def") for obligation in found)
     print(gc.collect())
 """
@@ -63,7 +63,7 @@ def test_expressions_are_forgotten_and_texts_do_not_depend_on_that(
     obligations: list[Obligation], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     texts = [[q.text for q in encode(o, "typed-def")] for o in obligations]
-    monkeypatch.setattr(encoding, "_MOST_EXPRESSIONS", 100)
+    monkeypatch.setattr(encoding, "_MAX_EXPRESSIONS", 100)
     counts, again = [], []
     for obligation in reversed(obligations):
         again.append([q.text for q in encode(obligation, "typed-def")])
@@ -116,6 +116,6 @@ def test_a_message_does_not_grow_with_the_definitions_in_scope(obligations: list
     definitions = obligations[-1].definitions
     first = len(obligations[0].definitions)
     assert sum(len(p.fresh) for p in parcels) == len(definitions) == first + THEOREMS - 1
-    told = sum(len(members or ()) for p in parcels for _, members in p.layers or ())
-    assert told <= first + (THEOREMS + first) * THEOREMS.bit_length()
+    output = sum(len(members or ()) for p in parcels for _, members in p.layers or ())
+    assert output <= first + (THEOREMS + first) * THEOREMS.bit_length()
     assert max(len(p.layers or ()) for p in parcels) <= len(definitions).bit_length()

@@ -59,10 +59,10 @@ def warned(document: dict[str, object]) -> list[str]:
 def test_a_theorem_whose_assumptions_contradict_is_not_proved(
     path: Path, capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
-    told = ["all", str(path), "--json", "--cache-dir", str(tmp_path / "cache")]
-    assert verify(told) == 10
+    words = ["all", str(path), "--json", "--cache-dir", str(tmp_path / "cache")]
+    assert verify(words) == 10
     assert warned(json.loads(capsys.readouterr().out)) == ["Vacuous", "Deep"]
-    assert verify(told) == 10  # from the cache
+    assert verify(words) == 10  # from the cache
     assert warned(json.loads(capsys.readouterr().out)) == ["Vacuous", "Deep"]
 
 

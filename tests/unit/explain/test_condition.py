@@ -111,11 +111,11 @@ def holds_as_printed(condition: Condition) -> bool:
         called(s, base.names) for s in base.visible
         if s in base.definitions and "!" not in s.scope and s.scope not in STANDARD and called(s, base.names)
     })
-    told = "\n".join(lines[start + 1 : end])
+    output = "\n".join(lines[start + 1 : end])
     proof = f"BY DEF {', '.join(cited)}" if cited else "OBVIOUS"
     path = module.with_name("Printed.tla")
     path.write_text(
-        f"---- MODULE Printed ----\nEXTENDS {module.stem}\nTHEOREM AsPrinted ==\n{told}\n{proof}\n====\n",
+        f"---- MODULE Printed ----\nEXTENDS {module.stem}\nTHEOREM AsPrinted ==\n{output}\n{proof}\n====\n",
         encoding="utf-8",
     )
     program = load_module(path)
@@ -185,8 +185,8 @@ def test_what_is_printed_was_asked_of_the_prover(cases: dict[str, Obligation]) -
 
     condition = condition_of(cases["Paying"], listens)
     assert condition is not None
-    told = condition.theorem
-    assert any(o.goal == told.says and told.given == tuple(h.statement for h in o.hypotheses) for o in seen)
+    claim = condition.theorem
+    assert any(o.goal == claim.says and claim.given == tuple(h.statement for h in o.hypotheses) for o in seen)
 
 
 def test_the_case_names_what_the_quantifiers_bind(cases: dict[str, Obligation]) -> None:

@@ -34,7 +34,7 @@ IDLE = [f"Serve never happens {WHERE}", f"Look never changes anything {WHERE}"]
 ALONE = ("--json", "--jobs", "1", "--cache-dir", "cache")
 
 
-def told(document: str) -> list[str]:
+def output(document: str) -> list[str]:
     return [d["message"] for d in json.loads(document)["diagnostics"] if d["code"] == "idle-action"]
 
 
@@ -46,12 +46,12 @@ def test_of_a_theorem_about_a_specification(
     for _ in range(2):  # anew, and from the cache
         code = verify(["all", "Shop.tla", *ALONE, "--report", "page.html"])
         assert code == 11, "it has no proof, and that is all"
-        assert told(capsys.readouterr().out) == IDLE
+        assert output(capsys.readouterr().out) == IDLE
         assert "Serve never happens" in Path("page.html").read_text(encoding="utf-8")
     mended = MODULE.replace('"waitin"', '"waiting"').replace("\\/ Look(c)", "")
     Path("Shop.tla").write_text(mended, encoding="utf-8")
     assert verify(["all", "Shop.tla", *ALONE]) == 11
-    assert told(capsys.readouterr().out) == []
+    assert output(capsys.readouterr().out) == []
 
 
 def test_of_an_invariant_that_is_found(
@@ -60,7 +60,7 @@ def test_of_an_invariant_that_is_found(
     monkeypatch.chdir(tmp_path)
     Path("Shop.tla").write_text(MODULE, encoding="utf-8")
     assert verify(["infer", "Shop.tla", "-p", "NeverServed", *ALONE, "--report", "page.html"]) == 0
-    assert told(capsys.readouterr().out) == IDLE
+    assert output(capsys.readouterr().out) == IDLE
     assert "Serve never happens" in Path("page.html").read_text(encoding="utf-8")
 
 
@@ -85,4 +85,4 @@ def test_an_action_that_chooses_among_quorums_is_not_idle(
     monkeypatch.chdir(tmp_path)
     Path("Quorums.tla").write_text(QUORUMS, encoding="utf-8")
     assert verify(["infer", "Quorums.tla", "-p", "Known", *ALONE]) == 0
-    assert told(capsys.readouterr().out) == []
+    assert output(capsys.readouterr().out) == []

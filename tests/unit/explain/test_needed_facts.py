@@ -100,7 +100,7 @@ def yes(obligations: Sequence[Obligation]) -> list[bool]:
 def test_what_suffices_is_found(program: Program) -> None:
     (found,) = needed_citations(program.main, program, {"Stock!Step"}, proved, proved)
     assert [found.node.defs[i].path[0].name for i in found.defs] == ["Inv", "Next", "Put", "Get"]  # type: ignore[union-attr]
-    assert found.spare == 3
+    assert found.unused == 3
 
 
 def test_a_pragma_is_no_fact(program: Program) -> None:
@@ -117,7 +117,7 @@ def test_only_keeps_a_fact(program: Program) -> None:
 @pytest.mark.parametrize(("quick", "thorough"), [(no, yes), (yes, no)])
 def test_what_is_not_confirmed_stays(program: Program, quick: object, thorough: object) -> None:
     found = needed_citations(program.main, program, {"Stock!Step", "Stock!Nothing"}, quick, thorough)  # type: ignore[arg-type]
-    assert [n.spare for n in found] == [0, 0]
+    assert [n.unused for n in found] == [0, 0]
     assert shortened(program.main.source, found) == program.main.source.text
 
 
@@ -188,10 +188,10 @@ LEMMA Both == c = 3 BY Pos, Neg
         encoding="utf-8",
     )
     assert verify(["minimise", str(path), "--write", "--no-cache"]) == 10
-    told = capsys.readouterr().err
-    assert "c = 1 and c = 2 cannot both hold" in told
-    assert "Pos and Neg cannot both hold" in told
-    assert "Sound" not in told
+    output = capsys.readouterr().err
+    assert "c = 1 and c = 2 cannot both hold" in output
+    assert "Pos and Neg cannot both hold" in output
+    assert "Sound" not in output
     written = path.read_text(encoding="utf-8")
     assert "PROVE c = 3 BY Pos\n" in written and "c = 3 BY Pos, Neg\n" in written
     assert "PROVE c + 1 = 2 OBVIOUS\n" in written

@@ -56,9 +56,9 @@ def project(workspace):
 def test_what_everything_rests_on(project):
     done = project.verify("audit", "--json")
     assert done.returncode == 10  # Wrong is not proved
-    told = json.loads(done.stdout)
+    output = json.loads(done.stdout)
     rests = {
-        t["id"]: {(r["kind"], r["name"]): r["chain"] for r in t["rests_on"]} for t in told["theorems"]
+        t["id"]: {(r["kind"], r["name"]): r["chain"] for r in t["rests_on"]} for t in output["theorems"]
     }
     assert rests["Top!Plain"] == {}
     assert rests["Top!Uses"] == {
@@ -72,7 +72,7 @@ def test_what_everything_rests_on(project):
         ("unproved", "Top!Wrong"): ["Top!Hopes", "Top!Wrong"],
         ("assume", "Base!NatN"): ["Top!Hopes", "Top!Wrong"],
     }
-    backends = {t["id"]: t["backends"] for t in told["theorems"]}
+    backends = {t["id"]: t["backends"] for t in output["theorems"]}
     assert any(b.startswith("z3 ") for b in backends["Top!Uses"])
 
 
@@ -179,8 +179,8 @@ def test_a_name_means_what_it_means_where_it_is_cited(project):
     """An INSTANCE of a proof and the names of a nested module say nothing, or something else, outside."""
     project.file("specs/Other.tla").write_text(OTHER)
     project.file("specs/Names.tla").write_text(NAMES)
-    told = json.loads(project.verify("audit", "specs/Names.tla", "--json").stdout)
-    rests = {t["id"]: [(r["kind"], r["name"]) for r in t["rests_on"]] for t in told["theorems"]}
+    output = json.loads(project.verify("audit", "specs/Names.tla", "--json").stdout)
+    rests = {t["id"]: [(r["kind"], r["name"]) for r in t["rests_on"]] for t in output["theorems"]}
     assert rests["Nested!ByNested"] == [("omitted", "Nested!Below")]
     assert rests["Nested!ByInstance"] == [("omitted", "Other!Left")]
     assert rests["Names!InProof"] == [("omitted", "Other!Left")]

@@ -18,7 +18,7 @@ def objects(value: object) -> list[dict[str, Any]]:
     return [*([value] if isinstance(value, dict) else []), *(o for v in inner for o in objects(v))]
 
 
-def told(workspace, *words: str) -> tuple[int, dict[str, str], dict[str, str]]:
+def outcomes(workspace, *words: str) -> tuple[int, dict[str, str], dict[str, str]]:
     """The exit code, the verdicts, and the budgets of the proofs, which are smaller with hints."""
     done = workspace.verify(*words, "--json", TLAVERIFY_BUDGET="1")
     found = [o for o in objects(json.loads(done.stdout)) if "verdict" in o and "id" in o]
@@ -30,17 +30,17 @@ def told(workspace, *words: str) -> tuple[int, dict[str, str], dict[str, str]]:
 
 @pytest.mark.parametrize("words", [["ledger", "check"], ["check", "Lock", "--no-cache"]])
 def test_hints_make_queries_smaller_and_change_no_verdict(workspace, words):
-    code, verdicts, budgets = told(workspace, *words)
-    without = told(workspace, *words, "--no-hints")
+    code, verdicts, budgets = outcomes(workspace, *words)
+    without = outcomes(workspace, *words, "--no-hints")
     assert (code, verdicts) == without[:2] == (0, verdicts)
     assert sum(budgets[name] != without[2][name] for name in budgets) >= 5
 
 
 def test_a_step_that_becomes_false_is_not_proved_by_its_old_hint(workspace):
     workspace.edit("specs/Lock.tla", "held < Limit", "held <= Limit")
-    code, verdicts, _ = told(workspace, "ledger", "check")
+    code, verdicts, _ = outcomes(workspace, "ledger", "check")
     assert code == 13
-    assert (code, verdicts) == told(workspace, "ledger", "check", "--no-hints")[:2]
+    assert (code, verdicts) == outcomes(workspace, "ledger", "check", "--no-hints")[:2]
 
 
 def test_files_of_hints_are_written_anew_or_removed(workspace):

@@ -101,10 +101,10 @@ def test_json(workspace):
     workspace.edit("specs/Pairs.tla", "a = b => b = a", "a = b => a = a")
     done = workspace.verify("ledger", "check", "specs/Pairs.tla", "--json")
     assert done.returncode == 13
-    told = json.loads(done.stdout)
-    assert [(r["name"], r["code"]) for r in told["restated"]] == [("Pairs!Swap", "ledger-statement")]
-    assert told["regressions"] == []
-    assert told["exit"] == 13
+    output = json.loads(done.stdout)
+    assert [(r["name"], r["code"]) for r in output["restated"]] == [("Pairs!Swap", "ledger-statement")]
+    assert output["regressions"] == []
+    assert output["exit"] == 13
 
 
 def cache_file(workspace):

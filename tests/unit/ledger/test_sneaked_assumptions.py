@@ -97,8 +97,8 @@ def test_it_is_named_and_stopped(project, way):
     kind = kind.rstrip(")")
     done = project.verify("audit", "Claim!Claim", "--deny", kind, "--json")
     assert done.returncode == (10 if addition == "AXIOM Magic == FALSE" else 11), done.stdout + done.stderr
-    told = json.loads(done.stdout)
-    (claim,) = told["theorems"]
+    output = json.loads(done.stdout)
+    (claim,) = output["theorems"]
     assert claim["verdict"] == ("conditional" if "FALSE" in addition else "proved")
     (support,) = [r for r in claim["rests_on"] if r["name"] == plain]
     assert (support["kind"], support["chain"]) == (kind, ["Claim!Claim", *lemmas])

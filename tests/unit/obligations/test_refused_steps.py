@@ -79,4 +79,4 @@ def test_no_verdict_but_error(tmp_path: Path) -> None:
     assert len(wrong) == 3
     assert [prove_trivial(o) for o in wrong] == [None] * 3
     verdicts = [r.verdict for r in run(wrong, Options(jobs=1)).results]
-    assert all(isinstance(v, Error) and v.told for v in verdicts)
+    assert all(isinstance(v, Error) and v.reported for v in verdicts)

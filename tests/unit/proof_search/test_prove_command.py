@@ -51,8 +51,8 @@ def verify(loaded: str, path: Path, *words: str) -> subprocess.CompletedProcess[
 @pytest.mark.drill
 def test_the_proofs_written_pass_and_all_else_stays(loaded: str, turns: Path) -> None:
     said = verify(loaded, turns, "prove", "Turns", "--write", "--json")
-    told = {p["theorem"]: p for p in json.loads(said.stdout)["proofs"]}
-    assert {name: p["proved"] for name, p in told.items()} == {
+    output = {p["theorem"]: p for p in json.loads(said.stdout)["proofs"]}
+    assert {name: p["proved"] for name, p in output.items()} == {
         "Turns!TypeCorrect": True, "Turns!Order": True, "Turns!Least": True, "Turns!Few": False,
     }  # fmt: skip
     assert said.returncode == 10
@@ -147,8 +147,8 @@ def test_rules_of_induction_are_added_to_extends(
         cwd=tmp_path, capture_output=True, text=True, check=False, stdin=subprocess.DEVNULL,
         env={k: v for k, v in os.environ.items() if not k.startswith("TLAVERIFY_")},
     )  # fmt: skip
-    told = {p["theorem"].split("!")[1]: p for p in json.loads(said.stdout)["proofs"]}
-    assert {name: p["extends"] for name, p in told.items()} == {
+    output = {p["theorem"].split("!")[1]: p for p in json.loads(said.stdout)["proofs"]}
+    assert {name: p["extends"] for name, p in output.items()} == {
         "Three": [], "Long": ["SequenceTheorems"],
     }  # fmt: skip
     text = path.read_text(encoding="utf-8")

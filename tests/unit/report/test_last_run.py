@@ -60,12 +60,12 @@ def test_every_format_of_the_last_run_from_any_folder_of_the_project(verify: Ver
     assert "EXTENDS Integers" not in page and "-----------" in page, "the obligation's text is there"
     assert ET.parse(out / "junit").getroot().get("failures") == "1"
     assert json.loads((out / "sarif").read_text())["runs"][0]["results"][0]["ruleId"] == "refuted"
-    told = json.loads((out / "json").read_text())
-    assert told["summary"]["proved"] == 1 and told["run"]["exit"] == 10
+    output = json.loads((out / "json").read_text())
+    assert output["summary"]["proved"] == 1 and output["run"]["exit"] == 10
     lines = [json.loads(line) for line in (out / "jsonl").read_text().splitlines()]
     assert [line["type"] for line in lines] == ["obligation", "obligation", "summary"]
     assert (out / "github").read_text().startswith("::error file=Small.tla,line=5")
-    assert told["run"]["digest"][:16] in (out / "markdown").read_text()
+    assert output["run"]["digest"][:16] in (out / "markdown").read_text()
 
 
 def test_a_report_says_that_the_modules_have_changed(verify: Verify, project: Path) -> None:
@@ -75,12 +75,12 @@ def test_a_report_says_that_the_modules_have_changed(verify: Verify, project: Pa
     done = verify("report", "--json", "-", "--html", "page.html")
     assert done.returncode == 0
     assert "warning[last-run]: the modules have changed since this run of" in done.stderr
-    told = json.loads(done.stdout)
-    assert [d["code"] for d in told["diagnostics"]] == ["last-run"]
-    assert told["diagnostics"][0]["notes"] == [
+    output = json.loads(done.stdout)
+    assert [d["code"] for d in output["diagnostics"]] == ["last-run"]
+    assert output["diagnostics"][0]["notes"] == [
         "changed or deleted: specs/Small.tla", f"the run read texts with digest {before}",
     ]  # fmt: skip
-    assert told["summary"]["refuted"] == 1, "what the run came to, not what holds now"
+    assert output["summary"]["refuted"] == 1, "what the run came to, not what holds now"
     page = (project / "page.html").read_text()
     assert "the modules have changed since this run" in page and "n &lt; 5" in page
     (project / "specs/Small.tla").unlink()

@@ -189,8 +189,8 @@ def verdicts(done: subprocess.CompletedProcess[str]) -> list[tuple[str, str, str
 def test_the_command(cluster: Cluster, tmp_path: Path) -> None:
     cluster.worker("--no-nanny")
     folder = ROOT / "tests/data/cli"
-    told = ("all", "--json", "--no-cache", "Counter.tla", "Mixed.tla")
-    here, there = (verify(folder, *told, *more) for more in ((), ("--cluster", cluster.address)))
+    words = ("all", "--json", "--no-cache", "Counter.tla", "Mixed.tla")
+    here, there = (verify(folder, *words, *more) for more in ((), ("--cluster", cluster.address)))
     assert here.returncode == there.returncode == 10, there.stderr
     assert verdicts(here) == verdicts(there)
     wrong = verify(folder, "all", "Counter.tla", "--no-cache", "--cluster", "localhost")

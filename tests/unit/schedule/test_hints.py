@@ -60,7 +60,7 @@ def passes(result: Result) -> set[str]:
     return {a.name for a in result.attempts}
 
 
-def told(found: Sequence[Result]) -> list[object]:
+def outcomes(found: Sequence[Result]) -> list[object]:
     """What reports say of the results: of an unproved one, all attempts."""
     return [
         (r.id, type(r.verdict), r.parts) if r.proved
@@ -86,7 +86,7 @@ def test_a_proof_teaches_a_hint_that_is_used(tmp_path: Path) -> None:
     assert isinstance(whole[0].verdict, Proved)
     assert proved.verdict.digest == whole[0].verdict.digest
     assert proved.hint == lines[0]
-    assert told([proved, *others]) == told(whole)
+    assert outcomes([proved, *others]) == outcomes(whole)
     (hint,) = parse_hints(lines[0]).values()
     few, all_ = encode(made[0], "typed-def", hint), encode(made[0], "typed-def")
     assert sum(q.text.count("(assert") for q in few) < 0.8 * sum(q.text.count("(assert") for q in all_)
@@ -126,8 +126,8 @@ def test_the_cache_learns_what_is_proved_again_and_again(tmp_path: Path) -> None
         keep = obligations(tmp_path, text)[0]
         (found,) = run([keep], Options(jobs=1, hints=True), cache=cache).results
         assert found.proved
-        told = "core" if any(a.outcome and a.outcome.core for a in found.attempts) else ""
-        ways.append((*passes(found), told or "cached" * all(a.cached for a in found.attempts)))
+        outcomes = "core" if any(a.outcome and a.outcome.core for a in found.attempts) else ""
+        ways.append((*passes(found), outcomes or "cached" * all(a.cached for a in found.attempts)))
     assert ways == [
         ("typed", ""), ("typed", ""), ("hint", "core"), ("hint", ""), ("typed", "cached"), ("hint", ""),
     ]  # fmt: skip
@@ -152,12 +152,12 @@ def test_a_pass_that_succeeds_after_others_is_remembered_and_run_first(tmp_path:
     (again,) = results([true], budget=1.0, hints=True, hint_files=(str(tmp_path),))
     assert again.proved and passes(again) == {name} and again.hint == whole.hint
     hinted = results([twin], hints=True, hint_files=(str(tmp_path),))
-    assert not hinted[0].proved and told(hinted) == told(results([twin]))
+    assert not hinted[0].proved and outcomes(hinted) == outcomes(results([twin]))
 
 
 def test_wrong_and_malicious_hints_change_no_verdict(tmp_path: Path) -> None:
     made = obligations(tmp_path)
-    expected = told(results(made))
+    expected = outcomes(results(made))
     keys = [statement_key(o) for o in made]
     (right,) = (line.partition(" ")[2] for line in learned(made, tmp_path) if line)
     chance = random.Random(28)
@@ -175,9 +175,9 @@ def test_wrong_and_malicious_hints_change_no_verdict(tmp_path: Path) -> None:
     for drill in drills:
         lines = (f"{key} {rest}" for key, rest in zip(keys, drill, strict=True))
         (tmp_path / "Queue.hints").write_text("\n".join(lines), encoding="utf-8")
-        assert told(results(made, hints=True, hint_files=(str(tmp_path),))) == expected, drill[0][:60]
+        assert outcomes(results(made, hints=True, hint_files=(str(tmp_path),))) == expected, drill[0][:60]
     (tmp_path / "Queue.hints").write_bytes(b"\xff\xfe\0" * 1000)
-    assert told(results(made, hints=True, hint_files=(str(tmp_path),))) == expected
+    assert outcomes(results(made, hints=True, hint_files=(str(tmp_path),))) == expected
 
 
 DIGESTS = st.frozensets(st.sampled_from(["AbC0", "--__", "x-1_", "0000"]))

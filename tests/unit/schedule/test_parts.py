@@ -37,8 +37,8 @@ def test_parts_of_what_is_not_proved(tmp_path: Path) -> None:
     file.write_text(MODULE, encoding="utf-8")
     program = load_module(file)
     obligations = [o for t in obligations_of(program.main, program) for o in t.obligations]
-    told = Options(jobs=1, refuter=REFUTER, parts=True, budget=0.3)
-    broken, hidden, case, nothing, kept = run(obligations, told).results
+    options = Options(jobs=1, refuter=REFUTER, parts=True, budget=0.3)
+    broken, hidden, case, nothing, kept = run(obligations, options).results
     assert isinstance(broken.verdict, Refuted)
     assert broken.parts == (Parts(("drop", "none", "stuttering"), ("grab",)), Parts(("Type",), ("Mutex",)))
     assert isinstance(hidden.verdict, Unknown)

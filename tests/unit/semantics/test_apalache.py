@@ -48,10 +48,10 @@ def test_a_free_choice_is_told(loaded: str, tmp_path: Path) -> None:
     done = subprocess.run(
         [loaded, "all"], cwd=tmp_path, capture_output=True, text=True, check=False, stdin=subprocess.DEVNULL
     )
-    told = "Guess is one fixed value here; Apalache chooses another one each time"
-    assert told in done.stderr
+    output = "Guess is one fixed value here; Apalache chooses another one each time"
+    assert output in done.stderr
     done = subprocess.run(
         [loaded, "infer", "Votes.tla", "--property", "Positive"], cwd=tmp_path, capture_output=True,
         text=True, check=False,
     )  # fmt: skip
-    assert done.returncode == 0 and done.stderr.count(told) == 1
+    assert done.returncode == 0 and done.stderr.count(output) == 1

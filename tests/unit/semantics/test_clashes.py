@@ -19,7 +19,7 @@ MODULES = {
 
 
 @pytest.mark.parametrize(
-    ("extends", "told"),
+    ("extends", "messages"),
     [
         ("Naturals, Pairs", ["`+` is that of module Naturals here; module Pairs defines it differently"]),
         ("Pairs, Naturals", ["`+` is that of module Pairs here; module Naturals defines it differently"]),
@@ -32,9 +32,9 @@ MODULES = {
         ("Integers, Naturals, FiniteSets, Sequences, FiniteSetTheorems, SequencesExt, Functions", []),
     ],
 )  # fmt: skip
-def test_clashes(extends: str, told: list[str], tmp_path: Path) -> None:
+def test_clashes(extends: str, messages: list[str], tmp_path: Path) -> None:
     for name, body in {**MODULES, "M": f"EXTENDS {extends}"}.items():
         (tmp_path / f"{name}.tla").write_text(f"---- MODULE {name} ----\n{body}\n====\n", encoding="utf-8")
     found = clashing_definitions(load_module(tmp_path / "M.tla"))
-    assert sorted(d.message for d in found) == told
+    assert sorted(d.message for d in found) == messages
     assert all(d.severity == "warning" and d.annotations[0].place.line == 2 for d in found)

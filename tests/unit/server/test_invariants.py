@@ -97,8 +97,8 @@ def test_a_false_property_is_said_to_be_false(edit: Edit, tmp_path: Path) -> Non
 
 def test_the_way_to_a_false_property_is_shown_state_by_state(start: Edit, tmp_path: Path) -> None:
     editor = start()
-    told = {"window": {"showDocument": {"support": True}}}
-    editor.request("initialize", {"processId": None, "rootUri": None, "capabilities": told})
+    capabilities = {"window": {"showDocument": {"support": True}}}
+    editor.request("initialize", {"processId": None, "rootUri": None, "capabilities": capabilities})
     editor.notify("initialized", {})
     uri = editor.open(tmp_path / "Lock.tla", LOCK.replace(r"/\ free /\ ", r"/\ "))
     begin(editor, uri, 12, "proves this theorem")

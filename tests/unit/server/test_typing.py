@@ -51,9 +51,9 @@ class Typist(Editor):
     text, version, uri, typed, edits, said = "", 1, "", 0, 0, 0
 
     def begin(self, path: Path, chance: random.Random) -> None:
-        told = {"workspace": {"applyEdit": True, "workspaceEdit": {"documentChanges": True}}}
-        told |= {"general": {"positionEncodings": ["utf-8", "utf-16"]}}  # as Helix has them
-        self.request("initialize", {"processId": None, "rootUri": None, "capabilities": told})
+        capabilities = {"workspace": {"applyEdit": True, "workspaceEdit": {"documentChanges": True}}}
+        capabilities |= {"general": {"positionEncodings": ["utf-8", "utf-16"]}}  # as Helix has them
+        self.request("initialize", {"processId": None, "rootUri": None, "capabilities": capabilities})
         self.notify("initialized", {})
         self.text, self.chance = MODULE, chance
         self.uri = self.open(path, MODULE)

@@ -108,8 +108,8 @@ class Editor:
         def fits(message: dict[str, Any]) -> bool:
             if message.get("method") != "textDocument/publishDiagnostics":
                 return False
-            told = message["params"]
-            return bool(told["uri"] == uri and wanted(told["diagnostics"]))
+            output = message["params"]
+            return bool(output["uri"] == uri and wanted(output["diagnostics"]))
 
         found: list[dict[str, Any]] = self.until(fits)["params"]["diagnostics"]
         return found

@@ -89,5 +89,5 @@ def test_a_constant_may_stand_for_another(tmp_path: Path) -> None:
 def test_what_cannot_be_read_is_said_with_its_line(text: str, message: str, line: int) -> None:
     with pytest.raises(DiagnosticError) as raised:
         read_configuration(text, "M.cfg")
-    (told,) = raised.value.diagnostics
-    assert (told.message, told.annotations[0].place.line) == (message, line)
+    (output,) = raised.value.diagnostics
+    assert (output.message, output.annotations[0].place.line) == (message, line)

@@ -19,7 +19,7 @@ from tlaverify.systems.read import read_system
 SPECS = Path(__file__).parents[3] / "specs"
 
 
-def told(instance: Instance, state: State) -> dict[Symbol, Value]:
+def named(instance: Instance, state: State) -> dict[Symbol, Value]:
     return dict(zip(instance.system.variables, state, strict=True))
 
 
@@ -37,7 +37,8 @@ def test_steps(system: str) -> None:
         others = [chance.choice(reached.states), *list(following)[:1]]
         for after in others:
             meaning = Interpretation(
-                instance.constants, told(instance, before), told(instance, after), instance.system.definitions
+                instance.constants, named(instance, before), named(instance, after),
+                instance.system.definitions,
             )
             found = truth(instance.system.next, meaning)
             if isinstance(found, bool):

@@ -118,10 +118,10 @@ def write_behaviour_reports(
     """
     system, picture = trace.instance.system, picture_of(trace)
     source = system.module.source
-    told = Diagnostic(
+    diagnostic = Diagnostic(
         "refuted", picture.headline, (Annotation(system.place),), notes=("\n".join(picture.text),)
     )
-    run = Run((ModuleRun(system.module.name, source.path, ()),), (told,), wall_s=seconds)
+    run = Run((ModuleRun(system.module.name, source.path, ()),), (diagnostic,), wall_s=seconds)
     made = replace(circumstances(seconds, settings, code), command=command)
     transcript = transcribe(run, made, texts={source.path: source.text})
     for name, file in wanted:

@@ -42,17 +42,17 @@ def compare_with_ledgers(selectors: Sequence[str], flags: LedgerFlags, all_chang
     news = [c.message for c in found if not c.fails]
     code = exit_of(work, found, settings.strict)
     transcript = transcript_of(work.run, work.project, settings, code)
-    told = replace(transcript, diagnostics=(*transcript.diagnostics, *failing))
-    keep_record(told, settings, console)
+    with_failures = replace(transcript, diagnostics=(*transcript.diagnostics, *failing))
+    keep_record(with_failures, settings, console)
     if machine:
         from tlaverify.report.json_report import diagnostic_object, run_object, to_json
 
-        def told_in(changes: Iterable[Change]) -> list[dict[str, Any]]:
+        def as_json(changes: Iterable[Change]) -> list[dict[str, Any]]:
             return [{"name": c.name, **diagnostic_object(diagnostic_of(c))} for c in changes]
 
         listed = {
-            "regressions": told_in(c for c in found if c.regression),
-            "restated": told_in(c for c in found if c.restated),
+            "regressions": as_json(c for c in found if c.regression),
+            "restated": as_json(c for c in found if c.restated),
             "changes": [{"name": c.name, "message": c.message} for c in found if not c.fails],
         }
         console.document(to_json({**run_object(transcript), **listed, "exit": int(code)}))
@@ -85,8 +85,8 @@ def _verdict_lines(found: Sequence[Change], unproved: Sequence[str], ledgers: in
     against = plural(ledgers, "ledger")
     worse, restated = sum(c.regression for c in found), [c.name for c in found if c.restated]
     if not worse and unproved:
-        more = ", ..." if len(unproved) > _MOST_NAMED else ""
-        names = ", ".join(unproved[:_MOST_NAMED])
+        more = ", ..." if len(unproved) > _MAX_NAMED else ""
+        names = ", ".join(unproved[:_MAX_NAMED])
         yield f"{plural(len(unproved), 'theorem')} not proved, as the ledgers say: {names}{more}"
     if restated:
         subject = f"{restated[0]} says" if len(restated) == 1 else f"{len(restated)} statements say"
@@ -98,4 +98,4 @@ def _verdict_lines(found: Sequence[Change], unproved: Sequence[str], ledgers: in
         yield f"nothing differs from {against}"
 
 
-_MOST_NAMED: Final = 5
+_MAX_NAMED: Final = 5

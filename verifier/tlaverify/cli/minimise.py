@@ -37,7 +37,7 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
     from tlaverify.explain.citations.needed import needed_citations
     from tlaverify.schedule.worker_pool import WorkerPool
     from tlaverify.session.contexts import contradictory_steps
-    from tlaverify.session.spare import ShorterProofs
+    from tlaverify.session.shorter_proofs import ShorterProofs
 
     example = "a module, a theorem, a step or FILE:LINE"
     settings, console, project = open_selected(selectors, flags, example)
@@ -50,7 +50,7 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
     failed: list[str] = []
     absurd: dict[str, Diagnostic] = {}
     documents: list[dict[str, object]] = []
-    total = spare = 0
+    total = unused = 0
     with pool:
         for module in project.modules:
             chosen = [o for t in module.theorems for o in t.obligations]
@@ -63,13 +63,13 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
             absurd |= contradictory
             steps = {o.step for o in proved} - {o.step for o in proved if o.id in contradictory}
             found = needed_citations(module.info, module.program, steps, proofs.quick, proofs.thorough)
-            if flags.write and any(n.spare for n in found):
+            if flags.write and any(n.unused for n in found):
                 _write(module, found)
             for needed in found:
                 total += len(needed.node.facts) + len(needed.node.defs)
-                spare += needed.spare
+                unused += needed.unused
                 documents.append(_object(module, needed))
-                if needed.spare:
+                if needed.unused:
                     console.lines(_lines(documents[-1]))
     if caches is not None:
         caches.outcomes.settle()
@@ -77,13 +77,13 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
         console.text(f"{name}: not proved, left as it is")
     console.diagnostics(absurd.values())
     done = "left out" if flags.write else "not needed"
-    console.text(f"{spare} of {total} citations {done} in {len(documents)} BY proofs")
+    console.text(f"{unused} of {total} citations {done} in {len(documents)} BY proofs")
     if console.machine:
         from tlaverify.report.json_report import document_with
 
         console.document(document_with(
             (*project.diagnostics, *absurd.values()),
-            summary={"citations": total, "not_needed": spare, "written": flags.write},
+            summary={"citations": total, "not_needed": unused, "written": flags.write},
             not_proved=failed, contradictory=list(absurd), proofs=documents,
         ))  # fmt: skip
     return exit_for(project, failed=bool(failed or absurd), nothing=not project.obligations)
@@ -116,14 +116,14 @@ def _lines(about: dict[str, Any]) -> list[str]:
         ["BY", *(["ONLY"] if about["only"] else []), *([facts] if facts else []),
          *([f"DEF {definitions}"] if definitions else [])]
     )
-    spare = ", ".join(
+    unused = ", ".join(
         [*about["spare_facts"], *(["DEF " + ", ".join(about["spare_definitions"])]
                                   if about["spare_definitions"] else [])]
     )
     return [
         f"{about['step']}  {about['path']}:{about['line']}",
         f"  suffices    {short if short != 'BY' else 'OBVIOUS'}",
-        f"  not needed  {spare}",
+        f"  not needed  {unused}",
     ]
 
 

@@ -107,8 +107,8 @@ def _verdicts(caches: Caches | None) -> Verdicts:
 
 def _nothing(project: Project, keywords: str | None) -> Iterator[Diagnostic]:
     """An error if there is nothing to prove, so that such a report does not look like a success."""
-    told = any(d.severity == "error" for d in project.diagnostics)
-    if not told and not any(theorem.ids for module in project.modules for theorem in module.theorems):
+    has_errors = any(d.severity == "error" for d in project.diagnostics)
+    if not has_errors and not any(theorem.ids for module in project.modules for theorem in module.theorems):
         what = f"no theorem or step fits -k {keywords!r}" if keywords else "there is nothing to prove here"
         yield Diagnostic("nothing-selected", what)
 
@@ -157,8 +157,8 @@ def caches_of(settings: Settings, options: Options, console: Console) -> Caches 
     if not settings.cache:
         return None
     caches, warnings = open_caches(settings.cache_dir, options)
-    told = (w.removeprefix("cache: ") for w in warnings)
-    console.diagnostics(Diagnostic("cache", text, severity="warning") for text in told)
+    messages = (w.removeprefix("cache: ") for w in warnings)
+    console.diagnostics(Diagnostic("cache", text, severity="warning") for text in messages)
     return caches
 
 
@@ -212,8 +212,8 @@ def _progress(
         return theorem if (module.path, theorem.outline.id) in selected else None
 
     def details(theorem: TheoremRun) -> list[str]:
-        told = checked_theorem(theorem, goal, console.width)
-        found = map(failure, told.obligations)  # dependent theorems are reported once, in the last lines
+        result = checked_theorem(theorem, goal, console.width)
+        found = map(failure, result.obligations)  # dependent theorems are reported once, in the last lines
         shown = [d for d in found if d is not None and d.code != "omitted"]
         return ["", *console.rendered(shown, source=_sources(batch))] if shown else []
 

@@ -41,8 +41,8 @@ def run_quickly(arguments: Sequence[str]) -> int | None:
     for words, (module, name) in _COMMANDS.items():
         if tuple(arguments[: len(words)]) == words:
             command: Callable[..., int] = getattr(import_module(f"tlaverify.cli.{module}"), name)
-            told = read_flags(arguments[len(words) :], typing.get_type_hints(command)["flags"])
-            return None if told is None else command(*told)
+            parsed = read_flags(arguments[len(words) :], typing.get_type_hints(command)["flags"])
+            return None if parsed is None else command(*parsed)
     return None
 
 
@@ -82,8 +82,8 @@ def read_flags(words: Sequence[str], kind: type[F]) -> tuple[tuple[str, ...], F]
 
 
 def _names(field: str, hint: Any) -> Sequence[str]:
-    told = typing.get_args(hint)[1]
-    return told.names or (f"--{field.replace('_', '-')}",)
+    option = typing.get_args(hint)[1]
+    return option.names or (f"--{field.replace('_', '-')}",)
 
 
 def _kind(kind: Any) -> tuple[bool, Callable[[str], Any]]:

@@ -57,7 +57,7 @@ class ShownFindings(Findings):
         self._print(found_lines(explanation, self._width))
 
     def explained(self, explanation: Explanation) -> None:
-        self._print(advice_lines(explanation, self._width, told=self._hinted))
+        self._print(advice_lines(explanation, self._width, hinted=self._hinted))
 
     def finished(self, explanations: Sequence[Explanation]) -> None:
         broken = [e.obligation.step for e in explanations if e.reading is not None and e.reading.lacks_lemmas]

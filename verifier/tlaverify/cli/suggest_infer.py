@@ -14,7 +14,7 @@ from tlaverify.session.suggestions import infer_lemmas, infer_property, new_modu
 if TYPE_CHECKING:
     from tlaverify.semantics.program import ModuleInfo
 
-_MOST: Final = 3
+_MAX_MODULES: Final = 3
 """The largest number of modules to suggest a property for."""
 
 
@@ -26,7 +26,7 @@ def without_theorems(modules: Sequence[SelectedModule]) -> list[str]:
         return [new_module()]
     out: list[str] = []
     for module in modules:
-        info = _read(module) if len(out) < _MOST else None
+        info = _read(module) if len(out) < _MAX_MODULES else None
         if info is not None and (hint := _property_hint(module, info)):
             out.append(hint)
     return out

@@ -28,7 +28,7 @@ from tlaverify.evaluate.values import (
 )
 from tlaverify.evaluate.work import Work
 
-FEW: Final = 40
+MAX_SAMPLES: Final = 40
 """The number of samples from an infinite set."""
 _ATOMS: Final = (int, Boolean, str)
 
@@ -167,7 +167,7 @@ def size_of(s: Value) -> int | None:
     return len(s) if isinstance(s, frozenset) else s.size() if isinstance(s, LazySet) else None
 
 
-def some(s: Value, work: Work, count: int = FEW) -> list[Value]:
+def some(s: Value, work: Work, count: int = MAX_SAMPLES) -> list[Value]:
     """A few elements of any set."""
     if isinstance(s, frozenset):
         return list(work.order.sorted(s)[:count])

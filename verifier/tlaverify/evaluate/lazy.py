@@ -10,7 +10,7 @@ from itertools import chain, combinations, islice, product
 from typing import Final
 
 from tlaverify.evaluate import compare
-from tlaverify.evaluate.compare import FEW, outside, size_of, some
+from tlaverify.evaluate.compare import MAX_SAMPLES, outside, size_of, some
 from tlaverify.evaluate.kleene import all_of, both, negate
 from tlaverify.evaluate.symbolic import Ray, int_less
 from tlaverify.evaluate.values import (
@@ -133,7 +133,7 @@ class Powerset(LazySet):
         return self._subsets(tuple(compare.each(self.base, work)))
 
     def samples(self, work: Work) -> Iterator[Value]:
-        yield from islice(self._subsets(tuple(some(self.base, work, 4))), FEW)
+        yield from islice(self._subsets(tuple(some(self.base, work, 4))), MAX_SAMPLES)
         yield self.base
 
     def map(self, change: Callable[[Value], Value]) -> LazySet:
@@ -191,7 +191,7 @@ class FunctionSet(LazySet):
         if isinstance(arguments, Undefined):
             return (LazyFunction(self.domain, lambda _, v=v: v) for v in few)  # type: ignore[misc]
         once = compare.distinct(arguments, work)
-        return iter(()) if isinstance(once, Undefined) else islice(self._made(once, few), FEW)
+        return iter(()) if isinstance(once, Undefined) else islice(self._made(once, few), MAX_SAMPLES)
 
     def map(self, change: Callable[[Value], Value]) -> LazySet:
         return FunctionSet(change(self.domain), change(self.codomain))
@@ -244,7 +244,7 @@ class _Fields(LazySet):
         return self._made(compare.each(s, work) for s in self.sets().values())
 
     def samples(self, work: Work) -> Iterator[Value]:
-        return islice(self._made(some(s, work, 4) for s in self.sets().values()), FEW)
+        return islice(self._made(some(s, work, 4) for s in self.sets().values()), MAX_SAMPLES)
 
     def inside(self, other: Value, work: Work) -> bool:
         if not isinstance(other, _Fields) or (sets := other.sets()).keys() != self.sets().keys():

@@ -9,7 +9,7 @@ from tlaverify.evaluate.parts import BigUnion
 from tlaverify.evaluate.show import tabulate
 from tlaverify.evaluate.values import ORDER, LazySet, Value
 
-_MOST_ELEMENTS = 8
+_MAX_ELEMENTS = 8
 
 
 class Reach:
@@ -58,7 +58,7 @@ def within(s: Value, reach: Reach) -> Value:
 def _few(s: Value) -> Value:
     """If there are many elements, only the first two and the last two, because they are combined to
     sequences."""
-    if not isinstance(s, frozenset) or len(s) <= _MOST_ELEMENTS:
+    if not isinstance(s, frozenset) or len(s) <= _MAX_ELEMENTS:
         return s
     ordered: Sequence[Value] = ORDER.sorted(s)
     return frozenset((*ordered[:2], *ordered[-2:]))

@@ -110,8 +110,8 @@ def search_claim(
     claim, system = known
     instances: list[Instance] = []
     refused = ""
-    told = {} if found is None else found.constants
-    given = {c: told[c] for c in system.constants if c in told}
+    values = {} if found is None else found.constants
+    given = {c: values[c] for c in system.constants if c in values}
     makers: list[Callable[[], Sequence[Instance]]] = [lambda: _configured(system)]
     makers += [partial(small_instances, system, n) for n in sizes]
     if found is not None:
@@ -160,6 +160,6 @@ def _states(instance: Instance, reached: Reached) -> Iterator[dict[Symbol, Value
         yield dict(zip(instance.system.variables, state, strict=True))
 
 
-def _agrees(told: Mapping[Symbol, Value], state: Mapping[Symbol, Value]) -> bool:
+def _agrees(values: Mapping[Symbol, Value], state: Mapping[Symbol, Value]) -> bool:
     """Whether the state has the given values.  A counterexample has no values for irrelevant variables."""
-    return all(state.get(v) == value for v, value in told.items())
+    return all(state.get(v) == value for v, value in values.items())

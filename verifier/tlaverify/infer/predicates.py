@@ -22,7 +22,7 @@ from tlaverify.kernel.term import Kind, Term, conjunction, ref
 from tlaverify.systems.system import TransitionSystem
 from tlaverify.systems.unfold import all_conjuncts
 
-_BUDGET: Final = 0.2
+_MAX_WORK_SHARE: Final = 0.2
 """Share of the work that ``verify infer`` would do."""
 
 
@@ -40,7 +40,7 @@ def lemmas_for(system: TransitionSystem, always: Sequence[Term]) -> Iterator[Ter
     """Yield lemmas that make ``always`` inductive in small instances. It may contain actions."""
     try:
         problem = _problem(system, always)
-        found = None if problem is None else Synthesis(problem, STRATEGIES["general"], _BUDGET).run()
+        found = None if problem is None else Synthesis(problem, STRATEGIES["general"], _MAX_WORK_SHARE).run()
     except (DiagnosticError, Violated):
         return
     if isinstance(found, ProofGraph):

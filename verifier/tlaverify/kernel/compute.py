@@ -31,7 +31,7 @@ from tlaverify.kernel.term import (
 _ARITHMETIC: Final[dict[str, Callable[[int, int], int]]] = {
     "+": int.__add__, "-": int.__sub__, "*": int.__mul__,
 }
-_MOST_ELEMENTS: Final = 4
+_MAX_ELEMENTS: Final = 4
 """A quantifier over an explicit set with more elements than this is not expanded."""
 _COMPARISONS: Final[dict[str, Callable[[int, int], bool]]] = {
     "=": int.__eq__, "<": int.__lt__, "<=": int.__le__,
@@ -77,7 +77,7 @@ def _for_each(term: Bind) -> Term:
         return term
     if not is_builtin(domain, "{}"):
         return term
-    if not 0 < len(domain.args) <= _MOST_ELEMENTS:
+    if not 0 < len(domain.args) <= _MAX_ELEMENTS:
         return term
     if occurs_under_modality({term.bounds[0].symbol}, term.body):
         return term

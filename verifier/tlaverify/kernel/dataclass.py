@@ -78,9 +78,9 @@ def _getter(names: list[str]) -> Callable[[object], Any]:
     return attrgetter(*names) if names else lambda self: ()
 
 
-def _methods(names: list[str], told_apart: list[str], shown: list[str]) -> dict[str, Callable[..., Any]]:
+def _methods(names: list[str], compared_names: list[str], shown: list[str]) -> dict[str, Callable[..., Any]]:
     """The other methods of the class; ``names`` are all fields, the others those compared and shown."""
-    all_of, compared, single = _getter(names), _getter(told_apart), len(names) == 1
+    all_of, compared, single = _getter(names), _getter(compared_names), len(names) == 1
 
     def __eq__(self: object, other: object) -> bool:
         return compared(self) == compared(other) if other.__class__ is self.__class__ else NotImplemented

@@ -63,7 +63,7 @@ class _Known:
     symbols: tuple[Symbol, ...]
 
 
-_MOST: Final = 4_000
+_MAX_CACHED_DEFINITIONS: Final = 4_000
 """Several times the number of definitions in a module and the library.  An editor changes a module with each
 keystroke."""
 _KNOWN: Final[dict[int, _Known]] = {}
@@ -74,7 +74,7 @@ fields."""
 def _known(value: Definition | Hypothesis) -> _Known:
     found = _KNOWN.get(id(value))
     if found is None:
-        if len(_KNOWN) >= _MOST:
+        if len(_KNOWN) >= _MAX_CACHED_DEFINITIONS:
             _KNOWN.clear()
         symbols: dict[Symbol, None] = {}
         lines = _written(value, symbols)

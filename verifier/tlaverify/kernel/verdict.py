@@ -165,10 +165,10 @@ class Omitted:
 
 @dataclass(frozen=True, slots=True)
 class Error:
-    """The obligation could not be generated or run; ``told``: a diagnostic about the input says why."""
+    """The obligation could not be generated or run.  If ``reported``, a diagnostic gives the reason."""
 
     reason: str
-    told: bool = False
+    reported: bool = False
 
 
 Verdict = Proved | Refuted | Unknown | Omitted | Error

@@ -9,7 +9,7 @@ from typing import Final
 from tlaverify.kernel.sequent import Place
 from tlaverify.ledger.model import Ledger, ObligationLine, Recorded
 
-MOST_NAMED: Final = 6
+MAX_NAMED: Final = 6
 
 
 @dataclass(frozen=True, slots=True)
@@ -233,8 +233,8 @@ class _Comparison:
         names = self._changed if among is None else [n for n in self._changed if n in set(among)]
         if not names:
             return ()
-        more = f" and {len(names) - MOST_NAMED} more" if len(names) > MOST_NAMED else ""
-        return (f"changed definitions: {', '.join(names[:MOST_NAMED])}{more}",)
+        more = f" and {len(names) - MAX_NAMED} more" if len(names) > MAX_NAMED else ""
+        return (f"changed definitions: {', '.join(names[:MAX_NAMED])}{more}",)
 
 
 def _changed_definitions(old: Ledger, new: Ledger) -> list[str]:

@@ -12,7 +12,7 @@ from tlaverify.proof_search.prover import BudgetedProver
 from tlaverify.proofs.draft import Draft
 from tlaverify.session import prove
 
-_BUDGET: Final = 8.0
+_MAX_STEP_SECONDS: Final = 8.0
 """Nominal seconds for each step."""
 _DEPTH: Final = 3
 
@@ -32,7 +32,7 @@ def completed(checked: Checked, prover: prove.Prover) -> dict[str, Draft] | None
         theorem = theorems[f"{module}!{name}"]
         places = (f.hypothesis.place for f in citable_facts(theorem.context) if not f.assumed)
         without = {p for p in places if p is not None and p.path not in trusted}
-        within = BudgetedProver(prover.options, prover.pool, _BUDGET * prover.options.budget)
+        within = BudgetedProver(prover.options, prover.pool, _MAX_STEP_SECONDS * prover.options.budget)
         attempt = find_proof(theorem, within, _DEPTH, without, step)
         if attempt.interrupted:
             raise KeyboardInterrupt

@@ -17,7 +17,7 @@ from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
 from tlaverify.kernel.term import Bind, Binder, Level, Term, builtin, is_builtin
 from tlaverify.proof_search.problem import Subgoal, closed
-from tlaverify.proof_search.shapes import exposed, peeled
+from tlaverify.proof_search.shapes import head_unfolded, peeled
 from tlaverify.proofs.draft import Steps
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.printing import show
@@ -46,7 +46,7 @@ def decompositions(obligation: Obligation) -> Iterator[Decomposition]:
 
 
 def _of_goal(obligation: Obligation) -> Iterator[Decomposition]:
-    shown = exposed(obligation.goal, obligation.definitions)
+    shown = head_unfolded(obligation.goal, obligation.definitions)
     if is_builtin(shown, "=>") or _binds(shown, Binder.FORALL):
         yield Decomposition("Assume what the goal assumes", _assumed)
     elif is_builtin(shown, "/\\"):
@@ -75,7 +75,7 @@ def _of_facts(obligation: Obligation) -> Iterator[Decomposition]:
             continue
         for part in conjuncts(fact.statement):
             name = _called(fact, part, obligation)
-            shown = exposed(part, obligation.definitions)
+            shown = head_unfolded(part, obligation.definitions)
             if is_builtin(shown, "\\/"):
                 yield Decomposition(f"Use {name}: a case for each disjunct", partial(_cases, shown.args))
             elif is_builtin(shown, "=>"):

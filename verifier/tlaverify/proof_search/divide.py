@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Level, Term, is_builtin
-from tlaverify.proof_search.shapes import cases_around, exposed, peeled, terms_assumed
+from tlaverify.proof_search.shapes import cases_around, head_unfolded, peeled, terms_assumed
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import unfold_head
 
@@ -24,7 +24,7 @@ def is_divisible(obligation: Obligation) -> bool:
     stated = (sequent.goal, *premises, *terms_assumed(obligation))
     if all(level_of(t, definitions) is Level.CONSTANT for t in stated):
         return False
-    if is_builtin(exposed(sequent.goal, definitions), "/\\") or next(ways_of(obligation), None):
+    if is_builtin(head_unfolded(sequent.goal, definitions), "/\\") or next(ways_of(obligation), None):
         return True
     cases = (h.statement for h in cases_around(obligation))
     in_case = any(isinstance(t, Term) and level_of(t, definitions) is Level.ACTION for t in cases)

@@ -42,8 +42,8 @@ class Minimiser:
         less = replace(enough.effort, factor=max(LEAST, _LESS * enough.effort.factor))
         proved = _WithinBudget(self._prover, less, share * self._prover.budget)
         selection = list(enough.selection)
-        for spare in (_other_actions(enough.bare, selection), self.unused):
-            sure = [a for a in selection if a not in spare]
+        for droppable in (_other_actions(enough.bare, selection), self.unused):
+            sure = [a for a in selection if a not in droppable]
             if len(sure) < len(selection) and proved([with_additions(enough.bare, sure)])[0]:
                 selection = sure
         needed = self.needed | _assumed_actions(enough.bare, selection)

@@ -97,7 +97,7 @@ def _behind(term: Term, definitions: Definitions) -> Term:
     return unfold_head(term, definitions) if temporal else term
 
 
-def exposed(term: Term, definitions: Definitions) -> Term:
+def head_unfolded(term: Term, definitions: Definitions) -> Term:
     """Expand the definitions at the top of a term, and push a prime there inwards by one operator.
 
         Inv'   becomes   TypeOK' /\\ Safe'
@@ -117,7 +117,7 @@ def exposed(term: Term, definitions: Definitions) -> Term:
 
 def existential(formula: Term, definitions: Definitions) -> Bind | None:
     r"""The formula as ``\E x \in S : P``, if it is one or says that a value is in ``{e : x \in S}``."""
-    shown = exposed(formula, definitions)
+    shown = head_unfolded(formula, definitions)
     image = unfold_head(shown.args[1], definitions) if is_builtin(shown, "\\in") else None
     if is_builtin(shown, "\\in") and isinstance(image, Bind) and image.binder is Binder.MAP:
         shown = map_body(image, partial(builtin, "=", shown.args[0]), Binder.EXISTS)
@@ -142,7 +142,7 @@ def peeled(
     context: list[New | Term | Sequent] = []
     used: set[str] = set()
     while True:
-        shown = exposed(goal, definitions) if primed or not is_builtin(goal, "'") else goal
+        shown = head_unfolded(goal, definitions) if primed or not is_builtin(goal, "'") else goal
         if isinstance(shown, Bind) and shown.binder is Binder.FORALL:
             new, goal = open_bind(shown, lambda s: _constant(s, taken, used))
             context.extend(New(b.symbol, b.domain) for b in new)
@@ -150,7 +150,7 @@ def peeled(
             context.extend(conjuncts(shown.args[0]))
             goal = shown.args[1]
         elif is_builtin(shown, "~"):
-            denied = exposed(shown.args[0], definitions)
+            denied = head_unfolded(shown.args[0], definitions)
             if not isinstance(denied, Bind) or denied.binder is not Binder.EXISTS:
                 context.extend(conjuncts(shown.args[0]))
                 return Sequent(tuple(context), builtin("FALSE"))
@@ -199,7 +199,7 @@ def needs_induction(obligation: Obligation) -> bool:
     numbers = isinstance(goal, Bind) and is_builtin_of(goal.bounds[0].domain, ("Nat", ".."))
     if "<" in obligation.step and not numbers:
         return False
-    shown = exposed(obligation.goal, obligation.definitions)
+    shown = head_unfolded(obligation.goal, obligation.definitions)
     domains = [b.domain for b in shown.bounds] if isinstance(shown, Bind) else []
     domains += [t.args[1] for t in terms_assumed(obligation) if is_builtin(t, "\\in")]
     if not any(d is not None and is_builtin_of(d, ("Nat", "Seq", "SUBSET", "..")) for d in domains):

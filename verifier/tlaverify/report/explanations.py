@@ -35,10 +35,10 @@ def found_lines(one: Explanation, width: int) -> list[str]:
     return [f"unknown: {one.result.verdict.reason}", none]
 
 
-def advice_lines(one: Explanation, width: int, told: bool = False) -> list[str]:
+def advice_lines(one: Explanation, width: int, hinted: bool = False) -> list[str]:
     """The other results of the explanation, or a suggestion what to try next.
 
-    told  whether the missing citation was printed before.
+    hinted  whether the missing citation was printed before.
     """
     out: list[str] = []
     if one.result.parts:
@@ -47,7 +47,7 @@ def advice_lines(one: Explanation, width: int, told: bool = False) -> list[str]:
         out += condition_lines(one.condition, width)
     if one.claim is not None:
         out += one.claim.lines(width)
-    if told:
+    if hinted:
         return out
     if one.missing is not None:
         out += ["", f"hint: {one.missing.advice()}"]

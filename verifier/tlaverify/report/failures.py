@@ -20,7 +20,7 @@ def failures(transcript: Transcript) -> list[Diagnostic]:
 FAILED: Final = ("refuted", "unknown", "error", "contradictory")
 """The states of facts that were checked but are not proved."""
 
-_MOST: Final = 4
+_MAX_NAMED_FACTS: Final = 4
 
 
 def condition(theorem: CheckedTheorem) -> Diagnostic | None:
@@ -52,7 +52,7 @@ def if_they_hold(what: str, open_facts: Sequence[OpenFact]) -> str:
     if absurd:
         cannot = {1: "cannot hold", 2: "cannot both hold"}.get(len(absurd), "cannot hold together")
         return f"{what} is proved from a contradiction: {' and '.join(absurd)} {cannot}"
-    named = open_facts[:_MOST]
+    named = open_facts[:_MAX_NAMED_FACTS]
     more = len(open_facts) - len(named)
     conditions = [f"{fact.name} holds, which {_IS.get(fact.state, f'is {fact.state}')}" for fact in named]
     return f"{what} is proved if {', and if '.join(conditions)}" + (f", and {more} more" if more else "")

@@ -13,7 +13,7 @@ from tlaverify.report.tree import Line
 from tlaverify.session.results import rank
 from tlaverify.session.suggestions import find_proof
 
-_MOST_LINES: Final = 8
+_MAX_LINES: Final = 8
 
 
 def not_proved(transcript: Transcript) -> list[Line]:
@@ -38,8 +38,8 @@ def omitted_at(module: CheckedModule) -> str:
     lines = list(dict.fromkeys(map(str, omitted)))
     if not lines:
         return ""
-    more = f" and {len(lines) - _MOST_LINES} more" if len(lines) > _MOST_LINES else ""
-    return f"{shown_path(module.path)}:{', '.join(lines[:_MOST_LINES])}{more}"
+    more = f" and {len(lines) - _MAX_LINES} more" if len(lines) > _MAX_LINES else ""
+    return f"{shown_path(module.path)}:{', '.join(lines[:_MAX_LINES])}{more}"
 
 
 def _first_omitted(module: CheckedModule) -> str:

@@ -152,7 +152,7 @@ def checked(
 
 def _code(verdict: Verdict) -> str:
     match verdict:
-        case Proved() | Error(told=True):
+        case Proved() | Error(reported=True):
             return ""
         case Refuted():
             return "refuted"

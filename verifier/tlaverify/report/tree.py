@@ -28,7 +28,7 @@ COLOURS = {
 """ANSI colours of the verdicts."""
 
 
-_MOST_MODULES: Final = 10
+_MAX_MODULES: Final = 10
 
 
 @dataclass(frozen=True, slots=True)
@@ -122,7 +122,7 @@ def plural(count: int, noun: str) -> str:
 
 def many(modules: Iterable[ModuleRun | CheckedModule | SelectedModule]) -> bool:
     """Whether there are so many modules with theorems that the proved theorems of each share one line."""
-    return sum(bool(m.theorems) for m in modules) > _MOST_MODULES
+    return sum(bool(m.theorems) for m in modules) > _MAX_MODULES
 
 
 def summary_line(figures: Summary, modules: Iterable[ModuleRun | CheckedModule]) -> str:

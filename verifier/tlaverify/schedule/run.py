@@ -104,7 +104,7 @@ def asked(
 def at_once(obligation: Obligation) -> Verdict | None:
     """The verdict if it needs no worker; else None."""
     if obligation.refused:
-        return Error(obligation.refused, told=True)
+        return Error(obligation.refused, reported=True)
     if obligation.omitted:
         return Omitted()
     return prove_trivial(obligation)

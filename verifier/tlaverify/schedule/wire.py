@@ -220,11 +220,11 @@ class Receiver:
         visible = frozenset(layers[n][0][place] for n, place in message.visible)
         return replace(message.obligation, definitions=received.definitions, visible=visible | message.others)
 
-    def _received(self, told: _Layers) -> _Received:
+    def _received(self, sent: _Layers) -> _Received:
         has = {number: layer for scope in self._scopes.values() for number, layer in scope.layers.items()}
         layers = {
             number: has[number] if members is None else self._members(members)
-            for number, members in told
+            for number, members in sent
         }
         definitions: dict[Symbol, Definition] = {}
         for _, layer in layers.values():

@@ -22,7 +22,7 @@ from tlaverify.semantics.expressions import Elaborator
 from tlaverify.semantics.instance import instantiate, put
 from tlaverify.semantics.names import BUILTIN_ARITY
 from tlaverify.semantics.paths import select
-from tlaverify.semantics.problems import already_told, did_you_mean, refuse
+from tlaverify.semantics.problems import already_reported, did_you_mean, refuse
 from tlaverify.semantics.scope import (
     Backend,
     Broken,
@@ -333,7 +333,7 @@ def resolve_definition(node: ast.OpApp, scope: Scope) -> tuple[Symbol, ...]:
     if isinstance(entry, (Interpreted, Meaning)):
         return ()
     if isinstance(entry, Broken):
-        raise already_told()
+        raise already_reported()
     if isinstance(entry, InstanceEntry):
         return tuple(d.symbol for d in _definitions_in(entry.members.values()))
     if isinstance(entry, FactEntry) and entry.symbol is not None:

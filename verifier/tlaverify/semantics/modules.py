@@ -13,7 +13,7 @@ from tlaverify.semantics import statements
 from tlaverify.semantics.definitions import define_operator, run_units
 from tlaverify.semantics.expressions import Elaborator
 from tlaverify.semantics.instance import instantiate, same_meaning, sort_of
-from tlaverify.semantics.problems import already_told, refuse
+from tlaverify.semantics.problems import already_reported, refuse
 from tlaverify.semantics.program import (
     AssumedUnit,
     DeclaredUnit,
@@ -183,7 +183,7 @@ class _Module:
     def _known(self, name: str, span: ast.Span, scope: Scope) -> ModuleInfo:
         entry = scope.lookup(f"MODULE {name}")
         if isinstance(entry, Broken):
-            raise already_told()
+            raise already_reported()
         return entry.module if isinstance(entry, ModuleEntry) else self.find(name, span, scope)
 
     def _inner_instances(self, scope: Scope) -> Scope:

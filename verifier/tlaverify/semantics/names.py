@@ -14,7 +14,7 @@ from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Apply, Lambda, Level, Symbol, Term, builtin, ref
 from tlaverify.semantics.level_checks import LEVEL_WORDS, LevelChecks
 from tlaverify.semantics.levels import ARGUMENT_LIMITS, TEMPORAL_ARGUMENTS
-from tlaverify.semantics.problems import already_told, did_you_mean, refuse
+from tlaverify.semantics.problems import already_reported, did_you_mean, refuse
 from tlaverify.semantics.scope import (
     ANY_NAME,
     Broken,
@@ -162,7 +162,7 @@ class Names(LevelChecks):
             if first.name in BUILTIN_ARITY:
                 raise refuse("subexpression", f"`{first.name}` has no subexpressions", scope, node.span)
             if scope.lookup(ANY_NAME) is not None:
-                raise already_told()
+                raise already_reported()
             raise self._unknown(first.name, scope, first.span if first.span.line else node.span)
         args = list(first.args)
         used = 1
@@ -348,7 +348,7 @@ class Names(LevelChecks):
     def _arities(self, entry: Entry, node: ast.Expr, scope: Scope) -> tuple[int, ...]:
         """The arities of the entry's parameters.  Raises DiagnosticError if it is no operator."""
         if isinstance(entry, Broken):
-            raise already_told()
+            raise already_reported()
         if isinstance(entry, Unsupported):
             raise refuse("unsupported", f"`{entry.name}` cannot be used: {entry.reason}", scope, node.span)
         if isinstance(entry, (InstanceEntry, ModuleEntry)):

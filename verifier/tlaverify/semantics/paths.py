@@ -21,7 +21,7 @@ from tlaverify.kernel.term import Lambda, LetDef, Symbol, Term, builtin, ref
 from tlaverify.semantics.definitions import let_definitions
 from tlaverify.semantics.names import anonymous
 from tlaverify.semantics.operands import Binding, bare, binds, nodes, operands, subexpressions
-from tlaverify.semantics.problems import already_told, did_you_mean, refuse
+from tlaverify.semantics.problems import already_reported, did_you_mean, refuse
 from tlaverify.semantics.scope import (
     Broken,
     Declared,
@@ -81,7 +81,7 @@ def select(
 
 def _text(entry: Entry, node: ast.OpApp, scope: Scope) -> Text:
     if isinstance(entry, Broken):
-        raise already_told()
+        raise already_reported()
     if isinstance(entry, (Defined, LetDefined, FactEntry, StepEntry)) and entry.text is not None:
         return entry.text
     raise refuse("subexpression", "this has no text whose subexpressions could be named", scope, node.span)

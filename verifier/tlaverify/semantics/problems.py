@@ -32,7 +32,7 @@ def refuse(
     return DiagnosticError([Diagnostic(code, message, tuple(marks), hints=tuple(hints))])
 
 
-def already_told() -> DiagnosticError:
+def already_reported() -> DiagnosticError:
     """A DiagnosticError without diagnostics, because the cause has already been reported."""
     return DiagnosticError([])
 

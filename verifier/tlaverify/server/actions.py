@@ -31,11 +31,11 @@ if TYPE_CHECKING:
 STOP: Final = "tlaverify.stop"
 FIND: Final = "tlaverify.findProof"
 SPLIT: Final = "tlaverify.splitStep"
-SPARE: Final = "tlaverify.dropSpareCitations"
+DROP_UNUSED: Final = "tlaverify.dropSpareCitations"
 INVARIANT: Final = "tlaverify.findInvariant"
 DECOMPOSE: Final = "tlaverify.decompose"
 
-_MOST: Final = 5
+_MAX_DEFINITIONS: Final = 5
 """The largest number of definitions that are offered for expansion."""
 
 Offer = types.CodeAction | types.Command
@@ -109,7 +109,7 @@ def _searches(
             for way in decompositions(one.obligation):
                 yield types.Command(way.title, DECOMPOSE, arguments=[*given, way.title])
     elif whole.status is Status.PROVED or whole.open:
-        yield types.Command("Drop citations that this proof does not need", SPARE, arguments=given)
+        yield types.Command("Drop citations that this proof does not need", DROP_UNUSED, arguments=given)
 
 
 def _steps(state: ModuleState, theorem: str) -> list[StepState]:
@@ -141,7 +141,7 @@ def _opened(state: ModuleState, theorem: ProofContext, line: int) -> Iterator[Ed
     obligation, proof = step.obligations[0].obligation, leaf_proof(theorem, step.outline.id)
     if isinstance(proof, ast.By) and step.status is not Status.FAILED:
         return  # its citations may suffice
-    for symbol in islice(definitions_around(obligation)[0], _MOST):
+    for symbol in islice(definitions_around(obligation)[0], _MAX_DEFINITIONS):
         name = called(symbol, obligation.names)
         if isinstance(proof, ast.By | ast.Obvious):
             edits = added_citations(text, proof, Missing((), (name,)))

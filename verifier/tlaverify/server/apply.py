@@ -45,8 +45,8 @@ def edits_of(
 ) -> types.WorkspaceEdit:
     """Edits for several modules.  Modules that are not open have no version."""
     workspace = ls.client_capabilities.workspace
-    told = None if workspace is None else workspace.workspace_edit
-    if told is None or not told.document_changes:
+    capability = None if workspace is None else workspace.workspace_edit
+    if capability is None or not capability.document_changes:
         return types.WorkspaceEdit({uri: own for uri, (_, own) in edits.items()})
     return types.WorkspaceEdit(document_changes=[
         types.TextDocumentEdit(types.OptionalVersionedTextDocumentIdentifier(uri, version), own)

@@ -18,7 +18,7 @@ from tlaverify.session.project import Project
 from tlaverify.session.prove import Cancellation, Prover
 from tlaverify.session.standing import Standing
 
-_MOST_HINTS: Final = 3
+_MAX_HINTS: Final = 3
 """If more obligations fail, the reason is hardly a single missing citation."""
 
 
@@ -48,7 +48,7 @@ def hints_for(
     The obligations are also proved in the form that they will have with the new citations.  So their results
     are known as soon as the citations are added.
     """
-    if not failed or len(failed) > _MOST_HINTS:
+    if not failed or len(failed) > _MAX_HINTS:
         return {}
     quick = probing(prover.options)
     standing = Standing(Project((whole_module(reading.snapshot, roots),)), prover.options, prover.pool)

@@ -10,9 +10,9 @@ from lsprotocol import types
 from tlaverify.semantics.program import TheoremUnit
 from tlaverify.server.actions import (
     DECOMPOSE,
+    DROP_UNUSED,
     FIND,
     INVARIANT,
-    SPARE,
     SPLIT,
     Offer,
     offers,
@@ -54,7 +54,7 @@ def register_edits(server: Server) -> None:
 
     offer(FIND, lambda state, theorem, line: _for_step(state, theorem, line, 4))
     offer(SPLIT, lambda state, theorem, line: _for_step(state, theorem, line, 1))
-    offer(SPARE, lambda state, theorem, _: shorter_proofs(state, theorem))
+    offer(DROP_UNUSED, lambda state, theorem, _: shorter_proofs(state, theorem))
     offer(INVARIANT, invariant)
 
     @server.command(DECOMPOSE)

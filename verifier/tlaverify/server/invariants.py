@@ -108,9 +108,9 @@ def _invariant(goal: Term) -> str:
 def found_invariant(state: ModuleState, question: InvariantRequest, around: Surroundings) -> Proposal:
     """A proposal that adds an inductive invariant and its checked proof to the module."""
 
-    def work(prover: Prover, token: Cancellation, told: Callable[[str], None]) -> str:
+    def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
         assert state.snapshot is not None and state.snapshot.program is not None
-        answer = _ask(state.path, question.name, around, token, told)
+        answer = _ask(state.path, question.name, around, token, on_progress)
         lemmas = [f"{lemma['name']} == {lemma['formula']}" for lemma in answer["lemmas"]]
         around.lemmas(question.failing, lemmas)
         if answer["result"] != "proved":
@@ -120,7 +120,7 @@ def found_invariant(state: ModuleState, question: InvariantRequest, around: Surr
             raise NothingFound(_why(answer), behaviour_text(trace), answer["page"])
         main = state.snapshot.program.main
         text = with_proof_module(main, question.theorem, answer["proof"]["text"], question.claimed)
-        told("checking the proof where it will stand")
+        on_progress("checking the proof where it will stand")
         _demand_proved(state, text, around, prover)
         return text
 
@@ -152,7 +152,7 @@ def _texts(snapshot: Snapshot, text: str) -> Iterator[str]:
 
 
 def _ask(
-    path: Path, name: str, around: Surroundings, token: Cancellation, told: Callable[[str], None]
+    path: Path, name: str, around: Surroundings, token: Cancellation, on_progress: Callable[[str], None]
 ) -> dict[str, Any]:
     """The answer of ``verify infer``, with its report as ``page``.
 
@@ -173,7 +173,7 @@ def _ask(
         ) as process:
             assert process.stderr is not None
             lines = (line.decode("utf-8", "replace").strip() for line in process.stderr)
-            listener = threading.Thread(target=_listen, args=(lines, said, told), daemon=True)
+            listener = threading.Thread(target=_listen, args=(lines, said, on_progress), daemon=True)
             listener.start()
             end = time.monotonic() + _LONGEST
             while process.poll() is None:
@@ -194,11 +194,11 @@ def _ask(
     return answer
 
 
-def _listen(lines: Iterator[str], said: list[str], told: Callable[[str], None]) -> None:
+def _listen(lines: Iterator[str], said: list[str], on_progress: Callable[[str], None]) -> None:
     """Keep all lines.  Those before the first empty line report the progress."""
     for line in lines:
         if line and "" not in said:
-            told(line)
+            on_progress(line)
         said.append(line)
 
 

@@ -25,7 +25,7 @@ _THEOREM: Final = re.compile(
     r"^(?:THEOREM|LEMMA|PROPOSITION|COROLLARY|AXIOM)\s+(\w+)\s*==(.*?)(?=^\S|\Z)", re.MULTILINE | re.DOTALL
 )
 _INSTANCES: Final = re.compile(r"(?:\w+!)*\Z")
-_MOST: Final = 200
+_MAX_SYMBOLS: Final = 200
 
 
 def register_names(server: Server) -> None:
@@ -84,7 +84,7 @@ def register_lookup(server: Server) -> None:
                 types.Location(Path(place.path).as_uri(), range_of(place)), name, types.SymbolKind.Property,
                 container_name=module,
             )
-            for name, module, place in [*fits][:_MOST]
+            for name, module, place in [*fits][:_MAX_SYMBOLS]
         ]
 
 

@@ -205,9 +205,9 @@ class Server(LanguageServer):
     def _refresh_lenses(self, path: Path, state: ModuleState) -> None:
         """Ask the editor to update the lines above theorems, if their statuses have changed."""
         workspace = self.client_capabilities.workspace
-        told = None if workspace is None else workspace.code_lens
+        capability = None if workspace is None else workspace.code_lens
         shown = self._lenses.get(path)
-        if told is None or not told.refresh_support or shown is None:
+        if capability is None or not capability.refresh_support or shown is None:
             return
         if shown != tuple(theorem.status for theorem in state.theorems):
             del self._lenses[path]

@@ -84,8 +84,8 @@ def plain_range(where: types.Range) -> dict[str, dict[str, int]]:
 def _status(step: StepState) -> str:
     """The step's status in a few words; the reason is in the diagnostic."""
     counts = Counter(o.status for s in step.walk() for o in s.obligations)
-    told = ", ".join(f"{counts[status]} {status}" for status in Status if counts[status])
-    return f"{step.outline.name}: {step.status}" + (f" ({told})" if sum(counts.values()) > 1 else "")
+    tally = ", ".join(f"{counts[status]} {status}" for status in Status if counts[status])
+    return f"{step.outline.name}: {step.status}" + (f" ({tally})" if sum(counts.values()) > 1 else "")
 
 
 def hover(step: StepState) -> str:
@@ -110,8 +110,8 @@ def said(one: ObligationState) -> Diagnostic:
         return Diagnostic("error", obligation.refused or "it is not proved yet")
     nowhere = Place("", 1, 1, 1, 1)
     step = StepOutline(obligation.step, "", "", nowhere, nowhere)
-    told = checked(step, one.result, lambda _: show(obligation.goal, names=obligation.names))
-    found = failure(replace(told, solver=None))  # the attempted encodings are only for the command line
+    checked_step = checked(step, one.result, lambda _: show(obligation.goal, names=obligation.names))
+    found = failure(replace(checked_step, solver=None))  # only the command line lists the encodings
     return found or Diagnostic("error", obligation.refused or "it could not be read")
 
 
@@ -135,10 +135,10 @@ def _failures(state: ModuleState, step: StepState, text: Text, uri: str) -> Iter
     for one in step.obligations:
         if one.status is not Status.FAILED or one.result is None:
             continue
-        told = said(one)
+        finding = said(one)
         yield types.Diagnostic(
-            text.range(one.obligation.place), "\n".join((_with_hints(told), *_advice(one))),
-            _SEVERITY[told.severity], code=told.code, source="verify",
+            text.range(one.obligation.place), "\n".join((_with_hints(finding), *_advice(one))),
+            _SEVERITY[finding.severity], code=finding.code, source="verify",
             related_information=[*_violated(state, one, text, uri)] or None,
         )
 
@@ -202,11 +202,11 @@ def _obligation(one: ObligationState, text: Text, main: bool) -> dict[str, Any]:
     notes = []
     results = []
     if one.status is Status.FAILED:
-        told = said(one)
-        lines = (line for note in (told.message, *told.notes) for line in note.splitlines())
+        finding = said(one)
+        lines = (line for note in (finding.message, *finding.notes) for line in note.splitlines())
         # the extension joins the lines of a single note
         notes = [{"level": "error", "text": line} for line in lines]
-        notes += [{"level": "info", "text": hint} for hint in told.hints]
+        notes += [{"level": "info", "text": hint} for hint in finding.hints]
     notes += [{"level": "info", "text": advice} for advice in _advice(one)]
     if one.result is not None:
         last = next((a for a in reversed(one.result.attempts) if a.solver), None)

@@ -38,7 +38,7 @@ class ProgressDisplay:
                 ls.work_done_progress.end(token, types.WorkDoneProgressEnd())
         elif counted != self._shown and counted[1]:
             self._shown = counted
-            self._report(_told(counted), _percentage(counted))
+            self._report(_message(counted), _percentage(counted))
 
     def say(self, text: str) -> None:
         """Show a message about the progress."""
@@ -53,14 +53,14 @@ class ProgressDisplay:
     def _begin(self, token: str) -> None:
         progress, counted = self._server.work_done_progress, self._checker.progress
         begin = types.WorkDoneProgressBegin(
-            "verify", cancellable=True, message=_told(counted), percentage=_percentage(counted)
+            "verify", cancellable=True, message=_message(counted), percentage=_percentage(counted)
         )
         progress.begin(token, begin)
         if token != self._token:
             progress.end(token, types.WorkDoneProgressEnd())
 
 
-def _told(counted: tuple[int, int]) -> str:
+def _message(counted: tuple[int, int]) -> str:
     done, total = counted
     return f"{done} of {total} obligations" if total else "at work"
 

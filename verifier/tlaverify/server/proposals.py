@@ -24,7 +24,7 @@ from tlaverify.server.state import ModuleState
 from tlaverify.session.contexts import grounds_of_proof
 from tlaverify.session.project import Project, SelectedModule
 from tlaverify.session.prove import Cancellation, Prover
-from tlaverify.session.spare import ShorterProofs
+from tlaverify.session.shorter_proofs import ShorterProofs
 from tlaverify.session.standing import Standing
 
 
@@ -62,7 +62,7 @@ def found_proof(state: ModuleState, theorem: ProofContext, step: str, depth: int
     depth  the nesting depth of steps; 1 for a split, which may leave steps open.
     """
 
-    def work(prover: Prover, token: Cancellation, told: Callable[[str], None]) -> str:
+    def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
         snapshot = state.snapshot
         assert snapshot is not None
         module = SelectedModule(
@@ -90,7 +90,7 @@ def decomposed(state: ModuleState, theorem: ProofContext, step: str, title: str)
     A part is proved if citations suffice for it; else it stays open.
     """
 
-    def work(prover: Prover, token: Cancellation, told: Callable[[str], None]) -> str:
+    def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
         searcher, facts = _searcher(prover), citable_facts(theorem.context)
         obligation = next(o for o in obligations_of_draft(theorem, OpenLeaf(), step) if o.omitted)
         way = next((d for d in decompositions(obligation) if d.title == title), None)
@@ -105,7 +105,7 @@ def decomposed(state: ModuleState, theorem: ProofContext, step: str, title: str)
                     by = replace(problem, obligation=part).by(Minimiser(searcher).minimal(found))
                     draft = replaced(draft, {part.step: by}, step)
         except OutOfBudget:
-            told("the rest is left open")
+            on_progress("the rest is left open")
         _prove_leaves(prover, theorem, step, draft)
         return written(state, theorem, step, draft)
 
@@ -148,7 +148,7 @@ def written(state: ModuleState, theorem: ProofContext, step: str, draft: Draft) 
 def shorter_proofs(state: ModuleState, theorem: ProofContext) -> Proposal:
     """Remove unneeded citations from a theorem's proof; a second run confirms the result."""
 
-    def work(prover: Prover, token: Cancellation, told: Callable[[str], None]) -> str:
+    def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
         from tlaverify.explain.citations.needed import needed_citations
         from tlaverify.explain.citations.shorten import shortened
 
@@ -160,7 +160,7 @@ def shorter_proofs(state: ModuleState, theorem: ProofContext) -> Proposal:
         steps = {o.step for o in own} - bad
         program = snapshot.program
         found = needed_citations(program.main, program, steps, proofs.quick, proofs.thorough)
-        if not any(n.spare for n in found):
+        if not any(n.unused for n in found):
             raise NothingFound("this proof needs all that it cites")
         return shortened(program.main.source, found)
 

@@ -17,7 +17,7 @@ from tlaverify.server.grounds import Contradictions
 from tlaverify.session.prove import Prover
 from tlaverify.session.snapshot import Snapshot
 
-_MOST: Final = 20_000
+_MAX_RESULTS: Final = 20_000
 
 
 class Results:
@@ -43,7 +43,7 @@ class Results:
             self._unsaved.discard(digest)
         else:
             self._unsaved.add(digest)
-        while len(self.results) > _MOST:
+        while len(self.results) > _MAX_RESULTS:
             oldest, _ = self.results.popitem(last=False)
             self.missing.pop(oldest, None)
             self.lemmas.pop(oldest, None)

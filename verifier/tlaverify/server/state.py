@@ -143,7 +143,7 @@ class _Proof:
 
     states: tuple[ObligationState, ...]
     steps: Mapping[str, StepState]
-    told: SelectedTheorem
+    selected: SelectedTheorem
 
 
 class States:
@@ -174,7 +174,7 @@ class States:
             if proof.obligations:
                 made = proofs[name] = _proof(proof, known, renamed or {}, self._proofs.get(name))
                 absurd = known.absurd.get(proof.digests, ())
-                open_ = dependency_graph.add(made.told, absurd).open
+                open_ = dependency_graph.add(made.selected, absurd).open
                 theorems.append(_conditional(made.steps[name], open_))
         self._proofs = proofs
         return ModuleState(snapshot.path, text, version, snapshot, snapshot.diagnostics, tuple(theorems))
@@ -191,7 +191,7 @@ def _proof(proof: TheoremSnapshot, known: Known, renamed: Renamed, before: _Proo
             digest, obligation = renamed[digest]
         states.append(_state(proof.outline, step, obligation, digest, known, old.get(digest)))
         own.setdefault(step, []).append(states[-1])
-    if before is not None and before.told.outline is proof.outline and _same(before.states, states):
+    if before is not None and before.selected.outline is proof.outline and _same(before.states, states):
         return before
     steps: dict[str, StepState] = {}
     _add_step(steps, proof.outline, own, {} if before is None else before.steps)

@@ -26,7 +26,7 @@ UNDECIDED: Final = "undecided-context"
 
 _LEAST: Final = 0.1
 """The smallest share of the portfolio's budget for the search for contradictory assumptions."""
-_MOST_TRIED: Final = 24
+_MAX_TRIED: Final = 24
 """The largest number of facts that are minimised by leaving out one at a time."""
 
 
@@ -178,7 +178,7 @@ def contradictory_core(
         return _thorough({smaller.id: smaller}, {smaller.id: share}, options, pool)[smaller.id].proved
 
     left = list(context.hypotheses)
-    if len(left) > _MOST_TRIED:
+    if len(left) > _MAX_TRIED:
         return tuple(left)
     for fact in sorted(left, key=lambda h: h.is_assumption):
         fewer = [h for h in left if h is not fact]

@@ -18,9 +18,9 @@ if TYPE_CHECKING:
     from tlaverify.session.results import Run
 
 _TRIES: Final = "tries"
-_MOST: Final = 3
+_MAX_FAILED_STEPS: Final = 3
 """If more steps than these fail, a single forgotten citation is probably not the reason."""
-_MOST_OWN: Final = 12
+_MAX_OWN: Final = 12
 _TRIES_OF_OWN: Final = 2
 _STATES: Final = 1_000
 """The number of states to list when searching for a false invariant after a normal run."""
@@ -38,9 +38,9 @@ def hint_lines(
     asked = [o for o in project.obligations if o.id in unknown]
     if run.interrupted or run.stopped or not asked:
         return []
-    few = len(unknown) <= _MOST
+    few = len(unknown) <= _MAX_FAILED_STEPS
     if not few:
-        asked = [o for o in asked if o.unused_assumptions][:_MOST_OWN]
+        asked = [o for o in asked if o.unused_assumptions][:_MAX_OWN]
         if not asked:
             return []
     from tlaverify.explain.citations.missing import first_hints
@@ -89,7 +89,7 @@ def trace_hints(run: Run, modules: Sequence[SelectedModule]) -> list[str]:
             theorems = (theorem_of(module.info, name) for name in failed)
             found.update((t, module.info) for t in theorems if t is not None)
     out = []
-    for theorem, info in list(found.items())[:_MOST]:
+    for theorem, info in list(found.items())[:_MAX_FAILED_STEPS]:
         try:
             claimed = search_claim(info, theorem, None, _STATES, (2,))
         except Exception:  # a defect here must not hide the run's results

@@ -29,9 +29,10 @@ def unused_equations(
             if definition.unused:
                 reasons.setdefault(definition.name, definition.unused)
             else:
-                termination.setdefault(definition.name, replace(obligation, goal=definition.ends))
+                goal = definition.termination_condition
+                termination.setdefault(definition.name, replace(obligation, goal=goal))
     answers = proved(list(termination.values())) if termination else ()
-    for name, ends in zip(termination, answers, strict=True):
-        if not ends:
+    for name, terminates in zip(termination, answers, strict=True):
+        if not terminates:
             reasons.setdefault(name, "no fact says that each of its calls has a smaller argument")
     return [f"note: the equation of {name} is not used: {why}" for name, why in reasons.items()]

@@ -136,7 +136,7 @@ class ModuleRun:
     def refused(self) -> bool:
         """Whether a proof in it could not be read, so that some steps were not checked."""
         verdicts = (r.verdict for t in self.theorems for r in t.results)
-        return any(isinstance(v, Error) and v.told for v in verdicts)
+        return any(isinstance(v, Error) and v.reported for v in verdicts)
 
 
 @dataclass(frozen=True)

@@ -15,7 +15,7 @@ from tlaverify.solvers.driver import Driver
 from tlaverify.solvers.memory import limit_address_space, resident
 from tlaverify.solvers.request import Request, error, option_text, refused, unfit, unknown
 
-_MOST = 1 << 20
+_MAX_OUTPUT_BYTES = 1 << 20
 """The number of bytes of a solver's output that are kept."""
 
 _POLL = 0.05
@@ -74,7 +74,7 @@ class CommandEngine:
             if stopped is not None:
                 return unknown(self._driver, version, stopped, "printed without end", seconds)
             output.seek(0)
-            answer = output.read(_MOST).decode("utf-8", "replace").strip()
+            answer = output.read(_MAX_OUTPUT_BYTES).decode("utf-8", "replace").strip()
         outcome = self._outcome(answer, process.returncode, version, seconds)
         return replace(outcome, asked=text_digest(request.text))
 
@@ -111,7 +111,7 @@ class CommandEngine:
                 return Cause.TIMEOUT
             if request.memory and (resident(process.pid) or 0) > request.memory:
                 return Cause.MEMORY
-            if output.seek(0, 2) > _MOST:
+            if output.seek(0, 2) > _MAX_OUTPUT_BYTES:
                 return Cause.NONE
 
     def _outcome(self, output: str, code: int, version: str, seconds: float) -> Outcome:

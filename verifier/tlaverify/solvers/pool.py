@@ -33,7 +33,7 @@ _STARTING: Final = threading.Lock()
 _LOOK: Final = 0.25
 """Seconds between two checks of memory and deadlines."""
 
-_SOON: Final = 0.03
+_MAX_WARM_WORKER_WAIT_S: Final = 0.03
 """Seconds that a job waits for a worker that has already run jobs.  A new worker must first load its
 libraries."""
 
@@ -227,7 +227,7 @@ class Pool:
             patience = _LOOK
             while (worker := self._idle()) is not None or len(self._workers) < self._jobs:
                 if not exhausted and self._should_wait(worker):
-                    patience = _SOON
+                    patience = _MAX_WARM_WORKER_WAIT_S
                     break
                 job = again.popleft() if again else None if exhausted else next(source, None)
                 if job is None:
@@ -264,7 +264,7 @@ class Pool:
         if worker is not None and worker.given:
             return False
         began = max((w.given for w in self._workers if w.job is not None), default=0.0)
-        return time.monotonic() < began + _SOON
+        return time.monotonic() < began + _MAX_WARM_WORKER_WAIT_S
 
     def _start(self) -> _Worker:
         self._started += 1

@@ -26,7 +26,7 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, is_builtin
 if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder
 
-_MOST_COMBINATIONS: Final = 20_000
+_MAX_COMBINATIONS: Final = 20_000
 
 
 def _conditions(term: Bind) -> Iterable[Term]:
@@ -96,7 +96,7 @@ def quantified(grounder: Grounder, term: Bind, env: Env, frame: Frame) -> Formul
     domains = [_relevant(grounder, term, b.symbol, d) for b, d in zip(term.bounds, domains, strict=True)]
     parts: list[Formula] = []
     symbols = [b.symbol for b in term.bounds]
-    if prod(map(len, domains)) > _MOST_COMBINATIONS:
+    if prod(map(len, domains)) > _MAX_COMBINATIONS:
         raise TooLarge
     for row in product(*domains):
         guard = grounder.circuit.and_(g for _, g in row)

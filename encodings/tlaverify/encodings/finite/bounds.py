@@ -9,7 +9,7 @@ from tlaverify.evaluate.show import tabulate
 from tlaverify.evaluate.values import Value
 
 _LONGEST = 2
-_MOST = 6_000
+_MAX_ELEMENTS = 6_000
 
 
 def bounded(s: Value, integers: Iterable[int], strings: Iterable[str] = ()) -> Value:
@@ -18,4 +18,4 @@ def bounded(s: Value, integers: Iterable[int], strings: Iterable[str] = ()) -> V
     Int is restricted to ``integers``, Nat to the natural numbers among them, STRING to ``strings``, and Seq
     to short sequences.
     """
-    return tabulate(within(s, Reach(integers, _LONGEST, strings)), _MOST)
+    return tabulate(within(s, Reach(integers, _LONGEST, strings)), _MAX_ELEMENTS)

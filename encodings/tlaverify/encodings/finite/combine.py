@@ -29,7 +29,7 @@ from tlaverify.evaluate.values import (
 )
 from tlaverify.evaluate.work import Work
 
-_MOST = 6_000
+_MAX_ELEMENTS = 6_000
 
 
 class TooLarge(Exception):
@@ -80,7 +80,7 @@ class Combine:
                 columns[-1] = [(self.circuit.and_((guard, g)), v) for g, v in columns[-1]]
                 columns[-1].append((-guard, None))
             count *= len(columns[-1])
-            if count > _MOST:
+            if count > _MAX_ELEMENTS:
                 raise TooLarge
         out: list[tuple[Lit, Value]] = []
         for row in product(*columns):
@@ -92,7 +92,7 @@ class Combine:
 
     def _subsets(self, s: SymbolicSet) -> Iterator[tuple[Lit, list[Value]]]:
         free = [(v, g) for v, g in s.items.items() if g != FALSE]
-        if 2 ** len(free) > _MOST:
+        if 2 ** len(free) > _MAX_ELEMENTS:
             raise TooLarge
         for bits in product((False, True), repeat=len(free)):
             guard = self.circuit.and_(g if b else -g for (_, g), b in zip(free, bits, strict=True))
@@ -114,7 +114,7 @@ class Combine:
         items = self.gathered(
             (concrete, self.circuit.and_((g, h))) for g, v in live for h, concrete in self.alternatives(v)
         )
-        if len(items) > _MOST:
+        if len(items) > _MAX_ELEMENTS:
             raise TooLarge
         items = {v: g for v, g in items.items() if g != FALSE}
         if len(items) == 1 and TRUE in items.values():
@@ -170,7 +170,7 @@ class Combine:
         if isinstance(value, frozenset):
             return SymbolicSet(dict.fromkeys(ORDER.sorted(value), TRUE))
         if isinstance(value, LazySet):
-            whole = tabulate(value, _MOST)
+            whole = tabulate(value, _MAX_ELEMENTS)
             if isinstance(whole, frozenset):
                 return self.as_set(whole)
         if isinstance(value, Choice) and all(isinstance(v, frozenset) for v in value.items):

@@ -18,7 +18,7 @@ from tlaverify.kernel.term import Term
 if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder
 
-_MOST_COMBINATIONS: Final = 20_000
+_MAX_COMBINATIONS: Final = 20_000
 
 
 def construct(grounder: Grounder, name: str, parts: list[Symbolic]) -> Symbolic | None:
@@ -83,7 +83,7 @@ def lift(
             return None
         columns.append(grounder.combine.alternatives(p))
         count *= len(columns[-1])
-    if count > _MOST_COMBINATIONS:
+    if count > _MAX_COMBINATIONS:
         raise TooLarge
     grounder.spend(count)
     cases: list[tuple[Lit, Symbolic | None]] = []

@@ -30,8 +30,8 @@ Domain = list[tuple[Any, Lit]]
 """The values of a bound variable, with their guards."""
 
 _LARGEST: Final = 10
-_MOST_ROWS: Final = 4_000
-_MOST_TAUGHT: Final = 12
+_MAX_ROWS: Final = 4_000
+_MAX_TAUGHT: Final = 12
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,7 +67,7 @@ def instances(grounder: Grounder, true: Callable[[Lit], bool]) -> list[Lit]:
     out: list[Lit] = []
     for guess in list(grounder.guesses):
         if not true(guess.found):
-            out.extend(islice(_wrong(grounder, guess, true), _MOST_TAUGHT))
+            out.extend(islice(_wrong(grounder, guess, true), _MAX_TAUGHT))
     return out
 
 
@@ -77,7 +77,7 @@ def _wrong(grounder: Grounder, guess: Guess, true: Callable[[Lit], bool]) -> Ite
         _subsets(grounder, guess.bases[s], true) if s in guess.bases else [(v, g) for v, g in d if true(g)]
         for s, d in zip(symbols, guess.domains, strict=True)
     ]
-    for row in islice(product(*columns), _MOST_ROWS):
+    for row in islice(product(*columns), _MAX_ROWS):
         inner = {**guess.env, **dict(zip(symbols, (v for v, _ in row), strict=True))}
         body = grounder.formula(guess.term.body, inner, guess.frame)
         shown = body.fails if guess.term.binder is Binder.FORALL else body.holds

@@ -25,7 +25,7 @@ from tlaverify.encodings.finite.symbolic import (
     SymbolicFunction,
     SymbolicSet,
 )
-from tlaverify.encodings.finite.told import Told, is_symbol, primed
+from tlaverify.encodings.finite.type_facts import TypeFacts, is_symbol, primed
 from tlaverify.encodings.finite.unsaid import Said, actions_of, another
 from tlaverify.evaluate import values
 from tlaverify.evaluate.lazy import FunctionSet, Powerset, Product, RecordSet, Sequences
@@ -120,13 +120,13 @@ class Unknowns:
         self.now: Final = Frame({}, self.next)
         self._definitions: Final = definitions
         self._tables: dict[Symbol, dict[tuple[Value, ...], Symbolic]] = {}
-        self._told: Final = Told(facts, goal, definitions)
+        self._type_facts: Final = TypeFacts(facts, goal, definitions)
         self.free_sets = False
         self.sizes: list[Lit] = []
         self._wide = False
         self._open: list[Symbol] = []
         self.grounder.operators = self._operator
-        self.grounder.strings = self._told.strings()
+        self.grounder.strings = self._type_facts.strings()
         self._make([s for s in declared if s.kind in (Kind.CONSTANT, Kind.VARIABLE)])
 
     @property
@@ -136,13 +136,13 @@ class Unknowns:
         return self.grounder.memberships
 
     def _make(self, symbols: list[Symbol]) -> None:
-        used = self._told.symbols_of(self._told.terms)
+        used = self._type_facts.symbols_of(self._type_facts.terms)
         left = [s for s in symbols if s in used and s.arity == 0]
-        for s in [s for s in left if s.kind is Kind.CONSTANT and self._told.ends_interval(s)]:
+        for s in [s for s in left if s.kind is Kind.CONSTANT and self._type_facts.ends_interval(s)]:
             self.grounder.constants[s] = self.scope.size(s)
             left.remove(s)
-        unsaid = [s for s in left if s.kind is Kind.CONSTANT and self._told.said(s) is None]
-        for s in [s for s in unsaid if self._told.is_set(s)]:
+        unsaid = [s for s in left if s.kind is Kind.CONSTANT and self._type_facts.said(s) is None]
+        for s in [s for s in unsaid if self._type_facts.is_set(s)]:
             self.free_sets = True
             name = "e" if self.scope.loose else s.name
             names = frozenset(Model(f"{name}{i}") for i in range(1, self.scope.size(s) + 1))
@@ -152,11 +152,11 @@ class Unknowns:
             ready = next((s for s in left if self._ready(s)), None)
             chosen = ready or left[0]
             left.remove(chosen)
-            self._add(chosen, self._told.said(chosen) if ready else None)
+            self._add(chosen, self._type_facts.said(chosen) if ready else None)
         self.grounder.everything = self._everything()
         steps = self._steps() if self._open else {}
-        actions = actions_of(self._told) if self._open and self.scope.free else []
-        said = Said(self._told, self._definitions).always(actions)
+        actions = actions_of(self._type_facts) if self._open and self.scope.free else []
+        said = Said(self._type_facts, self._definitions).always(actions)
         for symbol in self._open:
             now = self.now.state[symbol]
             found = steps.get(symbol)
@@ -168,7 +168,7 @@ class Unknowns:
                 self.next.state[symbol] = self._like([now, *found])
             else:
                 self._wide = True
-                self.next.state[symbol] = self._unknown(self._told.said(symbol), self.now)
+                self.next.state[symbol] = self._unknown(self._type_facts.said(symbol), self.now)
                 self._wide = False
 
     def _steps(self) -> dict[Symbol, list[Symbolic]]:
@@ -176,7 +176,7 @@ class Unknowns:
         collected: dict[Symbol, list[Symbolic]] = {s: [] for s in self._open}
         self.grounder.collected = collected
         try:
-            for fact in self._told.conjuncts:
+            for fact in self._type_facts.conjuncts:
                 if mentions_next(fact, self._definitions):
                     self.grounder.formula(fact, {}, self.now)
         except TooLarge:
@@ -217,7 +217,7 @@ class Unknowns:
             self.grounder.constants[symbol] = self._unknown(said, self.now)
             return
         before = len(self.memberships)
-        if said is None and self._told.is_set(symbol):
+        if said is None and self._type_facts.is_set(symbol):
             self.now.state[symbol] = self._subset_of(frozenset(self._everything()))
         else:
             self.now.state[symbol] = self._unknown(said, self.now)
@@ -232,27 +232,27 @@ class Unknowns:
 
     def _step(self, symbol: Symbol) -> Term | None:
         """The term e of a fact ``x' = e`` whose symbols already have values."""
-        for fact in self._told.conjuncts:
+        for fact in self._type_facts.conjuncts:
             if is_builtin(fact, "="):
                 left, right = fact.args
                 mine = is_builtin(left, "'") and is_symbol(left.args[0], symbol)
                 if mine and not self._missing([right]) and not primed(right):
                     return right
             if is_builtin(fact, "UNCHANGED"):
-                inside = self._told.opened(fact.args[0])
+                inside = self._type_facts.unfold_head(fact.args[0])
                 parts = inside.args if is_builtin(inside, "<<>>") else (inside,)
                 if any(is_symbol(p, symbol) for p in parts):
                     return Apply(symbol)
         return None
 
     def _ready(self, symbol: Symbol) -> bool:
-        said = self._told.said(symbol)
+        said = self._type_facts.said(symbol)
         return said is not None and not self._missing([said[1]])
 
     def _missing(self, terms: Iterable[Term]) -> bool:
         return any(
             s.arity == 0 and s not in self.grounder.constants and s not in self.now.state
-            for s in self._told.symbols_of(terms)
+            for s in self._type_facts.symbols_of(terms)
         )
 
     def _unknown(self, said: tuple[str, Term] | None, frame: Frame) -> Symbolic:
@@ -354,7 +354,7 @@ class Unknowns:
                 out.update(dict.fromkeys(v for v in stock if isinstance(v, Model)))
         for n in self.scope.integers()[1:]:
             out[n] = None
-        for t in self._told.terms:
+        for t in self._type_facts.terms:
             for s in subterms(t):
                 if isinstance(s, Str) and len(out) < 24:
                     out[s.value] = None

@@ -23,7 +23,7 @@ from tlaverify.evaluate.values import Value, function
 if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder
 
-_MOST = 6_000
+_MAX_ELEMENTS = 6_000
 
 
 def member_of_space(grounder: Grounder, value: Symbolic, s: Space) -> Formula:
@@ -122,7 +122,7 @@ def listed(grounder: Grounder, s: Space) -> list[tuple[Value, Lit]]:
         fields = _named(s)
         names = list(fields)
         columns = [grounder.items(p) for p in fields.values()]
-    if prod(map(len, columns)) > _MOST:
+    if prod(map(len, columns)) > _MAX_ELEMENTS:
         raise TooLarge
     rows: list[tuple[Value, Lit]] = []
     for row in product(*columns):
@@ -136,7 +136,7 @@ def listed(grounder: Grounder, s: Space) -> list[tuple[Value, Lit]]:
 
 def _subsets(grounder: Grounder, base: Symbolic) -> list[tuple[Value, Lit]]:
     items = [(v, g) for v, g in grounder.items(base) if g != FALSE]
-    if 2 ** len(items) > _MOST:
+    if 2 ** len(items) > _MAX_ELEMENTS:
         raise TooLarge
     out: list[tuple[Value, Lit]] = []
     for bits in product((False, True), repeat=len(items)):

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Final
 
 from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.symbolic import Symbolic, SymbolicFunction, SymbolicSet
-from tlaverify.encodings.finite.told import Told
+from tlaverify.encodings.finite.type_facts import TypeFacts
 from tlaverify.evaluate.values import FALSE, TRUE, Boolean, Model, Value
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import expand_call, subterms
@@ -41,16 +41,17 @@ if TYPE_CHECKING:
 _DEEPEST: Final = 60
 
 
-def actions_of(told: Told) -> list[Term]:
+def actions_of(type_facts: TypeFacts) -> list[Term]:
     """The conjuncts that describe the step."""
-    return [c for c in told.conjuncts if not is_builtin(c, "'") and mentions_next(c, told.definitions)]
+    definitions = type_facts.definitions
+    return [c for c in type_facts.conjuncts if not is_builtin(c, "'") and mentions_next(c, definitions)]
 
 
 class Said:
     """Finds the variables whose next values are mentioned in formulas."""
 
-    def __init__(self, told: Told, definitions: Mapping[Symbol, Definition]) -> None:
-        self._told: Final = told
+    def __init__(self, type_facts: TypeFacts, definitions: Mapping[Symbol, Definition]) -> None:
+        self._type_facts: Final = type_facts
         self._definitions: Final = definitions
         self._known: Final[dict[tuple[Term, bool], frozenset[Symbol]]] = {}
 
@@ -107,7 +108,7 @@ class Said:
     def _variables(self, terms: Iterable[Term]) -> frozenset[Symbol]:
         """All variables that occur, whether primed or not."""
         whole = list(terms)
-        found = self._told.symbols_of(whole)
+        found = self._type_facts.symbols_of(whole)
         inside = (t.op for w in whole for t in subterms(w) if isinstance(t, Apply))
         return frozenset(s for s in (*found, *inside) if s.kind is Kind.VARIABLE)
 

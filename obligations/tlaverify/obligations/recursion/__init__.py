@@ -5,12 +5,12 @@ for each x from which no infinite chain of calls starts.  Source: G. Gonthier an
 Operator Definitions", Inria, 2008.
 """
 
-from tlaverify.obligations.recursion.definition import Law, Unfolding
+from tlaverify.obligations.recursion.definition import Axiom, Unfolding
 from tlaverify.obligations.recursion.obligation import TooManySubterms, recursive_facts
 from tlaverify.obligations.recursion.order import IS_SEQUENCE
 from tlaverify.obligations.recursion.specialise import Specialiser, for_given_operators
 
 __all__ = [
-    "IS_SEQUENCE", "Law", "Specialiser", "TooManySubterms", "Unfolding", "for_given_operators",
+    "IS_SEQUENCE", "Axiom", "Specialiser", "TooManySubterms", "Unfolding", "for_given_operators",
     "recursive_facts",
 ]

@@ -20,13 +20,13 @@ ELEMENT: Final = fresh("x")
 
 
 @dataclass(frozen=True, slots=True)
-class Law:
-    """A law that holds for all values of a recursive operator.
+class Axiom:
+    """An axiom that holds for all values of a recursive operator.
 
     variables  fresh variables for those of the statement's outer quantifiers, in their order.
-    pattern  the term that the law is about; it contains all variables of the outer quantifiers.
-    unfolds  whether the law mentions the operator's value for other arguments, which may need the law again.
-    other    a second term that the law is about, if any; then the variables are in both together.
+    pattern  the term that the axiom is about; it contains all variables of the outer quantifiers.
+    unfolds  whether the axiom contains recursive calls, which may need further instances.
+    other    a second term that the axiom is about, if any; then the variables are in both together.
     changed  the variables in neither: they stand for different arguments at which functions are changed.
     """
 
@@ -41,17 +41,17 @@ class Law:
     def of(
         pattern: Term, bounds: tuple[Bound, ...], given: tuple[Term, ...], conclusion: Term, *,
         unfolds: bool = False,
-    ) -> Law:
-        """The law ``\\A bounds : given => conclusion`` about ``pattern``."""
-        return Law(pattern, (), conclusion, unfolds).under(bounds, given)
+    ) -> Axiom:
+        """The axiom ``\\A bounds : given => conclusion`` about ``pattern``."""
+        return Axiom(pattern, (), conclusion, unfolds).under(bounds, given)
 
-    def under(self, bounds: tuple[Bound, ...], given: tuple[Term, ...]) -> Law:
-        """The law with more outer variables and premises."""
+    def under(self, bounds: tuple[Bound, ...], given: tuple[Term, ...]) -> Axiom:
+        """The axiom with more outer variables and premises."""
         variables = (*(b.symbol for b in bounds), *self.variables)
         return replace(self, variables=variables, statement=every(bounds, given, self.statement))
 
-    def mapped(self, change: Callable[[Term], Term]) -> Law:
-        """The law with ``change`` applied to its pattern and its statement."""
+    def mapped(self, change: Callable[[Term], Term]) -> Axiom:
+        """The axiom with ``change`` applied to its pattern and its statement."""
         return replace(self, pattern=change(self.pattern), statement=change(self.statement))
 
 
@@ -99,27 +99,28 @@ class Unfolding:
     """The consequences of a recursive definition.
 
     name    the operator's name.
-    ends    the formula that says that its recursion ends; it is the premise of all laws.
-    always  the formula ``ends => laws``, without the laws that are only for single terms.
-    laws    all laws, including those for single terms.
-    unused  the reason if there are no laws, otherwise empty.
+    ends    the formula that says that its recursion ends; it is the premise of all axioms.
+    always  the formula ``ends => axioms``, without the axioms that are only for single terms.
+    axioms    all axioms, including those for single terms.
+    unused  the reason if there are no axioms, otherwise empty.
     sum     the sum that the definition describes, if it is one.
     """
 
     name: str
-    ends: Term
+    termination_condition: Term
     always: Term
-    laws: tuple[Law, ...]
+    axioms: tuple[Axiom, ...]
     unused: str = ""
     sum: Sum | None = None
 
     def under(self, instances: Iterable[Fact]) -> Term:
         """The instances under the premise that the recursion ends.
 
-        Raises RuleError if one of them does not follow from the laws.
+        Raises RuleError if one of them does not follow from the axioms.
         """
-        statements = {law.statement for law in self.laws}
-        return builtin("=>", self.ends, conjoined(tuple(rules.consequence(i, statements) for i in instances)))
+        statements = {axiom.statement for axiom in self.axioms}
+        conclusion = conjoined(tuple(rules.consequence(i, statements) for i in instances))
+        return builtin("=>", self.termination_condition, conclusion)
 
 
 @dataclass(frozen=True, slots=True)
@@ -148,17 +149,17 @@ class Recursion:
         """The parameters that every call passes on unchanged."""
         return frozenset(p for n, p in enumerate(self.params) if all(c.args[n] == ref(p) for c in self.calls))
 
-    def of_kind(self) -> tuple[Term, ...]:
+    def type_premises(self) -> tuple[Term, ...]:
         """The condition that the arguments have the type along which the recursion descends, unless known.
 
         The domain of a function may have other elements, for which it makes no call: ``Seq(S) \\cup {None}``.
         """
-        if isinstance(self.order, ByInclusion):  # every value is a set, and ``ends`` says that it is finite
+        if isinstance(self.order, ByInclusion):  # every value is a set; termination requires a finite one
             return ()
         domains = {b.symbol: b.domain for b in self.bounds if b.domain is not None}
-        return tuple(t for t in self.order.of_kind(domains) if t not in self.within)
+        return tuple(t for t in self.order.type_premises(domains) if t not in self.within)
 
-    def ends(self) -> Term:
+    def termination_condition(self) -> Term:
         """The formula that says that the recursion ends: each call has a smaller argument in the domain.
 
         Then ``operator(params) == body`` has exactly one solution on the domain D, because the call relation

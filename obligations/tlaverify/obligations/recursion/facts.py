@@ -15,7 +15,7 @@ from tlaverify.kernel.binders import bind, fresh, lambda_, open_bind
 from tlaverify.kernel.rewrite import map_children, substitute
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.obligations.recursion.calls import NotFounded, calls_in, conjoined, every
-from tlaverify.obligations.recursion.definition import Law, Recursion, Unfolding, bounded
+from tlaverify.obligations.recursion.definition import Axiom, Recursion, Unfolding, bounded
 from tlaverify.obligations.recursion.folds import folds, unions
 from tlaverify.obligations.recursion.longer import longer
 from tlaverify.obligations.recursion.order import ByInclusion, Order, find_order
@@ -26,7 +26,7 @@ from tlaverify.obligations.recursion.sums import natural, sum_of
 def facts_of_operator(
     operator: Symbol, params: tuple[Symbol, ...], body: Term, finite: Symbol | None
 ) -> Unfolding:
-    """The laws of a RECURSIVE operator.
+    """The axioms of a RECURSIVE operator.
 
     params  fresh rigid variables.
     body    its definition, in which everything except the operator itself is expanded.
@@ -38,28 +38,28 @@ def facts_of_operator(
     if not calls:
         applied = Apply(operator, tuple(map(ref, params)))
         bounds = tuple(Bound(p, None) for p in params)
-        law = Law.of(applied, bounds, (), builtin("=", applied, body), unfolds=True)
-        return _unfolding(operator.name, builtin("TRUE"), [law], [])
+        axiom = Axiom.of(applied, bounds, (), builtin("=", applied, body), unfolds=True)
+        return _unfolding(operator.name, builtin("TRUE"), [axiom], [])
     order = find_order(params, calls, finite)
     recursion = Recursion(operator, params, body, calls, order, *bounded(params, order.within()))
-    laws = [_equation(recursion), *results(recursion), *folds(recursion)]
+    axioms = [_equation(recursion), *results(recursion), *folds(recursion)]
     total = sum_of(recursion)
     more = [*longer(recursion), *unions(recursion), *(() if total is None else (natural(total),))]
-    return replace(_unfolding(operator.name, recursion.ends(), laws, more), sum=total)
+    return replace(_unfolding(operator.name, recursion.termination_condition(), axioms, more), sum=total)
 
 
-def _equation(recursion: Recursion) -> Law:
+def _equation(recursion: Recursion) -> Axiom:
     equation = builtin("=", recursion.applied, recursion.body)
-    return Law.of(recursion.applied, recursion.bounds, recursion.within, equation, unfolds=True)
+    return Axiom.of(recursion.applied, recursion.bounds, recursion.within, equation, unfolds=True)
 
 
 def _unfolding(
-    name: str, ends: Term, laws: Sequence[Law], more: Iterable[Law], whole: Term | None = None
+    name: str, termination: Term, axioms: Sequence[Axiom], more: Iterable[Axiom], whole: Term | None = None
 ) -> Unfolding:
-    """The laws and their premise; for a function, ``whole`` states the first law as a single equation."""
-    said = tuple(law.statement for law in laws)
+    """The axioms and their premise; for a function, ``whole`` states the first axiom as a single equation."""
+    said = tuple(axiom.statement for axiom in axioms)
     always = said if whole is None else (whole, *said[1:])
-    return Unfolding(name, ends, builtin("=>", ends, conjoined(always)), (*laws, *more))
+    return Unfolding(name, termination, builtin("=>", termination, conjoined(always)), (*axioms, *more))
 
 
 def is_recursive_function(term: Term) -> bool:
@@ -75,13 +75,13 @@ def is_recursive_function(term: Term) -> bool:
 
 
 def facts_of_function(choice: Bind, finite: Symbol | None) -> Unfolding:
-    """The laws of a recursive function, a term for which ``is_recursive_function`` holds.
+    """The axioms of a recursive function, a term for which ``is_recursive_function`` holds.
 
     Its free variables are fresh.
 
     Side condition: the domain does not depend on the function, and the function only occurs in applications.
     Then ``[x \\in S |-> e]`` only depends on the function's values for its calls.  If these descend
-    (``Recursion.ends``), some f satisfies the equation, and so does the CHOOSE.
+    (``Recursion.termination_condition``), some f satisfies the equation, and so does the CHOOSE.
 
     Raises NotFounded if no order is known along which the recursion descends.
     """
@@ -100,32 +100,32 @@ def facts_of_function(choice: Bind, finite: Symbol | None) -> Unfolding:
     calls = calls_in(body, operator)
     order = find_order(params, calls, finite)
     recursion = Recursion(operator, params, body, calls, order, bounds, ())
-    ends = recursion.ends()
+    termination = recursion.termination_condition()
     if isinstance(order, ByInclusion):
-        ends = builtin("/\\", _finite(bounds, order), ends)
+        termination = builtin("/\\", _finite(bounds, order), termination)
     values = {operator: lambda_(params, builtin("APPLY", choice, _argument(params)))}
 
-    def said(laws: Iterable[Law]) -> list[Law]:
-        return [law.mapped(lambda t: substitute(t, values)) for law in laws]
+    def said(axioms: Iterable[Axiom]) -> list[Axiom]:
+        return [axiom.mapped(lambda t: substitute(t, values)) for axiom in axioms]
 
-    laws = said([_equation(recursion), *results(recursion), *folds(recursion)])
+    axioms = said([_equation(recursion), *results(recursion), *folds(recursion)])
     whole = builtin("=", choice, substitute(function, {own: choice}))
     total = sum_of(recursion)
     more = [*said(longer(recursion)), *said(unions(recursion)), *_on_less(choice, own, function, order)]
     if total is not None:
         total = total.mapped(lambda t: substitute(t, values))
         more.append(natural(total))
-    return replace(_unfolding(own.name, substitute(ends, values), laws, more, whole), sum=total)
+    return replace(_unfolding(own.name, substitute(termination, values), axioms, more, whole), sum=total)
 
 
-def _on_less(choice: Bind, own: Symbol, function: Bind, order: Order) -> Iterator[Law]:
+def _on_less(choice: Bind, own: Symbol, function: Bind, order: Order) -> Iterator[Axiom]:
     """For T in SUBSET S, a function on ``SUBSET S`` has the same value at T as the one on ``SUBSET T``.
 
     So ``LET f[T \\in SUBSET S] == .. IN f[S]`` can be treated as an operator with the parameter S.
 
-    Side condition: the domain is ``SUBSET S``, and each call is for a proper subset (``Recursion.ends``).
-    Then all calls that start from a subset of T are for subsets of T, where both functions have the same
-    equation.
+    Side condition: the domain is ``SUBSET S``, and each call is for a proper subset
+    (``Recursion.termination_condition``).  Then all calls that start from a subset of T are for subsets of T,
+    where both functions have the same equation.
     """
     domain = function.bounds[0].domain
     if not isinstance(order, ByInclusion) or len(function.bounds) > 1 or not is_builtin(domain, "SUBSET"):
@@ -136,7 +136,7 @@ def _on_less(choice: Bind, own: Symbol, function: Bind, order: Order) -> Iterato
     other = bind(choice.binder, (Bound(own, None),), builtin("=", ref(own), less))
     value = builtin("APPLY", choice, ref(part))
     same = builtin("=", value, builtin("APPLY", other, ref(part)))
-    yield Law.of(value, (Bound(part, domain),), (), same)
+    yield Axiom.of(value, (Bound(part, domain),), (), same)
 
 
 def _finite(bounds: tuple[Bound, ...], order: ByInclusion) -> Term:

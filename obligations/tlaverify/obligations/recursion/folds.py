@@ -1,4 +1,4 @@
-"""Laws for folds: recursion that adds, multiplies or unites values over a finite set or a sequence.
+"""Axioms for folds: recursion that adds, multiplies or unites values over a finite set or a sequence.
 
 Before: ``Sum(S) == IF S = {} THEN 0 ELSE LET x == CHOOSE x \\in S : TRUE IN w[x] + Sum(S \\ {x})``.
 After:  ``Sum(S \\cup {x}) = Sum(S) + w[x]`` for a finite S and x not in S, if all ``w[x]`` are integers.
@@ -17,7 +17,7 @@ from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rewrite import replace_terms, substitute
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Num, Term, builtin, is_builtin, ref
 from tlaverify.obligations.recursion.calls import conjoined, every
-from tlaverify.obligations.recursion.definition import ELEMENT, Law, Recursion
+from tlaverify.obligations.recursion.definition import ELEMENT, Axiom, Recursion
 from tlaverify.obligations.recursion.order import ByInclusion, ByLength, ByNumber, Order
 
 _CALL = fresh("v")
@@ -62,17 +62,17 @@ class Fold:
         assert isinstance(self.own, Apply)
         return substitute(self.recursion.applied, {self.own.op: value})
 
-    def law(
+    def axiom(
         self, pattern: Term, more: tuple[Bound, ...], given: tuple[Term, ...], conclusion: Term,
         unfolds: bool = False,
-    ) -> Law:
-        """The law ``conclusion`` for all values of the parameters and of the variables ``more``."""
+    ) -> Axiom:
+        """The axiom ``conclusion`` for all values of the parameters and of the variables ``more``."""
         known = (*self.recursion.within, *self.fits(self.first), *given)
-        return Law.of(pattern, (*self.recursion.bounds, *more), known, conclusion, unfolds=unfolds)
+        return Axiom.of(pattern, (*self.recursion.bounds, *more), known, conclusion, unfolds=unfolds)
 
 
-def folds(recursion: Recursion) -> Iterator[Law]:
-    """The laws for one more element, and the law that the values are integers."""
+def folds(recursion: Recursion) -> Iterator[Axiom]:
+    """The axioms for one more element, and the axiom that the values are integers."""
     order = recursion.order
     if not isinstance(order, ByInclusion | ByLength):
         return
@@ -81,38 +81,39 @@ def folds(recursion: Recursion) -> Iterator[Law]:
         return
     (domain,) = (b.domain for b in recursion.bounds if b.symbol == order.parameter)
     if isinstance(order, ByInclusion):
-        if domain is None or is_builtin(domain, "SUBSET"):  # the law is about all subsets of a set
+        if domain is None or is_builtin(domain, "SUBSET"):  # the axiom is about all subsets of a set
             yield from _of_sets(fold, domain)
     elif domain is None or is_builtin(domain, "Seq"):
         yield from _of_sequences(fold, domain)
 
 
-def _of_sets(fold: Fold, domain: Term | None) -> Iterator[Law]:
-    """Laws for finite sets: the value for one more element, and for one element less.
+def _of_sets(fold: Fold, domain: Term | None) -> Iterator[Axiom]:
+    """Axioms for finite sets: the value for one more element, and for one element less.
 
-    Side condition: the recursion ends for every subset of the sets in the laws, and these are finite.  For an
-    operator, this is assumed of all finite sets (``Recursion.within``).  For a function, the domain is
-    ``SUBSET X`` with a finite X (``Recursion.ends``), and a premise says that the larger set is in it.
+    Side condition: the recursion ends for every subset of the sets in the axioms, and these are finite.  For
+    an operator, this is assumed of all finite sets (``Recursion.within``).  For a function, the domain is
+    ``SUBSET X`` with a finite X (``Recursion.termination_condition``), and a premise says that the larger set
+    is in it.
 
     For sums and products, a premise says that every summand is an integer, so that the order does not matter.
     """
     own, element = fold.own, ref(ELEMENT)
     each = tuple(every((Bound(_OTHER, own),), (), t) for t in fold.at(ref(_OTHER)))
     if each:
-        yield fold.law(fold.of(own), (), each, builtin("\\in", fold.of(own), _INT))
+        yield fold.axiom(fold.of(own), (), each, builtin("\\in", fold.of(own), _INT))
     bound = (Bound(ELEMENT, None),)
     bigger, smaller = (builtin(op, own, builtin("{}", element)) for op in ("\\cup", "\\"))
     outside = (builtin("~", builtin("\\in", element, own)), *fold.at(element))
     inside = () if domain is None else (builtin("\\in", bigger, domain),)
     added = fold.sum(fold.of(bigger), fold.of(own), fold.summand)
-    yield fold.law(fold.of(bigger), bound, (*each, *outside, *inside), added, True)
+    yield fold.axiom(fold.of(bigger), bound, (*each, *outside, *inside), added, True)
     within = (builtin("\\in", element, own), *fold.at(element))
     removed = fold.sum(fold.of(own), fold.of(smaller), fold.summand)
-    yield fold.law(fold.of(smaller), bound, (*each, *within), removed)
+    yield fold.axiom(fold.of(smaller), bound, (*each, *within), removed)
 
 
-def unions(recursion: Recursion) -> Iterator[Law]:
-    """The law for the union of two disjoint sets, if the fold begins with the neutral element.
+def unions(recursion: Recursion) -> Iterator[Axiom]:
+    """The axiom for the union of two disjoint sets, if the fold begins with the neutral element.
 
     Side condition: as in ``_of_sets``; the union is finite, and so are its parts.
     """
@@ -130,11 +131,11 @@ def unions(recursion: Recursion) -> Iterator[Law]:
     inside = () if domain is None else (builtin("\\in", whole, domain),)
     apart = every((Bound(_OTHER, own),), (), builtin("~", builtin("\\in", ref(_OTHER), more)))
     both = fold.sum(fold.of(whole), fold.of(own), fold.of(more))
-    yield fold.law(fold.of(whole), (Bound(_OTHER_SET, None),), (*other, *inside, apart, *each), both, True)
+    yield fold.axiom(fold.of(whole), (Bound(_OTHER_SET, None),), (*other, *inside, apart, *each), both, True)
 
 
-def _of_sequences(fold: Fold, domain: Term | None) -> Iterator[Law]:
-    """Laws for sequences: the value for one more element, and for the concatenation of two sequences.
+def _of_sequences(fold: Fold, domain: Term | None) -> Iterator[Axiom]:
+    """Axioms for sequences: the value for one more element, and for the concatenation of two sequences.
 
     Side condition: the argument is a sequence, and the recursion ends for it and for all its parts.  For an
     operator, this is assumed of all sequences (``Recursion.within``).  For a function, the domain is
@@ -152,18 +153,18 @@ def _of_sequences(fold: Fold, domain: Term | None) -> Iterator[Law]:
         return tuple(every((Bound(_OTHER, places),), (), t) for t in fold.at(item))
 
     if each(own):
-        yield fold.law(fold.of(own), (), each(own), builtin("\\in", fold.of(own), _INT))
+        yield fold.axiom(fold.of(own), (), each(own), builtin("\\in", fold.of(own), _INT))
     longer = builtin("Append", own, element)
     added = fold.sum(fold.of(longer), fold.of(own), fold.summand)
     bound = (Bound(ELEMENT, None),)
     known = (*inside(longer), *each(own), *fold.at(element))
-    yield fold.law(fold.of(longer), bound, known, added, True)
+    yield fold.axiom(fold.of(longer), bound, known, added, True)
     if fold.first == _NEUTRAL[fold.operator]:
         assert isinstance(own, Apply)
         other = (*(substitute(t, {own.op: element}) for t in fold.recursion.within), *inside(element))
         whole = fold.of(builtin("\\o", own, element))
         both = fold.sum(whole, fold.of(own), fold.of(element))
-        yield fold.law(whole, bound, (*other, *each(own), *each(element)), both, True)
+        yield fold.axiom(whole, bound, (*other, *each(own), *each(element)), both, True)
 
 
 def fold_of(recursion: Recursion) -> Fold | None:

@@ -1,9 +1,9 @@
-"""Laws for recursion over sequences, applied to a concatenation or to a sequence with one more element.
+"""Axioms for recursion over sequences, applied to a concatenation or to a sequence with one more element.
 
 Before: ``Rev(s) == IF s = <<>> THEN <<>> ELSE Append(Rev(Tail(s)), Head(s))``.
 After:  ``Rev(s \\o t) = Append(Rev(Tail(s) \\o t), Head(s))`` if s is not empty.
 
-These laws are needed because a solver does not simplify ``Tail(s \\o t)`` to ``Tail(s) \\o t`` in the terms
+These axioms are needed because a solver does not simplify ``Tail(s \\o t)`` to ``Tail(s) \\o t`` in the terms
 that it generates itself.
 """
 
@@ -15,7 +15,7 @@ from typing import Final
 from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.rewrite import replace_terms, substitute
 from tlaverify.kernel.term import Apply, Bound, Num, Term, builtin, ref
-from tlaverify.obligations.recursion.definition import Law, Recursion
+from tlaverify.obligations.recursion.definition import Axiom, Recursion
 from tlaverify.obligations.recursion.order import IS_SEQUENCE, ByLength
 
 _MORE: Final = ref(fresh("t"))
@@ -23,14 +23,14 @@ _EMPTY: Final = builtin("<<>>")
 _FALSE: Final = builtin("FALSE")
 
 
-def longer(recursion: Recursion) -> Iterator[Law]:
+def longer(recursion: Recursion) -> Iterator[Axiom]:
     """The definition's equation for ``Append(s, t)`` and ``s \\o t``, with Head and Tail of these simplified.
 
     Side condition: s is a sequence, and so is t in ``s \\o t``.  Nothing is known about ``Append(None, t)``,
     not even that it is not empty.
 
-    Under this condition, the law is the definition's equation for the longer sequence, which is in the domain
-    by a premise.  The simplifications of Head, Tail and the like are theorems about sequences.
+    Under this condition, the axiom is the definition's equation for the longer sequence, which is in the
+    domain by a premise.  The simplifications of Head, Tail and the like are theorems about sequences.
     """
     order = recursion.order
     if not isinstance(order, ByLength):
@@ -54,7 +54,7 @@ def longer(recursion: Recursion) -> Iterator[Law]:
     joined = substitute(recursion.applied, {order.parameter: builtin("\\o", own, _MORE)})
     plain = substitute(recursion.applied, {order.parameter: _MORE})
     nothing = (*more, builtin("=", own, _EMPTY))  # the empty sequence is a sequence
-    yield Law.of(joined, (*recursion.bounds, Bound(_MORE.op, None)), nothing, builtin("=", joined, plain))
+    yield Axiom.of(joined, (*recursion.bounds, Bound(_MORE.op, None)), nothing, builtin("=", joined, plain))
 
 
 def _known(whole: Term, head: Term, tail: Term) -> dict[Term, Term]:
@@ -68,12 +68,12 @@ def _known(whole: Term, head: Term, tail: Term) -> dict[Term, Term]:
 def _equation(
     recursion: Recursion, order: ByLength, whole: Term, same: Term, known: Mapping[Term, Term],
     given: tuple[Term, ...],
-) -> Law:
+) -> Axiom:
     """The definition's equation for the argument ``whole``, which is written as ``same`` in the body."""
     body = replace_terms(substitute(recursion.body, {order.parameter: same}), known)
     applied = substitute(recursion.applied, {order.parameter: whole})
     (domain,) = (b.domain for b in recursion.bounds if b.symbol == order.parameter)
     inside = () if domain is None else (builtin("\\in", whole, domain),)
     bounds = (*recursion.bounds, Bound(_MORE.op, None))
-    known_of = (*recursion.within, *recursion.of_kind(), *given, *inside)
-    return Law.of(applied, bounds, known_of, builtin("=", applied, body), unfolds=True)
+    known_of = (*recursion.within, *recursion.type_premises(), *given, *inside)
+    return Axiom.of(applied, bounds, known_of, builtin("=", applied, body), unfolds=True)

@@ -1,4 +1,4 @@
-"""Find the recursive definitions that an obligation uses, and their laws."""
+"""Find the recursive definitions that an obligation uses, and their axioms."""
 
 from __future__ import annotations
 
@@ -22,14 +22,14 @@ from tlaverify.obligations.recursion.specialise import Specialiser
 from tlaverify.obligations.recursion.sums import with_differences
 from tlaverify.obligations.temporal.distribute import distribute_modalities
 
-MOST_SUBTERMS: Final = 1_000_000
+MAX_SUBTERMS: Final = 1_000_000
 """The largest number of subterms of one term with all definitions expanded.
 
 Terms share subterms, so their number can be exponential in the memory used."""
 
 
 class TooManySubterms(OutOfWork):
-    """A term has more than ``MOST_SUBTERMS`` subterms."""
+    """A term has more than ``MAX_SUBTERMS`` subterms."""
 
     def __init__(self) -> None:
         super().__init__("with all definitions expanded it has more than a million subterms")
@@ -39,9 +39,9 @@ def recursive_facts(
     terms: Iterable[Term], definitions: Mapping[Symbol, Definition], distributor: Distributor, opaque: Opaque,
     specialiser: Specialiser,
 ) -> tuple[Unfolding, ...]:
-    """The laws of the visible RECURSIVE operators and recursive functions in ``terms``.
+    """The axioms of the visible RECURSIVE operators and recursive functions in ``terms``.
 
-    terms  first-order terms; the laws are first-order, too.
+    terms  first-order terms; the axioms are first-order, too.
 
     Raises TooManySubterms.
     """
@@ -75,10 +75,11 @@ def _unused(name: str, why: str) -> Unfolding:
 
 
 def _mapped(unfolding: Unfolding, change: Callable[[Term], Term]) -> Unfolding:
-    laws = tuple(w.mapped(change) for w in unfolding.laws)
+    axioms = tuple(w.mapped(change) for w in unfolding.axioms)
     total = None if unfolding.sum is None else unfolding.sum.mapped(change)
     return replace(
-        unfolding, ends=change(unfolding.ends), always=change(unfolding.always), laws=laws, sum=total
+        unfolding, termination_condition=change(unfolding.termination_condition),
+        always=change(unfolding.always), axioms=axioms, sum=total,
     )
 
 
@@ -89,9 +90,9 @@ def _mentioned(term: Term) -> tuple[Symbol | Bind, ...]:
     Raises TooManySubterms.
     """
     found: dict[Symbol | Bind, None] = {}
-    with at_most(4 * MOST_SUBTERMS, "find the recursive definitions"):  # what is kept has its own allowance
+    with at_most(4 * MAX_SUBTERMS, "find the recursive definitions"):  # what is kept has its own allowance
         for number, t in enumerate(subterms(term)):
-            if number == MOST_SUBTERMS:
+            if number == MAX_SUBTERMS:
                 raise TooManySubterms
             if isinstance(t, Apply):
                 if t.op.kind in (Kind.DEFINED, Kind.OPAQUE):
@@ -120,16 +121,16 @@ def _function(choice: Bind, definitions: Mapping[Symbol, Definition]) -> Unfoldi
         return _unused(name, str(problem))
     if not bounds:
         return found
-    laws = tuple(w.under(bounds, (found.ends,)) for w in found.laws)
-    total = None if found.sum is None else found.sum.under(bounds, (found.ends,))
-    return Unfolding(found.name, builtin("TRUE"), every(bounds, (), found.always), laws, sum=total)
+    axioms = tuple(w.under(bounds, (found.termination_condition,)) for w in found.axioms)
+    total = None if found.sum is None else found.sum.under(bounds, (found.termination_condition,))
+    return Unfolding(found.name, builtin("TRUE"), every(bounds, (), found.always), axioms, sum=total)
 
 
 def _operator(
     symbol: Symbol, definitions: Mapping[Symbol, Definition], distributor: Distributor,
     specialiser: Specialiser,
 ) -> Unfolding | None:
-    """The laws of a recursive operator; for ``Sum'``, those of Sum in the next state."""
+    """The axioms of a recursive operator; for ``Sum'``, those of Sum in the next state."""
     later = symbol.kind is Kind.OPAQUE
     if later:
         own = (s for s in definitions if s.arity == symbol.arity and s.scope == symbol.scope)
@@ -143,7 +144,7 @@ def _operator(
     operator = distributor.distribute(definition.operator)
     assert isinstance(operator, Lambda)
     if any(p.arity for p in operator.params):
-        return None  # its first-order forms have the laws
+        return None  # its first-order forms have the axioms
     params, body = open_lambda(operator, rigid=True)
     body = distribute_modalities(distribute_prime(body, definitions))
     if any(

@@ -1,6 +1,6 @@
 """Guess the order along which a recursion descends: a natural number, a sequence's length, or a finite set.
 
-The guess is based on the form of the calls.  It needs no justification: all laws have the premise that each
+The guess is based on the form of the calls.  It needs no justification: all axioms have the premise that each
 call descends (``Order.descends``), which the solver has to prove.
 """
 
@@ -56,9 +56,9 @@ class ByNumber:
 
     def within(self) -> tuple[Term, ...]:
         """The arguments for which the recursion is assumed to end."""
-        return (*self.of_kind({}), *((self.natural(),) if self.from_zero else ()))
+        return (*self.type_premises({}), *((self.natural(),) if self.from_zero else ()))
 
-    def of_kind(self, domains: Mapping[Symbol, Term]) -> tuple[Term, ...]:
+    def type_premises(self, domains: Mapping[Symbol, Term]) -> tuple[Term, ...]:
         """The condition that the measure is an integer: ``<=`` and ``-`` are unspecified for other values.
 
         domains  the domains of the parameters; conditions that follow from them are left out.
@@ -87,9 +87,9 @@ class ByLength:
 
     def within(self) -> tuple[Term, ...]:
         """The arguments for which the recursion is assumed to end."""
-        return self.of_kind({})
+        return self.type_premises({})
 
-    def of_kind(self, domains: Mapping[Symbol, Term]) -> tuple[Term, ...]:
+    def type_premises(self, domains: Mapping[Symbol, Term]) -> tuple[Term, ...]:
         """The condition that the parameter is a sequence: ``Append`` and ``\\o`` are unspecified otherwise.
 
         domains  the domains of the parameters; a condition that follows from them is left out.

@@ -1,4 +1,4 @@
-"""Laws about the type of a recursive operator's values, by induction along its recursion.
+"""Axioms about the type of a recursive operator's values, by induction along its recursion.
 
 Before: ``Sum(n) == IF n = 0 THEN 0 ELSE n + Sum(n - 1)``, on Nat.
 After:  ``\\A n \\in Nat : Sum(n) \\in Nat``, if ``IF n = 0 THEN 0 ELSE n + v`` is in Nat for all such n, v.
@@ -24,12 +24,12 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.obligations.recursion.calls import every, with_calls
-from tlaverify.obligations.recursion.definition import Law, Recursion
+from tlaverify.obligations.recursion.definition import Axiom, Recursion
 from tlaverify.obligations.recursion.order import IS_SEQUENCE, ByLength, ByNumber
 
 
-def results(recursion: Recursion) -> Iterator[Law]:
-    """The laws that all values are natural numbers, integers or sequences, if the body suggests this."""
+def results(recursion: Recursion) -> Iterator[Axiom]:
+    """The axioms that all values are natural numbers, integers or sequences, if the body suggests this."""
     leaves = list(_leaves(recursion.body))
     if any(c.inner for c in recursion.calls):
         return
@@ -39,7 +39,7 @@ def results(recursion: Recursion) -> Iterator[Law]:
         yield from _numbers(recursion)
 
 
-def _opened(recursion: Recursion) -> tuple[Term, tuple[Symbol, ...]]:
+def _abstract_calls(recursion: Recursion) -> tuple[Term, tuple[Symbol, ...]]:
     """The body with a variable in place of each call, and these variables."""
     values: dict[Term, Symbol] = {}
 
@@ -50,23 +50,23 @@ def _opened(recursion: Recursion) -> tuple[Term, tuple[Symbol, ...]]:
     return body, tuple(values.values())
 
 
-def _sequences(recursion: Recursion) -> Law:
-    """The law that all values are sequences, if the body is one for all sequences in place of its calls.
+def _sequences(recursion: Recursion) -> Axiom:
+    """The axiom that all values are sequences, if the body is one for all sequences in place of its calls.
 
     There is no side condition on the arguments.  The premise is about the whole domain D, and the induction
     follows the calls, which stay in D.  If the value of a call does not matter, it may be any value; then the
     premise is used for some sequence instead.
     """
-    body, values = _opened(recursion)
+    body, values = _abstract_calls(recursion)
     known = tuple(Apply(IS_SEQUENCE, (ref(v),)) for v in values)
     bounds = (*recursion.bounds, *(Bound(v, None) for v in values))
     premise = every(bounds, (*recursion.within, *known), Apply(IS_SEQUENCE, (body,)))
     result = Apply(IS_SEQUENCE, (recursion.applied,))
-    return Law.of(recursion.applied, recursion.bounds, recursion.within, result).under((), (premise,))
+    return Axiom.of(recursion.applied, recursion.bounds, recursion.within, result).under((), (premise,))
 
 
-def _numbers(recursion: Recursion) -> Iterator[Law]:
-    body, values = _opened(recursion)
+def _numbers(recursion: Recursion) -> Iterator[Axiom]:
+    body, values = _abstract_calls(recursion)
     for numbers in ("Nat", "Int"):
         kind = builtin(numbers)
         known = tuple(Bound(v, kind) for v in values)
@@ -80,8 +80,8 @@ def _numbers(recursion: Recursion) -> Iterator[Law]:
 
 def _of_numbers(
     recursion: Recursion, order: ByNumber, known: tuple[Bound, ...], inside: Term, result: Term
-) -> Law:
-    """The law for numbers, in one of two forms.
+) -> Axiom:
+    """The axiom for numbers, in one of two forms.
 
     If the body only consists of built-in operators on numbers, the premise is about all arguments at once.
     There is no side condition, as in ``_sequences``.
@@ -89,8 +89,8 @@ def _of_numbers(
     Otherwise, the premise for an argument x is about all arguments with a measure up to m(x).  Side
     condition: the measure m is an integer for x and for the arguments in the premise.  Then x is among these
     arguments, and so are the arguments of all calls that start from x: their measures are integers
-    (``Recursion.ends``) smaller than m(x), and ``<=`` is an order on the integers.  For other values, such as
-    x = None, ``x <= x`` need not hold, and the premise would not cover x.
+    (``Recursion.termination_condition``) smaller than m(x), and ``<=`` is an order on the integers.  For
+    other values, such as x = None, ``x <= x`` need not hold, and the premise would not cover x.
     """
     plain = all(
         not isinstance(t, Apply) or (t.op.kind in (Kind.BUILTIN, Kind.BOUND) and not is_builtin(t, "APPLY"))
@@ -98,22 +98,22 @@ def _of_numbers(
     )
     if plain and not recursion.fixed:
         premise = every((*recursion.bounds, *known), recursion.within, inside)
-        return Law.of(recursion.applied, recursion.bounds, recursion.within, result).under((), (premise,))
+        return Axiom.of(recursion.applied, recursion.bounds, recursion.within, result).under((), (premise,))
     fixed = recursion.fixed
     moving = (p for p in recursion.params if p not in fixed)
     below = {p: ref(fresh_like(p)) for p in moving}
     bounds = tuple(Bound(below[b.symbol].op, b.domain) for b in recursion.bounds if b.symbol not in fixed)
     smaller = builtin("<=", substitute(order.measure, below), order.measure)
-    integers = recursion.of_kind()
+    integers = recursion.type_premises()
     within = (*(substitute(t, below) for t in (*recursion.within, *integers)), smaller)
     premise = every((*bounds, *known), within, substitute(inside, below))
-    return Law.of(recursion.applied, recursion.bounds, (*recursion.within, *integers, premise), result)
+    return Axiom.of(recursion.applied, recursion.bounds, (*recursion.within, *integers, premise), result)
 
 
 def _of_sequences(
     recursion: Recursion, order: ByLength, known: tuple[Bound, ...], inside: Term, result: Term, kind: Term
-) -> Law:
-    """The law for sequences of numbers, if all calls are for such sequences.
+) -> Axiom:
+    """The axiom for sequences of numbers, if all calls are for such sequences.
 
     Side condition: the argument is in ``Seq(kind)``, both in the premises and in the conclusion.  The
     induction follows the calls among these sequences; by the second premise, there are no others.
@@ -132,7 +132,7 @@ def _of_sequences(
     premises += [
         every(moving, (*within, *c.given), builtin("\\in", c.args[n], domain)) for c in recursion.calls
     ]
-    return Law.of(recursion.applied, moving, within, result).under(fixed, tuple(premises))
+    return Axiom.of(recursion.applied, moving, within, result).under(fixed, tuple(premises))
 
 
 def _leaves(term: Term) -> Iterator[Term]:

@@ -4,8 +4,8 @@ Before: ``Sum(f, S) == IF S = {} THEN 0 ELSE LET x == CHOOSE x \\in S : TRUE IN 
 After:  ``Sum(g, S) = Sum(f, S) + (g[d] - f[d])`` if f and g only differ at d, for a finite S with d in S.
 
 So the sum of a variable's values is known after a step that changes the variable at one or two places.  The
-law is a property of finite sums of integers: both are the sum over the same places, and their other summands
-are equal.
+axiom is a property of finite sums of integers: both are the sum over the same places, and their other
+summands are equal.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Bound, Num, Term, builtin, is_builtin_of, ref
 from tlaverify.obligations.recursion.calls import conjoined, every
-from tlaverify.obligations.recursion.definition import ELEMENT, Law, Recursion, Sum, Unfolding
+from tlaverify.obligations.recursion.definition import ELEMENT, Axiom, Recursion, Sum, Unfolding
 from tlaverify.obligations.recursion.folds import fold_of
 from tlaverify.obligations.recursion.order import ByInclusion, ByNumber
 
@@ -53,8 +53,8 @@ def sum_of(recursion: Recursion) -> Sum | None:
     return Sum(recursion.bounds, given, recursion.applied, fold.first, summand, places)
 
 
-def natural(one: Sum) -> Law:
-    """The law that a sum of natural numbers is one, and no less than each summand; a sum of zeros is zero."""
+def natural(one: Sum) -> Axiom:
+    """Axiom: a sum of natural numbers is in Nat and is at least each summand; a sum of zeros is zero."""
     nat, d = builtin("Nat"), (Bound(_ONE, one.places),)
     each = every(d, (), builtin("\\in", one.at(_ONE), nat))
     given = (*one.given, builtin("\\in", one.first, nat), each)
@@ -62,11 +62,11 @@ def natural(one: Sum) -> Law:
     zeros = every(d, (), builtin("=", one.at(_ONE), Num(0)))
     nothing = builtin("=>", zeros, builtin("=", one.applied, one.first))
     conclusion = conjoined((builtin("\\in", one.applied, nat), least, nothing))
-    return Law.of(one.applied, one.bounds, given, conclusion)
+    return Axiom.of(one.applied, one.bounds, given, conclusion)
 
 
-def differences(one: Sum, other: Sum) -> Iterator[Law]:
-    """The laws that compare two sums.
+def differences(one: Sum, other: Sum) -> Iterator[Axiom]:
+    """The axioms that compare two sums.
 
     They say by how much the sums differ if their summands are equal but at no, one or two places, and which
     sum is smaller if its summands are.
@@ -88,23 +88,23 @@ def differences(one: Sum, other: Sum) -> Iterator[Law]:
         alike = every((Bound(ELEMENT, one.places),), outside, equal)
         bounds = (*one.bounds, *other.bounds, *(Bound(p, None) for p in changed))
         conclusion = builtin("=", other.applied, total)
-        law = Law.of(one.applied, bounds, (*given, *inside, *distinct, alike), conclusion)
-        yield replace(law, other=other.applied, changed=changed)
+        axiom = Axiom.of(one.applied, bounds, (*given, *inside, *distinct, alike), conclusion)
+        yield replace(axiom, other=other.applied, changed=changed)
     for less, more in ((one, other), (other, one)):
         smaller = every((Bound(ELEMENT, one.places),), (), builtin("<=", less.at(ELEMENT), more.at(ELEMENT)))
         total = builtin("<=", less.applied, builtin("+", more.applied, builtin("-", less.first, more.first)))
-        law = Law.of(one.applied, (*one.bounds, *other.bounds), (*given, smaller), total)
-        yield replace(law, other=other.applied)
+        axiom = Axiom.of(one.applied, (*one.bounds, *other.bounds), (*given, smaller), total)
+        yield replace(axiom, other=other.applied)
 
 
 def with_differences(found: Sequence[Unfolding]) -> Iterator[Unfolding]:
     """Add to each definition that describes a sum how it differs from the others, and from itself."""
     for n, own in enumerate(found):
-        laws = list(own.laws)
+        axioms = list(own.axioms)
         for other in found[n:]:
             if own.sum is not None and other.sum is not None:
-                laws.extend(differences(own.sum, other.sum.under((), (other.ends,))))
-        yield replace(own, laws=tuple(laws))
+                axioms.extend(differences(own.sum, other.sum.under((), (other.termination_condition,))))
+        yield replace(own, axioms=tuple(axioms))
 
 
 def _integers(one: Sum) -> tuple[Term, ...]:

@@ -47,9 +47,9 @@ def for_arbitrary_constants(obligation: Obligation) -> Obligation | None:
         new.append(Symbol(f"{symbol.name.split('$')[0]}${len(new) + 1}", Kind.CONSTANT, scope=_SCOPE))
         return new[-1]
 
-    def opened(goal: Term) -> Term:
+    def skolemised(goal: Term) -> Term:
         if is_builtin(goal, "=>"):
-            given, inner = goal.args[0], opened(goal.args[1])
+            given, inner = goal.args[0], skolemised(goal.args[1])
             known = [instance for part in conjuncts(given) for instance in _instances(part, new)]
             return builtin("=>", given, builtin("=>", conjunction(known), inner) if known else inner)
         if not isinstance(goal, Bind) or goal.binder is not Binder.FORALL:
@@ -58,10 +58,10 @@ def for_arbitrary_constants(obligation: Obligation) -> Obligation | None:
             return goal
         bounds, body = open_bind(goal, constant)
         inside = [builtin("\\in", ref(b.symbol), b.domain) for b in bounds if b.domain is not None]
-        body = opened(body)
+        body = skolemised(body)
         return builtin("=>", conjunction(inside), body) if inside else body
 
-    goal = opened(distribute_modalities(expand_actions(expander.expand(obligation.goal))))
+    goal = skolemised(distribute_modalities(expand_actions(expander.expand(obligation.goal))))
     if not new:
         return None
     facts = [

@@ -17,8 +17,8 @@ from tlaverify.kernel.term import Term
 from tlaverify.obligations.ptl import Closed, decide
 from tlaverify.obligations.ptl.formula import FALSE, TRUE, Formula, always, atom, conj, implies, not_
 
-_MOST = 6  # with more actions, there are too many pairs to try
-_BUDGET = 2_000
+_MAX_ACTIONS = 6  # with more actions, there are too many pairs to try
+_MAX_TABLEAU_STEPS = 2_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,7 +43,7 @@ def enabled_facts(
     enabled  maps each such atom to its action.
     formula  translates an action to a propositional formula.
     """
-    if not enabled or len(enabled) > _MOST:
+    if not enabled or len(enabled) > _MAX_ACTIONS:
         return []
     actions = [(atom(name), formula(action)) for name, action in enabled.items()]
     now = [f.formula for f in facts if f.any_next]
@@ -62,5 +62,5 @@ def enabled_facts(
 
 
 def _follows(facts: Sequence[Formula], a: Formula, b: Formula, rigid: frozenset[str]) -> bool:
-    result = decide(conj((*facts, a, not_(b))), rigid, _BUDGET)
+    result = decide(conj((*facts, a, not_(b))), rigid, _MAX_TABLEAU_STEPS)
     return isinstance(result, Closed)

@@ -64,8 +64,8 @@ def false_lines(name: str, outcome: Falsified, command: str, width: int) -> Iter
         yield ""
         known = instantiated(outcome.trace.instance.system.module)
         for fact in (known[f] for f in outcome.missing_assumptions if f in known):
-            told = f"ASSUME {fact.name} of {fact.module} is no assumption of a module that instantiates it"
-            yield from textwrap.wrap(told, width)
+            note = f"ASSUME {fact.name} of {fact.module} is no assumption of a module that instantiates it"
+            yield from textwrap.wrap(note, width)
         said = [show(formula) for formula in outcome.missing_assumptions]
         options = " ".join(f"--assume {quote(text)}" for text in said)
         yield f"hint: no assumption says that {' and '.join(said)}; if it is meant:"
@@ -189,9 +189,9 @@ def _assumptions(problem: Problem, found: Synthesised, width: int) -> Iterator[s
         for name, formula in own:
             yield f"  {name + ': ' if name else ''}{show(formula, width, 4)}"
         yield ""
-    if told := [(name, formula) for name, formula in given if name in models]:
-        yield f"also assumed, from {told[0][0]}:"
-        yield from (f"  ASSUME {show(formula, width, 9)}" for _, formula in told)
+    if from_models := [(name, formula) for name, formula in given if name in models]:
+        yield f"also assumed, from {from_models[0][0]}:"
+        yield from (f"  ASSUME {show(formula, width, 9)}" for _, formula in from_models)
         yield ""
 
 

@@ -233,11 +233,11 @@ def fewest(obligation: Obligation, pool: list[Addition], proved: Prover) -> list
         parts = [kept[i : i + size] for i in range(0, len(kept), size)]
         tries = [[a for a in kept if a not in part] for part in parts]
         answers = proved([with_additions(obligation, t) for t in tries])
-        spare = [a for part, ok in zip(parts, answers, strict=True) if ok for a in part]
-        rest = [a for a in kept if a not in spare]
-        if spare and rest and proved([with_additions(obligation, rest)])[0]:
+        unused = [a for part, ok in zip(parts, answers, strict=True) if ok for a in part]
+        rest = [a for a in kept if a not in unused]
+        if unused and rest and proved([with_additions(obligation, rest)])[0]:
             kept = rest
-        elif spare:
+        elif unused:
             kept = next(t for t, ok in zip(tries, answers, strict=True) if ok)
             continue
         size = min(size // 2, len(kept) // 2) if size > 1 else 0

@@ -40,7 +40,7 @@ class Needed:
     defs: tuple[int, ...]
 
     @property
-    def spare(self) -> int:
+    def unused(self) -> int:
         """The number of citations that are not needed."""
         return len(self.node.facts) + len(self.node.defs) - len(self.facts) - len(self.defs)
 
@@ -84,9 +84,9 @@ def needed_citations(
         candidates = {s: c for s, n in current.items() if (c := _without(n, number)) is not None}
         for step in accepted(candidates, quick) if candidates else ():
             current[step] = candidates[step]
-    changed = {s: n for s, n in current.items() if n.spare}
+    changed = {s: n for s, n in current.items() if n.unused}
     confirmed = set(accepted(changed, thorough)) if changed else set()
-    return [n if not n.spare or s in confirmed else leaves[s] for s, n in current.items()]
+    return [n if not n.unused or s in confirmed else leaves[s] for s, n in current.items()]
 
 
 def with_citations(module: ModuleInfo, changes: Iterable[Needed]) -> ModuleInfo:

@@ -24,7 +24,7 @@ def shortened(source: Source, needed: Iterable[Needed]) -> str:
     text = _Text(source.text)
     cuts: list[tuple[int, int, str]] = []
     for one in needed:
-        if one.spare:
+        if one.unused:
             cuts.extend(_cuts(text, one))
     out = source.text
     for start, end, new in _merged(cuts):

@@ -197,8 +197,8 @@ class _Learner:
             if not self._learn(True, p, not value) and self._learn(False, p, not value):
                 kept[p] = bool(value)
         good = [row for row, fails in self._rows if not fails]
-        told = {p: sum(row[p] is not kept[p] for row in good) for p in self._predicates if p in kept}
-        ordered = sorted(told, key=lambda p: -told[p])
+        differences = {p: sum(row[p] is not kept[p] for row in good) for p in self._predicates if p in kept}
+        ordered = sorted(differences, key=lambda p: -differences[p])
         return [(p, _denied(p)) if kept[p] else (_denied(p), p) for p in ordered]
 
     def _learn(self, fails: bool, predicate: Term, value: bool) -> bool:

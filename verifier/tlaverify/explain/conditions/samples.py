@@ -18,7 +18,7 @@ from tlaverify.kernel.term import Term, builtin, ref
 from tlaverify.solvers.dialogue import Open
 
 _TRIES: Final = 6
-_BUDGET: Final = 8_000_000
+_MAX_RESOURCE_UNITS: Final = 8_000_000
 """Z3's resource units for all samples in one scope."""
 
 
@@ -65,7 +65,7 @@ class Sampler:
             mark = self._marks[p] = circuit.new_input()
             asserted += [circuit.or_((-mark, found.holds)), circuit.or_((mark, -found.holds))]
         self.possible = FALSE not in asserted
-        self._solver = Solver(circuit, asserted, _BUDGET, where)
+        self._solver = Solver(circuit, asserted, _MAX_RESOURCE_UNITS, where)
 
     def find(self, fails: bool, literals: Sequence[tuple[Term, bool]] = ()) -> CaseSample | None:
         """A sample in which the case fails or holds, and in which the predicates have the given truth

@@ -11,7 +11,7 @@ from typing import Final
 from tlaverify.encodings.finite.circuit import FALSE, Lit
 from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.scope import Candidate, Scope, Unknowns, formula_of
-from tlaverify.encodings.finite.told import Told
+from tlaverify.encodings.finite.type_facts import TypeFacts
 from tlaverify.encodings.finite.unsaid import Said, actions_of
 from tlaverify.evaluate.evaluate import SPENT, Interpretation, truth
 from tlaverify.evaluate.values import Undefined, Value, to_text
@@ -166,9 +166,9 @@ class _FiniteSearch:
     def _scopes_of_free(self, scope: Scope) -> tuple[Scope, ...]:
         """Scopes that allow variables to change if the step does not determine their next value."""
         obligation = self.obligation
-        told = Told(self.stated, obligation.goal, obligation.definitions)
-        actions = actions_of(told)
-        said = Said(told, obligation.definitions).always(actions)
+        type_facts = TypeFacts(self.stated, obligation.goal, obligation.definitions)
+        actions = actions_of(type_facts)
+        said = Said(type_facts, obligation.definitions).always(actions)
         if not actions or all(s in said for s in obligation.declared if s.kind is Kind.VARIABLE):
             return ()
         return tuple(replace(scope, free=n) for n in (1, 2))
@@ -177,9 +177,9 @@ class _FiniteSearch:
         """Search one scope.  Raises one of ``_TOO_LARGE``."""
         obligation = self.obligation
         stated = (*self.stated, *opened.stated)
-        told = [*stated, *(t for _, t in self.extra)]
+        assumed = [*stated, *(t for _, t in self.extra)]
         declared = (*obligation.declared, *opened.symbols)
-        unknowns = Unknowns(declared, told, opened.goal, obligation.definitions, scope, self.work)
+        unknowns = Unknowns(declared, assumed, opened.goal, obligation.definitions, scope, self.work)
         if not unknowns.free_sets and (scope.loose or scope.models == 0):
             return None
         asserted = [formula_of(unknowns, f).holds for f in stated]

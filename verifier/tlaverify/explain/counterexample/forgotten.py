@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from tlaverify.encodings.finite.told import Told
+from tlaverify.encodings.finite.type_facts import TypeFacts
 from tlaverify.encodings.finite.unsaid import Said, actions_of
 from tlaverify.evaluate.evaluate import truth
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of, statements
@@ -47,11 +47,11 @@ def forgotten(obligation: Obligation, found: Counterexample, action: str) -> For
     stated = statements(obligation)
     if stated is None or not found.next_state:
         return None
-    told = Told(stated, obligation.goal, obligation.definitions)
-    actions = actions_of(told)
+    type_facts = TypeFacts(stated, obligation.goal, obligation.definitions)
+    actions = actions_of(type_facts)
     if not actions or not _is_whole(obligation):
         return None
-    said = Said(told, obligation.definitions)
+    said = Said(type_facts, obligation.definitions)
     always = said.always(actions)
     meaning = interpretation_of(found, obligation)
 

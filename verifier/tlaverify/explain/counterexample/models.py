@@ -27,7 +27,7 @@ _SOURCES: Final = (("typed-def", False), ("typed-def", True), ("untyped", False)
 """The encodings, each with and without model-based instantiation, which gives better models at a higher
 cost."""
 
-_BUDGET: Final = 200_000
+_MAX_RESOURCE_UNITS: Final = 200_000
 """Z3's resource units for each query."""
 
 _MAX_PARTS: Final = 8
@@ -106,7 +106,7 @@ _LOGIC: Final = "(set-logic ALL)"
 
 def _reading(text: str, instantiate: bool, where: Open) -> _Reading | None:
     """The values in a model of the query; None if there is no model within the budget."""
-    dialogue = Dialogue(_BUDGET, options={
+    dialogue = Dialogue(_MAX_RESOURCE_UNITS, options={
         "smt.auto_config": False, "smt.mbqi": instantiate, "smt.case_split": 3, "smt.random_seed": 0,
     }, where=where)  # fmt: skip
     dialogue.push()  # with a pushed scope, Z3 keeps a candidate model even if the answer is "unknown"
@@ -167,8 +167,8 @@ class _Terms:
             return self.add(term[1], bound)
         parts = [self.add(part, bound) for part in term[1:]]
         ground = all(parts)
-        told = head == _MEMBER or head in _ARITHMETIC or self._sorts.get(str(head)) == "Int"
-        if ground and told and len(self.found) < _MAX_TERMS:
+        relevant = head == _MEMBER or head in _ARITHMETIC or self._sorts.get(str(head)) == "Int"
+        if ground and relevant and len(self.found) < _MAX_TERMS:
             self.found[written(term)] = term
         return ground
 

@@ -47,13 +47,13 @@ def open_goal(goal: Term, definitions: Mapping[Symbol, Definition]) -> Opened:
             stated.append(goal.args[0])
             goal = goal.args[1]
         else:
-            opened = _definition_opened(goal, definitions)
+            opened = _unfold_head_once(goal, definitions)
             if opened is None:
                 return Opened(tuple(symbols), tuple(stated), goal)
             goal = opened
 
 
-def _definition_opened(term: Term, definitions: Mapping[Symbol, Definition]) -> Term | None:
+def _unfold_head_once(term: Term, definitions: Mapping[Symbol, Definition]) -> Term | None:
     """Expand the defined operator at the root; None if there is none that can be expanded."""
     if not isinstance(term, Apply) or term.op.kind is not Kind.DEFINED:
         return None

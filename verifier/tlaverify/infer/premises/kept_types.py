@@ -22,7 +22,7 @@ from tlaverify.systems.houdini import houdini
 from tlaverify.systems.unfold import unfold_head
 from tlaverify.systems.verification_conditions import induction
 
-_BUDGET: Final = 0.3
+_MAX_BUDGET_SHARE: Final = 0.3
 """The part of the prover's budget for each query."""
 
 
@@ -96,6 +96,7 @@ def _about(step: Obligation, formula: Term, name: str) -> Obligation:
 
 
 def _unproved(obligations: Sequence[Obligation], prover: Prover) -> list[Obligation]:
-    options = replace(prover.options, budget=_BUDGET * prover.options.budget, refuter="", parts=False)
+    budget = _MAX_BUDGET_SHARE * prover.options.budget
+    options = replace(prover.options, budget=budget, refuter="", parts=False)
     options = probing(options)
     return [o for o, holds in zip(obligations, prover.proved(obligations, options), strict=True) if not holds]

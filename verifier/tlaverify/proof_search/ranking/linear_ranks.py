@@ -9,7 +9,7 @@ from tlaverify.kernel.term import Num, Term, builtin
 from tlaverify.kernel.verdict import Answer
 from tlaverify.solvers.dialogue import Dialogue
 
-_BUDGET: Final = 1_000_000
+_MAX_RESOURCE_UNITS: Final = 1_000_000
 _LARGEST: Final = 12
 """The largest absolute value of a factor."""
 _OFFSET: Final = 3
@@ -50,7 +50,7 @@ def linear_ranks(
     facts += [f"({'<' if fair else '<='} {rank(b)} {rank(a)})" for a, b, fair in dict.fromkeys(steps)]
     costs = (_sum([f"(abs {name})" for name in row], [_OFFSET] * (len(row) - 1)) for row in rows)
     cost = f"(+ 0 {' '.join(costs)})"
-    dialogue = Dialogue(_BUDGET)
+    dialogue = Dialogue(_MAX_RESOURCE_UNITS)
     dialogue.tell("".join(f"(declare-const {name} Int)" for row in rows for name in row))
     dialogue.tell("".join(f"(assert {fact})" for fact in facts))
     best = None

@@ -31,7 +31,7 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.proof_search.premise_selection import helpful_steps
 from tlaverify.proof_search.problem import Subgoal, closed
-from tlaverify.proof_search.shapes import Definitions, exposed, is_recursive
+from tlaverify.proof_search.shapes import Definitions, head_unfolded, is_recursive
 from tlaverify.proofs.draft import Steps
 from tlaverify.semantics.levels import level_of
 
@@ -51,7 +51,8 @@ def from_failing_case(problem: Subgoal) -> Iterator[Steps]:
     known = [t for t in problem.known if level_of(t, definitions) < Level.TEMPORAL and t not in other_cases]
     terms = islice(_expanded([goal, *known], definitions), _TERMS)
     found = dict.fromkeys(c for t in terms for c in _conditions(t, definitions) if not c.free)
-    conditions = [c for c in found if c not in (goal, exposed(goal, definitions), *known)][:_MAX_CONDITIONS]
+    new = [c for c in found if c not in (goal, head_unfolded(goal, definitions), *known)]
+    conditions = new[:_MAX_CONDITIONS]
     helpful = (c for c in conditions if all(problem.follow([builtin("=>", c, goal)])))
     possible = (c for c in helpful if not any(problem.follow([negation(c)])))
     for condition in islice(possible, _LEMMAS):

@@ -34,7 +34,7 @@ from tlaverify.kernel.term import (
 from tlaverify.proof_search.constructions import Material, SearchSpace, material_of, space_of
 from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.prover import LONG
-from tlaverify.proof_search.shapes import existential, exposed
+from tlaverify.proof_search.shapes import existential, head_unfolded
 from tlaverify.proofs.draft import Step, Steps
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import all_conjuncts, unfold_head
@@ -123,7 +123,7 @@ def _in_facts(problem: Subgoal) -> Iterator[_Place]:
     """The variables of facts that are about all sets or all functions of some kind."""
     definitions = problem.obligation.definitions
     for fact in (part for known in problem.known for part in all_conjuncts(known, definitions)):
-        shown = exposed(fact, definitions)
+        shown = head_unfolded(fact, definitions)
         if is_builtin(shown, "\\subseteq"):
             space = space_of(shown.args[0], definitions)
             if space is not None:

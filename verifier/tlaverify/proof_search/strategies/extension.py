@@ -27,7 +27,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.proof_search.problem import Subgoal, closed
-from tlaverify.proof_search.shapes import exposed
+from tlaverify.proof_search.shapes import head_unfolded
 from tlaverify.proofs.draft import Steps
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import unfold_head
@@ -38,7 +38,7 @@ def extension(problem: Subgoal) -> Iterator[Steps]:
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is Level.TEMPORAL:
         return
-    shown = exposed(obligation.goal, obligation.definitions)
+    shown = head_unfolded(obligation.goal, obligation.definitions)
     if not is_builtin(shown, "="):
         return
     a, b = shown.args

@@ -32,7 +32,7 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.obligations.replace import symbols_of
 from tlaverify.proof_search.problem import Subgoal, closed
-from tlaverify.proof_search.shapes import Definitions, exposed, implication, is_recursive, terms_assumed
+from tlaverify.proof_search.shapes import Definitions, head_unfolded, implication, is_recursive, terms_assumed
 from tlaverify.proofs.draft import By, Steps
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import unfold_head
@@ -98,9 +98,9 @@ def _inductions(problem: Subgoal, late: bool) -> Iterator[Steps]:
 def _claims(problem: Subgoal) -> Iterator[_Claim]:
     """The claims that induction could prove: over a variable of the goal, or over an assumed constant."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
-    shown, premises = exposed(goal, definitions), list[Term]()
+    shown, premises = head_unfolded(goal, definitions), list[Term]()
     if is_builtin(shown, "=>") and level_of(shown.args[0], definitions) is Level.STATE:
-        premises, shown = [shown.args[0]], exposed(shown.args[1], definitions)
+        premises, shown = [shown.args[0]], head_unfolded(shown.args[1], definitions)
     if isinstance(shown, Bind) and shown.binder is Binder.FORALL:
         bounds, inside = open_bind(shown)
         for bound in bounds:

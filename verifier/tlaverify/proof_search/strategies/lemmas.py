@@ -19,7 +19,7 @@ from tlaverify.proof_search.constructions import material_of, space_of
 from tlaverify.proof_search.facts import relevant, symbols_in
 from tlaverify.proof_search.lemma import HornClause, lemma_of
 from tlaverify.proof_search.problem import Subgoal, closed
-from tlaverify.proof_search.shapes import exposed
+from tlaverify.proof_search.shapes import head_unfolded
 from tlaverify.proofs.draft import By, Step, Steps
 from tlaverify.semantics.levels import level_of
 
@@ -35,7 +35,7 @@ def lemmas(problem: Subgoal) -> Iterator[Steps]:
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is not Level.CONSTANT:
         return
-    goals = dict.fromkeys((obligation.goal, exposed(obligation.goal, obligation.definitions)))
+    goals = dict.fromkeys((obligation.goal, head_unfolded(obligation.goal, obligation.definitions)))
     facts = [f for f in problem.facts if not f.schema and f.level is Level.CONSTANT and not f.assumed]
     for fact in reversed(facts):  # lemmas just before the theorem are most likely about the same subject
         lemma = lemma_of(fact.hypothesis.statement)

@@ -8,7 +8,7 @@ from tlaverify.kernel.binders import map_body
 from tlaverify.kernel.term import Apply, Bind, Binder, Level, builtin, is_builtin
 from tlaverify.proof_search.divide import is_divisible
 from tlaverify.proof_search.problem import Subgoal, closed
-from tlaverify.proof_search.shapes import claim_of, exposed, implication, peeled, terms_assumed
+from tlaverify.proof_search.shapes import claim_of, head_unfolded, implication, peeled, terms_assumed
 from tlaverify.proofs.draft import Steps
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import unfold_head
@@ -44,7 +44,7 @@ def parts(problem: Subgoal) -> Iterator[Steps]:
     if sequent.context:
         yield closed(problem.step("", sequent, keyword="SUFFICES"))
         return
-    shown = exposed(goal, definitions)
+    shown = head_unfolded(goal, definitions)
     if not isinstance(shown, Apply):
         return
     goals = shown.args if is_builtin(shown, "/\\") else ()

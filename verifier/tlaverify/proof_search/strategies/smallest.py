@@ -24,7 +24,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.proof_search.problem import Subgoal, closed
-from tlaverify.proof_search.shapes import exposed
+from tlaverify.proof_search.shapes import head_unfolded
 from tlaverify.proofs.draft import By, Steps
 from tlaverify.semantics.levels import level_of
 
@@ -34,7 +34,7 @@ def smallest(problem: Subgoal) -> Iterator[Steps]:
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is not Level.CONSTANT:
         return
-    shown = exposed(obligation.goal, obligation.definitions)
+    shown = head_unfolded(obligation.goal, obligation.definitions)
     rule = next((f for f in problem.facts if f.name == "SmallestNatural"), None)
     if rule is None or not isinstance(shown, Bind) or shown.binder is not Binder.EXISTS:
         return

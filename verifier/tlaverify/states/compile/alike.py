@@ -19,14 +19,14 @@ from tlaverify.evaluate.values import Boolean, LazySet, Model, Undecided, Undefi
 from tlaverify.evaluate.work import Work
 from tlaverify.states.problems import Unspecified
 
-MOST: Final = 1 << 20
+MAX_SET_SIZE: Final = 1 << 20
 """Larger sets are never listed."""
 _ATOMS: Final = (int, str, Boolean, Model)
 
 
 def ask(name: str, *args: Value) -> Any:
     """The result of the evaluator's rule for the operator.  Raises Undecided if TLA+ does not define it."""
-    found = STRICT[name](args, Work(size=MOST))
+    found = STRICT[name](args, Work(size=MAX_SET_SIZE))
     if isinstance(found, Undefined):
         literal = next((a for a in args if type(a) is str), None)
         named = to_text(literal or "")
@@ -79,7 +79,7 @@ def included(a: Value, b: Value) -> bool:
     new = a - found
     if new and not ask("\\subseteq", new, b):
         return False
-    if len(found) < MOST:
+    if len(found) < MAX_SET_SIZE:
         found |= new
     return True
 

@@ -20,7 +20,7 @@ from tlaverify.states.compile.views import Here, Var
 if TYPE_CHECKING:
     from tlaverify.states.compile.expressions import Expressions
 
-_FEW: Final = 16
+_MAX_UNCOUNTED_SIZE: Final = 16
 """For larger sets, the iterations are counted (``computed.steps``)."""
 
 
@@ -135,7 +135,7 @@ def quantifier(w: Expressions, term: Bind, here: Here) -> str:
     through, inner, body = loops(w, term, here, partly, ranges)
     word = "all" if term.binder is Binder.FORALL else "any"
     few = len(through) == 1 and isinstance(w.names.get(through[0].items), tuple)  # a constant set
-    count = "" if few and len(w.names[through[0].items]) <= _FEW else "step() or "
+    count = "" if few and len(w.names[through[0].items]) <= _MAX_UNCOUNTED_SIZE else "step() or "
     text = f"{word}(({count}{w.truth(body, inner)}) {' '.join(map(str, through))})"
     return f"telling({text}, {word == 'any'})" if partly else text
 

@@ -29,7 +29,7 @@ from tlaverify.evaluate.values import (
     to_text,
 )
 from tlaverify.evaluate.work import Work
-from tlaverify.states.compile.alike import MOST, member, rules, same
+from tlaverify.states.compile.alike import MAX_SET_SIZE, member, rules, same
 from tlaverify.states.compile.described import Image, Selection, SubsetsOfSize
 from tlaverify.states.compile.exact import sure
 from tlaverify.states.compile.library import library
@@ -77,9 +77,9 @@ class Later:
 def _whole(value: Any) -> Any:
     """The value with all elements or arguments listed."""
     if isinstance(value, LazySet):
-        return frozenset(compare.each(value, Work(size=MOST)))
+        return frozenset(compare.each(value, Work(size=MAX_SET_SIZE)))
     if type(value) is Computed:
-        return function({x: value[x] for x in compare.each(value.domain, Work(size=MOST))})
+        return function({x: value[x] for x in compare.each(value.domain, Work(size=MAX_SET_SIZE))})
     return value
 
 
@@ -132,7 +132,7 @@ def _domain(f: Any) -> Value:
 
 
 def _interval(low: int, high: int) -> frozenset[Value]:
-    if high - low > MOST:
+    if high - low > MAX_SET_SIZE:
         raise Unlisted(f"the set {low}..{high} is too large")
     return frozenset(range(low, high + 1))
 
@@ -205,7 +205,7 @@ def steps(count: int | None) -> Callable[[], None]:
 def runtime(order: Order, reach: Reach) -> dict[str, Any]:
     """The names that generated code can use."""
 
-    work = Work(steps=sys.maxsize, size=MOST, order=order)
+    work = Work(steps=sys.maxsize, size=MAX_SET_SIZE, order=order)
 
     def each(s: Any) -> Iterable[Value]:
         """Iterate over a set in the order of ``order``."""

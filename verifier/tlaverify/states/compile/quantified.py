@@ -27,7 +27,7 @@ _COMPARING: Final = frozenset({
 })  # fmt: skip
 """Operators that only compare numbers, or put them into other values."""
 _QUANTIFIERS: Final = (Binder.FORALL, Binder.EXISTS)
-_MOST: Final = 2_000
+_MAX_MAGNITUDE: Final = 2_000
 
 
 def range_of_numbers(w: Expressions, term: Bind, here: Here) -> Callable[[str, Term], str] | None:
@@ -154,6 +154,6 @@ def numbers(least: int | None, beyond: int, indexed: bool, *values: Value) -> ra
     """
     sizes = [_sizes(v) for v in values]
     most = beyond + max((max(s) if indexed else s[0] for s in sizes), default=0)
-    if most > _MOST:
+    if most > _MAX_MAGNITUDE:
         raise Undecided("a set is infinite")
     return range(-most if least is None else 0, most + 1)

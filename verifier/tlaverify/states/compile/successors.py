@@ -234,7 +234,7 @@ class _Writer:
             return self._let(item, before, after, state, depth)
         assert isinstance(term, Apply)
         if self.w.facts.definition(term) is not None:
-            return self._opened(item, before, after, state, depth)
+            return self._unfold_action(item, before, after, state, depth)
         name, args = term.op.name, term.args
         if name == "/\\":
             return go_on(*map(item.part, args))
@@ -379,7 +379,7 @@ class _Writer:
         self.go((*before, inner, *after), state, depth)
         return True
 
-    def _opened(self, item: _Item, before: _Todo, after: _Todo, state: View, depth: int) -> bool:
+    def _unfold_action(self, item: _Item, before: _Todo, after: _Todo, state: View, depth: int) -> bool:
         """Expand the definition of an action; its parameters become names for the arguments' values."""
         w, term = self.w, item.term
         definition = w.facts.definition(term)

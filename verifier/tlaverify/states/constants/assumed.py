@@ -15,7 +15,7 @@ from tlaverify.systems.unfold import all_conjuncts
 
 _STEPS: Final = 30_000
 """The largest number of steps for one evaluation."""
-_MOST_SUBSETS: Final = 10
+_MAX_SUBSETS: Final = 10
 """The subsets of larger sets are not tried."""
 
 Constants = Mapping[Symbol, Value]
@@ -92,7 +92,7 @@ class Assumed:
             if whole is None or self.constants_in(whole):
                 continue
             found = self.value(whole, chosen)
-            if isinstance(found, frozenset) and len(found) <= _MOST_SUBSETS:
+            if isinstance(found, frozenset) and len(found) <= _MAX_SUBSETS:
                 items = ORDER.sorted(found)
                 chosen_by = sorted(range(1 << len(items)), key=lambda n: -n.bit_count())
                 yield from (frozenset(e for i, e in enumerate(items) if n >> i & 1) for n in chosen_by)

@@ -130,8 +130,8 @@ class Candidates:
     def _numbers(self, symbol: Symbol) -> Iterator[Value]:
         size = self._wanted(symbol)
         near = [size, *range(size - 1, 0, -1), *range(size + 1, 4 * size + 2)]
-        told = (m for n in self._assumed.numerals(symbol) for m in (n, n + 1, n - 1) if m > 0)
-        yield from dict.fromkeys((*near, *told))
+        mentioned = (m for n in self._assumed.numerals(symbol) for m in (n, n + 1, n - 1) if m > 0)
+        yield from dict.fromkeys((*near, *mentioned))
         if self.zero or not size:
             yield 0
 
@@ -154,8 +154,8 @@ class Candidates:
         size = self._wanted(symbol)
         if not size:
             return (0,)
-        told = (n for n in self._assumed.numerals(symbol) if n > 0)
-        return dict.fromkeys((size, *range(size - 1, 0, -1), size + 1, size + 2, *told))
+        mentioned = (n for n in self._assumed.numerals(symbol) if n > 0)
+        return dict.fromkeys((size, *range(size - 1, 0, -1), size + 1, size + 2, *mentioned))
 
     def _sets(self, symbol: Symbol, element: Sort, chosen: Constants) -> Iterator[Value]:
         sizes = self._set_sizes(symbol)

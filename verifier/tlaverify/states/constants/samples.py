@@ -9,7 +9,7 @@ from typing import Final
 from tlaverify.evaluate.values import FiniteFunction, Value, boolean, function, pairs
 from tlaverify.states.constants.sorts import Sort
 
-_MOST: Final = 500
+_MAX_SAMPLES: Final = 500
 
 
 class Samples:
@@ -27,7 +27,7 @@ class Samples:
 
     def of(self, sort: Sort) -> Iterator[Value]:
         """At most 500 values of the sort, the simplest first."""
-        return itertools.islice(self._all(sort.found, 3), _MOST)
+        return itertools.islice(self._all(sort.found, 3), _MAX_SAMPLES)
 
     def sets_of(self, element: Sort) -> Iterator[Value]:
         """Sets of values of this sort.  For pairs, the first set has no loops, because most of them are
@@ -35,7 +35,7 @@ class Samples:
         items = list(itertools.islice(self._all(element.found, 3), 20))
         yield frozenset(v for v in items if not _repeats(v))
         yield frozenset(items)
-        yield from itertools.islice(self._subsets(items), _MOST)
+        yield from itertools.islice(self._subsets(items), _MAX_SAMPLES)
 
     def _all(self, sort: Sort, depth: int) -> Iterator[Value]:
         sort = sort.found

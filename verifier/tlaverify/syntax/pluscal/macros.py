@@ -1,6 +1,6 @@
 """Replace macro calls by the statements of the macros.
 
->>> # macro add(x, n) { x := x + n }     add(sum, a * b)     gives     sum := sum + (a * b)
+Example: macro add(x, n) { x := x + n }     add(sum, a * b)     gives     sum := sum + (a * b)
 """
 
 from __future__ import annotations

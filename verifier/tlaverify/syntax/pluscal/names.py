@@ -1,6 +1,6 @@
 """Rename labels and variables that several parts of an algorithm share.
 
->>> # label a in the processes p and q       gives       a_ in p, a in q
+Example: label a in the processes p and q       gives       a_ in p, a in q
 """
 
 from __future__ import annotations

@@ -2,7 +2,7 @@
 
 The comparison ignores layout, UNCHANGED, and the parentheses, bullets and primes that the translator adds:
 
->>> # a: x := y + 1      matches      a == /\\ pc = "a" /\\ x' = y + 1 /\\ pc' = "b" /\\ UNCHANGED y
+Example: a: x := y + 1  matches  a == /\\ pc = "a" /\\ x' = y + 1 /\\ pc' = "b" /\\ UNCHANGED y
 """
 
 from __future__ import annotations

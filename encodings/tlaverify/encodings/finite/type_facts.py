@@ -24,7 +24,7 @@ from tlaverify.kernel.term import (
 )
 
 
-class Told:
+class TypeFacts:
     """The facts about the symbols.
 
     terms      the facts and the goal.
@@ -40,21 +40,21 @@ class Told:
 
     def _antecedents(self, goal: Term) -> Iterator[Term]:
         """The antecedents of the goal: A and B for ``A => (B => C)``."""
-        opened = self.opened(goal)
-        while is_builtin(opened, "=>"):
-            yield opened.args[0]
-            opened = self.opened(opened.args[1])
+        unfolded = self.unfold_head(goal)
+        while is_builtin(unfolded, "=>"):
+            yield unfolded.args[0]
+            unfolded = self.unfold_head(unfolded.args[1])
 
     def _flat(self, facts: Iterable[Term]) -> Iterator[Term]:
         """The conjuncts of the facts, with the definitions at their roots expanded."""
         for fact in facts:
-            opened = self.opened(fact)
-            if is_builtin(opened, "/\\"):
-                yield from self._flat(opened.args)
+            unfolded = self.unfold_head(fact)
+            if is_builtin(unfolded, "/\\"):
+                yield from self._flat(unfolded.args)
             else:
-                yield opened
+                yield unfolded
 
-    def opened(self, term: Term) -> Term:
+    def unfold_head(self, term: Term) -> Term:
         """Expand the definition at the root of the term, repeatedly."""
         for _ in range(50):
             if not isinstance(term, Apply) or term.op.kind is not Kind.DEFINED:
