@@ -39,7 +39,7 @@ from tlaverify.kernel.verdict import (
     prove_trivial,
 )
 from tlaverify.obligations.generate import TheoremObligations, obligations_of
-from tlaverify.obligations.temporal import refute
+from tlaverify.obligations.temporal import decide_temporal
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.run import at_once
 from tlaverify.schedule.sqlite_cache import SqliteCache
@@ -135,7 +135,7 @@ def test_never_proved_by_temporal_reasoning() -> None:
     verdict: dict[str, Verdict] = {}
     for t in checked():
         for o in t.obligations:
-            closed = refute(o) if "ptl" in o.backends or o.level is Level.TEMPORAL else None
+            closed = decide_temporal(o) if "ptl" in o.backends or o.level is Level.TEMPORAL else None
             proved = prove_temporal(closed, 0.0) if isinstance(closed, ClosedTableau) else None
             verdict[o.id] = Omitted() if o.omitted else proved or prove_trivial(o) or Unknown("")
     assert wrongly_proved(checked(), verdict) == []

@@ -57,8 +57,8 @@ MISTAKES = {
     ),
     "divisors are positive": Mistake("smt.div, _positive)", "smt.div)"),
     "EXCEPT extends the function": Mistake(
-        "return enc.ite(same, lambda: apply(enc, f, x), lambda: anywhere(enc, updated, x))",
-        "return enc.ite(at_key, lambda: new, lambda: anywhere(enc, updated, x))",
+        "return enc.ite(same, lambda: apply(enc, f, x), lambda: apply_uninterpreted(enc, updated, x))",
+        "return enc.ite(at_key, lambda: new, lambda: apply_uninterpreted(enc, updated, x))",
     ),
     "CHOOSE always finds something": Mistake(
         "some = TRUE if total else smt.exists((c.x,), formula)", "some = TRUE"

@@ -64,7 +64,7 @@ class Bounds:
 
 
 def _order(low: int | None, high: int | None, value: int) -> bool | None:
-    """Whether a term between ``low`` and ``high`` is at least ``value``; None if that is open."""
+    """Whether a term between ``low`` and ``high`` is at least ``value``; None if the bounds do not decide."""
     if low is not None and low >= value:
         return True
     if high is not None and high < value:

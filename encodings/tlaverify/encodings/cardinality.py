@@ -111,7 +111,7 @@ def _combined(term: Term, measured: frozenset[Term]) -> Iterator[Term]:
 
 
 def _lists_compared_with(term: Term, measured: frozenset[Term]) -> Iterator[Term]:
-    """The sets ``{a, b}`` of which a set in ``measured`` is a subset or which it equals."""
+    """The enumerations ``{a, b}`` compared with a set in ``measured``, by ``=`` or inclusion."""
     for t in subterms(term):
         if not is_builtin_of(t, ("=", "\\subseteq", "\\in")):
             continue
@@ -126,7 +126,7 @@ def _lists_compared_with(term: Term, measured: frozenset[Term]) -> Iterator[Term
 
 
 def _small_sizes(term: Term) -> Iterator[int]:
-    """The numbers 1 and 2 if the term compares a cardinality with them."""
+    """Yield 1 or 2 for each comparison of a cardinality with that number."""
     for t in subterms(term):
         args = t.args if is_builtin_of(t, ("=", "<", "<=")) else ()
         if any(isinstance(a, Apply) and a.op == _CARDINALITY for a in args):
@@ -213,7 +213,7 @@ def _part(a: Term, b: Term) -> Term:
 
 
 def _disjoint(a: Term, b: Term, whole: Term) -> Term:
-    """Disjoint subsets of a finite set have together at most its size; its size if they are all of it.
+    """For disjoint subsets a, b of a finite set S: ``|a| + |b| <= |S|``, with equality if they cover S.
 
     From FS_MajoritiesIntersect, FS_Union.
     """
@@ -315,10 +315,10 @@ def _size_of_two(s: Apply) -> Iterator[Term]:
 
 
 def _changed_filters(measured: Iterable[Term], statements: Sequence[Term]) -> Iterator[Term]:
-    """The sizes of two sets ``{x \\in S : P(x)}`` compared, if they may differ by one element.
+    """Relate the sizes of two sets ``{x \\in S : P(x)}`` that may differ in one element.
 
-    This element is the argument at which a function was changed, the one that a set gets or loses, or the
-    last index of a longer sequence.
+    Candidates for this element are the index of an EXCEPT, an element added to or removed from a set, and the
+    last index of a sequence.
     """
     filters = [s for s in measured if isinstance(s, Bind) and s.binder is Binder.FILTER]
     if len(filters) < 2:

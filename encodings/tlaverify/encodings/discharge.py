@@ -3,7 +3,7 @@
 Before: ``TypeOK``, ``TypeOK /\\ Inv => P``, ``\\A x \\in S : TypeOK /\\ Q(x) => R(x)``, ``TypeOK \\/ Send``.
 After:  ``TypeOK``, ``Inv => P``, ``\\A x \\in S : Q(x) => R(x)``.
 
-The assumptions of a cited lemma are nearly always among the hypotheses, in the same words.  The result is
+The assumptions of a cited lemma are nearly always among the hypotheses, verbatim.  The result is
 equivalent, because everything that is left out is itself a hypothesis.
 """
 

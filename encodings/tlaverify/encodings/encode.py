@@ -100,7 +100,7 @@ def _hypotheses(goal: Goal) -> Digests:
 def form_digest(obligation: Obligation) -> str:
     """A digest of the obligation, with the visible definitions expanded; "" if it has no first-order form.
 
-    Obligations with the same form mostly have the same queries.  It is much faster to make than these.
+    Obligations with the same form mostly have the same queries.  The digest is much cheaper than the queries.
     """
     given = _work_for(obligation).prepared
     if isinstance(given, OutOfWork):
@@ -140,7 +140,7 @@ def _texts(
 
 @contextmanager
 def _encoding() -> Iterator[None]:
-    """For work on an encoding: raises NotApplicable for everything that the encoding cannot do."""
+    """Inside the ``with``, turn Unsupported, OutOfWork and TooLong into NotApplicable."""
     with uncollected():
         try:
             yield

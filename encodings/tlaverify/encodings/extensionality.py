@@ -67,5 +67,5 @@ def _to_compare(a: Expr, b: Expr) -> Iterator[tuple[Expr, Expr]]:
 
 
 def _plain(e: Expr) -> bool:
-    """Whether it is a number, a string or a Boolean: nothing is known of its elements to compare."""
+    """Whether ``e`` is a number, a string or a Boolean.  Extensionality does not help with these."""
     return e.op in ("i2u!", "true!", "false!") or e.op.startswith('"')

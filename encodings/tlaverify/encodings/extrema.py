@@ -6,7 +6,7 @@ After:  ``S # {} /\ (\A x \in S : x \in Nat) => \E x \in S : \A y \in S : x <= y
 The CHOOSE may also compare a part of each element, as in ``\A n \in S : n.bal <= m.bal``.
 
 Each formula is valid: Nat is well ordered, and a finite or bounded set of integers has a greatest element.  A
-solver for first-order logic cannot find that out, because it takes induction.
+solver for first-order logic cannot derive these facts, because they need induction.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Term, builtin, con
 
 
 def extremum_facts(hypotheses: Sequence[Term], goal: Term) -> Iterator[Term]:
-    """When the closed CHOOSE terms for least and greatest elements in the sequent have a value."""
+    """Valid formulas that give conditions under which the sequent's least and greatest elements exist."""
     choices = closed_choices(hypotheses, goal)
     if not choices:
         return
@@ -34,7 +34,7 @@ def extremum_facts(hypotheses: Sequence[Term], goal: Term) -> Iterator[Term]:
 def _facts(choice: Bind, counts: bool) -> Iterator[Term]:
     """The formulas for one CHOOSE.
 
-    counts  whether the sequent mentions finite sets; only then their finiteness can be known.
+    counts  whether the sequent mentions finite sets; otherwise no set can be shown to be finite.
     """
     (bound,), every = open_bind(choice)
     if bound.domain is None or not isinstance(every, Bind) or every.binder is not Binder.FORALL:

@@ -3,7 +3,7 @@ r"""Instantiate facts with quantifier alternation only for the constants of the 
 Before: ``\A s \in S : \E n \in S : P(s, n)``, ``a \in S``, ``b \in S``.
 After:  ``\E n \in S : P(a, n)``, ``\E n \in S : P(b, n)``, ``a \in S``, ``b \in S``.
 
-A solver would instantiate the fact for each n that it gives, without an end.  An induction step mostly needs
+A solver would instantiate the fact again for each witness n, forever.  An induction step mostly needs
 it only for the parameters of the action and for the elements at which the invariant fails.  Each instance
 follows from the fact, so a proof from the instances is a proof of the sequent.
 
@@ -27,7 +27,7 @@ _MAX_INSTANCES: Final = 64
 
 
 def within_horizon(hypotheses: Sequence[Term]) -> list[Fact]:
-    """The hypotheses, with instances in the place of the universal ones that claim that something exists."""
+    """Replace each forall-exists hypothesis by its instances for the constants of the sequent."""
     members: dict[Term, list[tuple[Term, Fact]]] = {}
     for h in hypotheses:
         if is_builtin(h, "\\in") and _is_constant(h.args[0]) and _is_sort(h.args[1]):
@@ -45,7 +45,10 @@ def _is_constant(term: Term) -> bool:
 
 
 def _is_sort(domain: Term) -> bool:
-    """Whether the set is like ``Server``.  Facts about subsets or messages serve other terms, too."""
+    """Whether the set acts as a sort, like ``Server``: it mentions neither a variable nor SUBSET.
+
+    Facts about other sets, such as subsets or messages, are needed for more terms than the constants.
+    """
     return not any(s.kind is Kind.VARIABLE or s.name == "SUBSET" for s in symbols_in(domain))
 
 

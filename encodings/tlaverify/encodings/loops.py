@@ -15,9 +15,10 @@ _MAX_TRIGGERS: Final = 3
 
 
 def without_loop(e: Expr) -> tuple[Expr, tuple[tuple[Expr, ...], ...]] | None:
-    """Merge nested universal quantifiers into one, and find triggers in its conclusion.
+    """Merge nested universal quantifiers into one, and find triggers in the conclusion.
 
-    None if no guard of the quantifiers occurs again in the conclusion, or if there is no suitable term.
+    Returns the merged quantifier and its triggers, each a tuple of terms.  Returns None if no guard recurs in
+    the conclusion, so that there is no loop, or if no term is a suitable trigger.
     """
     bound, guards, core = _flattened(e)
     if not any(_recurs(g, frozenset(bound), c) for g in guards for c in core):

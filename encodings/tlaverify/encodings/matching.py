@@ -152,7 +152,7 @@ def _rewriting(h: Fact, stages: Sequence[_Stage], goal: Term) -> Iterator[tuple[
 
 
 def _completed(h: Fact, hypotheses: Sequence[Term]) -> list[Fact]:
-    """Instances of a universal hypothesis for values that turn parts of its premises into hypotheses."""
+    """Instantiate a universal hypothesis by matching its premises against ``hypotheses``."""
     stages = list(_stages(h.term))
     if not stages:
         return []

@@ -226,7 +226,7 @@ class _Normalizer:
 
     def _normal_form(self, e: Expr) -> Expr:
         terms = e.args if _is_comparison(e) else (e,)
-        if not any(map(_multiplies, terms)):
+        if not any(map(_is_nonlinear, terms)):
             return e
         difference = Expr("op", "-", terms, INT) if len(terms) == 2 else e
         count, degree = _size(difference)
@@ -246,9 +246,9 @@ class _Normalizer:
         return found
 
 
-def _multiplies(e: Expr) -> bool:
+def _is_nonlinear(e: Expr) -> bool:
     """Whether the polynomial itself has a product, rather than only its indeterminates."""
-    return _is_arithmetic(e) and (_is_product(e) or any(map(_multiplies, e.args)))
+    return _is_arithmetic(e) and (_is_product(e) or any(map(_is_nonlinear, e.args)))
 
 
 def _text(e: Expr, names: Mapping[Expr, Expr]) -> str:

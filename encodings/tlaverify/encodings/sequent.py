@@ -160,7 +160,7 @@ def _elaborate(state: Branch, goal: Term, how: Splitting) -> Term:
 
 
 def _rewrite(state: Branch, goal: Term) -> Term:
-    """Add the hypotheses as their equations rewrite them, and return the rewritten goal."""
+    """Rewrite the sequent with its own equations: add the rewritten hypotheses, and return the new goal."""
     more, denied = rewritten(state.hypotheses, goal)
     out = negation(rules.consequence(denied, state.known | {builtin("~", goal)}))
     state.avoid(out)
@@ -170,7 +170,7 @@ def _rewrite(state: Branch, goal: Term) -> Term:
 
 
 def _contradictory(state: Branch) -> bool:
-    """Whether a hypothesis is the negation of others, in the same words.
+    """Whether a hypothesis is syntactically the negation of a conjunction of other hypotheses.
 
     The encoder would state it without using what is known of its terms, which makes it hard to refute.
     """
@@ -251,7 +251,7 @@ def _pointwise(goal: Term) -> Bind | None:
 
 
 def _small(goal: Bind) -> bool:
-    """Whether to use constants for these variables: not if a domain depends on the state (case splits)."""
+    """Whether to skolemise the goal's variables.  A state-dependent domain would cause case splits."""
     return not any(
         isinstance(t, Apply) and t.op.kind is Kind.VARIABLE
         for b in goal.bounds

@@ -1,4 +1,4 @@
-"""Encode successive sequents, and reuse the work for the hypotheses at which they begin alike.
+"""Encode successive sequents, and reuse the encoding of their common prefix of hypotheses.
 
 The cases of one obligation, and the obligations of one module, mostly share their first hypotheses.  The
 encoding of a hypothesis only depends on itself, on the hypotheses before it, and on the forms of its symbols.
@@ -131,7 +131,7 @@ class SharedPrefix:
     ) -> bool:
         """Make the hypothesis the n-th one; return whether its encoding contradicts those before it.
 
-        assumed  whether later formulas may be simplified by means of it.
+        assumed  whether later formulas may be simplified with this hypothesis.
         """
         enc = self._encoder
         operators = _operators((hypothesis, *(t for s in steps for t in s.terms)))
@@ -200,7 +200,10 @@ def _marked(enc: Encoder, hypothesis: Term, e: Expr) -> Expr:
 
 
 def _following(choice: Mapping[Symbol, int], alternatives: Mapping[Symbol, int]) -> dict[Symbol, int] | None:
-    """The combination of types after ``choice``, None after the last; ``alternatives`` has their numbers."""
+    """The next combination of types after ``choice``, or None after the last.
+
+    alternatives  the number of possible types of each constant.
+    """
     made = list(alternatives)
     while made:
         last = made.pop()

@@ -1,6 +1,6 @@
 """Choose which hypotheses of a sequent its queries state.
 
-A sequent with fewer hypotheses implies the sequent, so any choice is sound.  A ``Hint`` has the digests of
+Dropping hypotheses is sound by weakening, so any choice is safe.  A ``Hint`` has the digests of
 the hypotheses that an earlier proof used.  It can only choose among the given hypotheses, because it contains
 no formula.
 
@@ -58,7 +58,8 @@ class Stating:
     def chosen(self, hypotheses: tuple[Term, ...]) -> tuple[Term, ...]:
         """The hypotheses to state, in their order.
 
-        Raises Unsupported if one is missing and none is new, or if most are new.
+        Raises Unsupported if the hint is stale: either most hypotheses are new, or none is new and the hint
+        names one that is missing.
         """
         if self.only is None:
             return separate(hypotheses) if self.named else hypotheses

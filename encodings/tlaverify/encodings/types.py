@@ -99,7 +99,7 @@ def flat(t: Type) -> Type:
 
 
 def closed(t: Type) -> Type:
-    """The type without function types, whose domains may contain variables bound at this place."""
+    """Replace function types by AnyT, because their domains may mention locally bound variables."""
     match t:
         case FunT():
             return ANY
@@ -156,7 +156,7 @@ def _same_shape(a: Type, b: Type) -> bool:
 
 
 def merge(types: Iterable[Type]) -> tuple[Type, ...]:
-    """The types with those of the same shape merged; only AnyT if it is among them."""
+    """Join the types that have the same shape.  If any type is AnyT, the result is AnyT alone."""
     out: list[Type] = []
     for t in types:
         if isinstance(t, AnyT):

@@ -3,7 +3,7 @@
 Before: ``\\A n \\in Nat : Sum(n) = IF n = 0 THEN 0 ELSE n + Sum(n - 1)``, and ``Sum(k + 1)`` occurs.
 After:  only the equation for ``k + 1``; for ``Sum(3)``, the equations for 3, 2, 1 and 0.
 
-With the universal axiom itself, a solver would make terms without end: Sum(k), Sum(k - 1), Sum(k - 2) ...
+With the universal axiom itself, a solver would enter a matching loop: Sum(k), Sum(k - 1), Sum(k - 2) ...
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from tlaverify.kernel.term import Apply, Symbol, Term, is_builtin
 from tlaverify.obligations.recursion import Axiom, Unfolding
 
 _MAX_INSTANCES: Final = 24
-"""The largest number of instances of one definition's axioms for the terms in the sequent."""
+"""The limit on instances of one definition's axioms for the terms in the sequent."""
 _MAX_FURTHER_INSTANCES: Final = 60
 """The largest number of further instances, for arguments that are explicit numbers, tuples or sets."""
 
@@ -29,8 +29,8 @@ _MAX_FURTHER_INSTANCES: Final = 60
 def unfolded(unfolding: Unfolding, hypotheses: Sequence[Term], goal: Term) -> tuple[Fact, ...]:
     """Instances of a definition's axioms for the closed terms in the sequent.
 
-    These instances contain new terms.  They are only unfolded further if their arguments are literals or
-    occur in the sequent; otherwise only axioms about the type of their values are instantiated.
+    The instances contain new calls.  A new call is unfolded in turn only if its arguments are literals or
+    occur in the sequent.  Other calls only get the type axioms.
     """
     found: dict[Term, Fact] = {}
     own = _terms((goal, *hypotheses))
@@ -56,7 +56,7 @@ def unfolded(unfolding: Unfolding, hypotheses: Sequence[Term], goal: Term) -> tu
 
 
 def _arguments(term: Term, flatten: bool) -> tuple[Term, ...]:
-    """The arguments of a term; with ``several`` parameters, those of ``f[a, b]`` are f, a and b.
+    """The arguments of ``term``.  With ``flatten``, ``f[a, b]`` gives f, a and b instead of f and a tuple.
 
     ``f[a, b]`` stands for ``f[<<a, b>>]``.  The tuple as a whole must not count as a literal: in
     ``<<0, s>>``, s can be a sequence of any length.
@@ -98,7 +98,7 @@ def _instance(axiom: Axiom, values: Mapping[Symbol, Term]) -> Fact:
 
 
 def _of_pairs(axioms: Sequence[Axiom], terms: Iterable[Apply]) -> Iterator[Fact]:
-    """The instances of the axioms about two terms, for each two different ones of ``terms``."""
+    """Instantiate the two-pattern axioms with every pair of distinct terms."""
     places = dict.fromkeys(t.args[1] for t in terms if is_builtin(t, "EXCEPT"))
     for axiom in axioms:
         if axiom.other is None:

@@ -21,9 +21,9 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Symbol, Term, buil
 
 
 def witness_denials(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
-    """Instances of the negated goal for witnesses that satisfy a part of it by the hypotheses.
+    """Instantiate the negated existential goal with witnesses, found by matching it against the hypotheses.
 
-    Negated hypotheses are treated like the goal, because they can be disjuncts of it.
+    Negated hypotheses are treated like the goal, because they may come from its disjuncts.
     """
     negations = (h for h in (builtin("~", goal), *hypotheses) if is_builtin(h, "~") and _exists(h.args[0]))
     denied = [part for h in negations for part in rules.split(rules.assume(h))]

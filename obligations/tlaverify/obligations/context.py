@@ -114,9 +114,9 @@ class Context:
         return tuple(found.values())
 
     def hidden(self) -> tuple[tuple[Hypothesis, ...], tuple[Hypothesis, ...]]:
-        """For hints: the last ``HINTS`` facts of the proof that are not usable, and those of the module.
+        """Candidates for hints: the proof's last ``HINTS`` unusable facts, and the module's facts.
 
-        A statement in both belongs to the first, with the name that it has in the module.
+        A statement that occurs in both is listed with the proof's facts, under its name in the module.
         """
         known = {f.hypothesis.statement for f in self.facts if f.usable}
         own = (f.hypothesis for f in reversed(self.facts) if not f.usable)

@@ -118,7 +118,7 @@ class Emitter:
         return name
 
     def report(self, error: DiagnosticError) -> str:
-        """Record the diagnostics of a step with an error, so that the traversal can go on; returns why."""
+        """Record a step's error so that the traversal can continue.  Returns the reason for ``refuse``."""
         self.diagnostics.extend(error.diagnostics)
         cause = error.diagnostics[0].message if error.diagnostics else "it depends on what could not be read"
         return f"not checked: {cause}"

@@ -83,7 +83,7 @@ class ProofContext:
     def obligations(self) -> tuple[TheoremObligations | None, tuple[Diagnostic, ...]]:
         """Make the obligations now, and return them with the errors in the proof.
 
-        None in place of the obligations for a HIDE, or a USE without formulas.  A step with an error gets an
+        The obligations are None for a HIDE, and for a USE without formulas.  A step with an error gets an
         obligation that is ``refused``, and so do the steps that depend on it.  All other obligations are
         unaffected.
         """
@@ -169,7 +169,7 @@ def _extended(module: ModuleInfo) -> Iterator[Hypothesis]:
 
 
 def _around(statement: Term | Sequent, name: str, place: Place, assumed: bool) -> Hypothesis:
-    """A fact of a module, for hints; an assumption is of constant level."""
+    """The hypothesis by which hints refer to a module's fact.  An assumption has constant level."""
     return Hypothesis(statement, name, assumed, place, Level.CONSTANT if assumed else Level.TEMPORAL)
 
 

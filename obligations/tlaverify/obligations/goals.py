@@ -97,15 +97,17 @@ def take(context: Context, node: ast.Take, step: str, name: str | None, emitter:
             bound, goal = goal.bounds[0], instantiate(goal, (values[variable],))
             own = domains[variable]
             if (own is None) != (bound.domain is None):
+                hint = "write `TAKE x \\in S` for a goal `\\A x \\in S`, and `TAKE x` for a goal `\\A x`"
                 raise error_at(
-                    "proof-goal", f"TAKE {variable} does not fit the bound of the goal's {bound.symbol.name}",
-                    place, hints=("bound and unbounded variables must stand in the same order in both",),
+                    "proof-goal",
+                    f"TAKE {variable} and the goal differ in whether {bound.symbol.name} is bounded",
+                    place, hints=(hint,),
                 )
             if own is not None and bound.domain is not None and own != bound.domain:
                 emitter.support(context, step, "domain", place, builtin("\\subseteq", bound.domain, own))
         for pattern in introduced.facts:
             if not is_builtin(goal, "=>") or goal.args[0] != pattern:
-                raise error_at("proof-goal", "the tuple of TAKE does not fit the goal's", place)
+                raise error_at("proof-goal", "TAKE and the goal have different tuple patterns", place)
             goal = goal.args[1]
         inside = [builtin("\\in", ref(n.symbol), n.domain) for n in introduced.news if n.domain is not None]
         facts = [

@@ -44,7 +44,7 @@ class Prepared:
 
 
 def prepare(obligation: Obligation) -> Prepared:
-    """Expand visible definitions, distribute primes, and make all that is not first-order opaque.
+    """Expand visible definitions, distribute primes, and hide non-first-order terms in opaque symbols.
 
     The result is valid only if the obligation is.  Facts that declare operators are replaced by instances,
     and facts that have no first-order form are left out.  The consequences of recursive definitions are
@@ -108,8 +108,8 @@ class _Preparation:
         recursive = recursive_facts(
             every, self._definitions, self._distributor, self._opaque, self._specialiser
         )
-        terms.extend(r.always for r in recursive if not r.unused)
-        names.extend(r.name for r in recursive if not r.unused)
+        terms.extend(r.always for r in recursive if not r.why_no_axioms)
+        names.extend(r.name for r in recursive if not r.why_no_axioms)
         check_first_order((*terms, goal, *(axiom.statement for r in recursive for axiom in r.axioms)))
         return Prepared(tuple(terms), goal, tuple(names), recursive)
 

@@ -83,10 +83,12 @@ def instances(
 ) -> list[tuple[Schema, dict[Symbol, Term], tuple[Symbol, ...]]]:
     """At most ``_LIMIT`` instances of a schema of constant level, the most promising first.
 
-    The instances contain no declared operators.  Each comes with two things.  First, the flexible values for
-    its remaining declared symbols, which the caller substitutes after the conversion to first-order logic.
-    Second, fresh rigid variables, for all values of which the instance holds.  They replace the variables of
-    the obligation's binders around the matching term.
+    The instances contain no declared operators.  Each instance comes with:
+
+    - flexible values for its remaining declared symbols.  The caller substitutes them after the conversion to
+      first-order logic.
+    - fresh rigid variables, over which the instance is universally valid.  They stand for the variables that
+      the obligation binds around the matched term.
     """
     out: list[tuple[Schema, dict[Symbol, Term], tuple[Symbol, ...]]] = []
     seen: set[tuple[object, ...]] = set()

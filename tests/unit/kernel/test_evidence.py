@@ -25,7 +25,7 @@ from tlaverify.kernel.verdict import (
     text_digest,
 )
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.obligations.temporal import refute
+from tlaverify.obligations.temporal import decide_temporal
 from tlaverify.schedule.result import result_for
 from tlaverify.semantics.load import load_module
 from tlaverify.solvers.driver import load_driver
@@ -92,7 +92,7 @@ def test_no_pairing_of_queries_and_answers_proves_what_is_false(false: Obligatio
 
 def test_a_tableau_proves_its_own_obligation_only(obligations: dict[str, Obligation]) -> None:
     stays = obligations["Level!Stays"]
-    tableau = refute(stays)
+    tableau = decide_temporal(stays)
     assert isinstance(tableau, ClosedTableau)
     proved = prove_temporal(tableau, 0.0)
     assert proved is not None and result_for(stays, proved).proved

@@ -38,7 +38,7 @@ def recursive(proofs: Make, definition: str, goal: str) -> dict[str, Unfolding]:
 )
 def test_a_reason_is_given(proofs: Make, definition: str, goal: str, reason: str) -> None:
     found = recursive(proofs, definition, goal)
-    assert {r.unused for r in found.values()} == {reason}
+    assert {r.why_no_axioms for r in found.values()} == {reason}
 
 
 def test_definitions_that_are_not_recursive_say_nothing(proofs: Make) -> None:

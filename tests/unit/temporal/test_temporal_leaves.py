@@ -13,7 +13,7 @@ from tlaverify.kernel.sequent import Definition, Hypothesis, New, Obligation, Pl
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Level, Num, Symbol, Term, builtin, ref
 from tlaverify.kernel.verdict import ClosedTableau, Proved, prove_temporal
 from tlaverify.obligations.ptl import Closed, Exhausted, Open, decide, holds
-from tlaverify.obligations.temporal import abstract_obligation, persists, refute
+from tlaverify.obligations.temporal import abstract_obligation, decide_temporal, persists
 
 Fact = Term | Sequent
 PLACE = Place("m.tla", 1, 1, 1, 2)
@@ -124,7 +124,7 @@ def proves(
     goal: Term, now: Iterable[Fact] = (), boxed: Iterable[Fact] = (), defs: Iterable[Symbol] = ()
 ) -> bool:
     o = obligation(goal, now, boxed, defs)
-    result = refute(o)
+    result = decide_temporal(o)
     assert not isinstance(result, Exhausted)
     if isinstance(result, Open):
         assert holds(abstract_obligation(o).formula, result.lasso)
@@ -262,7 +262,7 @@ def test_hidden_operators_keep_their_arguments_apart() -> None:
 def test_prime_of_an_action_or_a_temporal_formula_is_refused() -> None:
     for term in (prime(prime(x)), prime(ref(A)), prime(box(ref(P)))):
         with pytest.raises(DiagnosticError):
-            refute(obligation(eq(term, term), defs=[A]))
+            decide_temporal(obligation(eq(term, term), defs=[A]))
 
 
 # -- quantifiers ----------------------------------------------------------------------------------------
@@ -409,7 +409,7 @@ def proves_under(level: Level, goal: Term, facts: Iterable[Term], necessitable: 
     """Whether the goal follows from facts that were proved under assumptions of this level."""
     o = obligation(goal)
     o = replace(o, hypotheses=tuple(Hypothesis(f, necessitable=necessitable, under=level) for f in facts))
-    return isinstance(refute(o), ClosedTableau)
+    return isinstance(decide_temporal(o), ClosedTableau)
 
 
 def test_enabled_is_monotonic() -> None:

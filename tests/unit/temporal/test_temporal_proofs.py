@@ -11,7 +11,7 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import ClosedTableau, Unknown
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.obligations.ptl import Exhausted
-from tlaverify.obligations.temporal import facts_of_the_present, refute
+from tlaverify.obligations.temporal import decide_temporal, facts_of_the_present
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.run import run
 from tlaverify.semantics.load import load_module
@@ -48,7 +48,7 @@ def closed(tmp_path: Path, proof: str) -> list[bool]:
     out = []
     for o in leaves(tmp_path, proof):
         if o.backends & {"ptl", "enabledaxioms"}:
-            result = refute(o)
+            result = decide_temporal(o)
             assert not isinstance(result, Exhausted)
             out.append(isinstance(result, ClosedTableau))
     return out

@@ -132,7 +132,7 @@ def _closed(variables: Sequence[Symbol], body: Term, *, rigid: bool) -> tuple[tu
 
 
 def _names(variables: Sequence[Symbol], used: frozenset[Symbol], *, rigid: bool) -> tuple[Symbol, ...]:
-    """The binder's variables for fresh ones.  They differ from one another and from those in ``used``."""
+    """Make a bound variable for each fresh variable, distinct from the others and from ``used``."""
     require_fresh(variables)
     if len(set(variables)) < len(variables):
         raise ScopeError("a variable is bound twice")

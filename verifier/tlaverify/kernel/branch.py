@@ -62,7 +62,7 @@ class Branch:
         return new
 
     def add(self, fact: Fact, goal: Term | None = None) -> None:
-        """Add a consequence of the hypotheses.  Raises RuleError if the fact is none.
+        """Add a consequence of the hypotheses.  Raises RuleError if the fact does not follow from them.
 
         goal  the goal of the sequent, if the fact may use its negation.  The caller must then keep this goal,
               or replace it by FALSE.
@@ -75,11 +75,11 @@ class Branch:
         self.assume_part(formula)
 
     def avoid(self, term: Term) -> None:
-        """Keep later Skolem constants apart from the constants in ``term``."""
+        """Make later Skolem constants distinct from the constants in ``term``."""
         self._taken |= _names(term)
 
     def drop(self, hypothesis: Term) -> None:
-        """Leave a hypothesis out.  A sequent with fewer hypotheses implies the sequent."""
+        """Remove a hypothesis.  This is sound by weakening."""
         del self._hypotheses[hypothesis]
 
     def cases(self, fact: Fact, instead_of: Term) -> list[Branch]:

@@ -41,7 +41,7 @@ _COMPARISONS: Final[dict[str, Callable[[int, int], bool]]] = {
 def computed(term: Term) -> Term:
     """An equivalent term in which all operators that can be evaluated are replaced by their values."""
     if isinstance(term, Bind):
-        term = _for_each(_with_values(term))
+        term = _for_each(_beta_reduced(term))
     out = map_in_place(term, computed)
     if not isinstance(out, Apply) or out.op.kind is not Kind.BUILTIN or not out.args:
         return out
@@ -87,7 +87,7 @@ def _for_each(term: Bind) -> Term:
     return builtin("/\\", *each, *(() if len(each) > 1 else (_truth(True),)))
 
 
-def _with_values(term: Bind) -> Bind:
+def _beta_reduced(term: Bind) -> Bind:
     """Replace ``[y \\in S |-> e][x]`` by the value at x, in the body of a quantifier over ``x \\in S``."""
     if term.binder not in (Binder.FORALL, Binder.EXISTS):
         return term

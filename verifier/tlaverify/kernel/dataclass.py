@@ -79,7 +79,10 @@ def _getter(names: list[str]) -> Callable[[object], Any]:
 
 
 def _methods(names: list[str], compared_names: list[str], shown: list[str]) -> dict[str, Callable[..., Any]]:
-    """The other methods of the class; ``names`` are all fields, the others those compared and shown."""
+    """Make ``__eq__``, ``__hash__``, ``__repr__`` and ``__reduce__``.
+
+    ``names`` lists all fields, ``compared_names`` those for equality, and ``shown`` those for ``repr``.
+    """
     all_of, compared, single = _getter(names), _getter(compared_names), len(names) == 1
 
     def __eq__(self: object, other: object) -> bool:

@@ -13,7 +13,7 @@ class Identity:
     """Identifies a module, a theorem or an assumption by where its text begins.
 
     file  the absolute path of the file, with links resolved.
-    name  its name or id.  It tells the declaration from another one that an edit has moved to this place.
+    name  its name or id.  It distinguishes two declarations if an edit moves one to the other's place.
     """
 
     file: str

@@ -176,8 +176,8 @@ def is_formula(term: Term, predicate: Callable[[Symbol], bool] | None = None) ->
 
     A CASE is not: if no test is true, its value is unspecified.
 
-    predicate  tells whether a symbol that is not built in has only Boolean values; None: assume that none
-               has.
+    predicate  tells whether a symbol that is not built in has only Boolean values; if None, no such symbol
+               counts as Boolean.
     """
     if isinstance(term, Bind):
         return term.binder in _FORMULAS

@@ -92,7 +92,9 @@ _ENTERED: Final = _Entered()
 
 
 def _under(term: Bind | Lambda, fn: Callable[[Term], Term]) -> tuple[tuple[Symbol, ...], Term | None]:
-    """Fresh variables for those of the binder, and ``fn`` of its opened body; None if ``fn`` changes nothing.
+    """Open the binder and apply ``fn`` to its body.  Returns the fresh variables and the new body.
+
+    Returns None if ``fn`` changes nothing.
 
     Each binder keeps its opened body, so that the caches of passes find it again.  A traversal that enters a
     binder inside that same binder gets other variables.
@@ -214,7 +216,7 @@ def _numbered(
 
 
 def conjuncts(term: Term) -> Iterator[Term]:
-    """The parts of nested conjunctions; the term itself if it is no conjunction."""
+    """The parts of nested conjunctions; the term itself if it is not a conjunction."""
     if is_builtin(term, "/\\"):
         for part in term.args:
             yield from conjuncts(part)

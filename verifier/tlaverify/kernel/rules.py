@@ -145,8 +145,8 @@ def deny(fact: Fact, values: Sequence[Term | None]) -> Fact:
 
     values  as for ``instantiate``, for the variables of the nested existential quantifiers.
 
-    Raises RuleError as ``instantiate`` does, if the fact is not a negation, and if the domain of a variable
-    with a value mentions a variable without one.
+    Raises RuleError as ``instantiate`` does, if the fact is not a negation, and if the domain of an
+    instantiated variable mentions a variable that stays quantified.
     """
     if not is_builtin(fact.term, "~"):
         raise RuleError("the fact is not a negation")
@@ -289,7 +289,7 @@ def rewrite(fact: Fact, equations: Iterable[Fact]) -> Fact:
     Under a prime, ENABLED or a temporal operator, only equations between rigid terms apply: any other
     equation holds in the present step only.
 
-    Raises RuleError if one of the equations is none.
+    Raises RuleError if a fact in ``equations`` is not an equation.
     """
     used = tuple(equations)
     out = _Rewriter(_sides(used)).of(fact.term)

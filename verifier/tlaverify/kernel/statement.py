@@ -1,4 +1,4 @@
-"""A digest of an obligation's statement.  It is the same in every process, and different for others."""
+"""Digests of obligations.  A statement has the same digest in every process; different statements differ."""
 
 from __future__ import annotations
 

@@ -70,7 +70,7 @@ def require_fresh(variables: Iterable[Symbol]) -> None:
 
 
 def unused(like: Symbol, avoid: Set[Symbol], rigid: bool) -> Symbol:
-    """A binder's variable with the name of ``like``, numbered if ``avoid`` has that variable."""
+    """Make a bound variable named like ``like``.  Append a number if the variable would be in ``avoid``."""
     symbol = Symbol(like.name, Kind.BOUND, like.arity, like.level, "", rigid)
     if symbol not in avoid:
         return symbol
@@ -140,7 +140,10 @@ class _Substitution:
     def _entered(
         self, symbols: tuple[Symbol, ...], used: frozenset[Symbol]
     ) -> tuple[tuple[Symbol, ...], _Substitution]:
-        """The new variables of a binder, and the substitution for its scope, whose variables are ``used``."""
+        """Enter a binder: return its variables, renamed to avoid capture, and the substitution for its body.
+
+        used  the free variables of the body.
+        """
         inner = {s: v for s, v in self._values.items() if s in used and s not in symbols}
         incoming = _NONE.union(*(v.free for v in inner.values()))
         out: list[Symbol] = []
@@ -199,7 +202,7 @@ def map_scoped(term: Term, fn: Callable[[Term, frozenset[Symbol]], Term]) -> Ter
 
 
 def with_body(term: Bind, body: Term) -> Bind:
-    """The binder with a body that was made from its own, in the same scope."""
+    """Replace the binder's body by ``body``, which must be in the scope of the same bound variables."""
     return term if body is term.body else Bind(term.binder, term.bounds, body)
 
 

@@ -175,7 +175,7 @@ Verdict = Proved | Refuted | Unknown | Omitted | Error
 
 
 def verdict_on(obligation: Obligation, verdict: Verdict) -> Verdict:
-    """``verdict``, or an Error if it is a proof of another statement than that of ``obligation``."""
+    """Return ``verdict``, or an Error if it proves a statement other than that of ``obligation``."""
     if isinstance(verdict, Proved) and not _proves(verdict, obligation):
         return Error(f"internal error: this is the proof of another obligation ({verdict.obligation})")
     return verdict
@@ -199,7 +199,7 @@ def prove(answered: Sequence[tuple[Query, Outcome]], budget: str) -> Proved | No
     """``Proved`` if ``answered`` has an unsat for every part of one exact encoding of one obligation.
 
     budget: the budget of the queries in words, for the record.
-    It is None if a part is missing, belongs to another obligation or encoding, or is not exact, or if its
+    Returns None if a part is missing, belongs to another obligation or encoding, or is not exact, or if its
     answer is not unsat or belongs to another text.
     """
     if not answered:

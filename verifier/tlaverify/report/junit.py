@@ -21,9 +21,8 @@ def to_junit(run: Transcript) -> str:
     """The run as an XML document.
 
     An unproved step is a failure, and an omitted one is skipped.  An unreadable module, or any other error,
-    is a case with an error.  A theorem that is proved only if another fact holds is a failure if that fact
-    was checked and failed.  It is skipped if the fact has no proof or was not checked, or if its failure is
-    already in the document.
+    is a case with an error.  A conditional theorem is a failure if one of its premises failed and no other
+    test case shows that failure.  Otherwise it is skipped.
     """
     failed = {
         (shown_path(m.path), t.root.id)

@@ -19,7 +19,7 @@ class Part:
 
 @dataclass(frozen=True, slots=True)
 class Need:
-    """Without ``lemma``, a step of ``action`` could make ``part`` false.  An unknown action is empty."""
+    """Without ``lemma``, a step of ``action`` could make ``part`` false.  ``action`` is "" if unknown."""
 
     part: str
     lemma: str

@@ -41,7 +41,7 @@ from tlaverify.schedule.tools import Plan, Tools
 from tlaverify.schedule.wire import PackedObligation, Receiver
 from tlaverify.schedule.words import only_now, summary, taken_for_fairness
 from tlaverify.solvers.driver import Driver, OptionValue
-from tlaverify.solvers.remote import Contexts, Line
+from tlaverify.solvers.remote import ContextRequest, Contexts
 from tlaverify.solvers.request import Request, reason_text, request_key
 from tlaverify.solvers.worker import Progress
 
@@ -119,7 +119,7 @@ def make_runner(plan: Plan) -> Callable[[object, Progress], object]:
     contexts = Contexts()
 
     def handle(message: object, progress: Progress) -> object:
-        if isinstance(message, Line):
+        if isinstance(message, ContextRequest):
             return contexts.answer(message, progress)
         task = cast(Task, message)
         chosen = tools if task.plan is None else tools.under(task.plan)

@@ -45,7 +45,7 @@ class Group:
     tupled: bool = False
 
     def bounds(self) -> tuple[Bound, ...] | None:
-        """Equivalent bounds without tuple patterns; None for a pattern over a set that is no product."""
+        """Equivalent bounds without tuple patterns; None for a pattern over a set that is not a product."""
         if not self.tupled:
             return tuple(Bound(s, self.domain) for s in self.symbols)
         if (

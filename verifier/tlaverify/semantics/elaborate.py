@@ -45,7 +45,7 @@ from tlaverify.syntax import ast
 class Introduced:
     """The declarations of a TAKE or PICK.
 
-    ``news`` are the declared constants, with their domains if the bound has one and is no tuple pattern.
+    ``news`` are the declared constants, with their domains if the bound has one and is not a tuple pattern.
     ``facts`` are the memberships of tuple patterns: ``<<x, y>> \\in S``.
     """
 
@@ -210,7 +210,7 @@ def step_entry(
 
 
 def _operands(body: ast.StepBody) -> tuple[ast.Expr, ...]:
-    """The operands ``!1``, ``!2`` ... of a step that is no formula itself."""
+    """The operands ``!1``, ``!2`` ... of a step that is not itself a formula."""
     match body:
         case ast.Suffices(statement=formula) | ast.CaseStep(condition=formula) | ast.Have(formula=formula):
             return (formula,)

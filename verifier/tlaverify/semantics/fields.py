@@ -19,8 +19,8 @@ from tlaverify.syntax.walk import nodes
 def odd_fields(program: Program) -> tuple[Diagnostic, ...]:
     """Warnings for the main module, in the order of the text.
 
-    They concern a field that is read but that no record has, if a similar field exists, and the rarer one of
-    two field names that differ only in upper and lower case.
+    Two cases are reported: a field that is read but never constructed, if a similar field exists; and the
+    rarer of two field names that differ only in case.
     """
     made: Counter[str] = Counter()
     read: Counter[str] = Counter()

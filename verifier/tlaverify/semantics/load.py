@@ -188,7 +188,11 @@ class _Loader:
         return self._loaded[file]
 
     def _read_unused(self, name: str, text: Source, known: Sequence[ModuleInfo]) -> None:
-        """Read an appended module that is not ``known``.  TLA+ ignores such text, so the others are read."""
+        """Read an appended module that is not in ``known``.
+
+        TLA+ tools ignore text after the first module, so an error here goes to ``unread`` and loading
+        continues.
+        """
         source = known[0].source
         before, hidden = dict(self._loaded), len(self.hidden)
         line = text.text.count("\n", 0, text.text.index("MODULE")) + 1
@@ -275,7 +279,7 @@ class _Loader:
         return known
 
     def _is_copy(self, path: Path, known: ModuleInfo) -> bool:
-        """Whether the file has the text of ``known``, and finds the same texts from its folder."""
+        """Whether the file and all its dependencies have the same texts as ``known`` and its dependencies."""
         if self._files.read(path).text != known.source.text:
             return False
 
@@ -345,7 +349,7 @@ class _Loader:
         return info
 
     def _place(self, path: Path) -> tuple[str, tuple[str, ...]]:
-        """The data that determine which files are found for the names in the file."""
+        """The cache key of a module file: its path and the search roots, which determine its dependencies."""
         return str(path), tuple(map(str, self._roots))
 
     def _reuse(self, path: Path, key: Path) -> ModuleInfo | None:

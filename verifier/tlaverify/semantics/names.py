@@ -346,7 +346,7 @@ class Names(LevelChecks):
             self.require(arg, limit, span, scope, f"a parameter of `{entry.name}`")
 
     def _arities(self, entry: Entry, node: ast.Expr, scope: Scope) -> tuple[int, ...]:
-        """The arities of the entry's parameters.  Raises DiagnosticError if it is no operator."""
+        """The arities of the entry's parameters.  Raises DiagnosticError if it is not an operator."""
         if isinstance(entry, Broken):
             raise already_reported()
         if isinstance(entry, Unsupported):

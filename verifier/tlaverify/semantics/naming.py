@@ -74,7 +74,7 @@ def _walk(entries: Mapping[str, Entry], before: Path, taken: int) -> Iterator[tu
 
 
 def _symbol(entry: Entry) -> Symbol | None:
-    """The symbol that an application of the name applies."""
+    """The symbol that the entry's name refers to; None if the entry has no symbol."""
     if isinstance(entry, Defined):
         return entry.definition.symbol
     if isinstance(entry, Interpreted):

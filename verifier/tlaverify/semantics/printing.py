@@ -119,7 +119,7 @@ class Writer:
     def _define_unnamed(self, term: Term, names: Names) -> Term:
         """Define the symbols without a name here in a LET: ``LET Sig == ... IN ...``.
 
-        Symbols that have no definition either get a name in ``new``.
+        A symbol with neither a name nor a definition is given a name in ``new``.
         """
         here = self._here
         assert here is not None

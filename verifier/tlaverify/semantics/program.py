@@ -220,7 +220,7 @@ class Program:
     ``modules`` has all modules by name (for nested ones, see ``NestedUnit``); ``main`` is the requested one.
     ``states`` has the state (``files.state_of``) of each path that was checked for a module's file, even if
     there was none.  As long as these states do not change, loading gives the same result.
-    ``unread`` reports each appended module with theorems that nothing uses and that cannot be read.
+    ``unread`` has a diagnostic for each unused appended module that has theorems but cannot be read.
     """
 
     modules: Mapping[str, ModuleInfo]

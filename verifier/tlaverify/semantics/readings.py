@@ -39,12 +39,12 @@ def two_readings(program: Program) -> tuple[Diagnostic, ...]:
 
 
 def guessed_values(program: Program) -> tuple[Diagnostic, ...]:
-    """Warnings for values that Apalache chooses anew each time, and that are one value in logic."""
+    """Warn about operators that are nondeterministic in Apalache but denote one fixed value in proofs."""
     return guesses(program.main, (program.main.name,))
 
 
 def guesses(module: ModuleInfo, scopes: Container[str]) -> tuple[Diagnostic, ...]:
-    """The same for the definitions in scope that come from one of the modules ``scopes``."""
+    """Like ``guessed_values``, for the definitions that come from the modules named in ``scopes``."""
     return tuple(
         Diagnostic(
             "two-readings", f"{s.name} is one fixed value here; Apalache chooses another one each time",
@@ -57,13 +57,13 @@ def guesses(module: ModuleInfo, scopes: Container[str]) -> tuple[Diagnostic, ...
 
 
 def tlc_differences(program: Program) -> tuple[Diagnostic, ...]:
-    """Warnings for the main module's uses of operators that TLC computes otherwise than the text says."""
+    """Warn where the main module uses an operator that TLC evaluates differently from its definition."""
     return differences(program.main, [d for d in program.main.definitions.values()
                                       if d.symbol.scope == program.main.name])
 
 
 def differences(module: ModuleInfo, definitions: Iterable[Definition]) -> tuple[Diagnostic, ...]:
-    """The same for these definitions of the user's modules.  ``docs/from-tlc.md`` has the sources."""
+    """Like ``tlc_differences``, for the given definitions.  ``docs/from-tlc.md`` has the sources."""
     uses = [
         (term, d, how) for d in definitions if d.place is not None
         for term in dict.fromkeys(subterms(d.body)) if isinstance(term, Apply) and (how := _difference(term))

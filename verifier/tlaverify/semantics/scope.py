@@ -44,7 +44,7 @@ class OperatorInfo:
         return OperatorInfo(Level.CONSTANT, (False,) * arity, (Level.TEMPORAL,) * arity, (True,) * arity)
 
     def joined(self, other: OperatorInfo) -> OperatorInfo:
-        """The strongest information that follows from each of the two."""
+        """The join of both: the higher level, the lower limits, and Leibniz only where both are."""
         return OperatorInfo(
             max(self.level, other.level),
             tuple(x or y for x, y in zip(self.weights, other.weights, strict=True)),

@@ -21,7 +21,7 @@ from tlaverify.session.selectors import IdSelector, LineSelector, PathSelector, 
 class ModuleFile:
     """A module's file with the selectors that lead to it.
 
-    whole      a path selects it, so that all its theorems are selected.
+    whole      whether a file or folder selector matches the module, which selects all its theorems.
     roots      the folders that are searched for the modules it EXTENDS or INSTANCEs, after its own folder.
     selectors  the selectors of parts of the module.
     """
@@ -34,7 +34,7 @@ class ModuleFile:
 
 @dataclass
 class ModuleFiles:
-    """The files in the order of the selectors, those of a folder sorted, and the problems found."""
+    """The selected files and any problems.  Files are in selector order, and sorted within a folder."""
 
     files: list[ModuleFile] = field(default_factory=list)
     diagnostics: list[Diagnostic] = field(default_factory=list)
@@ -177,7 +177,7 @@ def unmatched_diagnostics(texts: Iterable[str], names: Iterable[str]) -> list[Di
             f"nothing matches {text!r}",
             hints=(
                 *did_you_mean(text, known),
-                "verify list prints what there is: MODULE!THEOREM!<1>2, FILE, FILE:LINE, patterns with *",
+                "verify list prints all ids; select by MODULE!THEOREM!<1>2, FILE, FILE:LINE or a * pattern",
             ),
         )
         for text in texts

@@ -15,9 +15,10 @@ if TYPE_CHECKING:
 def learn_hints(
     obligations: Sequence[Obligation], results: Iterable[Result], options: Options
 ) -> Mapping[str, str]:
-    """The line of a hint file for each proved obligation of which it is known what its proof needs, by id.
+    """Map the id of each proved obligation to its line in a hint file: the hypotheses that its proof used.
 
-    An obligation that ``results`` did not prove with a hint is proved again, and its hint is looked for.
+    A proved obligation without a hint in ``results`` is proved again to find one.  Obligations that still
+    have no hint are omitted.
     Raises KeyboardInterrupt.
     """
     from tlaverify.schedule.run import asked

@@ -26,8 +26,8 @@ def unused_equations(
         except (DiagnosticError, OutOfWork):
             continue
         for definition in recursive:
-            if definition.unused:
-                reasons.setdefault(definition.name, definition.unused)
+            if definition.why_no_axioms:
+                reasons.setdefault(definition.name, definition.why_no_axioms)
             else:
                 goal = definition.termination_condition
                 termination.setdefault(definition.name, replace(obligation, goal=goal))

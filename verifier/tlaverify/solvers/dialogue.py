@@ -31,7 +31,7 @@ _TRUE: Final = re.compile(r"\((\|[^|]*\||[^\s()|]+)\s+true\)")
 class Context(Protocol):
     """A Z3 context.  It is closed when nothing refers to it any more."""
 
-    def say(self, text: str) -> str:
+    def execute(self, text: str) -> str:
         """What Z3 prints after reading ``text``.  Raises Refused at an error or after a crash."""
 
 
@@ -52,8 +52,8 @@ class LocalContext:
         self._library.forget_options(0)
         return self._library.open()
 
-    def say(self, text: str) -> str:
-        return self._library.run(lambda: self._context.say(text))
+    def execute(self, text: str) -> str:
+        return self._library.run(lambda: self._context.execute(text))
 
 
 class Dialogue:
@@ -77,7 +77,7 @@ class Dialogue:
 
     def tell(self, text: str) -> None:
         """Add declarations and assertions; they stay until the next ``pop``."""
-        output = self._context.say(text)
+        output = self._context.execute(text)
         if output.strip():  # Z3 skips what it cannot parse, and continues
             raise Refused(output)
 
@@ -95,20 +95,20 @@ class Dialogue:
         A literal is the name of a Boolean constant, or ``(not name)``.
         Raises KeyboardInterrupt after Ctrl-C, because Z3 catches that signal while it works.
         """
-        output = self._context.say(f"(check-sat-assuming ({' '.join(assumed)}))").strip()
+        output = self._context.execute(f"(check-sat-assuming ({' '.join(assumed)}))").strip()
         answer = _ANSWERS.get(output, Answer.UNKNOWN)
-        if answer is Answer.UNKNOWN and _INTERRUPTED in self._context.say("(get-info :reason-unknown)"):
+        if answer is Answer.UNKNOWN and _INTERRUPTED in self._context.execute("(get-info :reason-unknown)"):
             raise KeyboardInterrupt
         return answer
 
     def true_among(self, names: Sequence[str]) -> frozenset[str]:
         """Those of the Boolean constants ``names`` that are true in the last model."""
-        output = self._context.say(f"(get-value ({' '.join(names)}))") if names else ""
+        output = self._context.execute(f"(get-value ({' '.join(names)}))") if names else ""
         return frozenset(_TRUE.findall(output))
 
     def values(self, terms: Sequence[str]) -> list[Sexpr]:
         """The values of the terms in the last model.  Raises Refused if there is none."""
         if not terms:
             return []
-        output = read(self._context.say(f"(get-value ({' '.join(terms)}))"))
+        output = read(self._context.execute(f"(get-value ({' '.join(terms)}))"))
         return [pair[1] for pair in output[0] if len(pair) == 2]

@@ -34,8 +34,7 @@ _LOOK: Final = 0.25
 """Seconds between two checks of memory and deadlines."""
 
 _MAX_WARM_WORKER_WAIT_S: Final = 0.03
-"""Seconds that a job waits for a worker that has already run jobs.  A new worker must first load its
-libraries."""
+"""Seconds to wait for a busy, warm worker before starting a cold one, which must load its libraries."""
 
 
 class Death:
@@ -48,7 +47,7 @@ class Death:
 
 
 def death(how: str, detail: str) -> tuple[Cause, str]:
-    """The cause and the reason of a query whose worker died; ``how`` is one of Death's constants."""
+    """Map a worker's death to the Cause and message of its query; ``how`` is one of Death's constants."""
     if how == Death.HANG:
         return Cause.TIMEOUT, "safety timeout: killed"
     return (Cause.MEMORY, f"memory limit: {detail}") if how == Death.MEMORY else (Cause.NONE, detail)
@@ -77,7 +76,7 @@ class Job(Protocol):
         """The worker's handler raised an exception: its summary in one line, and the traceback."""
 
     def died(self, how: str, detail: str) -> bool:
-        """The worker died; ``how`` is one of Death's constants.  Whether another worker gets the job."""
+        """The worker died; ``how`` is one of Death's constants.  Return True to retry on another worker."""
 
 
 class _Worker:
@@ -128,8 +127,8 @@ def _start_method() -> str:
     """How ``multiprocessing`` starts workers.
 
     Forking this process is a hundred times faster than starting Python.  It is unsafe while another thread
-    may hold a lock: the copy would never release it.  Then another process is forked: it has no threads, and
-    has imported what workers need.  The system libraries of macOS support neither.
+    may hold a lock: the copy would never release it.  In that case, workers are forked from a fork server,
+    which has no threads and has imported their modules.  The system libraries of macOS support neither.
     """
     if sys.platform != "linux":
         return "spawn"
@@ -242,7 +241,7 @@ class Pool:
     def _give(self, job: Job, worker: _Worker | None, again: deque[Job]) -> bool:
         """Give the job to the worker, or to a new one.  Returns False if the job has ended already."""
         if job.cancelled:
-            job.died(Death.CANCELLED, "was not begun")
+            job.died(Death.CANCELLED, "cancelled before it started")
             return False
         worker = worker or self._start()
         try:

@@ -1,7 +1,7 @@
 """Z3 contexts in a worker process.  If Z3 crashes, hangs or uses too much memory, only that process ends.
 
 ``Remote`` is the caller's side, ``Contexts`` the worker's.  When the worker dies, its contexts are lost:
-further texts for them raise Refused.
+using a lost context raises Refused.
 """
 
 from __future__ import annotations
@@ -16,13 +16,13 @@ from tlaverify.solvers.dialogue import Context, LocalContext, Refused
 from tlaverify.solvers.pool import Pool, death
 from tlaverify.solvers.worker import Progress
 
-GUARD: Final = 600.0
-"""Wall seconds after which Z3 counts as hanging.  The budgets end a question much earlier."""
+_HANG_TIMEOUT_S: Final = 600.0
+"""Wall seconds after which Z3 counts as hanging.  Resource budgets normally stop a query much earlier."""
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
-    """A text for a context, and the numbers of the contexts that can be closed."""
+class ContextRequest:
+    """SMT-LIB commands for one Z3 context, and the numbers of the contexts to free first."""
 
     context: int
     text: str
@@ -30,27 +30,27 @@ class Line:
 
 
 class Contexts:
-    """The contexts of one worker, by number.  Each is created when it gets its first text."""
+    """The contexts of one worker, by number.  Each is created by its first request."""
 
     def __init__(self) -> None:
         self._open: Final[dict[int, LocalContext]] = {}
 
-    def answer(self, line: Line, progress: Progress) -> str:
-        """What Z3 prints.  Raises Refused."""
-        progress(None, GUARD)
-        for number in line.closed:
+    def answer(self, request: ContextRequest, progress: Progress) -> str:
+        """Execute the request and return Z3's output.  Raises Refused."""
+        progress(None, _HANG_TIMEOUT_S)
+        for number in request.closed:
             self._open.pop(number, None)
-        context = self._open.get(line.context)
+        context = self._open.get(request.context)
         if context is None:
-            context = self._open[line.context] = LocalContext()
-        return context.say(line.text)
+            context = self._open[request.context] = LocalContext()
+        return context.execute(request.text)
 
 
 class Remote:
     """Contexts in one worker, which is replaced after it has died."""
 
     def __init__(self, pool: Pool) -> None:
-        """pool: a pool of a single worker, whose handler passes each Line to ``Contexts``."""
+        """pool: a pool of a single worker, whose handler passes each request to ``Contexts``."""
         self.pool: Final = pool
         self.closed: Final[list[int]] = []
         self._numbers: Final = itertools.count(1)
@@ -69,35 +69,35 @@ class _RemoteContext:
         self._worker = 0
         weakref.finalize(self, remote.closed.append, number).atexit = False
 
-    def say(self, text: str) -> str:
+    def execute(self, text: str) -> str:
         closed = tuple(self._remote.closed)
         del self._remote.closed[: len(closed)]
-        saying = _LineJob(Line(self._number, text, closed), self._worker)
-        for _ in self._remote.pool.run([saying]):
+        job = _RequestJob(ContextRequest(self._number, text, closed), self._worker)
+        for _ in self._remote.pool.run([job]):
             pass
-        self._worker = saying.worker
-        if saying.problem:
-            raise Refused(saying.problem)
-        return saying.reply
+        self._worker = job.worker
+        if job.problem:
+            raise Refused(job.problem)
+        return job.reply
 
 
-class _LineJob:
-    """The pool's job for one line.  Only the worker that has the context may run it."""
+class _RequestJob:
+    """The pool's job for one request.  Only the worker that has the context may run it."""
 
     cancelled: Final = False
 
-    def __init__(self, line: Line, worker: int) -> None:
-        """worker: the number of the worker that has the context; 0 for the first line."""
-        self._line: Final = line
+    def __init__(self, request: ContextRequest, worker: int) -> None:
+        """worker: the number of the worker that has the context; 0 for the first request."""
+        self._request: Final = request
         self.worker = worker
         self.reply = ""
         self.problem = ""
 
     def message(self, worker: int) -> bytes:
         if self.worker not in (0, worker):
-            raise Refused("the process in which it was asked has ended")
+            raise Refused("the worker that held this Z3 context has died")
         self.worker = worker
-        return pickle.dumps(self._line)
+        return pickle.dumps(self._request)
 
     def progressed(self, event: object) -> None:
         pass

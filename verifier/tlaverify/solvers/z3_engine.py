@@ -101,21 +101,21 @@ class Z3Engine:
 
     def _ask(self, context: Z3Context, request: Request, started: float, text: str) -> Outcome:
         context.tell(text)
-        output = context.say("(check-sat)").strip()
+        output = context.execute("(check-sat)").strip()
         seconds = time.perf_counter() - started
         answer = self._driver.answer(output)
         if answer is None:
             raise Refused(output)
-        used = _RLIMIT.search(context.say("(get-info :rlimit)"))
+        used = _RLIMIT.search(context.execute("(get-info :rlimit)"))
         resources = int(used.group(1)) if used else 0
         cause, reason, model = Cause.NONE, "", ""
         core: tuple[str, ...] = ()
         if answer is Answer.UNKNOWN:
             cause, reason = self._reason(context, request, resources)
         elif answer is Answer.SAT and request.model:
-            model = context.say("(get-model)")
+            model = context.execute("(get-model)")
         elif answer is Answer.UNSAT and request.core:
-            core = names_of(context.say("(get-unsat-core)"))
+            core = names_of(context.execute("(get-unsat-core)"))
         return Outcome(
             answer, self._driver.name, self.version, reason, resources, seconds, model, core,
             text_digest(request.text), cause,
@@ -137,7 +137,7 @@ class Z3Engine:
         return "\n".join(lines)
 
     def _reason(self, context: Z3Context, request: Request, resources: int) -> tuple[Cause, str]:
-        match = _REASON.search(context.say("(get-info :reason-unknown)"))
+        match = _REASON.search(context.execute("(get-info :reason-unknown)"))
         reason = match.group(1) if match else ""
         cause = self._driver.cause(reason)
         if cause is Cause.NONE and request.budget and resources >= request.budget:

@@ -101,7 +101,7 @@ class Z3Context:
         self._call: Final = call
         self._context: Final = context
 
-    def say(self, text: str) -> str:
+    def execute(self, text: str) -> str:
         output = _text(self._call["Z3_eval_smtlib2_string"](self._context, text.encode()))
         code = self._call["Z3_get_error_code"](self._context)
         if code:
@@ -110,7 +110,7 @@ class Z3Context:
 
     def tell(self, text: str) -> None:
         """Have Z3 read ``text``.  Raises Refused if Z3 prints anything: it may have skipped an assertion."""
-        output = self.say(text)
+        output = self.execute(text)
         if output.strip():
             raise Refused(output)
 

@@ -1,7 +1,7 @@
 """Boolean circuits with shared nodes, written as SMT-LIB.
 
-Nodes are simplified when they are made.  This also uses the property of the literals of ``one_of`` that
-exactly one of them is true.
+Nodes are simplified when they are made.  Simplification knows that exactly one literal of each ``one_of``
+group is true.
 """
 
 from __future__ import annotations
@@ -68,7 +68,7 @@ class Circuit:
             return TRUE
         if len(seen) == 1:
             return next(iter(seen))
-        if self._groups and not self._choices(seen):
+        if self._groups and not self._simplify_one_of(seen):
             return FALSE
         if len(seen) == 1:
             return next(iter(seen))
@@ -79,8 +79,8 @@ class Circuit:
             self._gates[gate] = key
         return gate
 
-    def _choices(self, seen: set[Lit]) -> bool:
-        """Simplify a conjunction with the property of ``one_of``; returns False if it cannot be true."""
+    def _simplify_one_of(self, seen: set[Lit]) -> bool:
+        """Drop the conjuncts in ``seen`` that a ``one_of`` group implies.  Returns False on a conflict."""
         for p in [p for p in seen if p in self._groups]:
             group = self._groups[p]
             if any(q != p for q in group & seen):

@@ -48,7 +48,7 @@ class SharingGrounder(Grounder):
 
 
 def _closure(term: Term, env: Env) -> Hashable:
-    """The term with the meanings of its free variables."""
+    """A cache key: the term together with the bindings of its free variables."""
     if not term.free:
         return term
     meanings = [(s.name, env.get(s)) for s in term.free]

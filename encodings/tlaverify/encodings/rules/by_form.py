@@ -1,4 +1,4 @@
-"""Equality, application and DOMAIN for all forms of values; they are in one file as they use one another."""
+"""Encode equality, application and DOMAIN for every form of value.  The three are mutually recursive."""
 
 from __future__ import annotations
 
@@ -41,12 +41,12 @@ def apply(enc: Encoder, f: Value, x: Value) -> Value:
         case FunVal():
             if f.total:
                 return f.apply(x)
-            outside = f.outside or (lambda g, v: anywhere(enc, g, v))
+            outside = f.outside or (lambda g, v: apply_uninterpreted(enc, g, v))
             return enc.ite(enc.member(x, f.domain), lambda: f.apply(x), lambda: outside(f, x))
         case SeqVal():
             guard, index = as_integer(enc, x)
             inside = smt.conj((guard, smt.le(smt.integer(1), index), smt.le(index, f.length)))
-            return enc.ite(inside, lambda: f.at(index), lambda: anywhere(enc, f, x))
+            return enc.ite(inside, lambda: f.at(index), lambda: apply_uninterpreted(enc, f, x))
     return UVal(enc.app_u(enc.to_u(f), enc.to_u(x)))
 
 
@@ -68,7 +68,10 @@ def _by_cases(use: Callable[[Value], Expr], x: Value) -> Expr:
 def lifted(
     enc: Encoder, use: Callable[[tuple[Value, ...]], Value], args: tuple[Value, ...], count: int
 ) -> Value:
-    """``use(args)``; if one of the first ``count`` is conditional, the same for each branch."""
+    """Apply ``use``, lifting IF-THEN-ELSE out of the first ``count`` arguments.
+
+    ``use(IF c THEN a ELSE b)`` becomes ``IF c THEN use(a) ELSE use(b)``.
+    """
     for i, a in enumerate(args[:count]):
         if isinstance(a, IteVal):
             then, other = ((*args[:i], v, *args[i + 1 :]) for v in (a.then, a.other))
@@ -91,15 +94,15 @@ def as_integer(enc: Encoder, x: Value) -> tuple[Expr, Expr]:
     return enc.is_int(u), enc.u2i(u)
 
 
-def anywhere(enc: Encoder, f: Value, x: Value) -> Value:
+def apply_uninterpreted(enc: Encoder, f: Value, x: Value) -> Value:
     """``f[x]`` as an application of ``app!``, without assumptions about f or x."""
     return UVal(enc.app_u(enc.to_u(f), enc.to_u(x)))
 
 
 def _select(enc: Encoder, f: Value, x: Value, parts: list[tuple[Value, Value]], first: int = 0) -> Value:
-    """``f[x]`` for a record or tuple with these pairs of argument and value, from the index ``first`` on."""
+    """Encode ``f[x]`` for a record or tuple by comparing x with each key in ``parts[first:]``."""
     if first == len(parts):
-        return anywhere(enc, f, x)
+        return apply_uninterpreted(enc, f, x)
     key, v = parts[first]
     return enc.ite(equal(enc, x, key), lambda: v, lambda: _select(enc, f, x, parts, first + 1))
 
@@ -126,6 +129,7 @@ def enumeration(enc: Encoder, items: tuple[Value, ...]) -> SetVal:
 
 
 def domain(enc: Encoder, f: Value) -> Value:
+    """Encode ``DOMAIN f``, using the form of ``f`` if it has one."""
     match f:
         case IteVal(test, a, b):
             return enc.ite(test, lambda: domain(enc, a), lambda: domain(enc, b))
@@ -175,6 +179,7 @@ def is_function(enc: Encoder, f: Value) -> Expr:
 
 
 def equal(enc: Encoder, a: Value, b: Value) -> Expr:
+    """Encode ``a = b`` as a formula, using the forms of both values."""
     if a is b:
         return TRUE
     same_form = type(a) is type(b)
@@ -231,6 +236,7 @@ def _split(enc: Encoder, a: IteVal, b: Value) -> Expr:
 
 
 def subset(enc: Encoder, a: Value, b: Value) -> Expr:
+    """Encode ``a \\subseteq b`` as ``\\A x \\in a : x \\in b``."""
     return enc.each(True, "x", a, lambda x: enc.member(x, b))
 
 
@@ -246,8 +252,8 @@ def equal_sets(enc: Encoder, a: Value, b: Value) -> Expr:
 def _define(enc: Encoder, a: RelVal, b: Value) -> Expr:
     """Encode ``a = b`` as one equivalence for each relation of ``a``, with both sides as triggers.
 
-    If ``b`` requires a field to be an integer and ``a`` does not, the equivalence is also stated for integers
-    only, so that terms of ``b`` trigger it, too.
+    If ``b`` casts a bound variable to Int, add a copy of the equivalence that is quantified over Int, so that
+    the integer terms of ``b`` match its triggers.
     """
     out: list[Expr] = []
     for name, t in a.parts:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import BindRule, Encoder, Env, Rule
 from tlaverify.encodings.forms import type_of
-from tlaverify.encodings.rules.by_form import anywhere, apply, by_cases, domain, equal, is_function
+from tlaverify.encodings.rules.by_form import apply, apply_uninterpreted, by_cases, domain, equal, is_function
 from tlaverify.encodings.smt import FALSE, TRUE, Expr
 from tlaverify.encodings.types import ANY, FunT, TupT, Type, closed, combine, flat, join, merge
 from tlaverify.encodings.values import FunVal, IntVal, IteVal, RecVal, SetVal, StrVal, TupVal, UVal, Value
@@ -78,7 +78,7 @@ def _update(enc: Encoder, f: Value, key: Value, new: Value) -> Value:
         at_key = equal(enc, x, key)
         unchanged = TRUE if at_key == TRUE else smt.disj((at_key, smt.not_(enc.member(key, base))))
         same = smt.conj((is_function(enc, f), unchanged))
-        return enc.ite(same, lambda: apply(enc, f, x), lambda: anywhere(enc, updated, x))
+        return enc.ite(same, lambda: apply(enc, f, x), lambda: apply_uninterpreted(enc, updated, x))
 
     def result() -> Type:
         old = f.result() if isinstance(f, FunVal) else ANY

@@ -1,8 +1,8 @@
 """The data structure of the tableau: formulas in negation normal form, with numbered nodes.
 
 The operators are ``literal``, ``and``, ``or``, ``next``, ``until`` and ``release``, the dual of ``until``.
-``always f`` is ``release(false, f)``, and ``eventually f`` is ``until(true, f)``.  Equal formulas have equal
-numbers, which only depend on the formula.
+``always f`` is ``release(false, f)``, and ``eventually f`` is ``until(true, f)``.  Nodes are hash-consed:
+within one arena, equal formulas have the same number.
 """
 
 from __future__ import annotations

@@ -28,7 +28,7 @@ from tlaverify.kernel.term import (
 
 
 class NotFounded(Exception):
-    """No reason is known why the recursion ends; the message explains it."""
+    """No termination argument was found; the message says why."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,9 +60,9 @@ class Call:
 
 
 def calls_in(body: Term, operator: Symbol) -> tuple[Call, ...]:
-    """All calls of ``operator`` in ``body``, which only depends on the operator's values for their arguments.
+    """All calls of ``operator`` in ``body``.
 
-    Raises NotFounded if the body may depend on other values.
+    The value of ``body`` must depend on ``operator`` only through these calls.  Raises NotFounded otherwise.
     """
     return tuple(_Walk(operator).walk(body, (), ()))
 
@@ -119,7 +119,7 @@ class _Walk:
                 yield from self.walk(part, given, inner)
 
     def _under(self, given: tuple[Term, ...], *more: Term) -> tuple[Term, ...]:
-        """Add the conditions that do not contain the operator itself: the others may not be known yet."""
+        """Extend ``given`` by ``more``, except conditions with a recursive call, whose value is unknown."""
         return (*given, *(t for t in more if not self._calls(t)))
 
     def _bind(self, term: Bind, given: tuple[Term, ...], inner: tuple[Symbol, ...]) -> Iterator[Call]:
@@ -144,7 +144,7 @@ class _Walk:
 
 
 def with_calls(term: Term, operator: Symbol, value: Callable[[Apply], Term]) -> Term:
-    """Replace each call of ``operator`` by a value without variables that are bound around the call."""
+    """Replace each call of ``operator`` by ``value(call)``, which must not use variables bound around it."""
     if isinstance(term, Apply) and term.op == operator:
         return value(term)
     return map_children(term, lambda t: with_calls(t, operator, value))

@@ -1,4 +1,4 @@
-"""A recursive definition, with the order along which its recursion seems to descend."""
+"""Recursive definitions with a candidate well-founded order, and the axioms derived from them."""
 
 from __future__ import annotations
 
@@ -16,18 +16,20 @@ from tlaverify.obligations.recursion.calls import Call, conjoined, every
 from tlaverify.obligations.recursion.order import ByInclusion, Order
 
 ELEMENT: Final = fresh("x")
-"""The element that a summand is about."""
+"""The summation index: the free variable of a summand."""
 
 
 @dataclass(frozen=True, slots=True)
 class Axiom:
     """An axiom that holds for all values of a recursive operator.
 
-    variables  fresh variables for those of the statement's outer quantifiers, in their order.
-    pattern  the term that the axiom is about; it contains all variables of the outer quantifiers.
+    variables  fresh variables for the statement's outer quantified variables, in order.
+    pattern  the trigger: instances come from matching this term.  It contains all the variables, unless
+             ``other`` is given.
     unfolds  whether the axiom contains recursive calls, which may need further instances.
-    other    a second term that the axiom is about, if any; then the variables are in both together.
-    changed  the variables in neither: they stand for different arguments at which functions are changed.
+    other    an optional second pattern.  The two patterns together bind all variables except ``changed``.
+    changed  variables that occur in neither pattern.  Each is instantiated with a distinct index ``i`` of
+             some ``[f EXCEPT ![i] = ...]`` in the sequent.
     """
 
     pattern: Term
@@ -57,25 +59,27 @@ class Axiom:
 
 @dataclass(frozen=True, slots=True)
 class Sum:
-    """``applied`` is the sum of ``first`` and of ``summand`` for each value of ``ELEMENT`` in ``places``.
+    """A recursive definition recognised as a finite sum.
+
+    ``applied`` equals ``base`` plus the sum of ``summand`` over all ``ELEMENT`` in ``indices``.
 
     bounds  the parameters with their domains; ``applied`` contains all parameters.
-    given   the further conditions under which this holds.  The places are a finite set then.
+    given   further premises of this equation.  They imply that ``indices`` is finite.
     """
 
     bounds: tuple[Bound, ...]
     given: tuple[Term, ...]
     applied: Term
-    first: Term
+    base: Term
     summand: Term
-    places: Term
+    indices: Term
 
     def mapped(self, change: Callable[[Term], Term]) -> Sum:
         """The same sum, with ``change`` applied to all of its terms."""
         bounds = tuple(Bound(b.symbol, None if b.domain is None else change(b.domain)) for b in self.bounds)
         given = tuple(map(change, self.given))
         return Sum(
-            bounds, given, change(self.applied), change(self.first), change(self.summand), change(self.places)
+            bounds, given, change(self.applied), change(self.base), change(self.summand), change(self.indices)
         )
 
     def under(self, bounds: tuple[Bound, ...], given: tuple[Term, ...]) -> Sum:
@@ -89,34 +93,35 @@ class Sum:
         bounds = tuple(Bound(names[b.symbol].op, b.domain) for b in changed.bounds)
         return replace(changed, bounds=bounds)
 
-    def at(self, place: Symbol) -> Term:
-        """The summand for a place."""
-        return substitute(self.summand, {ELEMENT: ref(place)})
+    def at(self, index: Symbol) -> Term:
+        """The summand at an index."""
+        return substitute(self.summand, {ELEMENT: ref(index)})
 
 
 @dataclass(frozen=True, slots=True)
 class Unfolding:
     """The consequences of a recursive definition.
 
-    name    the operator's name.
-    ends    the formula that says that its recursion ends; it is the premise of all axioms.
-    always  the formula ``ends => axioms``, without the axioms that are only for single terms.
-    axioms    all axioms, including those for single terms.
-    unused  the reason if there are no axioms, otherwise empty.
-    sum     the sum that the definition describes, if it is one.
+    name                   the operator's name.
+    termination_condition  the formula that says that the recursion terminates; the premise of all axioms.
+    always                 ``termination_condition => axioms``, without the axioms that are only
+                           instantiated for single terms.
+    axioms                 all axioms, including those for single terms.
+    why_no_axioms          why no axioms could be derived; empty if there are axioms.
+    sum                    the definition as a finite sum, or None.
     """
 
     name: str
     termination_condition: Term
     always: Term
     axioms: tuple[Axiom, ...]
-    unused: str = ""
+    why_no_axioms: str = ""
     sum: Sum | None = None
 
     def under(self, instances: Iterable[Fact]) -> Term:
-        """The instances under the premise that the recursion ends.
+        """The formula ``termination_condition => instances``.
 
-        Raises RuleError if one of them does not follow from the axioms.
+        Raises RuleError if an instance does not follow from the axioms.
         """
         statements = {axiom.statement for axiom in self.axioms}
         conclusion = conjoined(tuple(rules.consequence(i, statements) for i in instances))
@@ -150,9 +155,10 @@ class Recursion:
         return frozenset(p for n, p in enumerate(self.params) if all(c.args[n] == ref(p) for c in self.calls))
 
     def type_premises(self) -> tuple[Term, ...]:
-        """The condition that the arguments have the type along which the recursion descends, unless known.
+        """Premises saying that the decreasing argument is a number or a sequence, unless already assumed.
 
-        The domain of a function may have other elements, for which it makes no call: ``Seq(S) \\cup {None}``.
+        A function's domain may also contain other values, for which it makes no call:
+        ``Seq(S) \\cup {None}``.
         """
         if isinstance(self.order, ByInclusion):  # every value is a set; termination requires a finite one
             return ()
@@ -160,7 +166,7 @@ class Recursion:
         return tuple(t for t in self.order.type_premises(domains) if t not in self.within)
 
     def termination_condition(self) -> Term:
-        """The formula that says that the recursion ends: each call has a smaller argument in the domain.
+        """The formula that guarantees termination: each call has a smaller argument in the domain.
 
         Then ``operator(params) == body`` has exactly one solution on the domain D, because the call relation
         is well-founded there.  Wherever its value matters, each call has arguments in D (``inside``) and
@@ -185,7 +191,10 @@ class Recursion:
 def bounded(
     params: tuple[Symbol, ...], within: tuple[Term, ...]
 ) -> tuple[tuple[Bound, ...], tuple[Term, ...]]:
-    """The parameters with Nat or Int as domain, if they are such numbers, and the remaining assumptions."""
+    """Turn the assumptions ``p \\in Int`` and ``0 <= p`` into the bound ``p \\in Int`` or ``p \\in Nat``.
+
+    Returns one bound for each parameter, and the remaining assumptions.
+    """
     domains: dict[Symbol, Term] = {}
     for p in params:
         integer, natural = builtin("\\in", ref(p), builtin("Int")), builtin("<=", Num(0), ref(p))

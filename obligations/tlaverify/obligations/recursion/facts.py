@@ -1,4 +1,4 @@
-"""The consequences of a recursive definition, under the premise that its recursion ends.
+"""The consequences of a recursive definition, under its termination condition.
 
 Before: ``Sum(n) == IF n = 0 THEN 0 ELSE n + Sum(n - 1)``.
 After:  ``(\\A n \\in Nat : n # 0 => n - 1 \\in Nat /\\ n - 1 < n) => \\A n \\in Nat : Sum(n) = IF ...``.
@@ -56,7 +56,11 @@ def _equation(recursion: Recursion) -> Axiom:
 def _unfolding(
     name: str, termination: Term, axioms: Sequence[Axiom], more: Iterable[Axiom], whole: Term | None = None
 ) -> Unfolding:
-    """The axioms and their premise; for a function, ``whole`` states the first axiom as a single equation."""
+    """Combine the axioms with the termination condition.
+
+    more   axioms that are only instantiated for single terms.
+    whole  for a function, the equation ``f = [x \\in S |-> e]``; it replaces the first axiom in ``always``.
+    """
     said = tuple(axiom.statement for axiom in axioms)
     always = said if whole is None else (whole, *said[1:])
     return Unfolding(name, termination, builtin("=>", termination, conjoined(always)), (*axioms, *more))

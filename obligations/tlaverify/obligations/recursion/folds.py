@@ -72,7 +72,7 @@ class Fold:
 
 
 def folds(recursion: Recursion) -> Iterator[Axiom]:
-    """The axioms for one more element, and the axiom that the values are integers."""
+    """The axioms of a fold: its value after adding an element, and that its values are integers."""
     order = recursion.order
     if not isinstance(order, ByInclusion | ByLength):
         return
@@ -90,7 +90,7 @@ def folds(recursion: Recursion) -> Iterator[Axiom]:
 def _of_sets(fold: Fold, domain: Term | None) -> Iterator[Axiom]:
     """Axioms for finite sets: the value for one more element, and for one element less.
 
-    Side condition: the recursion ends for every subset of the sets in the axioms, and these are finite.  For
+    Side condition: the sets in the axioms are finite, and the recursion terminates on all their subsets.  For
     an operator, this is assumed of all finite sets (``Recursion.within``).  For a function, the domain is
     ``SUBSET X`` with a finite X (``Recursion.termination_condition``), and a premise says that the larger set
     is in it.
@@ -137,10 +137,10 @@ def unions(recursion: Recursion) -> Iterator[Axiom]:
 def _of_sequences(fold: Fold, domain: Term | None) -> Iterator[Axiom]:
     """Axioms for sequences: the value for one more element, and for the concatenation of two sequences.
 
-    Side condition: the argument is a sequence, and the recursion ends for it and for all its parts.  For an
+    Side condition: the argument is a sequence, and the recursion terminates on all its subsequences.  For an
     operator, this is assumed of all sequences (``Recursion.within``).  For a function, the domain is
-    ``Seq(X)``, which has all parts of its elements, and a premise says that the longer sequence is in it.
-    Other domains may have elements that are no sequences.
+    ``Seq(X)``, which is closed under subsequences, and a premise says that the longer sequence is in it.
+    Other domains may have elements that are not sequences.
     """
     own, element = fold.own, ref(ELEMENT)
 
@@ -201,7 +201,7 @@ def fold_of(recursion: Recursion) -> Fold | None:
 
 
 def _tests_for_none(own: Term, order: Order) -> tuple[Term, ...]:
-    """The conditions under which nothing is left to add."""
+    """The usual ways to write the test for the base case, such as ``own = {}``."""
     if isinstance(order, ByNumber):
         return builtin("=", own, Num(0)), builtin("<=", own, Num(0))
     if isinstance(order, ByInclusion):  # Len has no known value for a set
@@ -210,7 +210,7 @@ def _tests_for_none(own: Term, order: Order) -> tuple[Term, ...]:
 
 
 def _taken(rest: Term, own: Term) -> tuple[Term, ...]:
-    """All terms for the element of ``own`` that is missing in ``rest``; empty if it is not known."""
+    """The ways to write the element that ``rest`` removes from ``own``; empty if none is known."""
     if rest == builtin("Tail", own):
         return builtin("Head", own), builtin("APPLY", own, Num(1))
     if rest == builtin("-", own, Num(1)):

@@ -24,7 +24,7 @@ _FALSE: Final = builtin("FALSE")
 
 
 def longer(recursion: Recursion) -> Iterator[Axiom]:
-    """The definition's equation for ``Append(s, t)`` and ``s \\o t``, with Head and Tail of these simplified.
+    """Instantiate the defining equation with ``Append(s, t)`` and ``s \\o t``, and simplify Head and Tail.
 
     Side condition: s is a sequence, and so is t in ``s \\o t``.  Nothing is known about ``Append(None, t)``,
     not even that it is not empty.

@@ -66,7 +66,7 @@ def recursive_facts(
 
 
 def _up_to_names(term: Term) -> Term:
-    """The same term for all terms that differ only in the names of their variables."""
+    """A canonical form of the term, independent of the names of its free and bound variables."""
     return canonical(lambda_(*release(term)))
 
 

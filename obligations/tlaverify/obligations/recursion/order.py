@@ -46,8 +46,8 @@ class ByNumber:
     """Each call decreases the integer ``measure``, which is natural where there is a call.
 
     parts      the terms that the measure is a sum of: it is an integer if they are.
-    from_zero  whether the recursion only ends for natural numbers, as far as is known: calls may only test
-               that the measure is not 0, for example.
+    from_zero  whether termination is only expected for a measure in Nat, for example because the calls
+               are guarded by ``n # 0`` and not by an inequality.
     """
 
     measure: Term
@@ -125,7 +125,7 @@ Order: TypeAlias = ByNumber | ByLength | ByInclusion
 
 
 def find_order(params: Sequence[Symbol], calls: Sequence[Call], finite: Symbol | None) -> Order:
-    """The order along which the calls seem to descend.
+    """Guess a well-founded order in which every call decreases.
 
     finite  the operator IsFiniteSet, or None if it is not defined.
 
@@ -161,9 +161,9 @@ def _is_smaller_set(value: Term, param: Symbol, call: Call) -> bool:
 
 
 def _number(params: Sequence[Symbol], calls: Sequence[Call]) -> ByNumber | None:
-    """Find a measure among the parameters and the differences of two terms that conditions of calls compare.
+    """Guess an integer measure.  Candidates are the parameters, and ``a - b`` if a guard compares a and b.
 
-    The first one that each call decreases by a constant is taken; otherwise, one that each call divides.
+    Returns the first candidate that every call decreases by a constant, or else one that every call divides.
     """
     candidates = dict.fromkeys((*map(ref, params), *_differences(calls)))
     greatest = [dict(zip(params, map(c.upper_bound, c.args), strict=True)) for c in calls]

@@ -29,7 +29,7 @@ from tlaverify.obligations.recursion.order import IS_SEQUENCE, ByLength, ByNumbe
 
 
 def results(recursion: Recursion) -> Iterator[Axiom]:
-    """The axioms that all values are natural numbers, integers or sequences, if the body suggests this."""
+    """Type axioms: all values are in Nat, are in Int, or are sequences.  The body's form selects them."""
     leaves = list(_leaves(recursion.body))
     if any(c.inner for c in recursion.calls):
         return
@@ -51,7 +51,7 @@ def _abstract_calls(recursion: Recursion) -> tuple[Term, tuple[Symbol, ...]]:
 
 
 def _sequences(recursion: Recursion) -> Axiom:
-    """The axiom that all values are sequences, if the body is one for all sequences in place of its calls.
+    """Axiom: if the body is a sequence whenever its calls are sequences, then all values are sequences.
 
     There is no side condition on the arguments.  The premise is about the whole domain D, and the induction
     follows the calls, which stay in D.  If the value of a call does not matter, it may be any value; then the
@@ -113,7 +113,7 @@ def _of_numbers(
 def _of_sequences(
     recursion: Recursion, order: ByLength, known: tuple[Bound, ...], inside: Term, result: Term, kind: Term
 ) -> Axiom:
-    """The axiom for sequences of numbers, if all calls are for such sequences.
+    """The type axiom for arguments in ``Seq(kind)``, under the premise that all calls stay in that set.
 
     Side condition: the argument is in ``Seq(kind)``, both in the premises and in the conclusion.  The
     induction follows the calls among these sequences; by the second premise, there are no others.

@@ -1,6 +1,6 @@
 """Give recursive operators that take operators a first-order form.
 
-``Sum(F(_), S) == IF S = {} THEN 0 ELSE ... F(x) + Sum(F, S \\ {x})`` hands F on unchanged.  So for a given F,
+``Sum(F(_), S) == IF S = {} THEN 0 ELSE ... F(x) + Sum(F, S \\ {x})`` passes F unchanged.  So for a given F,
 it is a recursive operator of S alone.  ``Sum(LAMBDA i : f[i], S)`` becomes ``Sum$1(f, S)``, where
 
     Sum$1(v, S) == IF S = {} THEN 0 ELSE ... v[x] + Sum$1(v, S \\ {x})
@@ -86,11 +86,10 @@ class Specialiser:
 def for_given_operators(
     definition: Definition, args: tuple[Term, ...]
 ) -> tuple[LetDef, tuple[Term, ...]] | None:
-    """The recursive operator for the operators among ``args``, and the arguments that remain.
+    """Specialise a recursive definition to the operator arguments in ``args``.
 
-    The operator's symbol and parameters are fresh variables.
-
-    None if a call inside the definition does not hand them on unchanged.
+    Returns the first-order definition, whose symbol and parameters are fresh, and the value arguments.
+    Returns None if a recursive call changes an operator argument.
     """
     operator = definition.symbol
     params, body = open_lambda(definition.operator)
@@ -107,7 +106,7 @@ def for_given_operators(
 
 
 def _is(arg: Term, param: Symbol) -> bool:
-    """Whether an operator that is handed on is the parameter itself, written as ``LAMBDA e : F(e)``."""
+    """Whether an operator argument is just the parameter F, written as ``LAMBDA e : F(e)``."""
     if not param.arity:
         return True
     return isinstance(arg, Lambda) and arg.body == Apply(param, tuple(map(ref, arg.params)))

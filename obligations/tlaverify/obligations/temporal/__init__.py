@@ -8,16 +8,21 @@ persist      finds formulas that stay true once they are true.
 enabled      derives facts about ENABLED from facts about actions.
 distribute   prepares temporal formulas for first-order reasoning.
 arbitrary    proves quantified temporal goals for arbitrary constants.
-present      for a failed proof: which facts would have to hold at all instants.
-substituted  for a failed proof: which fairness conditions are not those of the instance.
+present      explains a failure by facts that hold now but are needed at all instants.
+substituted  explains a failure in which WF of a substituted action was taken for the INSTANCE's fairness.
 """
 
 from tlaverify.obligations.temporal.abstraction import Abstraction, abstract_obligation
-from tlaverify.obligations.temporal.leaf import refute
+from tlaverify.obligations.temporal.leaf import decide_temporal
 from tlaverify.obligations.temporal.persist import persists
 from tlaverify.obligations.temporal.present import facts_of_the_present
 from tlaverify.obligations.temporal.substituted import mistaken_fairness
 
 __all__ = [
-    "Abstraction", "abstract_obligation", "facts_of_the_present", "mistaken_fairness", "persists", "refute",
+    "Abstraction",
+    "abstract_obligation",
+    "decide_temporal",
+    "facts_of_the_present",
+    "mistaken_fairness",
+    "persists",
 ]

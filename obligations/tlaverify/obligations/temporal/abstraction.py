@@ -243,7 +243,7 @@ class Abstractor:
         return self._atom(term)
 
     def _atom(self, term: Term) -> Formula:
-        """The atom for a formula that is not a connective; a normal form that is one is translated."""
+        """The atom for a formula.  If its normal form has a connective at the top, translate that instead."""
         known = self._names.get(term)
         if known is not None:
             return known

@@ -6,7 +6,7 @@ a constant c of which nothing is known, ``[]P(c)`` is a formula of propositional
 Before: ``\\A i : Q(i) |- [](\\A i \\in S : P(i) => <>P(i))``.
 After:  ``Q(c) |- [](c \\in S => (P(c) => <>P(c)))``.
 
-Sound: c is new, so what is proved of it holds for every value.  A quantified fact holds for c, too.
+This is sound: c is fresh, so a proof for c covers every value.  A quantified fact holds for c, too.
 """
 
 from __future__ import annotations
@@ -38,8 +38,7 @@ _SCOPE = "arbitrary$"  # not a legal module name
 
 
 def for_arbitrary_constants(obligation: Obligation) -> Obligation | None:
-    """The obligation with constants for the quantified variables of its goal; None if it has none that are
-    bound around a temporal formula."""
+    """Skolemise the goal's universal quantifiers around temporal formulas; None if there are none."""
     expander, levels = Expander(obligation.definitions, obligation.visible), Levels()
     new: list[Symbol] = []
 
@@ -76,7 +75,7 @@ def for_arbitrary_constants(obligation: Obligation) -> Obligation | None:
 
 
 def _instances(fact: Term, constants: Sequence[Symbol]) -> list[Term]:
-    """The fact for each of the constants, if it is ``\\A i \\in S : P`` with one variable."""
+    """Instantiate a fact ``\\A i \\in S : P`` with each constant; empty if the fact has another form."""
     if not isinstance(fact, Bind) or fact.binder is not Binder.FORALL or len(fact.bounds) != 1:
         return []
     (bound,) = fact.bounds

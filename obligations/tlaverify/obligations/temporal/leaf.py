@@ -11,7 +11,7 @@ from tlaverify.obligations.temporal.abstraction import abstract_obligation
 from tlaverify.obligations.temporal.arbitrary import for_arbitrary_constants
 
 
-def refute(obligation: Obligation, budget: int = DEFAULT_BUDGET) -> ClosedTableau | Open | Exhausted:
+def decide_temporal(obligation: Obligation, budget: int = DEFAULT_BUDGET) -> ClosedTableau | Open | Exhausted:
     """Search for a model of the negated obligation by the temporal decision procedure.
 
     Returns a ClosedTableau if there is none, so that the obligation is proved.  Returns Open with a model if

@@ -1,4 +1,4 @@
-"""Find formulas that stay true, or stay false, once they are so."""
+"""Find stable formulas: once true they stay true, or once false they stay false."""
 
 from __future__ import annotations
 

@@ -7,15 +7,15 @@ from dataclasses import replace
 from tlaverify.kernel.sequent import Hypothesis, Obligation
 from tlaverify.kernel.verdict import ClosedTableau
 from tlaverify.obligations.ptl import DEFAULT_BUDGET
-from tlaverify.obligations.temporal.leaf import refute
+from tlaverify.obligations.temporal.leaf import decide_temporal
 
 
 def facts_of_the_present(obligation: Obligation, budget: int = DEFAULT_BUDGET) -> tuple[Hypothesis, ...]:
     """The facts that would have to hold at all instants for the obligation to be proved.
 
     These facts are only usable at the present instant, because they are assumptions about the present state,
-    or were proved from such.  The set is minimal.  It is empty if the obligation is not proved even when all
-    facts are boxed.
+    or were proved from those assumptions.  The set is minimal.  It is empty if the obligation is not proved
+    even when all facts are boxed.
 
     budget  the number of steps for each attempt.
     """
@@ -33,4 +33,4 @@ def _follows(obligation: Obligation, boxed: list[int], budget: int) -> bool:
     facts = tuple(
         replace(h, necessitable=h.necessitable or i in boxed) for i, h in enumerate(obligation.hypotheses)
     )
-    return isinstance(refute(replace(obligation, hypotheses=facts), budget), ClosedTableau)
+    return isinstance(decide_temporal(replace(obligation, hypotheses=facts), budget), ClosedTableau)

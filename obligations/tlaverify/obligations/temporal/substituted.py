@@ -14,7 +14,7 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Apply, Bind, Binder, Term, builtin, is_builtin
 from tlaverify.kernel.verdict import ClosedTableau
 from tlaverify.obligations.expand import Expander
-from tlaverify.obligations.temporal.leaf import refute
+from tlaverify.obligations.temporal.leaf import decide_temporal
 
 
 def mistaken_fairness(obligation: Obligation) -> tuple[Term, ...]:
@@ -33,7 +33,7 @@ def mistaken_fairness(obligation: Obligation) -> tuple[Term, ...]:
     if not found:
         return ()
     other = replace(obligation, hypotheses=facts, goal=goal)
-    return tuple(found) if isinstance(refute(other), ClosedTableau) else ()
+    return tuple(found) if isinstance(decide_temporal(other), ClosedTableau) else ()
 
 
 def _as_written(term: Term, found: dict[Term, None]) -> Term:

@@ -17,7 +17,7 @@ from tlaverify.kernel.term import Apply, Level, Term, builtin, conjunction, is_b
 from tlaverify.kernel.verdict import ClosedTableau
 from tlaverify.kernel.work import OutOfWork
 from tlaverify.obligations.replace import terms_of
-from tlaverify.obligations.temporal.leaf import refute
+from tlaverify.obligations.temporal.leaf import decide_temporal
 from tlaverify.semantics.printing import show
 
 
@@ -79,7 +79,7 @@ def _with(fact: Hypothesis, values: Mapping[Term, Term]) -> Hypothesis:
 
 def _follows(obligation: Obligation) -> bool:
     try:
-        return isinstance(refute(obligation), ClosedTableau)
+        return isinstance(decide_temporal(obligation), ClosedTableau)
     except (DiagnosticError, OutOfWork):
         return False
 

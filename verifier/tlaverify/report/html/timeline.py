@@ -13,9 +13,9 @@ SLOWEST = 10
 
 
 def lanes_of(obligations: Sequence[CheckedObligation]) -> list[list[CheckedObligation]]:
-    """Distribute the obligations over rows.  A worker that replaced another one uses its row.
+    """Assign the obligations to the timeline's lanes.  A replacement worker continues its predecessor's lane.
 
-    Overlapping obligations get separate rows (a cluster runs many at the same time).
+    Overlapping obligations get separate lanes (a cluster runs many at the same time).
     """
     by_worker: dict[str, list[CheckedObligation]] = {}
     for one in sorted((o for o in obligations if o.worker), key=lambda o: (o.began, o.id)):
@@ -80,7 +80,7 @@ def timeline(run: Transcript, anchors: Mapping[str, str]) -> Html | None:
 
 def _who(lane: Sequence[CheckedObligation]) -> str:
     workers = list(dict.fromkeys(o.worker for o in lane))
-    return workers[0] if len(workers) == 1 else f"{workers[0]} and {len(workers) - 1} after it"
+    return workers[0] if len(workers) == 1 else f"{workers[0]} and {len(workers) - 1} more"
 
 
 def _bar(obligation: CheckedObligation, whole: float, anchors: Mapping[str, str]) -> Html:
@@ -100,7 +100,7 @@ def _bar(obligation: CheckedObligation, whole: float, anchors: Mapping[str, str]
 
 
 def _ticks(whole: float) -> list[float]:
-    """Between four and ten round times within ``whole`` seconds."""
+    """At most eight axis ticks for ``whole`` seconds, at a step of 1, 2 or 5 times a power of ten."""
     step = 0.001
     while True:
         for factor in (1, 2, 5):

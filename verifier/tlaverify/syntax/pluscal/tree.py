@@ -13,8 +13,11 @@ from tlaverify.syntax.pluscal.expressions import Expression
 class Statement:
     """A statement.
 
-    names   the assigned variables; for ``with``, the variable and then ``=`` or ``\\in``; for a jump or a
-            call, the label or procedure, and for a ``call`` also where to continue after it
+    names   depends on ``kind``:
+            an assignment: the assigned variables;
+            ``with``: the variable, then ``=`` or ``\\in``;
+            a jump: the target label;
+            a call: the procedure, and for ``call`` also the return label
     values  its expressions; for an assignment, the subscript and the value of each variable
     blocks  its nested statements: THEN and ELSE, the body, or the alternatives
     """
@@ -43,7 +46,7 @@ class Unit:
     """A procedure or a process.
 
     called       the procedures that it calls
-    minus, plus  its labels with a different fairness
+    minus, plus  the labels written ``l:-`` (no fairness) and ``l:+`` (strong fairness)
     identity     for a process, ``=`` or ``\\in`` and its identifier or the set of identifiers
     fair         for a process, its fairness if specified: wf or sf
     """
@@ -71,7 +74,7 @@ class Macro:
 class Algorithm:
     """An algorithm; ``body`` is used only if there are no processes.
 
-    jumps  whether it has a ``goto``, or a label with a different fairness
+    jumps  whether the algorithm has a ``goto``, or a label written ``l:+`` or ``l:-``; these need ``pc``
     """
 
     name: str
