@@ -124,7 +124,7 @@ def kill(process: subprocess.Popen[str], dice: random.Random) -> None:
 
 
 def _children(pid: int) -> list[int]:
-    """The processes that ``pid`` started (Linux; elsewhere none are told)."""
+    """The processes that ``pid`` started (Linux; empty elsewhere)."""
     found = []
     for status in Path("/proc").glob("[0-9]*/stat"):
         with contextlib.suppress(OSError, ValueError, IndexError):
@@ -236,7 +236,7 @@ def throttle_drill(modules: Sequence[str], budget: str, say: Callable[[str], Non
     found = []
     for slow in (False, True):
         began = time.perf_counter()
-        with tempfile.TemporaryDirectory() as folder:  # where what is told of the last run goes
+        with tempfile.TemporaryDirectory() as folder:  # for the record of the last run
             settings["TLAVERIFY_CACHE_DIR"] = folder
             process = start(ROOT, "all", "--json", "--no-cache", *modules, **settings)
             with Throttle(process) if slow else contextlib.nullcontext():

@@ -4,7 +4,7 @@
                                [--json FILE] [--keep FILE] [-I DIR] DIR
 
 The theorems before it may be cited, whatever proofs they have.  A proof counts as found when all of it is
-proved by the default portfolio.  Each theorem is a process of its own, so that its CPU time can be told.
+proved by the default portfolio.  Each theorem is a process of its own, so that its CPU time can be measured.
 
 A whole collection takes many hours.  With ``--keep`` the theorems come in an order of chance, always the
 same, and those in FILE are done: it holds a fair sample at any time, and the next run adds to it.

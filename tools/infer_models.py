@@ -101,7 +101,7 @@ def _specification(module: Path) -> Path:
 
 
 def ask(model: Model, seconds: int, top: Path) -> tuple[str, str, float]:
-    """The result, what is told of it, and the seconds of CPU that it took.
+    """The result, its details, and the seconds of CPU that it took.
 
     top  the folder of the whole project; modules may be in any folder above the model's, up to this one.
     """

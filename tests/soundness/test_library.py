@@ -67,13 +67,13 @@ def verdict(claim: Claim, module: ModuleInfo, tries: int) -> bool | None:
 
 @pytest.mark.drill
 def test_no_theorem_of_the_library_is_false() -> None:
-    output: dict[tuple[str, int], bool | None] = {}
+    truths: dict[tuple[str, int], bool | None] = {}
     for name in library_modules():
         module = load_module(name).main
         for claim in claims_of(module):
-            output[claim.theorem, claim.number] = verdict(claim, module, TRIES)
-    assert [where for where, found in output.items() if found is False] == []
-    assert sum(found is True for found in output.values()) > 0.85 * len(output)
+            truths[claim.theorem, claim.number] = verdict(claim, module, TRIES)
+    assert [where for where, found in truths.items() if found is False] == []
+    assert sum(found is True for found in truths.values()) > 0.85 * len(truths)
 
 
 FALSE = [

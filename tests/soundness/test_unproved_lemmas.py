@@ -75,7 +75,7 @@ def test_whatever_leads_to_an_unproved_theorem(loaded: str, tmp_path: Path) -> N
     )  # fmt: skip
     assert done.returncode == 10, "Wrong was selected, and fails"
     (module,) = json.loads(done.stdout)["modules"]
-    output = {
+    observed = {
         t["name"]: (t["verdict"], ", ".join(f"{f['name']} {f['state']}" for f in t["open"]))
         for t in module["theorems"]
     }
@@ -84,4 +84,4 @@ def test_whatever_leads_to_an_unproved_theorem(loaded: str, tmp_path: Path) -> N
         if line.startswith("THEOREM ") and "==" in line:
             name, open_ = line.split()[1], line.partition("\\* if ")[2]
             wanted[name] = ("conditional" if open_ else "proved", open_)
-    assert {name: output[name] for name in wanted} == wanted
+    assert {name: observed[name] for name in wanted} == wanted

@@ -116,6 +116,6 @@ def test_a_message_does_not_grow_with_the_definitions_in_scope(obligations: list
     definitions = obligations[-1].definitions
     first = len(obligations[0].definitions)
     assert sum(len(p.fresh) for p in parcels) == len(definitions) == first + THEOREMS - 1
-    output = sum(len(members or ()) for p in parcels for _, members in p.layers or ())
-    assert output <= first + (THEOREMS + first) * THEOREMS.bit_length()
+    total = sum(len(members or ()) for p in parcels for _, members in p.layers or ())
+    assert total <= first + (THEOREMS + first) * THEOREMS.bit_length()
     assert max(len(p.layers or ()) for p in parcels) <= len(definitions).bit_length()

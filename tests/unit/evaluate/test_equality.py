@@ -60,7 +60,7 @@ def conj(parts: list[bool | None]) -> bool | None:
     return False if False in parts else None if None in parts else True
 
 
-def output(truth: object) -> object:
+def decided(truth: object) -> object:
     return None if isinstance(truth, Undefined) else truth
 
 
@@ -84,7 +84,7 @@ def functions_of_like_arguments(value: Value) -> bool:
 @example((), frozenset([]))
 def test_equal(a: Value, b: Value) -> None:
     if functions_of_like_arguments(a) and functions_of_like_arguments(b):
-        assert output(equal(a, b, Work())) == (True if a == b else plainly(a, b))
+        assert decided(equal(a, b, Work())) == (True if a == b else plainly(a, b))
 
 
 @settings(max_examples=500, deadline=None)
@@ -93,7 +93,7 @@ def test_member_and_distinct(x: Value, items: list[Value]) -> None:
     if not all(map(functions_of_like_arguments, (x, *items))):
         return
     s = frozenset(items)
-    assert output(member(x, s, Work())) == (True if x in s else among(x, s))
+    assert decided(member(x, s, Work())) == (True if x in s else among(x, s))
     once = distinct(tuple(items), Work())
     if not isinstance(once, Undefined):
         assert all(among(v, frozenset(once)) for v in items)

@@ -63,11 +63,11 @@ def test_no_verdict_depends_on_the_words_of_a_reason(
     other = run(todo, options(encoder="other_words:encode")).results
     assert {a.note for r in other for a in r.attempts} <= {"", "?"}
 
-    def output(result: Result) -> object:
+    def essence(result: Result) -> object:
         answers = [(a.cause, a.outcome and (a.outcome.answer, a.outcome.cause)) for a in result.attempts]
         return type(result.verdict), lasting(result), answers
 
-    assert [output(r) for r in usual] == [output(r) for r in other]
+    assert [essence(r) for r in usual] == [essence(r) for r in other]
 
 
 def test_a_budget_holds_for_what_is_written_too(obligation: Make, options: Settings) -> None:
@@ -82,7 +82,7 @@ def test_the_same_verdicts_whatever_the_workers(obligation: Make, options: Setti
     goals = [diverges, "smt: (assert false)", "only alpha: (assert true)", diverges, "none"] * 3
     obligations = [obligation(goal, f"o{n}") for n, goal in enumerate(goals)]
 
-    def output(result: Result) -> object:
+    def essence(result: Result) -> object:
         reason = result.verdict.reason if isinstance(result.verdict, Unknown) else ""
         said = [
             (a.name, a.part, a.outcome and (a.outcome.answer, a.outcome.resources)) for a in result.attempts
@@ -90,7 +90,7 @@ def test_the_same_verdicts_whatever_the_workers(obligation: Make, options: Setti
         return result.id, reason, said
 
     one, three = (run(obligations, options(jobs=jobs)) for jobs in (1, 3))
-    assert [output(r) for r in one.results] == [output(r) for r in three.results]
+    assert [essence(r) for r in one.results] == [essence(r) for r in three.results]
 
 
 def test_the_obligations_are_not_looked_through_for_garbage(obligation: Make, options: Settings) -> None:

@@ -35,7 +35,7 @@ def obligations(tmp_path_factory: pytest.TempPathFactory) -> list[Obligation]:
     return [o for theorem in obligations_of(program.main, program) for o in theorem.obligations]
 
 
-def output(obligations: list[Obligation], **settings: object) -> dict[str, tuple[object, ...]]:
+def outcomes(obligations: list[Obligation], **settings: object) -> dict[str, tuple[object, ...]]:
     """Each verdict, its reason and the queries that were asked, by obligation."""
     options = Options(refuter=REFUTER, budget=0.05, **settings)  # type: ignore[arg-type]
     return {
@@ -49,10 +49,10 @@ def output(obligations: list[Obligation], **settings: object) -> dict[str, tuple
 def test_whatever_the_order_the_workers_and_their_deaths(
     obligations: list[Obligation], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    alone = output(obligations, jobs=1)
+    alone = outcomes(obligations, jobs=1)
     assert len({verdict for verdict, *_ in alone.values()}) == 3
-    assert output(obligations[::-1], jobs=2) == alone
+    assert outcomes(obligations[::-1], jobs=2) == alone
     monkeypatch.syspath_prepend(str(Path(__file__).parent / "support"))
     monkeypatch.setenv("MORTAL_ENCODER", str(tmp_path))
-    assert output(obligations[1::2] + obligations[::2], jobs=2, encoder="mortal_encoder:encode") == alone
+    assert outcomes(obligations[1::2] + obligations[::2], jobs=2, encoder="mortal_encoder:encode") == alone
     assert len([*tmp_path.iterdir()]) == 2

@@ -41,12 +41,12 @@ def test_a_run_with_other_options_is_done_by_them_alone(obligation: Make, option
     """What only the encoding beta proves is proved by the run that may use it, on the same processes."""
     goal = obligation("only beta: (assert false)")
     with WorkerPool(options(jobs=1)) as pool:
-        output = [
+        batch = [
             run([goal], options(jobs=1, **more), pool=pool).results[0]
             for more in ({}, {"encodings": ("alpha",)}, {})
         ]
-    assert [r.proved for r in output] == [True, False, True]
-    assert {a.encoding.split("/")[0] for a in output[1].attempts} == {"alpha"}
+    assert [r.proved for r in batch] == [True, False, True]
+    assert {a.encoding.split("/")[0] for a in batch[1].attempts} == {"alpha"}
 
 
 def test_workers_that_are_started_ahead_serve_the_first_run(obligation: Make, options: Settings) -> None:

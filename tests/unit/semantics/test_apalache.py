@@ -48,10 +48,10 @@ def test_a_free_choice_is_told(loaded: str, tmp_path: Path) -> None:
     done = subprocess.run(
         [loaded, "all"], cwd=tmp_path, capture_output=True, text=True, check=False, stdin=subprocess.DEVNULL
     )
-    output = "Guess is one fixed value here; Apalache chooses another one each time"
-    assert output in done.stderr
+    warning = "Guess is one fixed value here; Apalache chooses another one each time"
+    assert warning in done.stderr
     done = subprocess.run(
         [loaded, "infer", "Votes.tla", "--property", "Positive"], cwd=tmp_path, capture_output=True,
         text=True, check=False,
     )  # fmt: skip
-    assert done.returncode == 0 and done.stderr.count(output) == 1
+    assert done.returncode == 0 and done.stderr.count(warning) == 1

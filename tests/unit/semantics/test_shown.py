@@ -64,6 +64,6 @@ def test_what_is_shown_is_what_is_to_be_proved(path: Path) -> None:
         # what has neither a name nor a definition there is declared first
         declared = len(again.context) - len(obligation.hypotheses)
         assert all(isinstance(e, New) for e in again.context[:declared])
-        output = Sequent(again.context[declared:], again.goal)
+        parsed = Sequent(again.context[declared:], again.goal)
         meant = Sequent(tuple(h.statement for h in obligation.hypotheses), obligation.goal)
-        assert nameless(output, unknown=unknown) == nameless(meant, expand, unknown), shown
+        assert nameless(parsed, unknown=unknown) == nameless(meant, expand, unknown), shown

@@ -21,9 +21,9 @@ E == SUBSET {0} \\ {{}}
 def test_each_place_is_told(tmp_path: Path) -> None:
     path = tmp_path / "M.tla"
     path.write_text(MODULE, encoding="utf-8")
-    output = two_readings(load_module(path))
-    assert [(d.severity, d.annotations[0].place.line, d.annotations[0].place.column) for d in output] == [
+    warnings = two_readings(load_module(path))
+    assert [(d.severity, d.annotations[0].place.line, d.annotations[0].place.column) for d in warnings] == [
         ("warning", 3, 6), ("warning", 6, 15), ("warning", 6, 31),
     ]
-    assert "read as UNION (a .. b)" in output[2].message
-    assert output[2].notes == ("SANY and TLC read (UNION a) .. b",)
+    assert "read as UNION (a .. b)" in warnings[2].message
+    assert warnings[2].notes == ("SANY and TLC read (UNION a) .. b",)

@@ -53,9 +53,9 @@ def gone(pid: str) -> bool:
 def test_a_session_as_the_extension_of_vscode_holds_it(start: Edit, gauge: str, tmp_path: Path) -> None:
     editor = start()
     uri = (tmp_path / "Gauge.tla").as_uri()
-    output = (DATA / "vscode.jsonl").read_text(encoding="utf-8").replace('"FILE"', json.dumps(uri))
+    script = (DATA / "vscode.jsonl").read_text(encoding="utf-8").replace('"FILE"', json.dumps(uri))
     answers = []
-    for line in output.replace('"TEXT"', json.dumps(gauge)).splitlines():
+    for line in script.replace('"TEXT"', json.dumps(gauge)).splitlines():
         message = json.loads(line)
         if message["method"] in ("initialized", "textDocument/didOpen"):
             editor.notify(message["method"], message["params"])

@@ -24,13 +24,13 @@ def test_it_is_said_on_what_it_rests(edit: Callable[[], Editor], tmp_path: Path)
     editor.marks(uri, lambda m: True)
     editor.check(uri, 3)
 
-    def output(message: dict[str, Any]) -> bool:
+    def wanted(message: dict[str, Any]) -> bool:
         if message.get("method") == "tlaplus/tlaps/proofStepMarkers":
             assert all(mark["status"] != "proved" for mark in message["params"][1])
         found = message["params"]["diagnostics"] if "diagnostics" in (message.get("params") or {}) else []
         return any(d["code"] == "conditional" for d in found)
 
-    said = next(d for d in editor.until(output)["params"]["diagnostics"] if d["code"] == "conditional")
+    said = next(d for d in editor.until(wanted)["params"]["diagnostics"] if d["code"] == "conditional")
     assert "not checked" in said["message"]
 
 

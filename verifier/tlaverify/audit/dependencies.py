@@ -124,7 +124,7 @@ class DependencyGraph:
     def add(self, theorem: _Theorem, absurd: Sequence[Cited] = ()) -> Dependencies:
         """The dependencies of ``theorem``.
 
-        absurd  the contradictory ones among the facts that it assumes.
+        absurd  the contradictory assumptions of the theorem.
         """
         own = theorem.outline.id
         by_key: dict[tuple[str, str, str], Dependency] = {}

@@ -128,7 +128,7 @@ class _Comparison:
         return None
 
     def _other_file(self, statement: Term | Sequent) -> str | None:
-        """Why a definition under the question's statement is another one in the proof; None if none is."""
+        """A message if the proof takes one of the question's definitions from another file; else None."""
         definitions = self._asked.module.definitions
         for symbol in reached(statement, definitions.get):
             own, other = definitions[symbol], self._module.definitions.get(symbol)

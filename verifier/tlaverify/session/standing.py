@@ -56,7 +56,7 @@ class Standing:
     def unproved(self, module: SelectedModule, obligations: Sequence[Obligation]) -> dict[Cited, str]:
         """The unproved theorems that these obligations of ``module`` depend on, with their states.
 
-        A proved theorem that depends on an unproved one has the state of that one.
+        A proved theorem that depends on an unproved one has the state of that dependency.
         """
         cited = dict.fromkeys(c for o in obligations for c in o.rests_on if c.kind == "theorem")
         stated = {c: self._stated(module, c.place) for c in cited}

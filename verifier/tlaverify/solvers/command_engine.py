@@ -98,7 +98,7 @@ class CommandEngine:
     def _wait(
         self, process: subprocess.Popen[bytes], request: Request, output: IO[bytes], started: float
     ) -> Cause | None:
-        """Wait for the end.  Returns None if it ended by itself, else why it was stopped."""
+        """Wait for the solver's process.  Returns None if it exits by itself, else why it was stopped."""
         if request.memory:
             limit_address_space(process.pid, request.memory)
         while True:

@@ -77,11 +77,11 @@ class Driver:
         return max(1, round(seconds * self.units_per_second))
 
     def answer(self, word: str) -> Answer | None:
-        """The answer that a line of output means; None if it is not exactly an answer."""
+        """Parse a line of the solver's output; None if the line is not exactly one of its answers."""
         return dict(self.answers).get(word)
 
     def cause(self, reason: str) -> Cause:
-        """The cause that the solver's reason for ``unknown`` means."""
+        """Map the solver's reason for ``unknown`` to a Cause."""
         return next((means for says, means in self.reasons if says in reason), Cause.NONE)
 
 

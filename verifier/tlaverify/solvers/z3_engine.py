@@ -21,7 +21,7 @@ _REASON = re.compile(r'\(:reason-unknown\s+"(.*)"\)', re.DOTALL)
 
 @dataclass(slots=True)
 class _Shared:
-    """A context for several queries: their common settings, how many more it takes, and what it has used."""
+    """A context shared by queries: their settings, the number of queries left, and the resources used."""
 
     context: Z3Context
     settings: Request

@@ -85,7 +85,7 @@ class _Search:
         return _Frame(state, edges)
 
     def _known_empty(self, state: State) -> bool:
-        """Whether the state contains one without an accepting path: more requirements have fewer models."""
+        """Whether the state is a superset of a state without an accepting path, and so has none either."""
         return any(known <= state for known in self.empty)
 
     def _pop(self, state: State) -> set[State]:

@@ -18,9 +18,9 @@ from tlaverify.obligations.temporal.leaf import decide_temporal
 
 
 def mistaken_fairness(obligation: Obligation) -> tuple[Term, ...]:
-    """The fairness conditions ``WF_v(A)`` that would prove the obligation if they were those of the instance.
+    """The conditions ``WF_v(A)`` that the proof seems to confuse with the fairness of an INSTANCE.
 
-    Empty if the obligation is not proved even then.
+    Empty if the obligation stays unproved even when the two are identified.
     """
     expander = Expander(obligation.definitions, obligation.visible)
     found: dict[Term, None] = {}

@@ -47,10 +47,10 @@ def open_goal(goal: Term, definitions: Mapping[Symbol, Definition]) -> Opened:
             stated.append(goal.args[0])
             goal = goal.args[1]
         else:
-            opened = _unfold_head_once(goal, definitions)
-            if opened is None:
+            unfolded = _unfold_head_once(goal, definitions)
+            if unfolded is None:
                 return Opened(tuple(symbols), tuple(stated), goal)
-            goal = opened
+            goal = unfolded
 
 
 def _unfold_head_once(term: Term, definitions: Mapping[Symbol, Definition]) -> Term | None:
