@@ -10,7 +10,7 @@ REFUTER = "tlaverify.explain.refute:refute"
 ENCODER = "tlaverify.encodings.encode:encode"
 """The encoder that worker processes import, as ``module:function``."""
 
-DECIDER = "tlaverify.obligations.temporal:refute"
+DECIDER = "tlaverify.obligations.temporal:decide_temporal"
 """The temporal decision procedure for the workers; it returns a ``ClosedTableau`` or a failure."""
 
 
