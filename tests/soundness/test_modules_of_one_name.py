@@ -57,3 +57,20 @@ def test_false_from_a_namesake(folder: Path, selected: str, monkeypatch: pytest.
     roots = ["-I", "lib"] if Path("lib").exists() else []
     # 11: the cited theorem is checked with the same modules as Main, and is refuted there
     assert run(["all", selected, *roots, "--no-cache", "-j", "1"]) in ((4,) if selected == "." else (4, 11))
+
+
+@pytest.mark.parametrize(("substitution", "code"), [("WITH c <- 2", 4), ("WITH F <- Two", 4), ("", 0)])
+def test_a_nested_module_keeps_the_parameters_that_it_shares_with_the_enclosing_module(
+    substitution: str, code: int, tmp_path: Path
+) -> None:
+    """The nested lemma rests on the outer ASSUME, which no INSTANCE of the nested module discharges."""
+    claim = "FALSE" if substitution else "c = 1"
+    shared = "---- MODULE Shared ----\nCONSTANTS c, F(_)\n====\n"
+    (tmp_path / "Shared.tla").write_text(shared, encoding="utf-8")
+    lines = [
+        "---- MODULE Outer ----", "EXTENDS Shared, Integers", "ASSUME A == c = 1 /\\ F(0) = 1", "Two(a) == 2",
+        "---- MODULE Inner ----", "EXTENDS Shared", "LEMMA L == c = 1 /\\ F(0) = 1 BY A", "====",
+        f"I == INSTANCE Inner {substitution}", f"THEOREM T == {claim} BY I!L DEF Two", "====",
+    ]
+    (tmp_path / "Outer.tla").write_text("\n".join(lines), encoding="utf-8")
+    assert run(["all", str(tmp_path / "Outer.tla"), "--no-cache", "-j", "1"]) == code

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from tlaverify.kernel.term import Apply, Kind, Lambda, Level, Symbol, Term
+from tlaverify.kernel.binders import open_lambda
+from tlaverify.kernel.term import Apply, Kind, Lambda, Level, Symbol, Term, ref
 from tlaverify.semantics.problems import did_you_mean, refuse
 from tlaverify.semantics.scope import Scope
 from tlaverify.syntax import ast
@@ -54,9 +55,26 @@ def substituted_values(
             term = elab.expression(value, scope)
             if isinstance(term, Apply) and term.op == symbol and not term.args:
                 continue
+        if symbol in module.enclosing and not _is_itself(term, symbol):
+            # The module's theorems may rest on the enclosing module's facts about this parameter.
+            raise refuse(
+                "bad-substitution",
+                f"`{name}` cannot be replaced, because the module around {module.name} declares it, too",
+                scope,
+                span,
+                hints=(f"move module {module.name} to a file of its own",),
+            )
         _check_level(elab, module, symbol, term, span, scope)
         values[symbol] = term
     return values
+
+
+def _is_itself(value: Term, operator: Symbol) -> bool:
+    """Whether the value is ``LAMBDA x, y : operator(x, y)``."""
+    if not isinstance(value, Lambda):
+        return False
+    params, body = open_lambda(value)
+    return body == Apply(operator, tuple(map(ref, params)))
 
 
 def parameter_limits(

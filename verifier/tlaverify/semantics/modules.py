@@ -177,6 +177,7 @@ class _Module:
             tuple(self.assumes),
             scope.library,
             self.outer.module if self.outer is not None else None,
+            self.outer.declared if self.outer is not None else (),
             tuple(dict.fromkeys(self.refused)),
         )
 

@@ -129,6 +129,7 @@ class ModuleInfo:
     assumes    all ASSUMEs that apply to it (its own and those of the modules that it extends), in order.
     library    it belongs to the package library.
     outer      for a nested module, the name of the enclosing module.
+    enclosing  for a nested module, the constants and variables that are declared around it.
     refused    the errors in its theorems, either in their statements or in the text of their proofs.
     appended   for the main module of a program, the modules that follow it in its file, each after those that
                it uses.  The first ``before`` of them were read for it; the others may use it.
@@ -148,6 +149,7 @@ class ModuleInfo:
     assumes: tuple[FactEntry, ...]
     library: bool = False
     outer: str | None = None
+    enclosing: tuple[Symbol, ...] = ()
     refused: tuple[Diagnostic, ...] = ()
     appended: tuple[ModuleInfo, ...] = ()
     before: int = 0
