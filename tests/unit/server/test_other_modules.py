@@ -88,4 +88,4 @@ def test_no_proof_from_a_contradiction_is_written(edit: Callable[[], Editor], tm
         })
         asked = editor.until(lambda m: m.get("method") in ("workspace/applyEdit", "window/showMessage"))
         assert asked["method"] == "window/showMessage", asked
-        assert "Pos and Neg cannot hold together" in asked["params"]["message"]
+        assert "Pos and Neg cannot both hold" in asked["params"]["message"]

@@ -76,10 +76,12 @@ def found_proof(state: ModuleState, theorem: ProofContext, step: str, depth: int
         except DiagnosticError as error:
             raise NothingFound(error.diagnostics[0].message) from None
         draft, left = found.attempt.draft, found.attempt.open(step)
-        split = depth == 1 and left and step not in left and _prove_leaves(prover, theorem, step, draft)
-        if not found.confirmed and not split:
-            raise NothingFound("; ".join(["no proof was found", *(d.message for d in found.diagnostics)]))
-        return written(state, theorem, step, draft)
+        split = depth == 1 and left and step not in left
+        # The editor's prover checks the leaves again, so that their results are known after the edit.
+        if (split or found.confirmed) and _prove_leaves(prover, theorem, step, draft):
+            return written(state, theorem, step, draft)
+        reasons = (text for d in found.diagnostics for text in (d.message, *d.notes))
+        raise NothingFound("; ".join(["no proof was found", *reasons]))
 
     return Proposal("Proof found", work)
 
