@@ -113,6 +113,8 @@ def instance(path: Path, folder: Path) -> Instance:
 
 CANNOT = "ranges over all values"
 """Why the code has no value where the evaluator has one."""
+STRINGS_AS_SEQUENCES = {'Len("abc") = 3': "TRUE", '"a" \\o "b" = "ab"': "TRUE"}
+"""The code computes these as TLC does; the evaluator leaves them open."""
 
 
 @pytest.mark.parametrize("path", FILES, ids=lambda p: p.stem)
@@ -125,7 +127,8 @@ def test_generated_code_gives_the_same_values(path: Path, folder: Path) -> None:
         for state in (meaning.state, meaning.next_state or {})
     )
     wrong = []
-    for i, (text, expected) in enumerate(read(path).cases):
+    for i, (text, evaluated) in enumerate(read(path).cases):
+        expected = STRINGS_AS_SEQUENCES.get(text, evaluated)
         try:
             code = own.function(body_of(module, f"case{i}"))
             shown = show_value(own.call(code, *(now, then)[: code.__code__.co_argcount]))

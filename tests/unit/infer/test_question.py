@@ -196,3 +196,57 @@ def test_the_certificate(ask: Ask, theorem: str, objection: str | None) -> None:
         conjecture = Conjecture(asked.main, asked.main.theorems[0].statement)
         found = certify_module(conjecture, proof, results, prover).objection
     assert found is None if objection is None else objection in (found or "")
+
+
+COUNTING = ("Init == x = 0", "Next == x < 900 /\\ x' = x + 1")
+OUTSIDERS = ("CONSTANT S", "A == CHOOSE v : v \\notin S", "B == CHOOSE v : v \\notin S")
+COPY = ("---- MODULE In ----", "EXTENDS TLC", "CONSTANT k", "Step == Assert(x < k, 0) /\\ x' = 1", "====")
+OTHER_MODELS = {
+    "a constant that reads a variable": (
+        ("CONSTANT N", "G == x", "Init == x = 0 /\\ N < 800", COUNTING[1], "Inv == N < 800"),
+        "CONSTANT N <- G", ("-p", "Inv"), 10,
+    ),
+    "two model values for one CHOOSE": (
+        (*OUTSIDERS, *COUNTING, "Inv == x = 800 => A = B"),
+        "CONSTANTS S = {s} A = A B = B", ("-p", "Inv"), 10,
+    ),
+    "one model value for both": (
+        (*OUTSIDERS, *COUNTING, "Inv == x = 800 => A = B"), "CONSTANTS S = {s} A = a B = a", ("-p", "Inv"), 0,
+    ),
+    "an assertion in a constraint": (
+        (*COUNTING, "Inv == x \\in Nat", "C == Assert(x = 0, 0)"), "CONSTRAINT C", (), 10,
+    ),
+    "an assertion in an action constraint": (
+        (*COUNTING, "Inv == x \\in Nat", "C == Assert(x' = 1, 0)"), "ACTION_CONSTRAINT C", (), 10,
+    ),
+    "a copy of Assert": (
+        (*COPY, "I(k) == INSTANCE In", COUNTING[0], "Next == I(1)!Step", "Inv == x \\in {0, 1}"), "", (), 11,
+    ),
+    "no initial state in an infinite set": (
+        ("Init == x \\in {n \\in Nat : n < 0}", "Next == x' = x", "Inv == x = 1"), "", (), 11,
+    ),
+    "a constant without a value": (
+        ("CONSTANTS N, M", "ASSUME N > 5", *COUNTING, "Inv == x \\in Nat"), "CONSTANT N = 1", (), 11,
+    ),
+    "a replacement in a model that cannot be explored": (
+        ("Max == 5", "Init == x \\in {n \\in Nat : n < 1}", "Next == x < Max /\\ x' = x + 1",
+         "Inv == x \\in 0..5"),
+        "CONSTANT Max = 7", (), 11,
+    ),
+}  # fmt: skip
+
+
+@pytest.mark.parametrize("case", OTHER_MODELS)
+def test_a_proof_does_not_hide_a_model_that_differs_from_the_specification(ask: Ask, case: str) -> None:
+    lines, sections, flags, code = OTHER_MODELS[case]
+    write("Model", "EXTENDS Integers, TLC", "VARIABLE x", *lines, "Spec == Init /\\ [][Next]_x")
+    configuration = f"SPECIFICATION Spec INVARIANT Inv CHECK_DEADLOCK FALSE {sections}"
+    Path("Model.cfg").write_text(configuration, encoding="utf-8")
+    assert ask("Model.tla", *flags)["exit"] == code
+
+
+def test_a_proof_about_the_specification_excludes_no_deadlock_of_a_model_that_differs(ask: Ask) -> None:
+    lines = ("Last == -1", "Init == x = 0", "Next == x # Last /\\ x' = x + 1", "Inv == x \\in Nat")
+    write("Model", "EXTENDS Integers", "VARIABLE x", *lines)
+    Path("Model.cfg").write_text("INIT Init NEXT Next INVARIANT Inv CONSTANT Last = 5000", encoding="utf-8")
+    assert statuses(ask("Model.tla")) == {"Inv": "proved", "no deadlock": "true in the first states"}

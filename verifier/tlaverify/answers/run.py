@@ -27,6 +27,7 @@ from tlaverify.modelcheck.results import (
     DEADLOCK,
     EVALUATION,
     INITIAL,
+    MODEL,
     Check,
     CheckKind,
     Coverage,
@@ -122,7 +123,7 @@ class _Session:
         self._unexplored = Finding(Status.NOT_CHECKED, reason="interrupted")
         """The finding of every check as long as there is no explorer."""
         self._premises: dict[Check, Finding] = {}
-        """The findings about the ASSUMEs and the initial states, where they need mention."""
+        """The findings about the model, its ASSUMEs and its initial states, where they need mention."""
         self._small: dict[Check, Finding] = {}
         self._faults: dict[Check, None] = {}
         self._attempts: dict[Check, ProofAttempt] = {}
@@ -160,13 +161,16 @@ class _Session:
         self._explore(_STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS)
         for check in invariants:
             self._prove(check)
-        if self._explorer is not None and self._explorer.is_open(DEADLOCK) and self._explorer.needs_states:
+        explorer = self._explorer
+        unsettled = explorer is not None and explorer.is_open(DEADLOCK) and explorer.needs_states
+        if unsettled and self._proof_covers_model(DEADLOCK):
             self._prove(DEADLOCK)
         self._explore(self._options.max_states)
         if self._explorer is not None:
             self._explorer.walk(self._options.max_states // _STATES_PER_WALK_STEP)
         for check in self._checks:
             self._check_small(check)
+        self._check_replacements()
         if any(attempt.proved for attempt in self._attempts.values()):
             self._check_vacuity()
 
@@ -181,6 +185,10 @@ class _Session:
             configured = model.finite(system)
         except DiagnosticError as error:
             self._unexplored = Finding(Status.NOT_CHECKED, coverage, reason=error.diagnostics[0].message)
+            if self._question.properties:
+                self._warn([replace(d, severity="warning") for d in error.diagnostics])
+            else:
+                self._premises[MODEL] = self._unexplored
             return
         finite = without_large_symmetry(configured)
         if finite is not configured:
@@ -295,6 +303,16 @@ class _Session:
         replaced = self._explorer.model.replaced_in([check.formula] if check.formula else [])
         return not replaced and not any(w.code == "two-readings" for w in self._subject.warnings)
 
+    def _check_replacements(self) -> None:
+        """Say so if the proofs do not cover the model, and its exploration has failed."""
+        if self._explorer is None or self._question.properties:
+            return
+        coverage = self._explorer.coverage
+        proved = [check for check, attempt in self._attempts.items() if attempt.proved]
+        if coverage.stopped and not all(map(self._proof_covers_model, proved)):
+            why = f"it differs from the specification of the proofs, and {coverage.stopped}"
+            self._premises[MODEL] = Finding(Status.NOT_CHECKED, coverage, reason=why)
+
     def _check_small(self, check: Check) -> None:
         """Explore small instances for a property that has no answer, and of which the model says nothing."""
         answer = self._answer(check)
@@ -324,7 +342,7 @@ class _Session:
         system = next(a.problem.system for a in self._attempts.values() if a.proved and a.problem is not None)
         explored = self._explorer is not None and self._explorer.coverage.states
         if not explored and INITIAL not in self._premises and lacks_initial_state(system):
-            why = "no small instance has one, so the proofs may be about no behaviour"
+            why = "none was found in small instances, so the proofs may be about no behaviour"
             self._premises[INITIAL] = Finding(Status.NOT_CHECKED, reason=why)
         if INITIAL not in self._premises:
             self._warn(tuple(idle_actions(system)))

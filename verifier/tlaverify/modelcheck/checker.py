@@ -303,7 +303,7 @@ class ModelChecker:
         """Check a step and its second state.  Returns whether the step belongs to the model."""
         if self._step_tests:
             self._test(self._step_tests, key, key, after)
-        allowed = not self._action_constraints or self._within(self._action_constraints, key, after)
+        allowed = not self._action_constraints or self._within(self._action_constraints, key, key, after)
         if self._walk:
             return self._admit(key, after, allowed)
         if self._fingerprint is None and after in self._parents:
@@ -326,15 +326,22 @@ class ModelChecker:
         if self._by_level:
             with self.model.instance.at_level(len(self._path(parent)) + 1):
                 self._test(self._state_tests, parent, key, key)
-                return allowed and self._within(self._constraints, key, key)
+                return allowed and self._within(self._constraints, parent, key, key)
         self._test(self._state_tests, parent, key, key)
-        return allowed and self._within(self._constraints, key, key)
+        return allowed and self._within(self._constraints, parent, key, key)
 
-    def _within(self, constraints: Iterable[tuple[str, StepTest]], key: int, after: int) -> bool:
-        for name, holds in constraints:
-            if not holds(key, after):
-                self._rejected[name] = None
-                return False
+    def _within(
+        self, constraints: Iterable[tuple[str, StepTest]], parent: int | None, key: int, after: int
+    ) -> bool:
+        """Evaluate constraints on a step; the behaviour goes through ``parent`` and ends with ``after``."""
+        try:
+            for name, holds in constraints:
+                if not holds(key, after):
+                    self._rejected[name] = None
+                    return False
+        except NotExplored as error:
+            self._fault([*self._path(parent), after], error, None)
+            raise
         return True
 
     def _test(self, tests: Iterable[_Test], parent: int | None, key: int, after: int) -> None:

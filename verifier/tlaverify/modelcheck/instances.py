@@ -92,7 +92,10 @@ def check_small_instances(system: TransitionSystem, check: Check, limit: int) ->
 
 
 def lacks_initial_state(system: TransitionSystem) -> bool:
-    """Whether there are small instances, and it is certain that none of them has an initial state."""
+    """Whether there are small instances, and none of them is found to have an initial state.
+
+    Of an infinite set, only a few elements are tried.
+    """
     tried = False
     for size in (2, 3, 1):
         instances: Iterable[Instance] = ()
@@ -101,7 +104,7 @@ def lacks_initial_state(system: TransitionSystem) -> bool:
         for instance in instances:
             instance.allow(_MAX_INITIAL_ITERATIONS)
             try:
-                if next(instance.initial(), None) is not None or instance.reach.cut:
+                if next(instance.initial(), None) is not None:
                     return False
             except (NotExplored, OutOfSteps, RecursionError):
                 return False

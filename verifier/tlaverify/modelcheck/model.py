@@ -10,7 +10,19 @@ from tlaverify.evaluate.values import Model
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition, Place
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, is_builtin, negation, ref
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    negation,
+    ref,
+)
 from tlaverify.modelcheck.results import ASSERTIONS, DEADLOCK, Check, CheckKind
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.program import ModuleInfo, Program
@@ -48,13 +60,15 @@ class FiniteModel:
     def replaced_in(self, terms: Iterable[Term]) -> tuple[str, ...]:
         r"""The definitions under the specification and these terms that the configuration replaces.
 
-        A model value for ``CHOOSE v : v \notin S`` is a possible meaning of it, and does not count.
+        A constant counts only if its replacement reads variables.  A model value for
+        ``CHOOSE v : v \notin S`` does not count, because it is a possible meaning of that definition.
         """
         instance = self.instance
         used = symbols_under([instance.system.specification, *terms], instance.definitions)
-        given = (*instance.constants, *instance.replaced)
-        changed = (s for s in given if s.kind is not Kind.CONSTANT and s in used)
-        return tuple(dict.fromkeys(s.name for s in changed if not _is_outsider(instance, s)))
+        given = [s for s in dict.fromkeys((*instance.constants, *instance.replaced)) if s in used]
+        outsiders = _outsiders(instance, given)
+        changed = (s for s in given if s not in outsiders and not _is_constant(instance, s))
+        return tuple(dict.fromkeys(s.name for s in changed))
 
 
 def symbols_under(terms: Iterable[Term], definitions: Mapping[Symbol, Definition]) -> dict[Symbol, None]:
@@ -68,17 +82,47 @@ def symbols_under(terms: Iterable[Term], definitions: Mapping[Symbol, Definition
     return found
 
 
-def _is_outsider(instance: Instance, symbol: Symbol) -> bool:
-    r"""Whether the symbol is ``CHOOSE v : v \notin S``, and has a model value that is not in S."""
+def _is_constant(instance: Instance, symbol: Symbol) -> bool:
+    """Whether the symbol is a declared constant, and the configuration gives it a constant meaning."""
+    if symbol.kind is not Kind.CONSTANT:
+        return False
+    bodies = [instance.replaced[symbol].body] if symbol in instance.replaced else []
+    return not any(s.kind is Kind.VARIABLE for s in symbols_under(bodies, instance.definitions))
+
+
+def _outsiders(instance: Instance, symbols: Iterable[Symbol]) -> set[Symbol]:
+    r"""The symbols ``CHOOSE v : v \notin S`` whose model values are possible meanings, all at once.
+
+    CHOOSE has one value for equal sets, so two model values need two sets that differ.
+    """
+    sets = {s: avoided for s in symbols if (avoided := _avoided_set(instance, s)) is not None}
+
+    def agree(a: Symbol, b: Symbol) -> bool:
+        same = instance.constants[a] == instance.constants[b]
+        return same or _holds(instance, negation(builtin("=", sets[a], sets[b])))
+
+    return {a for a in sets if all(agree(a, b) for b in sets)}
+
+
+def _avoided_set(instance: Instance, symbol: Symbol) -> Term | None:
+    r"""S if the symbol is ``CHOOSE v : v \notin S`` and has a model value that is not in S; else None."""
     definition, value = instance.system.definitions.get(symbol), instance.constants.get(symbol)
     body = None if definition is None else definition.body
     if not isinstance(value, Model) or not isinstance(body, Bind) or body.binder is not Binder.CHOOSE:
-        return False
+        return None
     chosen, inside = body.bounds[0], negation(body.body)
     if chosen.domain is not None or not is_builtin(inside, "\\in") or inside.args[0] != ref(chosen.symbol):
-        return False
+        return None
+    if chosen.symbol in inside.args[1].free:
+        return None
+    return inside.args[1] if _holds(instance, body.body, {chosen.symbol: value}) else None
+
+
+def _holds(instance: Instance, formula: Term, values: Mapping[Symbol, Model] | None = None) -> bool:
+    """Whether a constant formula is known to be true for these values of its free variables."""
+    values = values or {}
     try:
-        return bool(instance.call(instance.predicate(body.body, [chosen.symbol]), (), value))
+        return bool(instance.call(instance.predicate(formula, list(values)), (), *values.values()))
     except NotExplored:
         return False
 
@@ -137,8 +181,12 @@ class TlcModel:
         deadlock = self.configuration.named("check_deadlock") != ("FALSE",)
         replacements = map(self.module.scope.lookup, self.configuration.replaced.values())
         bodies = [entry.definition.body for entry in replacements if isinstance(entry, Defined)]
+        names = (*self.configuration.named("constraints"), *self.configuration.named("action_constraints"))
+        limits = map(self.module.scope.lookup, names)
+        bodies += [entry.definition.body for entry in limits if isinstance(entry, Defined)]
         used = symbols_under([system.init, system.next, *bodies], self.module.definitions)
-        asserts = any((s.scope, s.name) == ("TLC", "Assert") for s in used)
+        # An INSTANCE with parameters makes a copy of every definition, also of Assert.
+        asserts = any((s.scope, s.name) == ("TLC", "Assert") or s.name.endswith("!Assert") for s in used)
         return (*named, *[DEADLOCK] * deadlock, *[ASSERTIONS] * asserts)
 
     def finite(self, system: TransitionSystem) -> FiniteModel:

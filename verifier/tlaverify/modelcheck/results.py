@@ -14,6 +14,7 @@ from tlaverify.kernel.term import Term
 class CheckKind(Enum):
     """The kinds of checks.  The values are their names in JSON."""
 
+    MODEL = "model"
     ASSUMPTIONS = "assumptions"
     INITIAL = "initial states"
     INVARIANT = "invariant"
@@ -39,6 +40,7 @@ class Check:
     formula: Term | None = None
 
 
+MODEL = Check(CheckKind.MODEL, "the model")
 ASSUMPTIONS = Check(CheckKind.ASSUMPTIONS, "ASSUME")
 INITIAL = Check(CheckKind.INITIAL, "an initial state")
 DEADLOCK = Check(CheckKind.DEADLOCK, "no deadlock")
