@@ -88,6 +88,8 @@ class Symbol:
             and self.arity == other.arity
             and self.scope == other.scope
             and self.rigid == other.rigid
+            # An edit may change the level of a name.  A cache must not confuse the two symbols.
+            and (self.level == other.level or self.kind is Kind.BOUND)
         )
 
     def __repr__(self) -> str:

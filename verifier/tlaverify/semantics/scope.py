@@ -338,9 +338,9 @@ class Scope:
         new: dict[Symbol, Definition] = {}
         for symbol, definition in definitions.items():
             old = self.definitions.get(symbol)
-            if old is None:
+            if old is None and not any(twin in self.definitions for twin in _at_other_levels(symbol)):
                 new[symbol] = definition
-            elif old is not definition and (old.params, old.body) != (definition.params, definition.body):
+            elif old is None or (old.params, old.body) != (definition.params, definition.body):
                 raise ValueError(f"two definitions of {symbol.name} from {symbol.scope}")
         return replace(
             self,
@@ -361,3 +361,9 @@ class Scope:
     def bind_step(self, entry: StepEntry) -> Scope:
         """The scope with a proof step under its name (``<1>2``)."""
         return self.bind(entry.name, entry)
+
+
+def _at_other_levels(symbol: Symbol) -> list[Symbol]:
+    """The symbols that differ from this one only in their level."""
+    others = (level for level in Level if level is not symbol.level)
+    return [Symbol(symbol.name, symbol.kind, symbol.arity, level, symbol.scope) for level in others]

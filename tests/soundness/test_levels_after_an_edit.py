@@ -1,0 +1,29 @@
+"""A process that has seen one version of a module must not use its levels for the next version."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from tlaverify.schedule.job import Goal
+from tlaverify.schedule.options import Options
+from tlaverify.session.prove import Prover
+from tlaverify.session.workspace import Workspace
+
+MODULE = """---- MODULE Edited ----
+VARIABLE x
+Inner == {}
+Outer == Inner /\\ TRUE
+THEOREM Outer => Outer' BY DEF Outer
+====
+"""
+
+
+@pytest.mark.parametrize("bodies", [("TRUE", "x = 1"), ("x = 1", "TRUE")])
+def test_a_definition_that_changes_its_level(bodies: tuple[str, str], tmp_path: Path) -> None:
+    with Prover(Options(jobs=1, budget=0.05)) as prover:
+        for body in bodies:
+            snapshot = Workspace().change(tmp_path / "Edited.tla", MODULE.format(body))
+            goals = [Goal(o) for theorem in snapshot.theorems.values() for o in theorem.obligations]
+            assert [result.proved for _, result in prover.results(goals)] == [body == "TRUE"]
