@@ -27,7 +27,7 @@ help:
 	@echo 'make test                   run the test suite, but for its drills'
 	@echo 'make test-drills            whole systems, searches and random modules: the longest tests'
 	@echo 'make test-all               both'
-	@echo 'make test-ci                make test, and the drills that every change must pass'
+	@echo 'make test-ci                make test, and the slow tests that every change must pass'
 	@echo 'make lint                   ruff, mypy --strict, import-linter'
 	@echo 'make bench                  speed and memory, as ratios'
 	@echo 'make infer-bench DIR=D      find the invariants of the public benchmarks in D (will62794/endive); refute them without a guard'
@@ -50,14 +50,14 @@ verify: .venv/.runtime-stamp
 	$(BIN)/verify all $(SPECS)
 
 test: .venv/.dev-stamp
-	$(BIN)/python -m pytest $(PYTEST_ARGS) -m "not drill"
+	$(BIN)/python -m pytest $(PYTEST_ARGS) -m "not drill and not slow"
 
 test-drills: .venv/.dev-stamp
-	$(BIN)/python -m pytest $(PYTEST_ARGS) -m drill
+	$(BIN)/python -m pytest $(PYTEST_ARGS) -m "drill or slow"
 
 # The longest tests come first (tests/conftest.py), and few wait for one process, so that all end at the same time.
 test-ci: .venv/.dev-stamp
-	$(BIN)/python -m pytest -q -n auto --dist load --maxschedchunk 4 --durations 20 -m "not drill or ci"
+	$(BIN)/python -m pytest -q -n auto --dist load --maxschedchunk 4 --durations 20 -m "not drill"
 
 test-all: .venv/.dev-stamp
 	$(BIN)/python -m pytest -q -n auto --dist load --maxschedchunk 4 --durations 20

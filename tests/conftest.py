@@ -42,7 +42,7 @@ def pytest_xdist_auto_num_workers() -> int:
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """The longest tests first: one that began last would run alone."""
-    items.sort(key=lambda item: item.get_closest_marker("drill") is None)
+    items.sort(key=lambda item: not any(map(item.get_closest_marker, ("drill", "slow"))))
 
 
 @pytest.fixture(scope="session", autouse=True)

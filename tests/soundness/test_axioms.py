@@ -50,7 +50,7 @@ from tlaverify.obligations.prepare import Prepared, prepare
 from tlaverify.obligations.recursion import IS_SEQUENCE, Specialiser
 from tlaverify.semantics.load import load_module
 
-pytestmark = pytest.mark.drill
+pytestmark = pytest.mark.slow
 
 HERE: Final = Path(__file__).parent
 INTERPRETATIONS: Final = int(os.environ.get("TLAVERIFY_INTERPRETATIONS", "2"))

@@ -10,6 +10,7 @@ from __future__ import annotations
 import random
 from collections.abc import Iterator
 
+import pytest
 from asking import engine
 from test_invalid import checked, wrongly_proved
 
@@ -20,6 +21,8 @@ from tlaverify.kernel.verdict import Answer, Outcome, Proved, Query, Unknown, Ve
 from tlaverify.schedule.portfolio import load_portfolio
 from tlaverify.schedule.run import at_once
 from tlaverify.solvers.request import Request
+
+pytestmark = pytest.mark.slow
 
 PASS = next(p for p in load_portfolio("default").passes if p.encoding == "typed-def")
 BUDGET = 50_000

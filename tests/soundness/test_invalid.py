@@ -6,8 +6,9 @@ remaining ones of the theorem must hold the mistake, unless the comment ends in
 ``[omitted]``.  The modules of ``refused/`` must either be refused with a diagnostic or
 stay unproved.
 
-``make test`` asks Z3 with a tiny budget, because a mistake in an encoding usually makes a query
-contradictory, which shows at once.  The drill asks both solvers, with TLAVERIFY_SOUNDNESS_BUDGET
+``make test-ci`` asks Z3 with a tiny budget, because a mistake in an encoding usually makes a query
+contradictory, which shows at once; ``make test`` does so for the first strategy only.
+The drill asks both solvers, with TLAVERIFY_SOUNDNESS_BUDGET
 (default 0.02) nominal seconds for each query; ``make soundness`` raises that budget.
 """
 
@@ -119,7 +120,9 @@ def test_there_are_enough() -> None:
     assert len(checked()) >= 900
 
 
-@pytest.mark.parametrize("strategy", STRATEGIES)
+@pytest.mark.parametrize(
+    "strategy", [pytest.param(s, marks=[pytest.mark.slow] if n else []) for n, s in enumerate(STRATEGIES)]
+)
 @pytest.mark.parametrize(
     "budgets", [QUICK, pytest.param(THOROUGH, marks=pytest.mark.drill)], ids=["quick", "thorough"]
 )

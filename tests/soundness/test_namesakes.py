@@ -63,7 +63,7 @@ def exit_code(files: dict[str, str], folder: Path) -> int:
     return run(["all", str(folder / "Main.tla"), "--no-cache", "-j", "1", "--quiet"])
 
 
-@pytest.mark.parametrize("length", [1, 2, pytest.param(3, marks=pytest.mark.drill)])
+@pytest.mark.parametrize("length", [1, 2, pytest.param(3, marks=pytest.mark.slow)])
 def test_false_is_never_proved(length: int, tmp_path: Path) -> None:
     codes = [(exit_code(files, tmp_path / str(n)), files) for n, files in enumerate(projects(length))]
     assert [files for code, files in codes if code not in (4, 11)] == []

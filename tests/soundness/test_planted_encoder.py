@@ -18,7 +18,7 @@ import pytest
 
 import tlaverify.encodings.encode
 
-pytestmark = pytest.mark.drill
+pytestmark = pytest.mark.slow
 
 THEOREMS, SEED = 1000, 1
 """At most so many, and which."""

@@ -47,7 +47,7 @@ from tlaverify.semantics.instantiation import map_terms
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.load import load_module
 
-pytestmark = pytest.mark.drill
+pytestmark = pytest.mark.slow
 
 ROOT: Final = Path(__file__).parents[2]
 CORPUS: Final = {
@@ -64,7 +64,8 @@ def _copy(symbol: Symbol, name: str, *, parameter: bool = False) -> Symbol:
     restore: Any
     fields: Any
     restore, fields = symbol.__reduce__()
-    copy: Symbol = restore(name, *fields[1:5], *(rigid and not parameter for rigid in fields[5:]))
+    scope = "" if parameter else fields[4]
+    copy: Symbol = restore(name, *fields[1:4], scope, *(rigid and not parameter for rigid in fields[5:]))
     return copy
 
 

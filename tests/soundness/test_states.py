@@ -10,6 +10,7 @@ from collections import Counter
 from dataclasses import replace
 from pathlib import Path
 
+import pytest
 from hypothesis import HealthCheck, Phase, given, note, seed, settings
 from random_theorems import Theorems, theorems
 from test_differential import LIBRARY, interpretations
@@ -26,6 +27,8 @@ from tlaverify.semantics.program import ModuleInfo
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotExplored
 from tlaverify.systems.read import system_of
+
+pytestmark = pytest.mark.slow
 
 FOUND: Counter[str] = Counter()
 

@@ -21,6 +21,8 @@ from tlaverify.schedule.options import REFUTER, Options
 from tlaverify.schedule.run import run
 from tlaverify.semantics.load import load_module
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[2]
 SPECS = ROOT / "specs/bakery"
 MUTANTS = tomllib.loads((ROOT / "tests/data/mutants/bakery.toml").read_text(encoding="utf-8"))["mutant"]

@@ -15,6 +15,8 @@ from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import show
 from tlaverify.systems.read import read_system
 
+pytestmark = pytest.mark.slow
+
 POOL = r"""---- MODULE Pool ----
 EXTENDS Integers, FiniteSets
 CONSTANTS Thread, Permits

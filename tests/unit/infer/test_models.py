@@ -14,6 +14,8 @@ import pytest
 
 from tlaverify.cli.start import run
 
+pytestmark = pytest.mark.slow
+
 MODELS = Path(__file__).parents[2] / "data" / "models"
 PAIRS = r"""---- MODULE Pairs ----
 EXTENDS Naturals

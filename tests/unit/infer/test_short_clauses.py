@@ -15,6 +15,8 @@ from tlaverify.infer.learn.strategy import STRATEGIES
 from tlaverify.infer.learn.synthesis import Synthesis
 from tlaverify.semantics.load import load_module
 
+pytestmark = pytest.mark.slow
+
 PAUSED_AT_ONCE = replace(STRATEGIES["general"], first_rounds=0)  # as if the general search were long
 PROTOCOLS = Path(__file__).parents[3] / "specs" / "protocols"
 MODULE = r"""---- MODULE Boards ----

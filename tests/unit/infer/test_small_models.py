@@ -9,6 +9,8 @@ import pytest
 
 from tlaverify.cli.start import run
 
+pytestmark = pytest.mark.slow
+
 MODELS = Path(__file__).parents[2] / "data" / "small_models"
 ROWS = [
     [part.strip() for part in line.split("|")]

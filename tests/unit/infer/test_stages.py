@@ -8,6 +8,8 @@ import pytest
 
 from tlaverify.cli.start import run
 
+pytestmark = pytest.mark.slow
+
 MODELS = Path(__file__).parents[2] / "data" / "models"
 BOSS = r"""---- MODULE Boss ----
 CONSTANT Worker

@@ -9,6 +9,8 @@ import pytest
 from tlaverify.cli.start import run
 from tlaverify.infer.cti import sat
 
+pytestmark = pytest.mark.slow
+
 COUNTERS = r"""---- MODULE M ----
 EXTENDS Integers
 VARIABLES firstCounter, secondCounter

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+pytestmark = pytest.mark.slow
+
 LOCK = "specs/Lock.tla"
 PAIRS = "specs/Pairs.tla"
 BY_LIMIT = "  BY <1>1, LimitAssumption DEF Take, Bounded\n"

@@ -9,6 +9,8 @@ from test_strategies import found
 
 from tlaverify.schedule.sqlite_cache import SqliteCache
 
+pytestmark = pytest.mark.slow
+
 MAPS = r"""---- MODULE Maps ----
 EXTENDS TLAPS
 CONSTANTS A, B

@@ -10,6 +10,8 @@ from test_strategies import found
 
 from tlaverify.schedule.sqlite_cache import SqliteCache
 
+pytestmark = pytest.mark.slow
+
 COUNTER = r"""---- MODULE Counter ----
 EXTENDS Integers, TLAPS
 VARIABLE x

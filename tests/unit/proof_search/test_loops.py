@@ -9,6 +9,8 @@ from test_strategies import found
 
 from tlaverify.schedule.sqlite_cache import SqliteCache
 
+pytestmark = pytest.mark.slow
+
 LOOP = r"""---- MODULE Loop ----
 EXTENDS Integers, TLAPS
 CONSTANTS A, N

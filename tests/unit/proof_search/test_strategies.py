@@ -24,6 +24,8 @@ from tlaverify.schedule.sqlite_cache import SqliteCache
 from tlaverify.schedule.worker_pool import WorkerPool
 from tlaverify.semantics.load import load_module
 
+pytestmark = pytest.mark.slow
+
 BUDGET = float(os.environ.get("TLAVERIFY_SEARCH_BUDGET", "8"))
 """Nominal seconds for a theorem; ``make soundness`` gives them 20, for what must not be proved."""
 

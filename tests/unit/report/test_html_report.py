@@ -21,6 +21,8 @@ from tlaverify.report.html.timeline import lanes_of
 from tlaverify.report.proof_graph import LemmaDiagram, Need, Part
 from tlaverify.report.transcript import Transcript
 
+pytestmark = pytest.mark.slow
+
 CHROMIUM, DRIVER = shutil.which("chromium"), shutil.which("chromedriver")
 FLAGS = (
     "--headless=new", "--no-sandbox", "--disable-gpu", "--no-first-run", "--disable-background-networking",

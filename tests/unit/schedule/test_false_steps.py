@@ -15,6 +15,8 @@ from tlaverify.schedule.portfolio import load_portfolio
 from tlaverify.schedule.run import run
 from tlaverify.semantics.load import load_module
 
+pytestmark = pytest.mark.slow
+
 MODULE = """---- MODULE M ----
 EXTENDS Integers
 CONSTANT Low

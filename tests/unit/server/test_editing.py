@@ -12,6 +12,8 @@ from pathlib import Path
 import pytest
 from wire import DATA, WITH_CACHE, Editor
 
+pytestmark = pytest.mark.slow
+
 Edit = Callable[[], Editor]
 
 STEPS = (13, 14, 16, 17, 19, 21, 23, 25, 28, 31)

@@ -12,6 +12,8 @@ from test_editing import children, gone
 from test_edits import actions, at, edited
 from wire import Editor
 
+pytestmark = pytest.mark.slow
+
 Edit = Callable[[], Editor]
 
 LOCK = r"""---- MODULE Lock ----

@@ -9,6 +9,8 @@ from pathlib import Path
 import pytest
 from wire import DATA, PATIENCE, WITH_CACHE
 
+pytestmark = pytest.mark.slow
+
 MODULE = """---- MODULE Forgot ----
 EXTENDS Integers
 CONSTANT a

@@ -10,6 +10,8 @@ import pytest
 
 from tlaverify.stability.versions import VersionProblem, install_z3
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module")
 def wheels(tmp_path_factory: pytest.TempPathFactory) -> Path:

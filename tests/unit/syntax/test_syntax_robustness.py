@@ -14,6 +14,8 @@ from tlaverify.syntax import ast
 from tlaverify.syntax.parse import parse_module
 from tlaverify.syntax.source import Source
 
+pytestmark = pytest.mark.slow
+
 SAMPLE = """---- MODULE Sample ----
 EXTENDS Naturals, TLAPS
 CONSTANT S, F(_)
