@@ -22,7 +22,7 @@ from dataclasses import asdict, dataclass
 from importlib import resources
 from pathlib import Path
 
-from tlaverify.answers.answer import Answer
+from tlaverify.answers.answer import CheckAnswer
 from tlaverify.answers.run import InferOptions, Listener, answer_question
 from tlaverify.answers.subject import Question
 from tlaverify.kernel.deep import more_recursion
@@ -95,7 +95,7 @@ def own_verdict(configuration: Path, seconds: int) -> Verdict:
 def explore(configuration: Path) -> Verdict:
     """The verdict of this program, in this process."""
 
-    def stop(answer: Answer) -> None:
+    def stop(answer: CheckAnswer) -> None:
         if answer.status is Status.VIOLATED:
             raise KeyboardInterrupt
 

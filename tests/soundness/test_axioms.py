@@ -23,7 +23,7 @@ from tlaverify.encodings.cardinality import cardinality_facts
 from tlaverify.encodings.choices import choice_facts
 from tlaverify.encodings.extrema import extremum_facts
 from tlaverify.encodings.powers import power_facts
-from tlaverify.encodings.sequent import Goal, Splitting, split
+from tlaverify.encodings.sequent import OpenSequent, Splitting, split
 from tlaverify.evaluate.evaluate import Interpretation, Operator, evaluate, truth
 from tlaverify.evaluate.values import Undefined, Value
 from tlaverify.kernel.binders import bind, forall, fresh, map_body, release
@@ -81,7 +81,7 @@ def obligations() -> tuple[Obligation, ...]:
 
 
 @cache
-def prepared() -> tuple[tuple[Obligation, Prepared, list[Goal]], ...]:
+def prepared() -> tuple[tuple[Obligation, Prepared, list[OpenSequent]], ...]:
     """Each obligation with its first-order form and its first sequents."""
     forms = ((o, prepare(o)) for o in obligations())
     return tuple((o, form, split(form.hypotheses, form.goal, Splitting())[:2]) for o, form in forms)

@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from random_theorems import Theorems, theorems
 
 from tlaverify.encodings.encode import STRATEGIES, NotApplicable, encode
-from tlaverify.encodings.finite.scope import Scope
+from tlaverify.encodings.finite.scope import SearchBounds
 from tlaverify.evaluate.evaluate import truth
 from tlaverify.explain.counterexample.finite_search import find_counterexample, interpretation_of, statements
 from tlaverify.kernel.diagnostic import DiagnosticError
@@ -27,7 +27,7 @@ from tlaverify.solvers.request import Request
 pytestmark = pytest.mark.drill
 
 MODULES = int(os.environ.get("TLAVERIFY_CANDIDATES", "12"))
-SMALLEST = (Scope(1, 1, steps=5_000),)
+SMALLEST = (SearchBounds(1, 1, steps=5_000),)
 """So small that most has to come from models."""
 
 LIBRARY = KnownModules()

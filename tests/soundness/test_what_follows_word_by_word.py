@@ -24,7 +24,7 @@ from random_sequents import NAMES, NUMBERS, C, F, P, R, S, Sequents, U
 from tlaverify.encodings.equations import rewritten
 from tlaverify.encodings.matching import lemma_instances
 from tlaverify.encodings.named import EQUAL_VALUES
-from tlaverify.encodings.sequent import Goal, Splitting, split
+from tlaverify.encodings.sequent import OpenSequent, Splitting, split
 from tlaverify.encodings.witnesses import witness_denials
 from tlaverify.evaluate.evaluate import Interpretation, truth
 from tlaverify.kernel.rewrite import with_symbols
@@ -40,7 +40,7 @@ def _closed(terms: Sequence[Term]) -> bool:
     return not any(t.free for t in terms)
 
 
-def _refuted(sequent: Goal, meaning: Interpretation) -> bool:
+def _refuted(sequent: OpenSequent, meaning: Interpretation) -> bool:
     """Whether ``meaning`` is a counterexample for some numbers as its Skolem constants."""
     equality = builtin("=", ref(C), ref(C)).op
     hypotheses = [with_symbols(h, {EQUAL_VALUES: equality}) for h in sequent.hypotheses]

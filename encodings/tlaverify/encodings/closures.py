@@ -15,7 +15,7 @@ from tlaverify.kernel.dataclass import dataclass
 
 
 @dataclass(frozen=True, slots=True)
-class Closure:
+class LiftedTerm:
     """An expression that has got a symbol.
 
     term    the symbol applied to the subterms.
@@ -44,7 +44,7 @@ class Closures:
         """The tables that grow with each new symbol."""
         return (self._names,)
 
-    def name(self, kind: str, x: Expr, bodies: tuple[Expr, ...]) -> Closure:
+    def name(self, kind: str, x: Expr, bodies: tuple[Expr, ...]) -> LiftedTerm:
         """The closure of ``bodies`` over ``x``; closures of different ``kind`` never share a symbol."""
         parts: dict[Expr, Expr] = {}
         own = smt.var("x", x.sort)
@@ -55,7 +55,7 @@ class Closures:
         name = known or f"{kind}!{len(self._names)}"
         self._names[key] = name
         params = tuple(parts.values())
-        return Closure(
+        return LiftedTerm(
             smt.app(name, tuple(parts), U), smt.app(name, params, U), params, own, shapes, known is None
         )
 

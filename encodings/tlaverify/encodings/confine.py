@@ -18,10 +18,10 @@ from functools import lru_cache
 from math import prod
 from typing import Final, TypeAlias
 
-from tlaverify.encodings.encoder import Encoder, Unsupported
+from tlaverify.encodings.encoder import Encoder, Unencodable
 from tlaverify.encodings.forms import symbolic
 from tlaverify.encodings.rules.by_form import domain_equation
-from tlaverify.encodings.sequent import Goal
+from tlaverify.encodings.sequent import OpenSequent
 from tlaverify.encodings.types import ANY, AnyT, SetT, Type, join
 from tlaverify.encodings.values import FunVal, SetVal, UVal, Value
 from tlaverify.kernel.dataclass import dataclass
@@ -34,7 +34,7 @@ _TOO_MANY: Final = 24
 
 
 @dataclass(frozen=True, slots=True)
-class Options:
+class FormOptions:
     """How forms are chosen.
 
     typed      whether symbols get forms at all; the untyped encoding gives none.
@@ -47,7 +47,7 @@ class Options:
 
 
 @dataclass(frozen=True, slots=True)
-class Step:
+class FormSource:
     """Where a symbol's form comes from: an equation, otherwise the sets that it is an element or subset of.
 
     domain  its DOMAIN according to a hypothesis; used if the symbol gets no form.
@@ -68,8 +68,8 @@ class Step:
 class Confinement:
     """The steps for all symbols of one sequent, ordered so that each only depends on earlier ones."""
 
-    def __init__(self, goal: Goal, options: Options) -> None:
-        self._steps: dict[Key, Step] = {}
+    def __init__(self, goal: OpenSequent, options: FormOptions) -> None:
+        self._steps: dict[Key, FormSource] = {}
         if not options.typed:
             return
         found = _collect(goal)
@@ -79,7 +79,7 @@ class Confinement:
             del waiting[key]
             self._steps[key] = _step(found, key, waiting)
 
-    def needed(self, term: Term, given: Container[Key]) -> list[Step]:
+    def needed(self, term: Term, given: Container[Key]) -> list[FormSource]:
         """The steps for the symbols in ``term`` and their dependencies, in order, but not those ``given``."""
         wanted: set[Key] = set()
         todo = list(_keys(term))
@@ -100,7 +100,7 @@ class _Candidates:
     domains: dict[Key, Term] = field(default_factory=dict)
 
 
-def _collect(goal: Goal) -> _Candidates:
+def _collect(goal: OpenSequent) -> _Candidates:
     out = _Candidates()
     for h in goal.hypotheses:
         if not isinstance(h, Apply) or h.op.kind is not Kind.BUILTIN or len(h.args) != 2:
@@ -173,15 +173,21 @@ def _next(found: _Candidates, waiting: dict[Key, None]) -> Key:
     return key
 
 
-def _step(found: _Candidates, key: Key, waiting: dict[Key, None]) -> Step:
+def _step(found: _Candidates, key: Key, waiting: dict[Key, None]) -> FormSource:
     equation = next((e for e in found.equations.get(key, ()) if _keys(e).isdisjoint(waiting)), None)
     sets = tuple((how, s) for how, s in found.memberships.get(key, ()) if _keys(s).isdisjoint(waiting))
     domain = found.domains.get(key)
-    return Step(key, equation, sets, domain if domain is None or _keys(domain).isdisjoint(waiting) else None)
+    return FormSource(
+        key, equation, sets, domain if domain is None or _keys(domain).isdisjoint(waiting) else None
+    )
 
 
 def give_form(
-    enc: Encoder, step: Step, options: Options, choice: Mapping[Symbol, int], alternatives: dict[Symbol, int]
+    enc: Encoder,
+    step: FormSource,
+    options: FormOptions,
+    choice: Mapping[Symbol, int],
+    alternatives: dict[Symbol, int],
 ) -> None:
     """Give the symbol of ``step`` its form in ``enc``.
 
@@ -197,7 +203,11 @@ def give_form(
 
 
 def _give_form(
-    enc: Encoder, step: Step, options: Options, choice: Mapping[Symbol, int], alternatives: dict[Symbol, int]
+    enc: Encoder,
+    step: FormSource,
+    options: FormOptions,
+    choice: Mapping[Symbol, int],
+    alternatives: dict[Symbol, int],
 ) -> None:
     symbol, primed = step.key
     name = enc.names.of(symbol, primed)
@@ -235,11 +245,11 @@ def _worth(types: tuple[Type, ...]) -> int:
 def _try_value(enc: Encoder, t: Term) -> Value | None:
     try:
         return enc.value(t, {})
-    except Unsupported:
+    except Unencodable:
         return None
 
 
-def _defined(enc: Encoder, v: Value, name: str, options: Options) -> Value:
+def _defined(enc: Encoder, v: Value, name: str, options: FormOptions) -> Value:
     """The form of a variable that a hypothesis equates with ``v``."""
     if isinstance(v, FunVal) and v.origin is None:
         return replace(v, origin=(name, ()))  # so that it gets one symbol of sort U, not one for each use

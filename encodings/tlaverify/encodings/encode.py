@@ -8,9 +8,9 @@ from itertools import islice
 from typing import Final
 
 from tlaverify.encodings import smt
-from tlaverify.encodings.confine import Options
-from tlaverify.encodings.encoder import Unsupported
-from tlaverify.encodings.sequent import Goal, Splitting, split
+from tlaverify.encodings.confine import FormOptions
+from tlaverify.encodings.encoder import Unencodable
+from tlaverify.encodings.sequent import OpenSequent, Splitting, split
 from tlaverify.encodings.shared_prefix import SharedPrefix
 from tlaverify.encodings.statement import MAX_TEXT, TooLong
 from tlaverify.encodings.stating import EVERYTHING, Digests, Hint, Stating, digest
@@ -34,15 +34,15 @@ VERSION: Final = "30"
 
 @dataclass(frozen=True, slots=True)
 class _Strategy:
-    options: Options
+    options: FormOptions
     splitting: Splitting = Splitting()
     uninterpreted: bool = False
     numeric: bool = False
 
 
-_DEF: Final = Options(typed=True, relations=True)
-_INLINE: Final = Options(typed=True, relations=False)
-_UNTYPED: Final = Options(typed=False)
+_DEF: Final = FormOptions(typed=True, relations=True)
+_INLINE: Final = FormOptions(typed=True, relations=False)
+_UNTYPED: Final = FormOptions(typed=False)
 _BY_CONJUNCT: Final = Splitting(by_conjunct=True)
 
 _STRATEGIES: Final[dict[str, _Strategy]] = {
@@ -93,7 +93,7 @@ def hypotheses_of(obligation: Obligation, strategy: str) -> tuple[Digests, ...]:
         return tuple(map(_hypotheses, _sequents(_work_for(obligation), strategy)))
 
 
-def _hypotheses(goal: Goal) -> Digests:
+def _hypotheses(goal: OpenSequent) -> Digests:
     return frozenset(map(digest, separate(goal.hypotheses)))
 
 
@@ -109,20 +109,20 @@ def form_digest(obligation: Obligation) -> str:
     return text_digest(marks)
 
 
-def _hinted(hint: Hint | None, goals: Sequence[Goal]) -> list[Stating]:
+def _hinted(hint: Hint | None, goals: Sequence[OpenSequent]) -> list[Stating]:
     """What to state in each sequent."""
     if hint is None:
         return [EVERYTHING] * len(goals)
     if len(hint.used) == len(goals):
         return [Stating(used, hint.known) for used in hint.used]
     if hint.known is None:
-        raise Unsupported("the hint is for another number of sequents")
+        raise Unencodable("the hint is for another number of sequents")
     some = frozenset[str]().union(*hint.used)
     return [Stating(some & _hypotheses(goal), hint.known) for goal in goals]
 
 
 def _texts(
-    obligation: Obligation, strategy: str, stating: Callable[[Sequence[Goal]], list[Stating]]
+    obligation: Obligation, strategy: str, stating: Callable[[Sequence[OpenSequent]], list[Stating]]
 ) -> list[list[str]]:
     """The query texts for each sequent of ``obligation``; ``stating`` gets the sequents."""
     options, numeric = _STRATEGIES[strategy].options, _STRATEGIES[strategy].numeric
@@ -144,13 +144,13 @@ def _encoding() -> Iterator[None]:
     with uncollected():
         try:
             yield
-        except Unsupported as e:
+        except Unencodable as e:
             raise NotApplicable(str(e)) from e
         except (OutOfWork, TooLong) as e:
             raise NotApplicable(str(e), MAX_TEXT) from e
 
 
-def _sequents(work: _Work, strategy: str) -> list[Goal]:
+def _sequents(work: _Work, strategy: str) -> list[OpenSequent]:
     """The sequents to prove under a strategy.  Raises Unsupported or OutOfWork."""
     if strategy not in work.sequents:
         s, given = _STRATEGIES[strategy], work.prepared
@@ -175,8 +175,8 @@ class _Work:
 
     obligation: Obligation
     prepared: Prepared | OutOfWork
-    sequents: dict[str, list[Goal]]
-    scripts: dict[tuple[Options, Goal, Stating, bool], list[str]]
+    sequents: dict[str, list[OpenSequent]]
+    scripts: dict[tuple[FormOptions, OpenSequent, Stating, bool], list[str]]
 
 
 _MAX_EXPRESSIONS: Final = 10_000
@@ -185,7 +185,7 @@ _MAX_EXPRESSIONS: Final = 10_000
 _latest: list[_Work] = []
 """The work for the last obligation, if any: the strategies for an obligation run one after the other."""
 
-_prefixes: Final[dict[Options, SharedPrefix]] = {}
+_prefixes: Final[dict[FormOptions, SharedPrefix]] = {}
 
 
 def _work_for(obligation: Obligation) -> _Work:
@@ -206,19 +206,21 @@ def _prepared(obligation: Obligation) -> Prepared | OutOfWork:
 
 
 def _scripts(
-    goal: Goal, definitions: Mapping[Symbol, Definition], options: Options, stating: Stating,
+    goal: OpenSequent, definitions: Mapping[Symbol, Definition], options: FormOptions, stating: Stating,
     numeric: bool = False,
 ) -> list[str]:
     out: list[str] = []
     for made in _shared_prefix(options).scripts(goal, definitions, stating, numeric):
-        if isinstance(made, Goal):  # the forms alone made it valid: let the solver prove it without forms
+        if isinstance(
+            made, OpenSequent
+        ):  # the forms alone made it valid: let the solver prove it without forms
             out.extend(_scripts(made, definitions, _STRATEGIES["untyped"].options, stating))
         else:
             out.append(made)
     return out
 
 
-def _shared_prefix(options: Options) -> SharedPrefix:
+def _shared_prefix(options: FormOptions) -> SharedPrefix:
     """One encoder for each set of options: successive sequents mostly begin with the same hypotheses."""
     if options not in _prefixes:
         _prefixes[options] = SharedPrefix(options)

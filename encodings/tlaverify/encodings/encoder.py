@@ -49,7 +49,7 @@ MAX_CASES: Final = 256
 """A conditional value with more cases than this becomes a plain value of sort U."""
 
 
-class Unsupported(Exception):
+class Unencodable(Exception):
     """This encoding has no rule for the term; the message names the operator."""
 
 
@@ -124,7 +124,7 @@ class Encoder(Vocabulary):
             if kind is Kind.BUILTIN:
                 rule = self.rules.get(op.name)
                 if rule is None:
-                    raise Unsupported(f"operator {op.name}")
+                    raise Unencodable(f"operator {op.name}")
                 return rule(self, term, env)
             if not term.args:
                 if kind is Kind.BOUND:
@@ -140,7 +140,7 @@ class Encoder(Vocabulary):
             return StrVal(term.value)
         if isinstance(term, Decimal):
             return UVal(self.constant(f"decimal {term.text}", U))
-        raise Unsupported(f"term {type(term).__name__}")
+        raise Unencodable(f"term {type(term).__name__}")
 
     def formula(self, term: Term, env: Env) -> Expr:
         """``term`` as an SMT formula."""

@@ -38,7 +38,7 @@ def name_of(symbol: str) -> str:
     return _ESCAPED.sub(lambda found: _READ[found.group()], symbol[1 : -len(_MARK) - 1])
 
 
-class Names:
+class SmtNames:
     """Assigns a unique name to each symbol: its own name if that is free, otherwise with a number."""
 
     def __init__(self) -> None:

@@ -12,13 +12,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import zip_longest
 
-from tlaverify.encodings.encoder import Unsupported
+from tlaverify.encodings.encoder import Unencodable
 from tlaverify.encodings.names import symbol_text
 from tlaverify.encodings.smt import BOOL, INT, TRUE, Expr
-from tlaverify.encodings.statement import Statement, stated, text
+from tlaverify.encodings.statement import SmtAssertion, stated, text
 
 
-def numeric_script(assertions: Iterable[Statement], names: Sequence[str] = ()) -> str:
+def numeric_script(assertions: Iterable[SmtAssertion], names: Sequence[str] = ()) -> str:
     """A script that asserts those conjuncts of the assertions that are about numbers and truth values alone.
 
     names  the names of the first assertions, for unsat cores.
@@ -27,12 +27,12 @@ def numeric_script(assertions: Iterable[Statement], names: Sequence[str] = ()) -
     """
     kept: list[tuple[Expr, str]] = []
     for statement, name in zip_longest(stated(assertions), names, fillvalue=""):
-        assert isinstance(statement, Statement)
+        assert isinstance(statement, SmtAssertion)
         part = _numeric_part(statement.assertion)
         if part is not None and part != TRUE:
             kept.append((part, name))
     if not any(e.quantified for e, _ in kept):
-        raise Unsupported("there is no quantifier over numbers alone")
+        raise Unencodable("there is no quantifier over numbers alone")
     constants = {c.op: c.sort for e, _ in kept for c in _constants(e)}
     lines = ["(set-logic ALL)"]
     lines += [f"(declare-fun {symbol_text(name)} () {sort})" for name, sort in sorted(constants.items())]

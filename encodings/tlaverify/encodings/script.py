@@ -13,7 +13,7 @@ from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import Encoder
 from tlaverify.encodings.names import symbol_text
 from tlaverify.encodings.smt import BOOL, INT, TRUE, Expr, U
-from tlaverify.encodings.statement import MAX_TEXT, Statement, TooLong, stated, text
+from tlaverify.encodings.statement import MAX_TEXT, SmtAssertion, TooLong, stated, text
 from tlaverify.encodings.triggers import ANY_MARK, INT_MARK
 from tlaverify.encodings.values import BoolVal, IntVal
 from tlaverify.kernel.term import Kind
@@ -58,7 +58,7 @@ def with_symbols_written(text: str) -> str:
     return _COMMENT_OR_SYMBOL.sub(write, text)
 
 
-def script(enc: Encoder, assertions: Iterable[Statement], names: Sequence[str] = ()) -> str:
+def script(enc: Encoder, assertions: Iterable[SmtAssertion], names: Sequence[str] = ()) -> str:
     """The SMT-LIB script that asserts the theories, the definitional axioms and ``assertions``.
 
     names  the names of the first assertions, for unsat cores.
@@ -103,10 +103,10 @@ def script(enc: Encoder, assertions: Iterable[Statement], names: Sequence[str] =
     return "\n".join(lines) + "\n"
 
 
-def _asserted(statements: Iterable[Statement], names: Sequence[str] = ()) -> list[str]:
+def _asserted(statements: Iterable[SmtAssertion], names: Sequence[str] = ()) -> list[str]:
     lines, length = [], 0
     for statement, name in zip_longest(statements, names, fillvalue=""):
-        assert isinstance(statement, Statement)
+        assert isinstance(statement, SmtAssertion)
         if statement.triggered != TRUE:
             length += len(statement.text)
             if length > MAX_TEXT:
@@ -116,7 +116,7 @@ def _asserted(statements: Iterable[Statement], names: Sequence[str] = ()) -> lis
     return lines
 
 
-def _symbols(statements: Iterable[Statement]) -> frozenset[str]:
+def _symbols(statements: Iterable[SmtAssertion]) -> frozenset[str]:
     return frozenset().union(*(s.symbols for s in statements))
 
 

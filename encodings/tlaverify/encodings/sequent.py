@@ -51,7 +51,7 @@ _ANYTHING = ref(Symbol("goal", Kind.CONSTANT, 0, scope=SKOLEM))
 
 
 @dataclass(frozen=True, slots=True)
-class Goal:
+class OpenSequent:
     """The sequent ``hypotheses |- goal``; ``constants`` are the Skolem constants that were introduced."""
 
     hypotheses: tuple[Term, ...]
@@ -59,7 +59,7 @@ class Goal:
     constants: tuple[Symbol, ...] = ()
 
 
-_VALID = Goal((_ANYTHING,), _ANYTHING)
+_VALID = OpenSequent((_ANYTHING,), _ANYTHING)
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,7 +83,7 @@ class Splitting:
 
 def split(
     hypotheses: tuple[Term, ...], goal: Term, how: Splitting, recursive: tuple[Unfolding, ...] = ()
-) -> list[Goal]:
+) -> list[OpenSequent]:
     """The sequents to prove, at most a few dozen.
 
     recursive  facts about recursive definitions, which are only added as instances for single terms.
@@ -99,7 +99,7 @@ def split(
         for fact in instances(state.hypotheses, final):
             state.add(fact)
         _discharge(state)
-    out: list[Goal] = []
+    out: list[OpenSequent] = []
     states = _split_actions(state)
     if how.by_case:
         states = [c for s in states for c in _split_cases(s, final)]
@@ -117,7 +117,7 @@ def split(
                 out.append(_VALID)
             else:
                 known = tuple(map(equate_values, s2.hypotheses)) if how.instances else s2.hypotheses
-                out.append(Goal(_within_horizon(known) if how.horizon else known, last, s2.constants))
+                out.append(OpenSequent(_within_horizon(known) if how.horizon else known, last, s2.constants))
     return out or [_VALID]
 
 

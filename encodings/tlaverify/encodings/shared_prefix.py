@@ -13,23 +13,23 @@ from functools import lru_cache
 from typing import Final, TypeAlias
 
 from tlaverify.encodings import smt
-from tlaverify.encodings.confine import Confinement, Key, Options, Step, give_form
+from tlaverify.encodings.confine import Confinement, FormOptions, FormSource, Key, give_form
 from tlaverify.encodings.encoder import Encoder, Mark
 from tlaverify.encodings.extensionality import compare_arguments, mark_extensionality
 from tlaverify.encodings.numeric import numeric_script
 from tlaverify.encodings.rules import BINDERS, RULES
 from tlaverify.encodings.rules.by_form import asserted
 from tlaverify.encodings.script import script
-from tlaverify.encodings.sequent import Goal
+from tlaverify.encodings.sequent import OpenSequent
 from tlaverify.encodings.smt import FALSE, Expr
-from tlaverify.encodings.statement import Statement
+from tlaverify.encodings.statement import SmtAssertion
 from tlaverify.encodings.stating import EVERYTHING, Stating
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Kind, Symbol, Term, is_builtin
 
-_Stamp: TypeAlias = tuple[bool, Term, tuple[tuple[Step, int], ...], tuple[bool, ...]]
+_Stamp: TypeAlias = tuple[bool, Term, tuple[tuple[FormSource, int], ...], tuple[bool, ...]]
 """Whether later formulas may be simplified by the hypothesis; the hypothesis; the steps for its symbols, with
 the chosen types; whether its operators are predicates."""
 
@@ -45,23 +45,23 @@ class _Encoded:
 
     stamp: _Stamp
     before: tuple[Mark, int]
-    statement: Statement
+    statement: SmtAssertion
     contradictory: bool
 
 
 class SharedPrefix:
     """An encoder, with the hypotheses that it has asserted, in order."""
 
-    def __init__(self, options: Options) -> None:
+    def __init__(self, options: FormOptions) -> None:
         self._options: Final = options
         self._encoder: Final = Encoder(RULES, BINDERS)
         self._encoded: Final[list[_Encoded]] = []
         self._alternatives: Final[dict[Symbol, int]] = {}
 
     def scripts(
-        self, goal: Goal, definitions: Mapping[Symbol, Definition], stating: Stating = EVERYTHING,
+        self, goal: OpenSequent, definitions: Mapping[Symbol, Definition], stating: Stating = EVERYTHING,
         numeric: bool = False,
-    ) -> list[str | Goal]:
+    ) -> list[str | OpenSequent]:
         """The scripts for a sequent: one for each combination of types of the constants with several types.
 
         stating  which hypotheses the scripts state.  The forms always come from all of them.
@@ -75,7 +75,7 @@ class SharedPrefix:
         """
         self._encoder.define(definitions)
         confinement = Confinement(goal, self._options)
-        out: list[str | Goal] = []
+        out: list[str | OpenSequent] = []
         choice: dict[Symbol, int] | None = {}
         while choice is not None:
             made, alternatives = self._script(goal, confinement, choice, stating, numeric)
@@ -88,9 +88,9 @@ class SharedPrefix:
         self._keep(0)
 
     def _script(
-        self, goal: Goal, confinement: Confinement, choice: Mapping[Symbol, int], stating: Stating,
+        self, goal: OpenSequent, confinement: Confinement, choice: Mapping[Symbol, int], stating: Stating,
         numeric: bool,
-    ) -> tuple[str | Goal, dict[Symbol, int]]:
+    ) -> tuple[str | OpenSequent, dict[Symbol, int]]:
         """The script (or sequent) for the types in ``choice``, and the number of types of each constant."""
         given: set[Key] = set()
         contradictory = False
@@ -116,7 +116,7 @@ class SharedPrefix:
             if self._options.typed and not alternatives and FALSE in (*self._last_assertion(), *ends):
                 return goal, alternatives
             names = stating.names(hypotheses[:count])
-            whole = [*statements, *map(Statement, ends)]
+            whole = [*statements, *map(SmtAssertion, ends)]
             if numeric:
                 return numeric_script(whole, names), alternatives
             return script(self._encoder, whole, names), alternatives
@@ -127,7 +127,7 @@ class SharedPrefix:
         return (self._encoded[-1].statement.assertion,) if self._encoded else ()
 
     def _put(
-        self, n: int, hypothesis: Term, steps: list[Step], choice: Mapping[Symbol, int], assumed: bool
+        self, n: int, hypothesis: Term, steps: list[FormSource], choice: Mapping[Symbol, int], assumed: bool
     ) -> bool:
         """Make the hypothesis the n-th one; return whether its encoding contradicts those before it.
 
@@ -157,10 +157,10 @@ class SharedPrefix:
         except Exception:
             self._turn_back(here)
             raise
-        self._encoded.append(_Encoded(stamp, here, Statement(_marked(enc, hypothesis, e)), contradictory))
+        self._encoded.append(_Encoded(stamp, here, SmtAssertion(_marked(enc, hypothesis, e)), contradictory))
         return contradictory
 
-    def _give_forms(self, steps: list[Step], choice: Mapping[Symbol, int]) -> None:
+    def _give_forms(self, steps: list[FormSource], choice: Mapping[Symbol, int]) -> None:
         with self._encoder.forming():
             for step in steps:
                 give_form(self._encoder, step, self._options, choice, self._alternatives)

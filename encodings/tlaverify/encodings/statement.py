@@ -24,7 +24,7 @@ class TooLong(Exception):
         super().__init__(f"in SMT-LIB it has more than {MAX_TEXT // 1_000_000} million characters")
 
 
-class Statement:
+class SmtAssertion:
     """An assertion with its text and symbols, which are computed once, even if several scripts contain it."""
 
     def __init__(self, assertion: Expr) -> None:
@@ -51,12 +51,12 @@ class Statement:
         return text(self.triggered)
 
 
-def stated(statements: Iterable[Statement]) -> list[Statement]:
+def stated(statements: Iterable[SmtAssertion]) -> list[SmtAssertion]:
     """The statements, with nonlinear integer terms in normal form (see ``polynomials``)."""
     kept = list(statements)
     if not any(s.multiplies for s in kept):
         return kept
-    return [Statement(e) for e in normalize([s.assertion for s in kept])]
+    return [SmtAssertion(e) for e in normalize([s.assertion for s in kept])]
 
 
 def _symbols(expression: Expr) -> frozenset[str]:

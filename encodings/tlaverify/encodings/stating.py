@@ -16,7 +16,7 @@ from collections.abc import Iterable
 from functools import lru_cache
 from typing import Final, TypeAlias
 
-from tlaverify.encodings.encoder import Unsupported
+from tlaverify.encodings.encoder import Unencodable
 from tlaverify.kernel.branch import SKOLEM
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rules import separate
@@ -66,10 +66,10 @@ class Stating:
         parts = separate(hypotheses)
         new = set() if self.known is None else {digest(h) for h in parts} - self.known
         if 2 * len(new) > len(parts):
-            raise Unsupported("the hint is for other hypotheses")
+            raise Unencodable("the hint is for other hypotheses")
         out = tuple(h for h in parts if digest(h) in self.only or digest(h) in new)
         if not new and not self.only.issubset(map(digest, out)):
-            raise Unsupported("the hint names a hypothesis that the sequent does not have")
+            raise Unencodable("the hint names a hypothesis that the sequent does not have")
         return out
 
     def names(self, stated: Iterable[Term]) -> list[str]:

@@ -15,7 +15,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from tlaverify.encodings.sequent import Goal
+from tlaverify.encodings.sequent import OpenSequent
 from tlaverify.kernel.binders import abstract_subterms
 from tlaverify.kernel.operators import BUILDERS
 from tlaverify.kernel.rewrite import canonical, map_children
@@ -24,10 +24,10 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_bu
 _OPERATORS: Final = BUILDERS | {"EXCEPT"}
 
 
-def without_values(sequent: Goal) -> Goal:
+def without_values(sequent: OpenSequent) -> OpenSequent:
     """The sequent with function sets, functions and the like replaced; it is valid only if ``sequent`` is."""
     made = _Uninterpreted()
-    return Goal(tuple(map(made.of, sequent.hypotheses)), made.of(sequent.goal), sequent.constants)
+    return OpenSequent(tuple(map(made.of, sequent.hypotheses)), made.of(sequent.goal), sequent.constants)
 
 
 class _Uninterpreted:

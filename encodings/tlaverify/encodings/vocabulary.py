@@ -7,11 +7,11 @@ from contextlib import contextmanager
 from typing import Any, Final
 
 from tlaverify.encodings import smt
-from tlaverify.encodings.closures import Closure, Closures
+from tlaverify.encodings.closures import Closures, LiftedTerm
 from tlaverify.encodings.knowledge import Knowledge
-from tlaverify.encodings.names import Names
+from tlaverify.encodings.names import SmtNames
 from tlaverify.encodings.smt import BOOL, INT, TRUE, Expr, U
-from tlaverify.encodings.statement import Statement
+from tlaverify.encodings.statement import SmtAssertion
 
 
 class Vocabulary(Knowledge):
@@ -28,9 +28,9 @@ class Vocabulary(Knowledge):
 
     def __init__(self) -> None:
         super().__init__()
-        self.names: Final = Names()
+        self.names: Final = SmtNames()
         self.signature: Final[dict[str, tuple[tuple[str, ...], str]]] = {}
-        self.axioms: Final[dict[Expr, Statement]] = {}
+        self.axioms: Final[dict[Expr, SmtAssertion]] = {}
         self.strings: Final[dict[str, None]] = {}
         self.theories: Final[dict[str, None]] = {}
         self.tuples: Final[dict[int, None]] = {}
@@ -169,7 +169,7 @@ class Vocabulary(Knowledge):
     def axiom(self, e: Expr) -> None:
         """Assert a definitional axiom."""
         if e != TRUE and e not in self.axioms:
-            self.axioms[e] = Statement(e)
+            self.axioms[e] = SmtAssertion(e)
 
     def closure(self, kind: str, x: Expr, body: Expr, *, total: bool = False) -> Expr:
         """The symbol for ``{x : body}`` (kind "set") or ``CHOOSE x : body`` (kind "choose"), of sort U.
@@ -191,7 +191,7 @@ class Vocabulary(Knowledge):
                 self._about(c, smt.implies(some, chosen))
         return c.term
 
-    def _close(self, kind: str, x: Expr, bodies: tuple[Expr, ...]) -> Closure:
+    def _close(self, kind: str, x: Expr, bodies: tuple[Expr, ...]) -> LiftedTerm:
         c = self._closures.name(kind, x, bodies)
         self.call(c.term.op, c.term.args, U)
         if not c.term.free:
@@ -200,7 +200,7 @@ class Vocabulary(Knowledge):
                 self.formed_terms[c.term] = None
         return c
 
-    def _about(self, c: Closure, fact: Expr) -> None:
+    def _about(self, c: LiftedTerm, fact: Expr) -> None:
         """Assert a fact about a closure, for all values of its parameters."""
         self.axiom(smt.forall(c.params, fact, ((c.shape,),)) if c.params else fact)
 

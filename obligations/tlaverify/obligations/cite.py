@@ -8,7 +8,7 @@ from dataclasses import replace
 from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.sequent import Cited, Hypothesis, New, Place, Sequent
 from tlaverify.kernel.term import Level, Symbol, Term
-from tlaverify.obligations.context import Context, Fact, assumed, assumptions, holds_always
+from tlaverify.obligations.context import Context, ContextFact, assumed, assumptions, holds_always
 from tlaverify.obligations.emit import Emitter
 from tlaverify.semantics import elaborate
 from tlaverify.semantics.elaborate import BackendFact, FormulaFact, ModuleFact, NamedFact, StepFact
@@ -79,18 +79,18 @@ def _pragmas(backend: Backend) -> frozenset[str]:
     return frozenset(backend.provers or (backend.name.lower(),))
 
 
-def _cited(data: object, name: str, place: Place) -> tuple[Fact, ...]:
-    if not isinstance(data, tuple) or not all(isinstance(f, Fact) for f in data):
+def _cited(data: object, name: str, place: Place) -> tuple[ContextFact, ...]:
+    if not isinstance(data, tuple) or not all(isinstance(f, ContextFact) for f in data):
         hints = ("a definition is cited after DEF",) if data else ()
         raise error_at("unknown-fact", f"{name} states nothing that can be cited", place, hints=hints)
     return data
 
 
-def _usable(facts: Iterable[Fact]) -> Iterable[Fact]:
+def _usable(facts: Iterable[ContextFact]) -> Iterable[ContextFact]:
     return (replace(f, usable=True) for f in facts)
 
 
-def stated(scope: Scope, entry: FactEntry, statement: Term | Sequent) -> Fact:
+def stated(scope: Scope, entry: FactEntry, statement: Term | Sequent) -> ContextFact:
     """A theorem or assumption as a fact that is cited in ``scope``.
 
     A theorem holds in every state.  So does an assumption, because its level must be constant.
@@ -100,7 +100,7 @@ def stated(scope: Scope, entry: FactEntry, statement: Term | Sequent) -> Fact:
         fact = Hypothesis(statement, name, True, entry.place, Level.CONSTANT)
     else:
         fact = assumed(statement, scope.definitions, name, entry.place)
-    return Fact(fact, usable=True, rests=(_cited_fact(scope, entry),))
+    return ContextFact(fact, usable=True, rests=(_cited_fact(scope, entry),))
 
 
 def _cited_fact(scope: Scope, entry: FactEntry) -> Cited:
@@ -132,7 +132,7 @@ def _raw(
         return context.with_facts((replace(known, usable=True, domain=False),))
     necessitable = context.boxed or holds_always(formula, context.definitions)
     fact = Hypothesis(formula, "", necessitable, place, context.under)
-    return context.with_facts((Fact(fact, usable=True),))
+    return context.with_facts((ContextFact(fact, usable=True),))
 
 
 def _raw_sequent(
@@ -144,7 +144,7 @@ def _raw_sequent(
     facts = assumptions(sequent, context.definitions, "", True, place)
     emitter.emit(context.enter(sequent, facts, scope), step, "fact", place, suffix=f"fact{number}")
     necessitable = context.boxed or holds_always(sequent, context.definitions)
-    return context.with_facts((Fact(Hypothesis(sequent, "", necessitable, place), usable=True),))
+    return context.with_facts((ContextFact(Hypothesis(sequent, "", necessitable, place), usable=True),))
 
 
 def hide(context: Context, node: ast.UseHide) -> Context:

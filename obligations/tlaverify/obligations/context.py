@@ -52,7 +52,7 @@ _NOTHING = Around()
 
 
 @dataclass(frozen=True, slots=True)
-class Fact:
+class ContextFact:
     """A fact in a context.
 
     domain  whether it is ``x \\in S`` from ``NEW x \\in S``: BY ONLY does not hide it.
@@ -83,13 +83,13 @@ class Context:
 
     scope: Scope
     goal: Term
-    facts: tuple[Fact, ...] = ()
+    facts: tuple[ContextFact, ...] = ()
     visible: frozenset[Symbol] = frozenset()
     boxed: bool = True
     under: Level = Level.CONSTANT
     backends: frozenset[str] = frozenset()
     around: Around = _NOTHING
-    before: tuple[Fact, ...] = ()
+    before: tuple[ContextFact, ...] = ()
     formulas: frozenset[Symbol] = frozenset()
 
     @property
@@ -130,11 +130,11 @@ class Context:
         """The theorems and assumptions that the usable facts come from."""
         return tuple(dict.fromkeys(cited for f in self.facts if f.usable for cited in f.rests))
 
-    def with_facts(self, facts: Iterable[Fact]) -> Context:
+    def with_facts(self, facts: Iterable[ContextFact]) -> Context:
         """The context with more facts at the end."""
         return replace(self, facts=(*self.facts, *facts))
 
-    def enter(self, sequent: Sequent, facts: Iterable[Fact], scope: Scope) -> Context:
+    def enter(self, sequent: Sequent, facts: Iterable[ContextFact], scope: Scope) -> Context:
         """The context for a proof of ``sequent``: with its ``assumptions``, and with its goal as the goal.
 
         ``[]ASSUME ... []PROVE`` must hold in all states, so facts about the present state are removed for it.
@@ -145,7 +145,7 @@ class Context:
             context = replace(self, facts=always, boxed=True)
         return replace(context.assume(facts), scope=scope, goal=sequent.goal)
 
-    def assume(self, facts: Iterable[Fact]) -> Context:
+    def assume(self, facts: Iterable[ContextFact]) -> Context:
         """The context with more assumptions; ``boxed`` and ``under`` take them into account."""
         new = tuple(facts)
         return replace(
@@ -155,7 +155,7 @@ class Context:
             under=max((self.under, *(f.hypothesis.under for f in new))),
         )
 
-    def find(self, statement: Term | Sequent) -> Fact | None:
+    def find(self, statement: Term | Sequent) -> ContextFact | None:
         """The last fact with this statement, usable or not; the proof's facts come before the module's."""
         for fact in chain(reversed(self.facts), reversed(self.before)):
             if fact.hypothesis.statement == statement:
@@ -210,7 +210,7 @@ def assumed(
 
 def assumptions(
     sequent: Sequent, definitions: Mapping[Symbol, Definition], name: str, usable: bool, place: Place
-) -> tuple[Fact, ...]:
+) -> tuple[ContextFact, ...]:
     """The facts that the ASSUME of ``sequent`` adds to its proof.
 
     name    the name by which they are cited.
@@ -218,14 +218,14 @@ def assumptions(
 
     The assumptions of ``[]ASSUME`` hold in all states of the behaviour.
     """
-    out: list[Fact] = []
+    out: list[ContextFact] = []
     for element in sequent.context:
         if isinstance(element, New):
             if element.domain is not None:
                 inside = builtin("\\in", ref(element.symbol), element.domain)
-                out.append(Fact(assumed(inside, definitions, name, place), usable=True, domain=True))
+                out.append(ContextFact(assumed(inside, definitions, name, place), usable=True, domain=True))
         elif sequent.boxed:  # it is about all later states, and so temporal
-            out.append(Fact(Hypothesis(element, name, True, place), usable))
+            out.append(ContextFact(Hypothesis(element, name, True, place), usable))
         else:
-            out.append(Fact(assumed(element, definitions, name, place), usable))
+            out.append(ContextFact(assumed(element, definitions, name, place), usable))
     return tuple(out)

@@ -10,7 +10,7 @@ from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Cited, Hypothesis, Obligation, Place, Sequent
 from tlaverify.kernel.term import Level, Symbol, Term, builtin
 from tlaverify.obligations.cite import cite, hide, stated
-from tlaverify.obligations.context import HINTS, Around, Context, Fact, assumptions
+from tlaverify.obligations.context import HINTS, Around, Context, ContextFact, assumptions
 from tlaverify.obligations.emit import Emitter
 from tlaverify.obligations.proofs import prove
 from tlaverify.obligations.temporal_goals import is_temporal
@@ -50,11 +50,11 @@ class TheoremObligations:
 class _State:
     """The effect of all module-level USE and HIDE so far; ``lost`` is the error that makes it unknown."""
 
-    facts: tuple[Fact, ...] = ()
+    facts: tuple[ContextFact, ...] = ()
     visible: frozenset[Symbol] = frozenset()
     backends: frozenset[str] = frozenset()
     around: tuple[Hypothesis, ...] = ()
-    before: tuple[Fact, ...] = ()
+    before: tuple[ContextFact, ...] = ()
     formulas: frozenset[Symbol] = frozenset()
     lost: str = ""
 
@@ -173,7 +173,7 @@ def _around(statement: Term | Sequent, name: str, place: Place, assumed: bool) -
     return Hypothesis(statement, name, assumed, place, Level.CONSTANT if assumed else Level.TEMPORAL)
 
 
-def _before(module: ModuleInfo, entry: FactEntry) -> Fact:
+def _before(module: ModuleInfo, entry: FactEntry) -> ContextFact:
     """A theorem or assumption as a fact that is known but not usable."""
     return replace(stated(module.scope, entry, entry.statement), usable=False)
 

@@ -29,7 +29,7 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
-from tlaverify.obligations.context import Context, Fact, assumed
+from tlaverify.obligations.context import Context, ContextFact, assumed
 from tlaverify.obligations.emit import Emitter
 from tlaverify.semantics import elaborate
 from tlaverify.semantics.levels import level_of
@@ -75,7 +75,7 @@ def have(context: Context, node: ast.Have, step: str, name: str | None, emitter:
     premise, conclusion = goal.args
     formula = elaborate.expression(node.formula, context.scope)
     emitter.emit(context, step, "have", place, goal=formula, extra=(Hypothesis(premise),))
-    fact = Fact(assumed(formula, context.definitions, name or "", place), usable=name is None)
+    fact = ContextFact(assumed(formula, context.definitions, name or "", place), usable=name is None)
     return replace(context.assume((fact,)), goal=conclusion)
 
 
@@ -111,7 +111,7 @@ def take(context: Context, node: ast.Take, step: str, name: str | None, emitter:
             goal = goal.args[1]
         inside = [builtin("\\in", ref(n.symbol), n.domain) for n in introduced.news if n.domain is not None]
         facts = [
-            Fact(assumed(f, context.definitions, name or "", place), True, True)
+            ContextFact(assumed(f, context.definitions, name or "", place), True, True)
             for f in (*inside, *introduced.facts)
         ]
         context = replace(context.assume(facts), scope=introduced.scope)
@@ -161,7 +161,7 @@ def _rigid(context: Context, goal: Bind, value: Term, origin: str, place: Place)
     symbol = Symbol(variable.name.replace("$", "_"), Kind.CONSTANT, 0, Level.CONSTANT, origin)
     scope = replace(context.scope, declared=(*context.scope.declared, symbol))
     equal = Hypothesis(builtin("=", ref(symbol), value), "", False, place)
-    return replace(context.assume((Fact(equal, usable=True),)), scope=scope), ref(symbol)
+    return replace(context.assume((ContextFact(equal, usable=True),)), scope=scope), ref(symbol)
 
 
 def _transparent(term: Term, variable: Symbol, definitions: Mapping[Symbol, Definition]) -> bool:

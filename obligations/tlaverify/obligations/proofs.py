@@ -8,7 +8,7 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Hypothesis, Place, Sequent
 from tlaverify.kernel.term import Symbol, Term, builtin, ref
 from tlaverify.obligations.cite import cite, hide
-from tlaverify.obligations.context import Context, Fact, assumed, assumptions, holds_always
+from tlaverify.obligations.context import Context, ContextFact, assumed, assumptions, holds_always
 from tlaverify.obligations.emit import Emitter
 from tlaverify.obligations.goals import have, take, witness
 from tlaverify.obligations.outline import step_names
@@ -121,7 +121,7 @@ class _Walk:
                 self._named_otherwise(name, step, None)
 
     def _named(
-        self, context: Context, step: ast.Step, name: str | None, cited: tuple[Fact, ...],
+        self, context: Context, step: ast.Step, name: str | None, cited: tuple[ContextFact, ...],
         statement: Term | Sequent | None = None, inner: Scope | None = None,
     ) -> Context:
         """``context`` with the name of the step in scope.
@@ -174,10 +174,12 @@ class _Walk:
         after = context.with_facts((fact,))
         self._context = self._named(after, step, name, (fact,), statement)
 
-    def _fact(self, statement: Term | Sequent, name: str | None, usable: bool, place: Place) -> Fact:
+    def _fact(self, statement: Term | Sequent, name: str | None, usable: bool, place: Place) -> ContextFact:
         """The fact for a statement that is proved here."""
         necessitable = self._context.boxed or holds_always(statement, self._context.definitions)
-        return Fact(Hypothesis(statement, name or "", necessitable, place, self._context.under), usable)
+        return ContextFact(
+            Hypothesis(statement, name or "", necessitable, place, self._context.under), usable
+        )
 
     def _suffices(
         self, step: ast.Step, statement: ast.Expr | ast.AssumeProve, own: str, name: str | None, place: Place
@@ -206,8 +208,8 @@ class _Walk:
         prove(asked, step.proof, own, place, self._emitter, "pick", temporal)
         introduced = elaborate.introduce(node.binds, context.scope.at(own))
         body = elaborate.expression(node.body, introduced.scope)
-        cited: list[Fact] = []
-        facts: list[Fact] = []
+        cited: list[ContextFact] = []
+        facts: list[ContextFact] = []
         for new in introduced.news:
             if new.domain is not None:
                 inside = builtin("\\in", ref(new.symbol), new.domain)
@@ -219,8 +221,8 @@ class _Walk:
 
     def _assumed(
         self, statement: Term, name: str | None, usable: bool, place: Place, domain: bool = False
-    ) -> Fact:
-        return Fact(assumed(statement, self._context.definitions, name or "", place), usable, domain)
+    ) -> ContextFact:
+        return ContextFact(assumed(statement, self._context.definitions, name or "", place), usable, domain)
 
     def _define(self, units: tuple[ast.Unit, ...], own: str) -> tuple[Symbol, ...]:
         """Add the definitions of a DEFINE and return their symbols; those of an INSTANCE are not visible."""

@@ -9,7 +9,7 @@ from tlaverify.cli.config import Settings
 from tlaverify.cli.flags import Flags
 from tlaverify.cli.prove import prove
 from tlaverify.schedule.worker_pool import WorkerPool
-from tlaverify.solvers.pool import Job
+from tlaverify.solvers.pool import WorkerJob
 
 ABSURD = """\
 ---- MODULE Absurd ----
@@ -31,7 +31,7 @@ class Stopped:
         self._local_pool, self._left = pool, runs
         self._within = pool._local_pool()
 
-    def run(self, jobs: Iterable[Job]) -> Iterator[Job]:
+    def run(self, jobs: Iterable[WorkerJob]) -> Iterator[WorkerJob]:
         if not self._left:
             raise KeyboardInterrupt
         self._left -= 1

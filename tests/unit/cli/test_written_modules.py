@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from tlaverify.proof_search.insert import insert_proof
-from tlaverify.proofs.draft import By
+from tlaverify.proofs.draft import ByProof
 from tlaverify.session.folders import Folders
 from tlaverify.session.module_files import demand_own, edited, replace_file, write_own
 from tlaverify.session.project import open_project
@@ -124,7 +124,7 @@ def test_what_was_typed_while_a_proof_was_looked_for_stays(tmp_path: Path) -> No
     (module,) = open_project([str(path)], Folders((), ())).modules
     assert module.snapshot is not None
     theorems = {t.outline.name: t.context for t in module.snapshot.theorems.values()}
-    draft = By(("Kt",))
+    draft = ByProof(("Kt",))
 
     def put(name: str) -> str:
         return insert_proof(module, theorems[name], theorems[name].id, draft, (), lambda made: bool(made))

@@ -6,7 +6,7 @@ import pytest
 
 from tlaverify.encodings.finite.circuit import Circuit
 from tlaverify.encodings.finite.combine import TooLarge
-from tlaverify.encodings.finite.environment import Frame
+from tlaverify.encodings.finite.environment import SymbolicFrame
 from tlaverify.encodings.finite.ground import Grounder
 from tlaverify.kernel.term import Term
 from tlaverify.semantics.load import load_module
@@ -34,5 +34,5 @@ def test_calls_of_operator_arguments_count(tmp_path: Path) -> None:
             return super().value(*args, **named)
 
     with pytest.raises(TooLarge):
-        Counting(Circuit(), module.definitions, range(3), steps=60).formula(goal, {}, Frame({}, None))
+        Counting(Circuit(), module.definitions, range(3), steps=60).formula(goal, {}, SymbolicFrame({}, None))
     assert calls < 10 * 60

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.encodings.finite.scope import Scope
+from tlaverify.encodings.finite.scope import SearchBounds
 from tlaverify.evaluate.evaluate import Interpretation, evaluate, truth
 from tlaverify.evaluate.values import Model, Undefined, Value
 from tlaverify.explain.counterexample.finite_search import Counterexample, find_counterexample
@@ -115,7 +115,7 @@ def shop(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Obligation]:
     "name", ["Owned", "Ordered", "Product", "Bound", "Applied", "Same", "Named", "Weighed", "Unbounded"]
 )
 def test_the_module_shows_the_same(name: str, shop: dict[str, Obligation], tmp_path: Path) -> None:
-    found = find_counterexample(shop[name], [Scope(2, 4), Scope(2, 3), Scope(2, 2)])
+    found = find_counterexample(shop[name], [SearchBounds(2, 4), SearchBounds(2, 3), SearchBounds(2, 2)])
     assert found is not None
     check(shop[name], shortly_named(shop[name], found), tmp_path)
 

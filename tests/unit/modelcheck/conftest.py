@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.answers.answer import Answer
+from tlaverify.answers.answer import CheckAnswer
 from tlaverify.answers.run import InferOptions, answer_question
 from tlaverify.answers.subject import Question
 from tlaverify.schedule.options import Options
@@ -15,10 +15,10 @@ from tlaverify.session.prove import Prover
 
 
 @pytest.fixture(scope="session")
-def explore(tmp_path_factory: pytest.TempPathFactory) -> Callable[..., dict[str, Answer]]:
+def explore(tmp_path_factory: pytest.TempPathFactory) -> Callable[..., dict[str, CheckAnswer]]:
     """``explore(body, configuration)``: the answers by name for a module M with this body."""
 
-    def answers(body: str, configuration: str, max_states: int = 5_000) -> dict[str, Answer]:
+    def answers(body: str, configuration: str, max_states: int = 5_000) -> dict[str, CheckAnswer]:
         file: Path = tmp_path_factory.mktemp("model") / "M.tla"
         extends = "" if "EXTENDS" in body else "EXTENDS Integers, Sequences, FiniteSets, TLC\n"
         file.write_text(f"---- MODULE M ----\n{extends}{body}\n====\n", encoding="utf-8")

@@ -10,13 +10,13 @@ import pytest
 from hypothesis import Phase, assume, given, settings
 from hypothesis import strategies as st
 
-from tlaverify.answers.answer import Answer
+from tlaverify.answers.answer import CheckAnswer
 from tlaverify.answers.output.table import summary
 from tlaverify.explain.render.trace_text import trace_itf
 from tlaverify.explain.render.trace_tlc import trace_module
 from tlaverify.modelcheck.results import Status
 
-Explore = Callable[..., dict[str, Answer]]
+Explore = Callable[..., dict[str, CheckAnswer]]
 Formula = tuple[Any, ...]
 Steps = frozenset[tuple[int, int]]
 

@@ -6,16 +6,16 @@ from collections.abc import Callable
 
 import pytest
 
-from tlaverify.answers.answer import Answer
+from tlaverify.answers.answer import CheckAnswer
 from tlaverify.answers.output.table import summary
 from tlaverify.modelcheck.results import Status
 
-Explore = Callable[..., dict[str, Answer]]
+Explore = Callable[..., dict[str, CheckAnswer]]
 UP = "VARIABLE x\nInit == x = 0\nNext == x < 3 /\\ x' = x + 1\nSpec == Init /\\ [][Next]_x\n"
 ENDLESS = UP.replace("x < 3 /\\ ", "")
 
 
-def rows(answers: dict[str, Answer]) -> dict[str, str]:
+def rows(answers: dict[str, CheckAnswer]) -> dict[str, str]:
     return {name: summary(answer) for name, answer in answers.items()}
 
 

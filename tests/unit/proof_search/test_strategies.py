@@ -16,7 +16,7 @@ from tlaverify.proof_search.strategies.cases import ways
 from tlaverify.proof_search.strategies.extension import extension, positions
 from tlaverify.proof_search.strategies.instances import instances
 from tlaverify.proof_search.strategies.simulation import namesake, simulation, thorough_simulation
-from tlaverify.proofs.draft import OpenLeaf, Step, Steps, lines
+from tlaverify.proofs.draft import DraftStep, OpenLeaf, StepsProof, lines
 from tlaverify.proofs.elaborate import obligations_of_draft
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.run import asked
@@ -370,10 +370,10 @@ def test_lemmas_are_used_for_the_terms_of_an_action(tmp_path: Path, action: str,
     path = tmp_path / "Queues.tla"
     path.write_text(QUEUES, encoding="utf-8")
     theorem = next(t for t in proof_contexts(load_module(path).main) if t.id == "Queues!Kept")
-    case = Step("1", f"ASSUME NEW p \\in P, NEW e \\in D, {action} PROVE Good'", OpenLeaf())
+    case = DraftStep("1", f"ASSUME NEW p \\in P, NEW e \\in D, {action} PROVE Good'", OpenLeaf())
     options = Options(jobs=1)
     with WorkerPool(options) as pool:
-        made = obligations_of_draft(theorem, Steps((case, Step("", "QED", OpenLeaf()))))
+        made = obligations_of_draft(theorem, StepsProof((case, DraftStep("", "QED", OpenLeaf()))))
         obligation = next(o for o in made if o.step == "Queues!Kept!<1>1")
         facts = citable_facts(theorem.context)
         problem = Subgoal(theorem, obligation, facts, BudgetedProver(options, pool, budget=20.0), level=2)
@@ -431,10 +431,10 @@ def test_a_step_is_one_of_another_specification(
     path.write_text(TABLE, encoding="utf-8")
     theorem = next(t for t in proof_contexts(load_module(path).main) if t.id == "Table!Map")
     goal = r"[H!Next]_({r[1] : r \in rows})"
-    case = Step("1", f"ASSUME NEW x \\in D, {action}(x) PROVE {goal}", OpenLeaf())
+    case = DraftStep("1", f"ASSUME NEW x \\in D, {action}(x) PROVE {goal}", OpenLeaf())
     options = Options(jobs=1)
     with WorkerPool(options) as pool:
-        made = obligations_of_draft(theorem, Steps((case, Step("", "QED", OpenLeaf()))))
+        made = obligations_of_draft(theorem, StepsProof((case, DraftStep("", "QED", OpenLeaf()))))
         obligation = next(o for o in made if o.step == "Table!Map!<1>1")
         problem = Subgoal(theorem, obligation, (), BudgetedProver(options, pool, budget=20.0), level=2)
         assert [s.statement for steps in strategy(problem) for s in steps.steps] == expected

@@ -3,19 +3,24 @@
 from __future__ import annotations
 
 from tlaverify.proof_search.unused_steps import without_unused_steps
-from tlaverify.proofs.draft import OBVIOUS, By, Draft, OpenLeaf, Step, Steps, lines
+from tlaverify.proofs.draft import OBVIOUS, ByProof, Draft, DraftStep, OpenLeaf, StepsProof, lines
 
 
-def proof(last: Draft) -> Steps:
-    inner = Steps((Step("1", "D", By(("<1>2",))), Step("", "QED", By(("<2>1",)))))
-    return Steps((
-        Step("1", "A", OBVIOUS), Step("2", "B", OBVIOUS), Step("3", r"PICK x \in S : TRUE", OBVIOUS),
-        Step("4", "C", inner), Step("", "QED", last),
-    ))
+def proof(last: Draft) -> StepsProof:
+    inner = StepsProof((DraftStep("1", "D", ByProof(("<1>2",))), DraftStep("", "QED", ByProof(("<2>1",)))))
+    return StepsProof(
+        (
+            DraftStep("1", "A", OBVIOUS),
+            DraftStep("2", "B", OBVIOUS),
+            DraftStep("3", r"PICK x \in S : TRUE", OBVIOUS),
+            DraftStep("4", "C", inner),
+            DraftStep("", "QED", last),
+        )
+    )
 
 
 def test_the_others_are_numbered_anew() -> None:
-    text = " ".join(line.strip() for line in lines(without_unused_steps(proof(By(("<1>4",))), 1)))
+    text = " ".join(line.strip() for line in lines(without_unused_steps(proof(ByProof(("<1>4",))), 1)))
     assert text == (
         r"<1>1. B OBVIOUS <1>2. PICK x \in S : TRUE OBVIOUS "
         "<1>3. C <2>1. D BY <1>1 <2> QED BY <2>1 <1> QED BY <1>3"
@@ -27,5 +32,5 @@ def test_an_open_step_may_need_any_of_them() -> None:
 
 
 def test_a_lone_qed_becomes_the_proof() -> None:
-    draft = Steps((Step("1", "A", OBVIOUS), Step("", "QED", By(("Lemma",)))))
-    assert without_unused_steps(draft, 1) == By(("Lemma",))
+    draft = StepsProof((DraftStep("1", "A", OBVIOUS), DraftStep("", "QED", ByProof(("Lemma",)))))
+    assert without_unused_steps(draft, 1) == ByProof(("Lemma",))

@@ -18,7 +18,7 @@ from selenium.webdriver.support.select import Select
 from tlaverify.report.html.markup import tag, text
 from tlaverify.report.html.page import to_html
 from tlaverify.report.html.timeline import lanes_of
-from tlaverify.report.proof_graph import LemmaDiagram, Need, Part
+from tlaverify.report.proof_graph import GraphNode, LemmaDiagram, Need
 from tlaverify.report.transcript import Transcript
 
 pytestmark = pytest.mark.slow
@@ -35,7 +35,10 @@ needs_browser = pytest.mark.skipif(
 Driver = webdriver.Chrome
 
 GRAPH = LemmaDiagram(
-    (Part("Mutex", "<b>"), Part("OneTokenOfEachServerInTheRing", "x < y"), Part("NoReaderWithWriter", "1")),
+    (
+        GraphNode("Mutex", "<b>"), GraphNode("OneTokenOfEachServerInTheRing", "x < y"),
+        GraphNode("NoReaderWithWriter", "1"),
+    ),
     (
         Need("Mutex", "OneTokenOfEachServerInTheRing", "Enter"), Need("Mutex", "NoReaderWithWriter", ""),
         Need("NoReaderWithWriter", "OneTokenOfEachServerInTheRing", "</title><b>"),

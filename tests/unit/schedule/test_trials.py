@@ -15,7 +15,7 @@ from tlaverify.kernel.verdict import Proved
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.run import run
 from tlaverify.stability.category import Category
-from tlaverify.stability.run import Tried, mutants, try_variants
+from tlaverify.stability.run import ObligationTrials, mutants, try_variants
 from tlaverify.stability.table import figures, summary_lines, table_lines
 from tlaverify.stability.trial import Mutation
 
@@ -43,7 +43,7 @@ def pigeons(holes: int) -> str:
     return f"smt: {declared}{housed}{apart}"
 
 
-def shares(tried: Sequence[Tried]) -> list[tuple[int, int]]:
+def shares(tried: Sequence[ObligationTrials]) -> list[tuple[int, int]]:
     return [(len(t.trials) - len(t.failed), len(t.trials)) for t in tried]
 
 

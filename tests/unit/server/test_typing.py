@@ -16,7 +16,7 @@ from test_edits import actions, at, edited
 from wire import Editor
 
 from tlaverify.server.merge import merged
-from tlaverify.server.text import Text
+from tlaverify.server.text import TextLines
 
 MODULE = r"""---- MODULE Typed ----
 EXTENDS Integers, TLAPS
@@ -207,7 +207,7 @@ def test_a_change_is_made_in_a_newer_text_or_not_at_all(
     """Words that are new on either side are all in the text that comes of both."""
     mine = [f"{word}1" if n % 2 else word for n, word in enumerate(wanted)]
     yours = [f"{word}2" if n % 2 else word for n, word in enumerate(now)]
-    both = merged(Text("\n".join(read)), "\n".join(mine), Text("\n".join(yours)), range(0))
+    both = merged(TextLines("\n".join(read)), "\n".join(mine), TextLines("\n".join(yours)), range(0))
     if both is not None:
         lines = both.split("\n")
         assert [w for w in lines if w.endswith("2")] == [w for w in yours if w.endswith("2")]

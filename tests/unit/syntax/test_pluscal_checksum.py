@@ -13,7 +13,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from pluscal_algorithms import BRACES, CALLS, CHECKSUMS, LOOPS
 
-from tlaverify.syntax.pluscal.checksum import Options, difference, is_of, options_in
+from tlaverify.syntax.pluscal.checksum import PlusCalOptions, difference, is_of, options_in
 from tlaverify.syntax.pluscal.parse import NotPlusCal
 
 START = "--algorithm"
@@ -47,7 +47,10 @@ def test_translator(algorithm: str, tmp_path: Path) -> None:
     subprocess.run(command, cwd=tmp_path, capture_output=True, check=False, stdin=subprocess.DEVNULL)
     _, _, translation = (tmp_path / "M.tla").read_text(encoding="utf-8").partition("PCal-")
     assert same(translation[:32], algorithm)
-    assert difference(algorithm.removeprefix(START), Options(), translation.partition("\\* END")[0]) is None
+    assert (
+        difference(algorithm.removeprefix(START), PlusCalOptions(), translation.partition("\\* END")[0])
+        is None
+    )
 
 
 def words(algorithm: str) -> list[re.Match[str]]:
@@ -114,12 +117,12 @@ def test_what_is_no_algorithm() -> None:
 @pytest.mark.parametrize(
     ("module", "options"),
     [
-        ("", Options()),
-        ("\\* PlusCal options (-wf, -labelRoot step)", Options("wf", "step")),
-        ("(* PlusCal options (termination) *)", Options("wf")),
-        ("(* PlusCal options (termination nof) *)", Options()),
+        ("", PlusCalOptions()),
+        ("\\* PlusCal options (-wf, -labelRoot step)", PlusCalOptions("wf", "step")),
+        ("(* PlusCal options (termination) *)", PlusCalOptions("wf")),
+        ("(* PlusCal options (termination nof) *)", PlusCalOptions()),
         ("PlusCal options (version 1.4)", None),
     ],
 )
-def test_options(module: str, options: Options | None) -> None:
+def test_options(module: str, options: PlusCalOptions | None) -> None:
     assert options_in(module) == options

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from tlaverify.obligations.ptl import Closed, Exhausted, Formula, Lasso, Open, decide, holds
+from tlaverify.obligations.ptl import Closed, Exhausted, Formula, Lasso, Satisfiable, decide, holds
 from tlaverify.obligations.ptl.formula import (
     FALSE,
     TRUE,
@@ -31,7 +31,7 @@ P, Q, R, S = atom("p"), atom("q"), atom("r"), atom("s")
 def is_valid(f: Formula, rigid: tuple[str, ...] = ()) -> bool:
     result = decide(not_(f), rigid)
     assert not isinstance(result, Exhausted)
-    if isinstance(result, Open):
+    if isinstance(result, Satisfiable):
         assert holds(not_(f), result.lasso)
     else:
         assert result == Closed(result.states)
@@ -180,7 +180,7 @@ def lassos(names: tuple[str, ...], rigid: tuple[str, ...], bound: int) -> list[L
 
 def check(f: Formula, names: tuple[str, ...], rigid: tuple[str, ...], bound: int) -> None:
     result = decide(f, rigid)
-    if isinstance(result, Open):
+    if isinstance(result, Satisfiable):
         lasso = result.lasso
         assert holds(f, lasso)
         for v in (*lasso.prefix, *lasso.loop):
@@ -214,6 +214,6 @@ def test_excluded_middle_and_conjunctions(f: Formula, g: Formula) -> None:
     """f, or else its negation, has a model; f /\\ g has one only if both have."""
     both = [decide(h) for h in (f, not_(f), conj((f, g)), g)]
     assert not any(isinstance(r, Exhausted) for r in both)
-    assert isinstance(both[0], Open) or isinstance(both[1], Open)
-    if isinstance(both[2], Open):
-        assert isinstance(both[0], Open) and isinstance(both[3], Open)
+    assert isinstance(both[0], Satisfiable) or isinstance(both[1], Satisfiable)
+    if isinstance(both[2], Satisfiable):
+        assert isinstance(both[0], Satisfiable) and isinstance(both[3], Satisfiable)

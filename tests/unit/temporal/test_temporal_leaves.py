@@ -12,7 +12,7 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Definition, Hypothesis, New, Obligation, Place, Sequent
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Level, Num, Symbol, Term, builtin, ref
 from tlaverify.kernel.verdict import ClosedTableau, Proved, prove_temporal
-from tlaverify.obligations.ptl import Closed, Exhausted, Open, decide, holds
+from tlaverify.obligations.ptl import Closed, Exhausted, Satisfiable, decide, holds
 from tlaverify.obligations.temporal import abstract_obligation, decide_temporal, persists
 
 Fact = Term | Sequent
@@ -126,7 +126,7 @@ def proves(
     o = obligation(goal, now, boxed, defs)
     result = decide_temporal(o)
     assert not isinstance(result, Exhausted)
-    if isinstance(result, Open):
+    if isinstance(result, Satisfiable):
         assert holds(abstract_obligation(o).formula, result.lasso)
     if isinstance(result, ClosedTableau):
         assert isinstance(prove_temporal(result, 0.0), Proved)

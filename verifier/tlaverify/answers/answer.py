@@ -46,7 +46,7 @@ class ProofAttempt:
 
 
 @dataclass(frozen=True, slots=True)
-class Answer:
+class CheckAnswer:
     """The answer to one check.
 
     finding   what the states have shown: those of the TLC model, or else those of a small instance.
@@ -101,7 +101,7 @@ class InferReport:
 
     question: Question
     subject: Subject
-    answers: tuple[Answer, ...]
+    answers: tuple[CheckAnswer, ...]
     warnings: tuple[Diagnostic, ...] = ()
     interrupted: bool = False
     seconds: float = 0.0

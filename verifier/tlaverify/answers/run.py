@@ -13,7 +13,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from tlaverify.answers.answer import Answer, InferReport, ProofAttempt
+from tlaverify.answers.answer import CheckAnswer, InferReport, ProofAttempt
 from tlaverify.answers.subject import Question, Subject, read_subject
 from tlaverify.infer.problem.additions import open_module
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
@@ -69,8 +69,8 @@ class Listener:
     progress: Callable[[str], None] = lambda _: None
     status: Callable[[str], None] = lambda _: None
     warned: Callable[[Diagnostic], None] = lambda _: None
-    violated: Callable[[Answer], None] = lambda _: None
-    answered: Callable[[Answer], None] = lambda _: None
+    violated: Callable[[CheckAnswer], None] = lambda _: None
+    answered: Callable[[CheckAnswer], None] = lambda _: None
 
 
 @dataclass(frozen=True, slots=True)
@@ -140,10 +140,10 @@ class _Session:
             self._announce(check)
         named = bool(self._question.properties)
         answers = (
-            *(Answer(check, finding) for check, finding in self._premises.items()),
+            *(CheckAnswer(check, finding) for check, finding in self._premises.items()),
             *map(self._answer, self._checks),
             *(replace(self._answer(c), selected=not named) for c in self._faults if c not in self._checks),
-            *(Answer(check, Finding(Status.NOT_CHECKED, reason=why), selected=not named)
+            *(CheckAnswer(check, Finding(Status.NOT_CHECKED, reason=why), selected=not named)
               for check, why in self._subject.skipped if check not in self._faults),
         )
         seconds = time.perf_counter() - started
@@ -231,7 +231,7 @@ class _Session:
     def _violated(self, check: Check, finding: Finding) -> None:
         if check in (ASSERTIONS, EVALUATION):
             self._faults[check] = None
-        self._listener.violated(Answer(check, finding))
+        self._listener.violated(CheckAnswer(check, finding))
 
     def _explore(self, states: int) -> None:
         if self._explorer is None:
@@ -247,8 +247,8 @@ class _Session:
             return self._small[check]
         return self._unexplored if self._explorer is None else self._explorer.finding(check)
 
-    def _answer(self, check: Check) -> Answer:
-        return Answer(check, self._finding(check), self._attempts.get(check))
+    def _answer(self, check: Check) -> CheckAnswer:
+        return CheckAnswer(check, self._finding(check), self._attempts.get(check))
 
     @cached_property
     def _asker(self) -> Asker:
@@ -333,7 +333,7 @@ class _Session:
         elif finding.coverage.states:
             self._small[check] = replace(finding, model_refused=answer.finding.reason)
         if finding.violation is not None:
-            self._listener.violated(Answer(check, finding))
+            self._listener.violated(CheckAnswer(check, finding))
 
     def _check_vacuity(self) -> None:
         """Say so if the proofs may be about a specification that does nothing."""

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from tlaverify.answers.answer import Answer, Conclusion, InferReport
+from tlaverify.answers.answer import CheckAnswer, Conclusion, InferReport
 from tlaverify.answers.run import MAX_STATES, InferOptions, Listener, answer_question
 from tlaverify.answers.subject import Question
 from tlaverify.api.job import Job, Module
@@ -31,7 +31,7 @@ class InferResult:
     diagnostics: tuple[Diagnostic, ...] = ()
 
     @property
-    def answers(self) -> dict[str, Answer]:
+    def answers(self) -> dict[str, CheckAnswer]:
         """The answers by the names of the checks. ``attempt.proof`` is the text of an invariant's proof."""
         return {answer.check.name: answer for answer in self.report.answers} if self.report else {}
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final, Literal
 
-from tlaverify.answers.answer import Answer, Conclusion, InferReport
+from tlaverify.answers.answer import CheckAnswer, Conclusion, InferReport
 from tlaverify.answers.output.answer_text import attempt_lines, violation_lines
 from tlaverify.answers.output.table import summary, table_lines, title
 from tlaverify.answers.run import InferOptions, Listener
@@ -93,7 +93,7 @@ def check_table(report: InferReport) -> CheckTable:
     """The table as plain data, for the other output formats."""
     system = report.subject.system
 
-    def row(answer: Answer) -> CheckRow:
+    def row(answer: CheckAnswer) -> CheckRow:
         formula, violation = answer.check.formula, answer.violation
         defined = system.definitions.get(formula.op) if isinstance(formula, Apply) else None
         places = (
@@ -134,7 +134,7 @@ class _Printer:
             lambda answer: self.section(violation_lines(answer, self.width)), self._attempt,
         )
 
-    def _attempt(self, answer: Answer) -> None:
+    def _attempt(self, answer: CheckAnswer) -> None:
         if answer.check.kind is CheckKind.INVARIANT:
             command = self.command(answer.check.name)
             self.section(attempt_lines(answer, command, self.width, self._console.quiet, self._lemmas))

@@ -29,7 +29,7 @@ from tlaverify.report.checks import (
     checks_markdown,
 )
 from tlaverify.report.formats import document
-from tlaverify.report.proof_graph import LemmaDiagram, Need, Part
+from tlaverify.report.proof_graph import GraphNode, LemmaDiagram, Need
 from tlaverify.report.sequent import sequent_lines
 from tlaverify.report.transcribe import transcribe
 from tlaverify.semantics.printing import show
@@ -132,8 +132,8 @@ def graph_of(problem: Problem, found: Synthesised) -> LemmaDiagram:
     """The graph of the goal and the lemmas, with an edge for each dependency."""
     goal = goal_name(problem)
     names = {lemma: named.name for lemma, named in found.lemmas.items()}
-    parts = [Part(goal, show(unfold_head(problem.goal, problem.system.definitions)))]
-    parts += [Part(named.name, show(named.formula), sentence(x)) for x, named in found.lemmas.items()]
+    parts = [GraphNode(goal, show(unfold_head(problem.goal, problem.system.definitions)))]
+    parts += [GraphNode(named.name, show(named.formula), sentence(x)) for x, named in found.lemmas.items()]
     needs = [
         Need(goal if r.target is None else names[r.target], names[r.lemma], r.action) for r in found.reasons
     ]

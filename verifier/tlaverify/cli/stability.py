@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from tlaverify.cli.config import Settings
     from tlaverify.cli.console import Console
     from tlaverify.session.project import Project
-    from tlaverify.stability.run import Tried
+    from tlaverify.stability.run import ObligationTrials
     from tlaverify.stability.table import Figures
     from tlaverify.stability.trial import Variant
 
@@ -91,7 +91,7 @@ command = with_flags(
 )  # fmt: skip
 
 
-def _exit_code(project: Project, tried: Sequence[Tried], interrupted: bool) -> Exit:
+def _exit_code(project: Project, tried: Sequence[ObligationTrials], interrupted: bool) -> Exit:
     """The exit code; it is 0 only if all selected obligations are proved under every variant."""
     asked = [t for t in tried if t.asked]
     return exit_for(
@@ -105,7 +105,10 @@ def _exit_code(project: Project, tried: Sequence[Tried], interrupted: bool) -> E
 
 
 def _tell(
-    tried: Sequence[Tried], asked: Sequence[Figures], variants: Sequence[Variant], settings: Settings,
+    tried: Sequence[ObligationTrials],
+    asked: Sequence[Figures],
+    variants: Sequence[Variant],
+    settings: Settings,
     console: Console,
 ) -> None:
     """Print the table and the summary below it."""
@@ -128,8 +131,13 @@ def _tell(
 
 
 def _document(
-    project: Project, tried: Sequence[Tried], asked: Sequence[Figures], variants: Sequence[Variant],
-    settings: Settings, interrupted: bool, code: Exit,
+    project: Project,
+    tried: Sequence[ObligationTrials],
+    asked: Sequence[Figures],
+    variants: Sequence[Variant],
+    settings: Settings,
+    interrupted: bool,
+    code: Exit,
 ) -> str:
     from tlaverify.report.diagnostics import shown_path
     from tlaverify.report.json_report import FORMAT, diagnostic_object, to_json

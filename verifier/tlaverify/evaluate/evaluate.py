@@ -15,7 +15,7 @@ from typing import Final
 from tlaverify.evaluate.frames import Frame
 from tlaverify.evaluate.machine import Machine, as_truth
 from tlaverify.evaluate.values import ORDER, FiniteFunction, Model, Order, Undefined, Value, pairs
-from tlaverify.evaluate.work import OutOfWork, Work
+from tlaverify.evaluate.work import OutOfFuel, Work
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Lambda, Num, Symbol, Term
@@ -76,7 +76,7 @@ def evaluate(term: Term, interpretation: Interpretation) -> Value | Undefined:
     machine = Machine(interpretation.constants, interpretation.definitions, interpretation.descending, work)
     try:
         return machine.value(term, dict(interpretation.bound), frame)
-    except OutOfWork:
+    except OutOfFuel:
         return SPENT
     except RecursionError:
         return Undefined("nested too deeply to be evaluated")

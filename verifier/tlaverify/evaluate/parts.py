@@ -10,7 +10,16 @@ from tlaverify.evaluate.compare import size_of, some
 from tlaverify.evaluate.kleene import all_of, any_of, both, negate
 from tlaverify.evaluate.lazy import Powerset
 from tlaverify.evaluate.symbolic import Horizon, Ray
-from tlaverify.evaluate.values import Computed, LazySet, Truth, Undecided, Undefined, Unlisted, Value, to_text
+from tlaverify.evaluate.values import (
+    LazySet,
+    Truth,
+    Undecided,
+    Undefined,
+    Unlisted,
+    Unpicklable,
+    Value,
+    to_text,
+)
 from tlaverify.evaluate.work import Work
 from tlaverify.kernel.dataclass import dataclass
 
@@ -109,12 +118,12 @@ class Part(LazySet):
 
 
 @dataclass(frozen=True, slots=True, eq=False)
-class Filter(Part, Computed):
+class Filter(Part, Unpicklable):
     """``{x \\in base : test(x)}``."""
 
     base: Value
     test: Callable[[Value], Truth]
-    __reduce__ = Computed.__reduce__
+    __reduce__ = Unpicklable.__reduce__
 
     def __repr__(self) -> str:
         return f"{{x \\in {to_text(self.base)} : ...}}"
@@ -196,12 +205,12 @@ class BigUnion(LazySet):
 
 
 @dataclass(frozen=True, slots=True, eq=False)
-class Image(LazySet, Computed):
+class Image(LazySet, Unpicklable):
     r"""``{call(x) : x \in sources}``, where the sources may be infinite."""
 
     sources: Value
     call: Callable[[Value], Value | Undefined]
-    __reduce__ = Computed.__reduce__
+    __reduce__ = Unpicklable.__reduce__
 
     def __repr__(self) -> str:
         return f"{{e : x \\in {to_text(self.sources)}}}"

@@ -200,7 +200,7 @@ class LazySet:
         return self
 
 
-class Computed:
+class Unpicklable:
     """A value that contains Python functions and thus cannot be pickled.  Another process only gets its
     text."""
 
@@ -210,7 +210,7 @@ class Computed:
         return Model, (repr(self),)
 
 
-class LazyFunction(Computed):
+class LazyFunction(Unpicklable):
     """A function that is not tabulated, because its domain is infinite or large."""
 
     __slots__ = ("call", "domain")

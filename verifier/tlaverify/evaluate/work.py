@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from tlaverify.evaluate.values import ORDER, Order, Value
 
 
-class OutOfWork(Exception):
+class OutOfFuel(Exception):
     """The step budget is used up; the evaluation's result is Undefined."""
 
 
@@ -42,4 +42,4 @@ class Work:
         """Use up ``steps``.  Raises OutOfWork if none are left."""
         self.steps -= steps
         if self.steps < 0:
-            raise OutOfWork
+            raise OutOfFuel

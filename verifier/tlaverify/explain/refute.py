@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Final
 
-from tlaverify.encodings.finite.scope import Scope
+from tlaverify.encodings.finite.scope import SearchBounds
 from tlaverify.explain.counterexample.finite_search import Counterexample, find_counterexample
 from tlaverify.explain.counterexample.names import shortly_named
 from tlaverify.explain.counterexample.reading import Reading, read_counterexample
@@ -15,9 +15,12 @@ from tlaverify.kernel.sequent import Obligation
 _STEPS: Final = 60_000
 _CANDIDATES: Final = 3
 QUICK: Final = (
-    Scope(2, 2, steps=_STEPS), Scope(2, 2, loose=True, steps=_STEPS),
-    Scope(2, 2, descending=True, steps=_STEPS), Scope(0, 2, steps=_STEPS), Scope(2, 3, steps=_STEPS),
-    Scope(3, 2, steps=_STEPS),
+    SearchBounds(2, 2, steps=_STEPS),
+    SearchBounds(2, 2, loose=True, steps=_STEPS),
+    SearchBounds(2, 2, descending=True, steps=_STEPS),
+    SearchBounds(0, 2, steps=_STEPS),
+    SearchBounds(2, 3, steps=_STEPS),
+    SearchBounds(3, 2, steps=_STEPS),
 )
 
 

@@ -11,14 +11,21 @@ from dataclasses import fields
 from pathlib import Path
 from typing import Any, Final, TypeVar
 
-from tlaverify.ledger.model import FORMAT, Assumption, Defined, Ledger, ObligationLine, TheoremLine
+from tlaverify.ledger.model import (
+    FORMAT,
+    AssumptionRecord,
+    DefinitionRecord,
+    Ledger,
+    ObligationLine,
+    TheoremLine,
+)
 from tlaverify.report.files import write_whole
 from tlaverify.schedule.hints import render_hints
 from tlaverify.session.results import VERDICTS
 
 REWRITE: Final = "verify ledger update writes it anew: look at the diff before you commit it"
 
-_Line = TypeVar("_Line", Assumption, Defined, TheoremLine, ObligationLine)
+_Line = TypeVar("_Line", AssumptionRecord, DefinitionRecord, TheoremLine, ObligationLine)
 
 
 class LedgerProblem(Exception):
@@ -78,8 +85,8 @@ def _ledger(data: Mapping[str, Any]) -> Ledger:
     ledger = Ledger(
         _text(data["module"]),
         _text(data["path"]),
-        _lines(Assumption, data["assumptions"]),
-        _lines(Defined, data["definitions"]),
+        _lines(AssumptionRecord, data["assumptions"]),
+        _lines(DefinitionRecord, data["definitions"]),
         _lines(TheoremLine, data["theorems"]),
         _lines(ObligationLine, data["obligations"]),
     )

@@ -12,7 +12,7 @@ FORMAT = 1
 
 
 @dataclass(frozen=True, slots=True)
-class Assumption:
+class AssumptionRecord:
     """An ASSUME or AXIOM, called ``Module!Name``, of the module or of one that it extends."""
 
     assumption: str
@@ -21,7 +21,7 @@ class Assumption:
 
 
 @dataclass(frozen=True, slots=True)
-class Defined:
+class DefinitionRecord:
     """A definition of the module, or of one that it extends, with the digest of its text."""
 
     definition: str
@@ -61,8 +61,8 @@ class Ledger:
 
     module: str
     path: str
-    assumptions: tuple[Assumption, ...] = ()
-    definitions: tuple[Defined, ...] = ()
+    assumptions: tuple[AssumptionRecord, ...] = ()
+    definitions: tuple[DefinitionRecord, ...] = ()
     theorems: tuple[TheoremLine, ...] = ()
     obligations: tuple[ObligationLine, ...] = ()
 

@@ -13,7 +13,14 @@ from tlaverify.audit.dependencies import Dependencies
 from tlaverify.kernel.sequent import Definition, Obligation, Place
 from tlaverify.kernel.term import Symbol, free_name
 from tlaverify.kernel.verdict import word
-from tlaverify.ledger.model import Assumption, Defined, Ledger, ObligationLine, Recorded, TheoremLine
+from tlaverify.ledger.model import (
+    AssumptionRecord,
+    DefinitionRecord,
+    Ledger,
+    ObligationLine,
+    Recorded,
+    TheoremLine,
+)
 from tlaverify.report.transcribe import checked, provenance
 from tlaverify.schedule.result import Confirmation, Result
 from tlaverify.semantics.meaning import definition_digest, obligation_digest, reached, statement_digest
@@ -79,13 +86,13 @@ def record(
             second = result.confirmation
             why = reason(result.verdict) or ("" if second is None else second.reason)
             reasons[line.step] = "\n".join((why, *checked(theorem.outline, result).counterexample))
-    assumptions: dict[str, Assumption] = {}
+    assumptions: dict[str, AssumptionRecord] = {}
     for module in _own_and_extended(info, program):
         for stated in (u for inner in module.with_nested for u in inner.units if isinstance(u, AssumedUnit)):
             digest = statement_digest(stated.statement, lookup)
             assumed = _unused(f"{module.name}!{stated.name or f'unnamed {digest[:8]}'}", assumptions)
             places[assumed] = stated.place
-            assumptions[assumed] = Assumption(assumed, stated.keyword, digest)
+            assumptions[assumed] = AssumptionRecord(assumed, stated.keyword, digest)
     definitions = _definitions(info, program)
     places.update((name, unit.place) for name, (_, unit) in definitions.items())
     ledger = Ledger(
@@ -187,14 +194,14 @@ def _own_and_extended(info: ModuleInfo, program: Program) -> Iterator[ModuleInfo
     return (module for module in (extended | own).values() if module is not None and not module.library)
 
 
-def _definitions(info: ModuleInfo, program: Program) -> dict[str, tuple[Defined, DefinedUnit]]:
+def _definitions(info: ModuleInfo, program: Program) -> dict[str, tuple[DefinitionRecord, DefinedUnit]]:
     """The definitions of a module and of those that it extends, by their names in the ledger."""
-    definitions: dict[str, tuple[Defined, DefinedUnit]] = {}
+    definitions: dict[str, tuple[DefinitionRecord, DefinedUnit]] = {}
     for module in _own_and_extended(info, program):
         for unit in module.units:
             if isinstance(unit, DefinedUnit):
                 name = _unused(_shown(unit.definition.symbol), definitions)
-                definitions[name] = Defined(name, definition_digest(unit.definition)), unit
+                definitions[name] = DefinitionRecord(name, definition_digest(unit.definition)), unit
     return definitions
 
 

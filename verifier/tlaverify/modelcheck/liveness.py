@@ -25,7 +25,7 @@ _Edges: TypeAlias = Mapping[int, Sequence[_Edge]]
 
 
 @dataclass(frozen=True, slots=True)
-class Lasso:
+class StateLasso:
     """The keys of a behaviour without its stuttering steps; ``loop`` as in ``Trace``."""
 
     keys: tuple[int, ...]
@@ -66,7 +66,7 @@ class StepTests:
 
 def find_lasso(
     formula: Ltl, initial: Sequence[int], graph: Mapping[int, Sequence[int]], tests: StepTests
-) -> Lasso | None:
+) -> StateLasso | None:
     """A behaviour that satisfies the formula; None if the graph has none.  Raises NotExplored.
 
     graph  the successors of each key.  A key without an entry can only stutter.
@@ -112,7 +112,7 @@ class _Product:
                     edges.append((target, move.postponed))
             self._edges[node] = edges
 
-    def lasso(self) -> Lasso | None:
+    def lasso(self) -> StateLasso | None:
         found = self._accepted(self._edges)
         if found is None:
             return None
@@ -127,7 +127,7 @@ class _Product:
         cycle += _path(edges, cycle[-1], start)
         before = _without_stuttering(self._keys[n] for n in reversed(prefix))
         repeated = _without_stuttering(self._keys[n] for n in cycle)
-        return Lasso((*before, *repeated[1:]), len(before) - 1)
+        return StateLasso((*before, *repeated[1:]), len(before) - 1)
 
     def _accepted(self, edges: _Edges) -> tuple[_Edges, list[tuple[int, int]]] | None:
         """An accepted component, and the edges that a cycle in it must take."""

@@ -27,7 +27,7 @@ class StreettPair:
 
 
 @dataclass(frozen=True, slots=True)
-class Transition:
+class AutomatonEdge:
     """A transition of an automaton.
 
     guards     the propositional formulas that the step must satisfy.
@@ -46,7 +46,7 @@ class Automaton:
     A cycle is accepted if no bit is postponed on all its transitions, and its steps satisfy the ``pairs``.
     """
 
-    transitions: tuple[tuple[Transition, ...], ...]
+    transitions: tuple[tuple[AutomatonEdge, ...], ...]
     pairs: tuple[StreettPair, ...]
 
 
@@ -85,19 +85,21 @@ def _stable(formula: Ltl) -> Ltl | None:
     return None if None in parts else Connective("and", tuple(p for p in parts if p is not None))
 
 
-def _transitions(initial: tuple[Ltl, ...]) -> tuple[tuple[Transition, ...], ...]:
+def _transitions(initial: tuple[Ltl, ...]) -> tuple[tuple[AutomatonEdge, ...], ...]:
     """A node is the set of formulas that the rest of the behaviour must satisfy."""
     nodes, numbers = [initial], {frozenset(initial): 0}
     bits: dict[Ltl, int] = {}
     out, count = [], 0
     for node in nodes:  # grows during the iteration
-        own: dict[Transition, None] = {}
+        own: dict[AutomatonEdge, None] = {}
         for guards, later in _expansions(node, (), (), frozenset()):
             target = numbers.setdefault(frozenset(later), len(nodes))
             if target == len(nodes):
                 nodes.append(later)
             promises = (f for f in later if isinstance(f, Connective) and f.op == "eventually")
-            own[Transition(guards, target, sum(bits.setdefault(f, 1 << len(bits)) for f in promises))] = None
+            own[AutomatonEdge(guards, target, sum(bits.setdefault(f, 1 << len(bits)) for f in promises))] = (
+                None
+            )
             count += 1
             if count > _MAX_TRANSITIONS:
                 raise NotExplored("the automaton of the temporal formula is too large")

@@ -24,7 +24,7 @@ from tlaverify.kernel.term import (
     is_builtin,
     negation,
 )
-from tlaverify.modelcheck.liveness import Lasso
+from tlaverify.modelcheck.liveness import StateLasso
 from tlaverify.modelcheck.model import FiniteModel
 from tlaverify.modelcheck.results import Violation
 from tlaverify.modelcheck.space import StateSpace
@@ -144,7 +144,7 @@ def _cases(
     return [(body, {**bindings, **dict(row)}) for row in product(*columns)]
 
 
-def unconfirmed(space: StateSpace, lasso: Lasso, formula: Ltl) -> str | None:
+def unconfirmed(space: StateSpace, lasso: StateLasso, formula: Ltl) -> str | None:
     """Why the evaluator does not confirm that the lasso is a behaviour that satisfies ``formula``; None if
     it does.
 

@@ -18,7 +18,7 @@ from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
 from tlaverify.kernel.term import Bind, Binder, Level, Term, builtin, is_builtin
 from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import head_unfolded, peeled
-from tlaverify.proofs.draft import Steps
+from tlaverify.proofs.draft import StepsProof
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.printing import show
 
@@ -32,7 +32,7 @@ class Decomposition:
     """A way to split a goal: its title for the user, and the function that makes the steps."""
 
     title: str
-    steps: Callable[[Subgoal], Steps]
+    steps: Callable[[Subgoal], StepsProof]
 
 
 def decompositions(obligation: Obligation) -> Iterator[Decomposition]:
@@ -105,24 +105,24 @@ def _members(obligation: Obligation, domain: Term | None) -> Iterator[Term]:
             yield fact.statement.args[0]
 
 
-def _assumed(problem: Subgoal) -> Steps:
+def _assumed(problem: Subgoal) -> StepsProof:
     sequent = peeled(problem.obligation.goal, problem.obligation.definitions, problem.taken)
     return closed(problem.step("", sequent, keyword="SUFFICES"))
 
 
-def _each(goals: tuple[Term, ...], problem: Subgoal) -> Steps:
+def _each(goals: tuple[Term, ...], problem: Subgoal) -> StepsProof:
     return closed(*(problem.step(n, goal) for n, goal in enumerate(goals, 1)))
 
 
-def _cases(disjuncts: tuple[Term, ...], problem: Subgoal) -> Steps:
+def _cases(disjuncts: tuple[Term, ...], problem: Subgoal) -> StepsProof:
     return closed(*(problem.step(n, part, keyword="CASE") for n, part in enumerate(disjuncts, 1)))
 
 
-def _one_of(disjuncts: tuple[Term, ...], part: Term, problem: Subgoal) -> Steps:
+def _one_of(disjuncts: tuple[Term, ...], part: Term, problem: Subgoal) -> StepsProof:
     others = tuple(builtin("~", other) for other in disjuncts if other is not part)
     return closed(problem.step("", Sequent(others, part), keyword="SUFFICES"))
 
 
-def _picked(formula: Term, problem: Subgoal) -> Steps:
+def _picked(formula: Term, problem: Subgoal) -> StepsProof:
     assert isinstance(formula, Bind)
     return closed(problem.pick(formula, [problem.free(b.symbol.name.split("$")[0]) for b in formula.bounds]))

@@ -46,7 +46,17 @@ from tlaverify.proof_search.strategies.smallest import smallest
 from tlaverify.proof_search.strategies.step_lemma import by_step_lemma
 from tlaverify.proof_search.strategies.witnesses import witnesses
 from tlaverify.proof_search.unused_steps import without_unused_steps
-from tlaverify.proofs.draft import By, Draft, OpenLeaf, Step, Steps, leaves, level_below, replaced, steps_at
+from tlaverify.proofs.draft import (
+    ByProof,
+    Draft,
+    DraftStep,
+    OpenLeaf,
+    StepsProof,
+    leaves,
+    level_below,
+    replaced,
+    steps_at,
+)
 from tlaverify.proofs.elaborate import obligations_of_draft
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.printing import called
@@ -162,7 +172,7 @@ class _ProofSearch:
         Citations that one leaf does not need are mostly unused in the next, too. So the first leaves get more
         of it.
         """
-        todo = [(name, leaf) for name, leaf in leaves(self.draft, self.root) if isinstance(leaf, By)]
+        todo = [(name, leaf) for name, leaf in leaves(self.draft, self.root) if isinstance(leaf, ByProof)]
         todo = [(name, leaf) for name, leaf in todo if not leaf.minimal]
         minimiser = Minimiser(self.prover)
         schemas = {f.name for f in self.facts if f.schema}
@@ -175,7 +185,7 @@ class _ProofSearch:
             if enough is not None:
                 self._put(name, self._by(enough.bare, minimiser.minimal(enough, share)))
 
-    def _sufficient(self, name: str, leaf: By) -> Sufficient | None:
+    def _sufficient(self, name: str, leaf: ByProof) -> Sufficient | None:
         """What a leaf cites, as premises of its obligation; None if this is ambiguous or proves nothing."""
         opened = replaced(self.draft, {name: OpenLeaf()}, self.root)
         now, then = (
@@ -201,7 +211,7 @@ class _ProofSearch:
         bare = replace(bare, omitted=False, hidden=(), around=(), backends=cited.backends)
         return Sufficient(bare, tuple(selection), effort, pragmas)
 
-    def _by(self, obligation: Obligation, found: Premises) -> By:
+    def _by(self, obligation: Obligation, found: Premises) -> ByProof:
         return Subgoal(self.theorem, obligation, self.facts, self.prover).by(found)
 
     def solve(self, obligation: Obligation, level: int) -> bool:
@@ -247,7 +257,7 @@ class _ProofSearch:
         return True
 
     def _reduce(
-        self, at: str, obligation: Obligation, level: int, before: tuple[Step, ...] = ()
+        self, at: str, obligation: Obligation, level: int, before: tuple[DraftStep, ...] = ()
     ) -> int | None:
         """Try the strategies until one proves the goal; otherwise keep the one with the fewest open leaves.
 
@@ -257,7 +267,7 @@ class _ProofSearch:
         """
         start, best = self.draft, self.draft
         fewest: int | None = None
-        tried: list[Steps] = []
+        tried: list[StepsProof] = []
         problem = Subgoal(self.theorem, obligation, self.facts, self.prover, level, self.inferred)
         for strategy in STRATEGIES if level <= self.depth else _ADDING:
             try:
@@ -267,7 +277,7 @@ class _ProofSearch:
                     tried.append(steps)
                     self.draft = start
                     with self._part_of_budget(strategy):
-                        left = self._try(at, Steps((*before, *steps.steps)), level, len(before))
+                        left = self._try(at, StepsProof((*before, *steps.steps)), level, len(before))
                     if left == 0:
                         return 0
                     if left is not None and (fewest is None or left < fewest):
@@ -286,7 +296,7 @@ class _ProofSearch:
         left = self.prover.budget - self.prover.kept - self.prover.spent
         return self.prover.at_most(max(0.0, _GUESS * left / self.prover.budget))
 
-    def _try(self, at: str, steps: Steps, level: int, since: int) -> int | None:
+    def _try(self, at: str, steps: StepsProof, level: int, since: int) -> int | None:
         """Prove the steps of a reduction.
 
         Returns the number of open leaves, or None if the steps do not imply the goal.

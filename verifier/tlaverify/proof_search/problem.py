@@ -20,7 +20,7 @@ from tlaverify.proof_search.minimisation import SHARE, Minimiser
 from tlaverify.proof_search.premise_selection import helpful_steps, worth_expanding
 from tlaverify.proof_search.prover import BRIEF, QUICK, BudgetedProver, Effort
 from tlaverify.proof_search.shapes import implication
-from tlaverify.proofs.draft import By, Draft, OpenLeaf, Step, Steps
+from tlaverify.proofs.draft import ByProof, Draft, DraftStep, OpenLeaf, StepsProof
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.printing import Writer, called, show
 
@@ -66,7 +66,7 @@ class Subgoal:
 
     def needed(
         self, given: Sequence[Term], offered: Sequence[Term], goal: Term
-    ) -> tuple[tuple[Term, ...], By] | None:
+    ) -> tuple[tuple[Term, ...], ByProof] | None:
         """Which formulas of ``offered`` are needed besides ``given`` to prove ``goal``, and the citations."""
         names = {Hypothesis(t, f"<0>{n}"): t for n, t in enumerate(offered)}
         order = sorted(names, key=lambda h: not is_builtin(h.statement, "'"))  # the first are dropped first
@@ -76,7 +76,7 @@ class Subgoal:
         cited = replace(found, facts=tuple(f for f in found.facts if f not in names))
         return tuple(t for f, t in names.items() if f in found.facts), self.by(cited)
 
-    def implied(self, given: Sequence[Term], offered: Sequence[Term], goal: Term) -> Step:
+    def implied(self, given: Sequence[Term], offered: Sequence[Term], goal: Term) -> DraftStep:
         """The step ``given /\\ more => goal``; ``more`` is the needed part of ``offered``, or all of it."""
         found = self.needed(given, offered, goal)
         more, proof = (tuple(offered), OpenLeaf(tried=True)) if found is None else found
@@ -133,33 +133,35 @@ class Subgoal:
             obligation, goal=goal, hypotheses=(*rigid, *facts), level=Level.ACTION, hidden=(), around=(),
         )
 
-    def by(self, found: Premises) -> By:
+    def by(self, found: Premises) -> ByProof:
         """The BY with these premises: steps first, then theorems in the order of the module."""
         names = {f.hypothesis: f.name for f in self.facts}
         order = {f.name: n for n, f in enumerate(self.facts, 1)}
         cited = {names.get(f, f.name): None for f in found.facts}
         defs = tuple(called(d, self.obligation.names) for d in found.definitions)
         facts = sorted(cited, key=lambda name: order.get(name, 0))
-        return By((*facts, *found.pragmas), defs, found.minimal)
+        return ByProof((*facts, *found.pragmas), defs, found.minimal)
 
     def step(
         self, label: object, statement: Term | Sequent, proof: Draft = OPEN, keyword: str = ""
-    ) -> Step:
+    ) -> DraftStep:
         """A step of a proof of this leaf; ``keyword`` is CASE or SUFFICES."""
         head = f"{keyword} " if keyword else ""
         text = Writer(self.obligation.names).statement(statement, len(head))
-        return Step(str(label), head + text, proof)
+        return DraftStep(str(label), head + text, proof)
 
-    def define(self, head: str, value: Term) -> Step:
+    def define(self, head: str, value: Term) -> DraftStep:
         """``DEFINE head == value``."""
-        return Step("", f"DEFINE {head} == {show(value, 80, len(head) + 12, names=self.obligation.names)}")
+        return DraftStep(
+            "", f"DEFINE {head} == {show(value, 80, len(head) + 12, names=self.obligation.names)}"
+        )
 
-    def pick(self, formula: Bind, names: Sequence[str]) -> Step:
+    def pick(self, formula: Bind, names: Sequence[str]) -> DraftStep:
         """PICK values that exist by the formula ``\\E ..``, under the given names."""
         left = iter(names)
         named = bind(Binder.EXISTS, *open_bind(formula, lambda _: fresh(next(left))))
         text = Writer(self.obligation.names).formula(named, 2)
-        return Step("", "PICK " + text.removeprefix("\\E "), OPEN)
+        return DraftStep("", "PICK " + text.removeprefix("\\E "), OPEN)
 
     def free(self, name: str) -> str:
         """The name itself if it is unused here, otherwise the name with a number."""
@@ -172,16 +174,16 @@ class Subgoal:
         return declared or (names is not None and names.means(name))
 
 
-Strategy: TypeAlias = Callable[[Subgoal], Iterator[Steps]]
+Strategy: TypeAlias = Callable[[Subgoal], Iterator[StepsProof]]
 """Yields proofs that reduce the goal to open leaves, the most promising first."""
 
 
-def numbered(steps: Sequence[Step]) -> list[Step]:
+def numbered(steps: Sequence[DraftStep]) -> list[DraftStep]:
     """The steps, labelled 1, 2, 3, ..., but for definitions, which take no proof."""
     numbers = count(1)
     return [s if s.proof is None else replace(s, label=str(next(numbers))) for s in steps]
 
 
-def closed(*steps: Step) -> Steps:
+def closed(*steps: DraftStep) -> StepsProof:
     """The steps followed by an open QED."""
-    return Steps((*steps, Step("", "QED", OpenLeaf())))
+    return StepsProof((*steps, DraftStep("", "QED", OpenLeaf())))

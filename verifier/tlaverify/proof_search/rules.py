@@ -17,7 +17,7 @@ from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Kind, Level, Term
 from tlaverify.obligations.generate import ProofContext, proof_contexts
 from tlaverify.obligations.replace import terms_of
-from tlaverify.proofs.draft import By, Draft, leaves
+from tlaverify.proofs.draft import ByProof, Draft, leaves
 from tlaverify.semantics.files import Files
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.load import load_module
@@ -71,7 +71,7 @@ def extended(
 
 def cited_modules(draft: Draft, theorem: ProofContext, names: Sequence[str]) -> tuple[str, ...]:
     """Those of the library modules ``names`` that the theorem's module must extend for this proof."""
-    leaf_proofs = (leaf for _, leaf in leaves(draft, theorem.id) if isinstance(leaf, By))
+    leaf_proofs = (leaf for _, leaf in leaves(draft, theorem.id) if isinstance(leaf, ByProof))
     cited = dict.fromkeys(name for leaf in leaf_proofs for name in (*leaf.facts, *leaf.definitions))
     unknown = [n for n in cited if not n.startswith("<") and theorem.context.scope.lookup(n) is None]
     out: list[str] = []

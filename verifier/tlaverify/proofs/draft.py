@@ -13,7 +13,7 @@ _WIDTH: Final = 96
 
 
 @dataclass(frozen=True, slots=True)
-class By:
+class ByProof:
     """``BY facts DEF definitions``; OBVIOUS if both are empty.  ``minimal``: each citation is needed."""
 
     facts: tuple[str, ...] = ()
@@ -35,7 +35,7 @@ class OpenLeaf:
 
 
 @dataclass(frozen=True, slots=True)
-class Step:
+class DraftStep:
     """``<2>label. statement`` with its proof; ``proof`` is None for a step that takes none.
 
     label      empty for an unnamed step, whose facts are usable in all later steps.
@@ -53,18 +53,18 @@ class Step:
     @property
     def is_proved(self) -> bool:
         """Whether the proof is a BY or OBVIOUS."""
-        return isinstance(self.proof, By)
+        return isinstance(self.proof, ByProof)
 
 
 @dataclass(frozen=True, slots=True)
-class Steps:
+class StepsProof:
     """A proof of steps, the last of which is QED."""
 
-    steps: tuple[Step, ...]
+    steps: tuple[DraftStep, ...]
 
 
-Draft: TypeAlias = By | OpenLeaf | Steps
-OBVIOUS: Final = By()
+Draft: TypeAlias = ByProof | OpenLeaf | StepsProof
+OBVIOUS: Final = ByProof()
 
 
 def lines(draft: Draft, level: int = 1, indent: int = 0) -> list[str]:
@@ -72,7 +72,7 @@ def lines(draft: Draft, level: int = 1, indent: int = 0) -> list[str]:
     pad = " " * indent
     if isinstance(draft, OpenLeaf):
         return [f"{pad}  OMITTED" + (f" \\* {draft.why}" if draft.why else "")]
-    if isinstance(draft, By):
+    if isinstance(draft, ByProof):
         return [f"{pad}  {line}" for line in _by(draft, _WIDTH - indent - 2)]
     out: list[str] = []
     for step in draft.steps:
@@ -81,12 +81,12 @@ def lines(draft: Draft, level: int = 1, indent: int = 0) -> list[str]:
         out.append(head + first)
         out.extend((" " * len(head) + line).rstrip() for line in rest)
         if step.proof is not None:
-            inner = indent + 2 if isinstance(step.proof, Steps) else indent
+            inner = indent + 2 if isinstance(step.proof, StepsProof) else indent
             out.extend(lines(step.proof, level + 1, inner))
     return out
 
 
-def _by(by: By, width: int) -> list[str]:
+def _by(by: ByProof, width: int) -> list[str]:
     if by == OBVIOUS:
         return ["OBVIOUS"]
     facts = _wrapped("BY ", by.facts, width) if by.facts else ["BY"]
@@ -119,9 +119,9 @@ def level_below(step: str) -> int:
     return 1 + int(last[1 : last.index(">")]) if last.startswith("<") else 1
 
 
-def leaves(draft: Draft, step: str) -> Iterator[tuple[str, By | OpenLeaf]]:
+def leaves(draft: Draft, step: str) -> Iterator[tuple[str, ByProof | OpenLeaf]]:
     """Each leaf proof with the id of the step that it proves; ``step`` is the id of what ``draft`` proves."""
-    if not isinstance(draft, Steps):
+    if not isinstance(draft, StepsProof):
         yield step, draft
         return
     for name, part in _named(draft, step):
@@ -133,18 +133,18 @@ def replaced(draft: Draft, proofs: Mapping[str, Draft], step: str) -> Draft:
     """The draft with new proofs for some steps; ``proofs`` maps the ids of steps to them."""
     if step in proofs:
         return proofs[step]
-    if not isinstance(draft, Steps):
+    if not isinstance(draft, StepsProof):
         return draft
     steps = tuple(
         part if part.proof is None else replace(part, proof=replaced(part.proof, proofs, name))
         for name, part in _named(draft, step)
     )
-    return Steps(steps)
+    return StepsProof(steps)
 
 
-def steps_at(draft: Draft, step: str, at: str) -> tuple[Step, ...]:
+def steps_at(draft: Draft, step: str, at: str) -> tuple[DraftStep, ...]:
     """The steps in the proof of the step ``at``; ``step`` is the id of what ``draft`` proves."""
-    if not isinstance(draft, Steps):
+    if not isinstance(draft, StepsProof):
         return ()
     if step == at:
         return draft.steps
@@ -157,14 +157,14 @@ def steps_at(draft: Draft, step: str, at: str) -> tuple[Step, ...]:
 
 def size(draft: Draft) -> int:
     """The number of steps and citations, as a measure of how long the proof is to read."""
-    if isinstance(draft, By):
+    if isinstance(draft, ByProof):
         return 1 + len(draft.facts) + len(draft.definitions)
     if isinstance(draft, OpenLeaf):
         return 1
     return sum(1 + (0 if s.proof is None else size(s.proof)) for s in draft.steps)
 
 
-def _named(draft: Steps, at: str) -> Iterator[tuple[str, Step]]:
+def _named(draft: StepsProof, at: str) -> Iterator[tuple[str, DraftStep]]:
     """The steps with their ids, as ``obligations.outline.step_names`` gives them; ``at`` is their parent."""
     level = level_below(at)
     for number, step in enumerate(draft.steps, 1):

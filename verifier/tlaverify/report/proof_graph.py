@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 
 @dataclass(frozen=True, slots=True)
-class Part:
+class GraphNode:
     """The property or a lemma, with its formula as TLA+ text.
 
     sentence  what it says in plain English; empty if it has no simple sentence.
@@ -30,5 +30,5 @@ class Need:
 class LemmaDiagram:
     """parts  first the property; each lemma comes after the first part that needs it."""
 
-    parts: tuple[Part, ...]
+    parts: tuple[GraphNode, ...]
     needs: tuple[Need, ...]

@@ -21,7 +21,7 @@ from typing import Any, Final
 from tlaverify.schedule.identity import versions
 from tlaverify.schedule.node import VersionMismatch, prove_here, versions_here
 from tlaverify.schedule.tools import Plan
-from tlaverify.solvers.pool import Death, Job
+from tlaverify.solvers.pool import Death, WorkerJob
 
 _CONNECT: Final = 15.0
 _PATIENCE: Final = 60.0
@@ -40,7 +40,7 @@ class ClusterProblem(ValueError):
 
 @dataclass(slots=True)
 class _Flight:
-    job: Job
+    job: WorkerJob
     future: Any
     refusals: int = 0
 
@@ -92,7 +92,7 @@ class ClusterPool:
         self._flights.clear()
         self._client.close(timeout=2)
 
-    def run(self, jobs: Iterable[Job]) -> Iterator[Job]:
+    def run(self, jobs: Iterable[WorkerJob]) -> Iterator[WorkerJob]:
         """Run all ``jobs``; yield each when it has ended."""
         source = iter(jobs)
         exhausted = False
@@ -116,7 +116,7 @@ class ClusterPool:
         workers: dict[str, Any] = self._client.scheduler_info(n_workers=-1)["workers"]
         return workers
 
-    def _send(self, job: Job, refusals: int = 0, only: list[str] | None = None) -> bool:
+    def _send(self, job: WorkerJob, refusals: int = 0, only: list[str] | None = None) -> bool:
         """Send ``job``.  If that is impossible, report the failure to the job and return False."""
         try:
             message = job.message(0)
@@ -131,7 +131,7 @@ class ClusterPool:
         future.add_done_callback(self._done.put)
         return True
 
-    def _wait(self) -> Iterator[Job]:
+    def _wait(self) -> Iterator[WorkerJob]:
         unwanted = [flight for flight in self._flights.values() if flight.job.cancelled]
         for lost in unwanted:  # a machine may still work on it, but its reply is ignored
             del self._flights[lost.future.key]
@@ -175,7 +175,7 @@ class ClusterPool:
             return True
         return not self._send(job, flight.refusals + 1, fit)
 
-    def _give_up_lost(self) -> Iterator[Job]:
+    def _give_up_lost(self) -> Iterator[WorkerJob]:
         """End the jobs in flight if the scheduler or all workers have been gone for ``_PATIENCE`` seconds."""
         try:
             alive = self._client.status == "running" and bool(self._workers())

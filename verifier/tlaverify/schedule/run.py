@@ -18,7 +18,7 @@ from tlaverify.schedule.tools import Plan, plan_of
 from tlaverify.schedule.wire import Sender
 from tlaverify.schedule.worker_pool import WorkerPool
 from tlaverify.schedule.workers import Workers
-from tlaverify.solvers.pool import Job
+from tlaverify.solvers.pool import WorkerJob
 
 
 def run(
@@ -138,7 +138,7 @@ def _results(
     sender = Sender()
     ready: list[tuple[int, Result]] = []
 
-    def jobs() -> Iterator[Job]:
+    def jobs() -> Iterator[WorkerJob]:
         for number, goal in enumerate(goals):
             verdict = at_once(goal.obligation)
             if verdict is None:

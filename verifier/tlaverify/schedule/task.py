@@ -32,7 +32,7 @@ from tlaverify.kernel.verdict import (
     text_digest,
 )
 from tlaverify.kernel.work import OutOfWork
-from tlaverify.obligations.ptl import Exhausted, Open
+from tlaverify.obligations.ptl import Exhausted, Satisfiable
 from tlaverify.schedule.cache import credible, disagreement, keepable
 from tlaverify.schedule.hinted import HINT, Hinted, Hinting
 from tlaverify.schedule.portfolio import Pass
@@ -266,7 +266,7 @@ class PortfolioRun:
             result = self.tools.function(self.tools.plan.decider)(self.obligation)
             seconds = time.perf_counter() - started
             proved = prove_temporal(result, seconds) if isinstance(result, ClosedTableau) else None
-            wrong = taken_for_fairness(self.obligation) if isinstance(result, Open) else ""
+            wrong = taken_for_fairness(self.obligation) if isinstance(result, Satisfiable) else ""
             cause, note = (Cause.NONE, wrong) if proved or wrong else _failure_of(result, self.obligation)
         except Exception as problem:
             (cause, note), proved = _encoder_failure(problem), None
@@ -461,7 +461,7 @@ _PARTS: Final = "parts"
 def _failure_of(result: object, obligation: Obligation) -> tuple[Cause, str]:
     """The cause and the words for a result of the temporal decision procedure that is no closed tableau."""
     match result:
-        case Open():
+        case Satisfiable():
             return Cause.NONE, f"not valid in propositional temporal logic{only_now(obligation)}"
         case Exhausted():
             return Cause.BUDGET, reason_text(Cause.BUDGET)

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, Final, Protocol
 
 if TYPE_CHECKING:
-    from tlaverify.solvers.pool import Job
+    from tlaverify.solvers.pool import WorkerJob
 
 RUNNER: Final = "tlaverify.schedule.task:make_runner"
 """The factory of the function that a worker process applies to each task."""
@@ -17,6 +17,6 @@ class Workers(Protocol):
 
     restarts: int
 
-    def run(self, jobs: Iterable[Job]) -> Iterator[Job]: ...
+    def run(self, jobs: Iterable[WorkerJob]) -> Iterator[WorkerJob]: ...
 
     def close(self) -> None: ...

@@ -71,7 +71,7 @@ def _checksum_of(translation: str, like: str) -> str:
 def _changed(source: Source, begin: re.Match[str], translation: str, checksum: str) -> Diagnostic | None:
     """A warning if the algorithm has changed since the checksum was computed."""
     # few modules need it
-    from tlaverify.syntax.pluscal.checksum import Options, difference, is_of, options_in
+    from tlaverify.syntax.pluscal.checksum import PlusCalOptions, difference, is_of, options_in
     from tlaverify.syntax.pluscal.parse import NotPlusCal
 
     text, fair, options = source.text, "fair" in begin[0], options_in(source.text)
@@ -90,7 +90,7 @@ def _changed(source: Source, begin: re.Match[str], translation: str, checksum: s
         different = difference(algorithm, options, translation)
         if different is None and same is None:
             return None
-        others = (Options(fairness, options.root) for fairness in ("unfair", "wf", "sf"))
+        others = (PlusCalOptions(fairness, options.root) for fairness in ("unfair", "wf", "sf"))
         if different is None and any(is_of(checksum, algorithm, other, fair=fair) for other in others):
             message = "the PlusCal algorithm and its translation differ in the fairness of processes"
         return _warning(source, line + (different or 0), message)

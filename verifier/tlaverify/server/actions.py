@@ -10,7 +10,7 @@ from lsprotocol import types
 
 from tlaverify.explain.citations.missing import Missing, definitions_around
 from tlaverify.proof_search.decompose import decompositions
-from tlaverify.proofs.draft import By
+from tlaverify.proofs.draft import ByProof
 from tlaverify.proofs.write import has_proof, node_of
 from tlaverify.semantics.printing import called
 from tlaverify.semantics.program import TheoremUnit
@@ -20,8 +20,8 @@ from tlaverify.server.fixes import added_citations, changed_lines, edits_of_name
 from tlaverify.server.invariants import question_at
 from tlaverify.server.names import renumbered
 from tlaverify.server.proposals import written
-from tlaverify.server.state import ModuleState, Status, StepState
-from tlaverify.server.text import Text, text_of
+from tlaverify.server.state import EditorStatus, ModuleState, StepState
+from tlaverify.server.text import TextLines, text_of
 from tlaverify.syntax import ast
 
 if TYPE_CHECKING:
@@ -57,7 +57,7 @@ def theorem_at(state: ModuleState, line: int) -> ProofContext | None:
 def open_step(state: ModuleState, theorem: ProofContext, line: int) -> StepState | None:
     """The innermost step at a line, or the theorem, if it is not proved and has no written proof."""
     step, unit = state.at(line), theorem.unit
-    if step is None or step.status is Status.PROVED or not isinstance(unit, TheoremUnit):
+    if step is None or step.status is EditorStatus.PROVED or not isinstance(unit, TheoremUnit):
         return None
     node = node_of(unit.node, step.outline.id.removeprefix(theorem.id).split("!")[1:])
     return None if node is None or has_proof(node) else step
@@ -108,7 +108,7 @@ def _searches(
         for one in bare.obligations[:1]:
             for way in decompositions(one.obligation):
                 yield types.Command(way.title, DECOMPOSE, arguments=[*given, way.title])
-    elif whole.status is Status.PROVED or whole.open:
+    elif whole.status is EditorStatus.PROVED or whole.open:
         yield types.Command("Drop citations that this proof does not need", DROP_UNUSED, arguments=given)
 
 
@@ -121,7 +121,7 @@ def _lines(step: StepState) -> range:
     return range(step.outline.place.line, step.outline.place.end_line + 1)
 
 
-def _citations(text: Text, theorem: ProofContext, step: StepState) -> Iterator[Edits]:
+def _citations(text: TextLines, theorem: ProofContext, step: StepState) -> Iterator[Edits]:
     """The edits that add missing citations."""
     for one in step.obligations:
         proof = leaf_proof(theorem, step.outline.id)
@@ -136,17 +136,17 @@ def _opened(state: ModuleState, theorem: ProofContext, line: int) -> Iterator[Ed
     step, text = state.at(line), text_of(state.text)
     if step is None or step.children or not step.obligations:
         return
-    if step.status in (Status.PROVED, Status.PROGRESS):
+    if step.status in (EditorStatus.PROVED, EditorStatus.PROGRESS):
         return
     obligation, proof = step.obligations[0].obligation, leaf_proof(theorem, step.outline.id)
-    if isinstance(proof, ast.By) and step.status is not Status.FAILED:
+    if isinstance(proof, ast.By) and step.status is not EditorStatus.FAILED:
         return  # its citations may suffice
     for symbol in islice(definitions_around(obligation)[0], _MAX_DEFINITIONS):
         name = called(symbol, obligation.names)
         if isinstance(proof, ast.By | ast.Obvious):
             edits = added_citations(text, proof, Missing((), (name,)))
         elif open_step(state, theorem, line) is not None:
-            edits = changed_lines(text, written(state, theorem, step.outline.id, By((), (name,))))
+            edits = changed_lines(text, written(state, theorem, step.outline.id, ByProof((), (name,))))
         else:
             return
         yield f"Open the definition of {name}", types.CodeActionKind.RefactorRewrite, False, edits

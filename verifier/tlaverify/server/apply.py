@@ -11,16 +11,16 @@ from lsprotocol import types
 from tlaverify.server.arguments import path_of
 from tlaverify.server.fixes import changed_lines
 from tlaverify.server.merge import merged
-from tlaverify.server.text import Text, text_of
+from tlaverify.server.text import TextLines, text_of
 
 if TYPE_CHECKING:
     from tlaverify.server.lsp import Server
 
-__all__ = ["Change", "apply_change", "edit_of", "edits_of"]
+__all__ = ["TextChange", "apply_change", "edit_of", "edits_of"]
 
 
 @dataclass(frozen=True, slots=True)
-class Change:
+class TextChange:
     """A new text for a module.
 
     read     the text for which it was computed.
@@ -29,7 +29,7 @@ class Change:
     """
 
     title: str
-    read: Text
+    read: TextLines
     wanted: str
     theorem: range
 
@@ -54,7 +54,7 @@ def edits_of(
     ])
 
 
-async def apply_change(ls: Server, uri: str, change: Change) -> None:
+async def apply_change(ls: Server, uri: str, change: TextChange) -> None:
     """Apply the change to the editor's current text, or report that the theorem has changed.
 
     An editor refuses an edit if its text has changed in the meantime.  The edit is then computed again for

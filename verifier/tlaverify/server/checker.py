@@ -21,10 +21,10 @@ from tlaverify.schedule.module_cache import LastVerdict, ModuleCache
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.result import Result
 from tlaverify.schedule.sqlite_cache import SqliteCache
-from tlaverify.server.checks import Run, hints_for
+from tlaverify.server.checks import ModuleTask, hints_for
 from tlaverify.server.glance import first_state
 from tlaverify.server.grounds import Contradictions, find_contradictions
-from tlaverify.server.reading import Reader, ReadText, keep_whole, whole_module
+from tlaverify.server.reading import ModuleReader, ReadText, keep_whole, whole_module
 from tlaverify.server.results import RememberingProver, Results
 from tlaverify.server.state import Known, ModuleState, States
 from tlaverify.session.prove import Cancellation, Prover
@@ -73,8 +73,8 @@ class Checker:
         self._documents: Final[dict[Path, _Document]] = {}
         self._asked: tuple[Path, int, int] | None = None
         self._known: Final = Results()
-        self._run: Run | None = None
-        self._next: tuple[Run, Task] | None = None
+        self._run: ModuleTask | None = None
+        self._next: tuple[ModuleTask, Task] | None = None
         self._own_roots: Final = tuple(roots)
         self._roots = self._own_roots
         self._gone: list[Path] = []
@@ -127,7 +127,7 @@ class Checker:
     def work(self, path: Path, task: Task) -> None:
         """Run another task with the solvers; this ends the current one."""
         with self._changed:
-            self._hand_over(Run(path), task)
+            self._hand_over(ModuleTask(path), task)
 
     def found_lemmas(self, digests: Sequence[str], lemmas: Sequence[str]) -> None:
         """Record the lemmas with which the given obligations could be proved."""
@@ -209,7 +209,7 @@ class Checker:
         )
 
     def _read(self) -> None:
-        reader = Reader(self._options, self._cache)
+        reader = ModuleReader(self._options, self._cache)
         idle = True
         while True:
             with self._changed:
@@ -247,7 +247,7 @@ class Checker:
         return any(d.due for d in self._documents.values())
 
     def _take(
-        self, reader: Reader, texts: Mapping[Path, tuple[str, int]], first: Sequence[Path],
+        self, reader: ModuleReader, texts: Mapping[Path, tuple[str, int]], first: Sequence[Path],
         roots: tuple[Path, ...],
     ) -> list[Path]:
         """Read the open modules; return those whose state has changed.
@@ -287,7 +287,7 @@ class Checker:
         with self._changed:
             self._ungrounded += proved
             if proved and self._run is None and self._next is None:
-                self._hand_over(Run(path), lambda *given: self._look(path, *given))
+                self._hand_over(ModuleTask(path), lambda *given: self._look(path, *given))
 
     def _look(self, path: Path, prover: Prover, token: Cancellation) -> None:
         self._end(prover, path, token, [])
@@ -330,10 +330,10 @@ class Checker:
             for obligation, digest in zip(theorem.obligations, theorem.digests, strict=True)
             if _is_below(obligation.step, chosen) and not self._is_known(digest, obligation, document.reading)
         ]
-        run = Run(path, len(goals))
+        run = ModuleTask(path, len(goals))
         self._hand_over(run, lambda prover, _: self._go_through(prover, run, goals))
 
-    def _hand_over(self, run: Run, task: Task) -> None:
+    def _hand_over(self, run: ModuleTask, task: Task) -> None:
         if self._run is not None:
             self._run.token.cancel()
         self._next = run, task
@@ -366,7 +366,7 @@ class Checker:
                         self._run = None
                     self._publish(run.path)
 
-    def _go_through(self, prover: Prover, run: Run, goals: Sequence[tuple[str, Obligation]]) -> None:
+    def _go_through(self, prover: Prover, run: ModuleTask, goals: Sequence[tuple[str, Obligation]]) -> None:
         """Prove the obligations, keep the results, and look for missing citations."""
         with self._changed:
             run.tokens.update((digest, Cancellation(run.token)) for digest, _ in goals)

@@ -23,7 +23,7 @@ _MAX_HINTS: Final = 3
 
 
 @dataclass
-class Run:
+class ModuleTask:
     """A task for a module; ``token`` cancels it.
 
     tokens  for each remaining obligation, by digest, the token that cancels it alone.

@@ -19,7 +19,7 @@ from tlaverify.server.actions import (
     open_step,
     theorem_at,
 )
-from tlaverify.server.apply import Change, apply_change
+from tlaverify.server.apply import TextChange, apply_change
 from tlaverify.server.arguments import line_of, path_of, uri_of
 from tlaverify.server.invariants import Surroundings, found_invariant, question_at
 from tlaverify.server.proposals import NothingFound, Proposal, decomposed, found_proof, shorter_proofs
@@ -95,7 +95,7 @@ async def _propose(ls: Server, uri: str, line: int, propose: _Propose) -> None:
             said, shown, page = str(nothing), nothing.shown, nothing.page
             unless_stopped(lambda: ls.say(said, shown, page))
         else:
-            change = Change(proposal.title, read, new, range(place.line - 1, place.end_line))
+            change = TextChange(proposal.title, read, new, range(place.line - 1, place.end_line))
             unless_stopped(lambda: ls.begin(apply_change(ls, uri, change)))
 
     ls.checker.work(path_of(uri), work)

@@ -14,7 +14,7 @@ from tlaverify.proofs.write import node_of
 from tlaverify.semantics.program import TheoremUnit
 from tlaverify.server.merge import changed_parts
 from tlaverify.server.names import Word
-from tlaverify.server.text import Text, text_of
+from tlaverify.server.text import TextLines, text_of
 from tlaverify.syntax import ast
 from tlaverify.syntax.parse import parse_module
 from tlaverify.syntax.source import Source
@@ -28,7 +28,7 @@ def leaf_proof(theorem: ProofContext, step: str) -> ast.Proof | None:
     return None if node is None else node.proof
 
 
-def added_citations(text: Text, proof: ast.Proof, missing: Missing) -> list[types.TextEdit]:
+def added_citations(text: TextLines, proof: ast.Proof, missing: Missing) -> list[types.TextEdit]:
     """The edits that add missing citations to a BY proof, or replace OBVIOUS by one."""
     facts, definitions = ", ".join(missing.facts), ", ".join(missing.definitions)
     if isinstance(proof, ast.Obvious):
@@ -71,7 +71,7 @@ def with_citations(theorem: ProofContext, step: str, missing: Missing) -> tuple[
     return made.obligations
 
 
-def edited(text: Text, edits: Sequence[types.TextEdit]) -> str:
+def edited(text: TextLines, edits: Sequence[types.TextEdit]) -> str:
     """Apply the edits to the text as an editor does."""
     lines = [*text.lines]
     for edit in sorted(edits, key=lambda e: (e.range.start.line, e.range.start.character), reverse=True):
@@ -86,22 +86,22 @@ def _same_place(edits: list[types.TextEdit]) -> bool:
     return len(edits) == 2 and edits[0].range == edits[1].range
 
 
-def _insert(text: Text, span: ast.Span, what: str) -> types.TextEdit:
+def _insert(text: TextLines, span: ast.Span, what: str) -> types.TextEdit:
     at = text.position(span.end_line, span.end_column)
     return types.TextEdit(types.Range(at, at), what)
 
 
-def edits_of_names(text: Text, names: Mapping[Word, str]) -> list[types.TextEdit]:
+def edits_of_names(text: TextLines, names: Mapping[Word, str]) -> list[types.TextEdit]:
     """The edits that rename words."""
     return [types.TextEdit(word.range(text), name) for word, name in names.items()]
 
 
-def changed_lines(old: Text, new: str) -> list[types.TextEdit]:
+def changed_lines(old: TextLines, new: str) -> list[types.TextEdit]:
     """The edits that turn the old text into ``new``; they replace only the changed lines."""
-    return [_replaced(old, *part) for part in changed_parts(old.lines, Text(new).lines)]
+    return [_replaced(old, *part) for part in changed_parts(old.lines, TextLines(new).lines)]
 
 
-def _replaced(old: Text, first: int, end: int, lines: Sequence[str]) -> types.TextEdit:
+def _replaced(old: TextLines, first: int, end: int, lines: Sequence[str]) -> types.TextEdit:
     """The edit that replaces the lines from ``first`` (from 0) to before ``end`` by ``lines``."""
     if end == len(old.lines):  # the last line has no line end
         if first:
@@ -112,5 +112,5 @@ def _replaced(old: Text, first: int, end: int, lines: Sequence[str]) -> types.Te
     return types.TextEdit(where, "".join(f"{line}\n" for line in lines))
 
 
-def _end(text: Text) -> types.Position:
+def _end(text: TextLines) -> types.Position:
     return text.position(len(text.lines), len(text.lines[-1]) + 1)

@@ -8,12 +8,16 @@ from typing import Final
 
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.schedule.module_cache import LastVerdict
-from tlaverify.server.state import ModuleState, Status, StepState
+from tlaverify.server.state import EditorStatus, ModuleState, StepState
 
 _SAYS_NOTHING: Final = ("DEFINE", "USE", "INSTANCE")
 """Keywords of steps without obligations; a USE that cites facts is an exception."""
 
-_STATUS: Final = {"proved": Status.PROVED, "omitted": Status.OMITTED, "failed": Status.FAILED}
+_STATUS: Final = {
+    "proved": EditorStatus.PROVED,
+    "omitted": EditorStatus.OMITTED,
+    "failed": EditorStatus.FAILED,
+}
 
 
 def first_state(
@@ -40,7 +44,7 @@ def first_state(
 
 def _pending(outline: StepOutline) -> StepState:
     children = (_pending(child) for child in outline.children if child.keyword not in _SAYS_NOTHING)
-    return StepState(outline, Status.PENDING, (), tuple(children))
+    return StepState(outline, EditorStatus.PENDING, (), tuple(children))
 
 
 def _step(outline: StepOutline, own: Mapping[str, Sequence[LastVerdict]]) -> StepState | None:
@@ -49,15 +53,17 @@ def _step(outline: StepOutline, own: Mapping[str, Sequence[LastVerdict]]) -> Ste
     every = [child.status for child in children]
     for verdict in own.get(outline.id, ()):
         missing = verdict.word == "omitted" and outline.head == outline.place
-        every.append(Status.MISSING if missing else _STATUS.get(verdict.word, Status.PENDING))
+        every.append(EditorStatus.MISSING if missing else _STATUS.get(verdict.word, EditorStatus.PENDING))
     return StepState(outline, _worst(every), (), children) if every else None
 
 
-def _worst(statuses: Iterable[Status]) -> Status:
-    return max(statuses, key=tuple(Status).index)
+def _worst(statuses: Iterable[EditorStatus]) -> EditorStatus:
+    return max(statuses, key=tuple(EditorStatus).index)
 
 
-def _open(theorem: str, found: Mapping[str, StepState], cited: Mapping[str, set[str]]) -> Iterator[Status]:
+def _open(
+    theorem: str, found: Mapping[str, StepState], cited: Mapping[str, set[str]]
+) -> Iterator[EditorStatus]:
     """The states of the unproved theorems on which this one depends.  Theorems of other modules count as
     pending."""
     todo, seen = [*cited[theorem]], {theorem}
@@ -67,17 +73,21 @@ def _open(theorem: str, found: Mapping[str, StepState], cited: Mapping[str, set[
             continue
         seen.add(name)
         if name not in found:
-            yield Status.PENDING
-        elif found[name].status is not Status.PENDING:
+            yield EditorStatus.PENDING
+        elif found[name].status is not EditorStatus.PENDING:
             yield found[name].status
             todo += cited[name]
 
 
-def _with(step: StepState, others: Iterable[Status]) -> StepState:
+def _with(step: StepState, others: Iterable[EditorStatus]) -> StepState:
     """Adjust the status of a proved theorem to the theorems on which it depends; see
     ``state.ModuleState``."""
-    states = {Status.OMITTED if s is Status.MISSING else s for s in others} - {Status.PROVED}
-    if step.status is not Status.PROVED or not states:
+    states = {EditorStatus.OMITTED if s is EditorStatus.MISSING else s for s in others} - {
+        EditorStatus.PROVED
+    }
+    if step.status is not EditorStatus.PROVED or not states:
         return step
-    named = next((s for s in (Status.FAILED, Status.OMITTED) if s in states), Status.PENDING)
+    named = next(
+        (s for s in (EditorStatus.FAILED, EditorStatus.OMITTED) if s in states), EditorStatus.PENDING
+    )
     return StepState(step.outline, named, (), step.children)

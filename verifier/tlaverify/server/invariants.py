@@ -18,7 +18,7 @@ from tlaverify.proofs.write import with_proof_module
 from tlaverify.semantics.program import TheoremUnit
 from tlaverify.server.behaviour import behaviour_text
 from tlaverify.server.proposals import NothingFound, Proposal
-from tlaverify.server.state import ModuleState, Status, StepState
+from tlaverify.server.state import EditorStatus, ModuleState, StepState
 from tlaverify.session.prove import Cancellation, Prover
 from tlaverify.session.snapshot import Snapshot
 from tlaverify.session.workspace import Workspace
@@ -70,11 +70,11 @@ def question_at(state: ModuleState, theorem: ProofContext, step: StepState) -> I
     if isinstance(unit.node.proof, ast.Unreadable):  # the proof is being typed
         return None
     whole = next((t for t in state.theorems if t.outline.id == theorem.id), step)
-    if whole.status in (Status.PROVED, Status.PROGRESS):
+    if whole.status in (EditorStatus.PROVED, EditorStatus.PROGRESS):
         return None
     kept = [*_kept(whole)]
     if read_claim(theorem.module, unit) is not None:
-        missing = whole.status in (Status.MISSING, Status.OMITTED) and not whole.children
+        missing = whole.status in (EditorStatus.MISSING, EditorStatus.OMITTED) and not whole.children
         if missing or kept:
             return InvariantRequest(unit, unit.id, True, tuple(digest for _, digest in kept))
         return None
@@ -89,7 +89,7 @@ def _kept(step: StepState) -> Iterator[tuple[str, str]]:
     """The names of the invariants that failing steps should preserve, with the digests of the obligations."""
     for one in step.walk():
         for found in one.obligations:
-            name = _invariant(found.obligation.goal) if found.status is Status.FAILED else ""
+            name = _invariant(found.obligation.goal) if found.status is EditorStatus.FAILED else ""
             if name:
                 yield name, found.digest
 

@@ -16,7 +16,7 @@ from tlaverify.semantics.load import library_modules
 from tlaverify.semantics.scope import Declared, Defined, Entry, FactEntry, InstanceEntry, Scope
 from tlaverify.server.names import occurrences, step_list, word_at
 from tlaverify.server.state import ModuleState
-from tlaverify.server.text import Text, range_of, text_of
+from tlaverify.server.text import TextLines, range_of, text_of
 
 if TYPE_CHECKING:
     from tlaverify.server.lsp import Server
@@ -98,7 +98,7 @@ def definition_text(state: ModuleState, position: types.Position) -> str:
         text = state.text if here else Path(place.path).read_text(encoding="utf-8", errors="replace")
     except OSError:
         return ""
-    lines = Text(text).lines[place.line - 1 : place.end_line]
+    lines = TextLines(text).lines[place.line - 1 : place.end_line]
     return "\n".join(lines[:20]).rstrip()
 
 
@@ -145,7 +145,7 @@ def _symbols(state: ModuleState) -> Iterator[types.DocumentSymbol]:
     yield from sorted(found, key=lambda s: (s.range.start.line, s.range.start.character))
 
 
-def _step_symbol(text: Text, step: StepOutline) -> types.DocumentSymbol:
+def _step_symbol(text: TextLines, step: StepOutline) -> types.DocumentSymbol:
     return types.DocumentSymbol(
         step.name, types.SymbolKind.Property, text.range(step.place), text.range(step.head),
         detail=step.keyword, children=[_step_symbol(text, child) for child in step.children],

@@ -22,7 +22,7 @@ from tlaverify.server.messages import Messages, details
 from tlaverify.server.moved import Marked
 from tlaverify.server.progress import ProgressDisplay
 from tlaverify.server.search_paths import SearchPaths, own_modules
-from tlaverify.server.state import ModuleState, Status
+from tlaverify.server.state import EditorStatus, ModuleState
 
 _LOG: Final = logging.getLogger(__name__)
 
@@ -102,7 +102,7 @@ class Server(LanguageServer):
         self._resting = False
         self.shows_marks = False
         self._cursor: tuple[Path, int] | None = None
-        self._lenses: Final[dict[Path, tuple[Status, ...]]] = {}
+        self._lenses: Final[dict[Path, tuple[EditorStatus, ...]]] = {}
         self._marked: Final[dict[Path, Marked]] = {}
         self._readers: Final[list[asyncio.Future[None]]] = []
         self._typists: Final[list[asyncio.Future[None]]] = []

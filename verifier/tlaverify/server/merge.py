@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 
-from tlaverify.server.text import Text
+from tlaverify.server.text import TextLines
 
 Part = tuple[int, int, list[str]]
 """A range of lines (from 0, without the last) and the lines that replace it."""
@@ -20,7 +20,7 @@ def changed_parts(old: Sequence[str], new: Sequence[str]) -> Iterator[Part]:
             yield head + first, head + last, [*new[head + start : head + end]]
 
 
-def merged(read: Text, wanted: str, now: Text, theorem: range) -> str | None:
+def merged(read: TextLines, wanted: str, now: TextLines, theorem: range) -> str | None:
     """Apply the changes from ``read`` to ``wanted`` to the text ``now``.
 
     None if a changed line, or a line of ``theorem`` (from 0), is different in ``now``.
@@ -31,7 +31,7 @@ def merged(read: Text, wanted: str, now: Text, theorem: range) -> str | None:
     if not together(place, theorem):
         return None
     lines = [*now.lines]
-    for first, end, new in reversed([*changed_parts(read.lines, Text(wanted).lines)]):
+    for first, end, new in reversed([*changed_parts(read.lines, TextLines(wanted).lines)]):
         if first < end and together(place, range(first, end)):
             at = place[first]
         elif first == end and first - 1 in place:  # new lines stay below the same line

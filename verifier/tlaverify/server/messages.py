@@ -22,8 +22,8 @@ from tlaverify.report.failures import failure, if_they_hold
 from tlaverify.report.sequent import sequent_lines
 from tlaverify.report.transcribe import checked
 from tlaverify.semantics.printing import show
-from tlaverify.server.state import ModuleState, ObligationState, Status, StepState
-from tlaverify.server.text import Text, range_of, text_of
+from tlaverify.server.state import EditorStatus, ModuleState, ObligationState, StepState
+from tlaverify.server.text import TextLines, range_of, text_of
 
 _SEVERITY = {
     "error": types.DiagnosticSeverity.Error,
@@ -84,7 +84,7 @@ def plain_range(where: types.Range) -> dict[str, dict[str, int]]:
 def _status(step: StepState) -> str:
     """The step's status in a few words; the reason is in the diagnostic."""
     counts = Counter(o.status for s in step.walk() for o in s.obligations)
-    tally = ", ".join(f"{counts[status]} {status}" for status in Status if counts[status])
+    tally = ", ".join(f"{counts[status]} {status}" for status in EditorStatus if counts[status])
     return f"{step.outline.name}: {step.status}" + (f" ({tally})" if sum(counts.values()) > 1 else "")
 
 
@@ -93,7 +93,7 @@ def hover(step: StepState) -> str:
     lines = [_status(step)]
     lines += [if_they_hold(step.outline.name, step.open)] if step.open else []
     for one in step.obligations:
-        lines += [said(one).message] if one.status is Status.FAILED else []
+        lines += [said(one).message] if one.status is EditorStatus.FAILED else []
         lines += _advice(one)
     return "\n".join(lines)
 
@@ -115,7 +115,7 @@ def said(one: ObligationState) -> Diagnostic:
     return found or Diagnostic("error", obligation.refused or "it could not be read")
 
 
-def _problems(state: ModuleState, text: Text) -> Iterator[types.Diagnostic]:
+def _problems(state: ModuleState, text: TextLines) -> Iterator[types.Diagnostic]:
     for problem in state.problems:
         here = next((a.place for a in problem.annotations if a.place.path == str(state.path)), None)
         said, where = _with_hints(problem), text.range(here or Place("", 1, 1, 1, 1))
@@ -125,15 +125,15 @@ def _problems(state: ModuleState, text: Text) -> Iterator[types.Diagnostic]:
         yield types.Diagnostic(where, said, _SEVERITY[problem.severity], code=problem.code, source="verify")
 
 
-def _failures(state: ModuleState, step: StepState, text: Text, uri: str) -> Iterator[types.Diagnostic]:
+def _failures(state: ModuleState, step: StepState, text: TextLines, uri: str) -> Iterator[types.Diagnostic]:
     if step.open:
         yield types.Diagnostic(
             text.range(step.outline.head), if_they_hold(step.outline.name, step.open),
-            _SEVERITY["error" if step.status is Status.FAILED else "warning"], code="conditional",
+            _SEVERITY["error" if step.status is EditorStatus.FAILED else "warning"], code="conditional",
             source="verify",
         )
     for one in step.obligations:
-        if one.status is not Status.FAILED or one.result is None:
+        if one.status is not EditorStatus.FAILED or one.result is None:
             continue
         finding = said(one)
         yield types.Diagnostic(
@@ -144,7 +144,7 @@ def _failures(state: ModuleState, step: StepState, text: Text, uri: str) -> Iter
 
 
 def _violated(
-    state: ModuleState, one: ObligationState, text: Text, uri: str
+    state: ModuleState, one: ObligationState, text: TextLines, uri: str
 ) -> Iterator[types.DiagnosticRelatedInformation]:
     """The conjuncts that a counterexample violates, at their places in the definitions; innermost
     definitions first."""
@@ -181,27 +181,27 @@ def details(state: ModuleState, uri: str, line: int) -> dict[str, Any] | None:
         return _details("module", state.status, uri, types.Range(start, start), [], state.theorems)
     kind = "struct" if step.children else "leaf"
     bare = all(one.obligation.omitted for one in step.obligations)
-    if step.status in (Status.OMITTED, Status.MISSING) and bare and not step.children:
+    if step.status in (EditorStatus.OMITTED, EditorStatus.MISSING) and bare and not step.children:
         kind = "omitted"
     own = [_obligation(one, text, number == 0) for number, one in enumerate(step.obligations)]
     return _details(kind, step.status, uri, text.range(step.outline.head), own, step.children)
 
 
 def _details(
-    kind: str, status: Status, uri: str, where: types.Range, obligations: list[dict[str, Any]],
+    kind: str, status: EditorStatus, uri: str, where: types.Range, obligations: list[dict[str, Any]],
     below: tuple[StepState, ...],
 ) -> dict[str, Any]:
     counts = Counter(step.status for step in below)
     return {
         "kind": kind, "status": str(status), "location": {"uri": uri, "range": where},
-        "obligations": obligations, "sub_count": {str(s): counts[s] for s in Status},
+        "obligations": obligations, "sub_count": {str(s): counts[s] for s in EditorStatus},
     }
 
 
-def _obligation(one: ObligationState, text: Text, main: bool) -> dict[str, Any]:
+def _obligation(one: ObligationState, text: TextLines, main: bool) -> dict[str, Any]:
     notes = []
     results = []
-    if one.status is Status.FAILED:
+    if one.status is EditorStatus.FAILED:
         finding = said(one)
         lines = (line for note in (finding.message, *finding.notes) for line in note.splitlines())
         # the extension joins the lines of a single note

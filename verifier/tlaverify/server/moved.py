@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from tlaverify.server.merge import places, together
 from tlaverify.server.messages import Mark
-from tlaverify.server.state import ModuleState, Status
+from tlaverify.server.state import EditorStatus, ModuleState
 from tlaverify.server.text import text_of
 
 
@@ -29,5 +29,7 @@ class Marked:
             whole = together(same, range(first, min(last + 2, len(old))))
             by = now[first] - first
             moved = {name: {**at, "line": at["line"] + by} for name, at in mark["range"].items()}
-            out.append({**mark, "status": mark["status"] if whole else str(Status.PENDING), "range": moved})
+            out.append(
+                {**mark, "status": mark["status"] if whole else str(EditorStatus.PENDING), "range": moved}
+            )
         return out

@@ -10,7 +10,7 @@ from functools import lru_cache
 from lsprotocol import types
 
 from tlaverify.obligations.step_outline import StepOutline
-from tlaverify.server.text import Text
+from tlaverify.server.text import TextLines
 
 _TOKEN = re.compile(r'"(?:[^"\\\n]|\\.)*"|\\\*[^\n]*|\(\*|\*\)|(?<!<)<\d+>\w+|\w+')
 
@@ -27,19 +27,19 @@ class Word:
     def is_step(self) -> bool:
         return self.text.startswith("<")
 
-    def range(self, text: Text) -> types.Range:
+    def range(self, text: TextLines) -> types.Range:
         return types.Range(
             text.position(self.line, self.column), text.position(self.line, self.column + len(self.text))
         )
 
 
 @lru_cache(maxsize=8)
-def words(text: Text) -> tuple[Word, ...]:
+def words(text: TextLines) -> tuple[Word, ...]:
     """All names outside comments and strings, except names of record fields."""
     return tuple(_words(text))
 
 
-def _words(text: Text) -> Iterator[Word]:
+def _words(text: TextLines) -> Iterator[Word]:
     depth = 0
     for number, line in enumerate(text.lines, 1):
         for match in _TOKEN.finditer(line):
@@ -52,13 +52,13 @@ def _words(text: Text) -> Iterator[Word]:
                 yield Word(token, number, match.start() + 1)
 
 
-def word_at(text: Text, position: types.Position) -> Word | None:
+def word_at(text: TextLines, position: types.Position) -> Word | None:
     line, column = position.line + 1, text.column(position)
     here = (w for w in words(text) if w.line == line and w.column <= column <= w.column + len(w.text))
     return next(here, None)
 
 
-def occurrences(text: Text, word: Word, theorems: tuple[StepOutline, ...]) -> list[Word]:
+def occurrences(text: TextLines, word: Word, theorems: tuple[StepOutline, ...]) -> list[Word]:
     """The occurrences of the name, including this one.
 
     For a step name, only those in the proof that contains the step.
@@ -86,7 +86,7 @@ def step_list(theorems: tuple[StepOutline, ...], word: Word) -> StepOutline | No
     return found
 
 
-def renumbered(text: Text, proof: StepOutline) -> Mapping[Word, str]:
+def renumbered(text: TextLines, proof: StepOutline) -> Mapping[Word, str]:
     """New names for the numbered steps of a proof, counted from 1, at all their occurrences."""
     names: dict[str, str] = {}
     for step in proof.children:

@@ -47,7 +47,7 @@ class ReadText:
     renamed: Renamed
 
 
-class Reader:
+class ModuleReader:
     """Reads modules; for use in a single thread.
 
     cache  the folder of the cache; None for no cache.

@@ -16,7 +16,7 @@ from tlaverify.server.apply import edit_of, edits_of
 from tlaverify.server.fixes import edited, edits_of_names
 from tlaverify.server.names import Word, occurrences, step_list, word_at, words
 from tlaverify.server.state import ModuleState
-from tlaverify.server.text import Text, text_of
+from tlaverify.server.text import TextLines, text_of
 from tlaverify.session.workspace import Workspace
 
 if TYPE_CHECKING:
@@ -146,7 +146,7 @@ _EXTENDS: Final = re.compile(
 )
 
 
-def _uses(text: Text, name: str, module: str, bare: bool) -> Iterator[Word]:
+def _uses(text: TextLines, name: str, module: str, bare: bool) -> Iterator[Word]:
     """The occurrences of the name that refer to the module's symbol.
 
     bare  whether the name without a prefix refers to it.
@@ -170,7 +170,7 @@ def _uses(text: Text, name: str, module: str, bare: bool) -> Iterator[Word]:
             yield word
 
 
-def _is_field(text: Text, word: Word, before: str, after: str) -> bool:
+def _is_field(text: TextLines, word: Word, before: str, after: str) -> bool:
     """Whether the word is a field name, as ``a`` in ``[a : S, b : T]``."""
     above = before.rstrip() or "\n".join(text.lines[: word.line - 1]).rstrip()
     return above.endswith(("[", ",")) and bool(re.match(r":(?![:=>])", after))

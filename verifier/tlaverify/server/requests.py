@@ -10,14 +10,16 @@ from tlaverify.server.arguments import check_command, path_of
 from tlaverify.server.folding import folding_ranges
 from tlaverify.server.lookup import definition_text, register_lookup
 from tlaverify.server.messages import hover
-from tlaverify.server.state import Status
+from tlaverify.server.state import EditorStatus
 from tlaverify.server.text import text_of
 
 if TYPE_CHECKING:
     from tlaverify.server.lsp import Server
 
 _IN_WORDS: Final = {
-    Status.PENDING: "not checked", Status.PROGRESS: "being checked", Status.MISSING: "no proof"
+    EditorStatus.PENDING: "not checked",
+    EditorStatus.PROGRESS: "being checked",
+    EditorStatus.MISSING: "no proof",
 }
 """What the code lenses say where the status alone would not be understood."""
 

@@ -20,7 +20,7 @@ from tlaverify.session.project import SelectedModule, SelectedTheorem
 from tlaverify.session.snapshot import Snapshot, TheoremSnapshot
 
 
-class Status(StrEnum):
+class EditorStatus(StrEnum):
     """The status that editors show.  The status of a step is the highest one below it in this order."""
 
     PROVED = "proved"
@@ -31,7 +31,7 @@ class Status(StrEnum):
     PROGRESS = "progress"
 
 
-_ORDER = tuple(Status)
+_ORDER = tuple(EditorStatus)
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,7 +46,7 @@ class ObligationState:
     """
 
     obligation: Obligation
-    status: Status
+    status: EditorStatus
     digest: str
     result: Result | None = None
     missing: Missing | None = None
@@ -64,7 +64,7 @@ class StepState:
     """
 
     outline: StepOutline
-    status: Status
+    status: EditorStatus
     obligations: tuple[ObligationState, ...]
     children: tuple[StepState, ...] = ()
     open: tuple[OpenFact, ...] = ()
@@ -100,8 +100,8 @@ class ModuleState:
             yield from theorem.walk()
 
     @property
-    def status(self) -> Status:
-        return max((t.status for t in self.theorems), key=_ORDER.index, default=Status.PROVED)
+    def status(self) -> EditorStatus:
+        return max((t.status for t in self.theorems), key=_ORDER.index, default=EditorStatus.PROVED)
 
     def selected(self, first: int, last: int) -> frozenset[str]:
         """The ids of the innermost steps at these lines; empty if there are none."""
@@ -233,10 +233,10 @@ def _state(
     found, running = known.results.get(digest), digest in known.running
     hints = known.missing.get(digest), known.lemmas.get(digest, ())
     if before is not None and _same((before.obligation, before.result), (obligation, found)) and (
-        (before.status is Status.PROGRESS) == running and (before.missing, before.lemmas) == hints
+        (before.status is EditorStatus.PROGRESS) == running and (before.missing, before.lemmas) == hints
     ):
         return before
-    status = Status.PROGRESS if running else _status(theorem, step, obligation, found)
+    status = EditorStatus.PROGRESS if running else _status(theorem, step, obligation, found)
     return ObligationState(obligation, status, digest, found, *hints, _judged(obligation, digest, found))
 
 
@@ -258,23 +258,23 @@ def _conditional(step: StepState, open_: Sequence[OpenFact]) -> StepState:
     """
     path = step.outline.place.path
     known = tuple(fact for fact in open_ if fact.state != "not checked" or fact.place.path != path)
-    if step.status is not Status.PROVED or not known:
+    if step.status is not EditorStatus.PROVED or not known:
         return step
     states = {fact.state for fact in known}
     if states == {"not checked"}:
-        return replace(step, status=Status.PENDING, open=known)
+        return replace(step, status=EditorStatus.PENDING, open=known)
     omitted = states <= {"omitted", "not checked"}
-    return replace(step, status=Status.OMITTED if omitted else Status.FAILED, open=known)
+    return replace(step, status=EditorStatus.OMITTED if omitted else EditorStatus.FAILED, open=known)
 
 
-def _status(theorem: StepOutline, name: str, obligation: Obligation, result: Result | None) -> Status:
+def _status(theorem: StepOutline, name: str, obligation: Obligation, result: Result | None) -> EditorStatus:
     if obligation.refused:
-        return Status.FAILED
+        return EditorStatus.FAILED
     if obligation.omitted:
         step = next((s for s in theorem.walk() if s.id == name), theorem)
-        return Status.MISSING if step.head == step.place else Status.OMITTED
+        return EditorStatus.MISSING if step.head == step.place else EditorStatus.OMITTED
     if result is None:
-        return Status.PENDING
+        return EditorStatus.PENDING
     if result.proved:
-        return Status.PROVED
-    return Status.OMITTED if isinstance(result.verdict, Omitted) else Status.FAILED
+        return EditorStatus.PROVED
+    return EditorStatus.OMITTED if isinstance(result.verdict, Omitted) else EditorStatus.FAILED

@@ -12,7 +12,7 @@ from lsprotocol import types
 from tlaverify.kernel.sequent import Place
 
 
-class Text:
+class TextLines:
     """The lines of a text.  Like the protocol, it splits them at LF, CR LF and single CR."""
 
     def __init__(self, text: str) -> None:
@@ -48,9 +48,9 @@ class Text:
 
 
 @lru_cache(maxsize=8)
-def text_of(text: str) -> Text:
+def text_of(text: str) -> TextLines:
     """The lines of a module's text; cached, because many requests use them."""
-    return Text(text)
+    return TextLines(text)
 
 
 def range_of(place: Place) -> types.Range:

@@ -21,21 +21,21 @@ from tlaverify.solvers.request import option_text
 from tlaverify.solvers.sexpr import Sexpr, read
 from tlaverify.solvers.z3_library import Refused, Z3Context, load_library
 
-__all__ = ["Context", "Dialogue", "LocalContext", "Open", "Refused"]
+__all__ = ["Dialogue", "LocalContext", "Open", "Refused", "SolverContext"]
 
 _ANSWERS: Final = {"sat": Answer.SAT, "unsat": Answer.UNSAT}
 _INTERRUPTED: Final = "interrupted from keyboard"
 _TRUE: Final = re.compile(r"\((\|[^|]*\||[^\s()|]+)\s+true\)")
 
 
-class Context(Protocol):
+class SolverContext(Protocol):
     """A Z3 context.  It is closed when nothing refers to it any more."""
 
     def execute(self, text: str) -> str:
         """What Z3 prints after reading ``text``.  Raises Refused at an error or after a crash."""
 
 
-Open = Callable[[], Context]
+Open = Callable[[], SolverContext]
 """Gives a new context."""
 
 

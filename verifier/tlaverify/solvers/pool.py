@@ -1,8 +1,8 @@
 """A pool of worker processes.  This is the parent's side: it watches, kills and replaces them.
 
-``Pool.run`` gives jobs to the workers.  The caller implements ``Job``: the pool asks it for a message when a
-worker is free, and reports the outcome to it.  A crash, a hang or excessive memory use ends only the worker
-concerned; the job then decides whether another worker gets it.
+``Pool.run`` gives jobs to the workers.  The caller implements ``WorkerJob``: the pool asks it for a message
+when a worker is free, and reports the outcome to it.  A crash, a hang or excessive memory use ends only the
+worker concerned; the job then decides whether another worker gets it.
 """
 
 from __future__ import annotations
@@ -53,7 +53,7 @@ def death(how: str, detail: str) -> tuple[Cause, str]:
     return (Cause.MEMORY, f"memory limit: {detail}") if how == Death.MEMORY else (Cause.NONE, detail)
 
 
-class Job(Protocol):
+class WorkerJob(Protocol):
     """One piece of work for a worker."""
 
     @property
@@ -97,11 +97,11 @@ class _Worker:
         with _without_main_module(), _interrupts_blocked(tracked=not forked):
             self.process.start()
         theirs.close()
-        self.job: Job | None = None
+        self.job: WorkerJob | None = None
         self.deadline = 0.0
         self.given = 0.0
 
-    def give(self, job: Job) -> None:
+    def give(self, job: WorkerJob) -> None:
         """Send ``job``.  Raises OSError if the worker is already dead."""
         packed = job.message(self.number)
         self.job = job
@@ -214,13 +214,13 @@ class Pool:
         while len(self._workers) < min(most, self._jobs):
             self._start()
 
-    def run(self, jobs: Iterable[Job]) -> Iterator[Job]:
+    def run(self, jobs: Iterable[WorkerJob]) -> Iterator[WorkerJob]:
         """Run all ``jobs``.  Yield each when it has finished, failed, or died without being repeated.
 
         ``jobs`` is read only when a worker is free.  The caller may stop iterating at any time.
         """
         source = iter(jobs)
-        again: deque[Job] = deque()
+        again: deque[WorkerJob] = deque()
         exhausted = False
         while True:
             patience = _LOOK
@@ -238,7 +238,7 @@ class Pool:
                 return
             yield from self._wait(again, patience)
 
-    def _give(self, job: Job, worker: _Worker | None, again: deque[Job]) -> bool:
+    def _give(self, job: WorkerJob, worker: _Worker | None, again: deque[WorkerJob]) -> bool:
         """Give the job to the worker, or to a new one.  Returns False if the job has ended already."""
         if job.cancelled:
             job.died(Death.CANCELLED, "cancelled before it started")
@@ -271,7 +271,7 @@ class Pool:
         self._workers.append(worker)
         return worker
 
-    def _remove(self, worker: _Worker, how: str, detail: str, again: deque[Job]) -> bool:
+    def _remove(self, worker: _Worker, how: str, detail: str, again: deque[WorkerJob]) -> bool:
         """Remove a worker that is dead or must be killed.  Returns whether its job will be repeated."""
         job = worker.job
         self._workers.remove(worker)
@@ -282,7 +282,7 @@ class Pool:
             return True
         return False
 
-    def _wait(self, again: deque[Job], patience: float) -> Iterator[Job]:
+    def _wait(self, again: deque[WorkerJob], patience: float) -> Iterator[WorkerJob]:
         busy = {w.connection: w for w in self._workers if w.job is not None}
         for ready in wait(list(busy), patience):
             worker = busy[ready]  # type: ignore[index]
@@ -310,7 +310,7 @@ class Pool:
                 if not self._remove(worker, Death.MEMORY, detail, again):
                     yield job
 
-    def _receive(self, worker: _Worker, again: deque[Job]) -> Job | None:
+    def _receive(self, worker: _Worker, again: deque[WorkerJob]) -> WorkerJob | None:
         """Read one message from ``worker``.  Returns its job if that has ended."""
         job = worker.job
         if job is None:

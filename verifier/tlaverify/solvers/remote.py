@@ -12,7 +12,7 @@ import weakref
 from typing import Final
 
 from tlaverify.kernel.dataclass import dataclass
-from tlaverify.solvers.dialogue import Context, LocalContext, Refused
+from tlaverify.solvers.dialogue import LocalContext, Refused, SolverContext
 from tlaverify.solvers.pool import Pool, death
 from tlaverify.solvers.worker import Progress
 
@@ -55,7 +55,7 @@ class Remote:
         self.closed: Final[list[int]] = []
         self._numbers: Final = itertools.count(1)
 
-    def open(self) -> Context:
+    def open(self) -> SolverContext:
         return _RemoteContext(self, next(self._numbers))
 
     def close(self) -> None:

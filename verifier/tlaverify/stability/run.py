@@ -24,7 +24,7 @@ TRIER: Final = "tlaverify.stability.trial:make_trier"
 
 
 @dataclass(frozen=True, slots=True)
-class Tried:
+class ObligationTrials:
     """An obligation with the trials of its variants.
 
     settled  the verdict of an obligation that needs no solver (trivial, omitted, refused); else None.
@@ -76,7 +76,7 @@ def try_variants(
     variants: Sequence[Variant],
     libraries: Mapping[str, str] | None = None,
     on_tried: Callable[[int], None] | None = None,
-) -> tuple[list[Tried], bool]:
+) -> tuple[list[ObligationTrials], bool]:
     """Run the portfolio on each obligation under each variant.  Returns the results in the order given.
 
     variants   ``mutants(...)``, for the installed solvers.
@@ -93,7 +93,7 @@ def try_variants(
     rounds = [(plan, tuple(variants))]
     for version, library in others.items():
         rounds.append((_with_library(plan, library), (Variant(Mutation.VERSION, version=version),)))
-    tried = [Tried(o, settled=at_once(o)) for o in obligations]
+    tried = [ObligationTrials(o, settled=at_once(o)) for o in obligations]
     interrupted = False
     try:
         for index, trials in _trials(tried, rounds, options):
@@ -109,7 +109,7 @@ def try_variants(
 
 
 def _trials(
-    tried: Sequence[Tried], rounds: Sequence[tuple[Plan, tuple[Variant, ...]]], options: Options
+    tried: Sequence[ObligationTrials], rounds: Sequence[tuple[Plan, tuple[Variant, ...]]], options: Options
 ) -> Iterator[tuple[int, tuple[Trial, ...]]]:
     """Yield each obligation's index and trials as they are finished.  Each round uses its own solvers."""
     jobs = options.jobs or os.cpu_count() or 1

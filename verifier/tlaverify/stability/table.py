@@ -9,7 +9,7 @@ from statistics import median
 from typing import Any, Final
 
 from tlaverify.stability.category import Category, counted, inferred
-from tlaverify.stability.run import Tried
+from tlaverify.stability.run import ObligationTrials
 from tlaverify.stability.trial import Mutation, Variant
 
 _KINDS: Final = (Mutation.RESEED, Mutation.SHUFFLE, Mutation.RENAME)
@@ -38,7 +38,7 @@ class Figures:
     share     the largest part of its budget that a query with an answer used, over all variants.
     """
 
-    tried: Tried
+    tried: ObligationTrials
     category: Category
     inferred: Category
     passes: tuple[tuple[str, int], ...]
@@ -51,7 +51,7 @@ class Figures:
         return bool(self.tried.failed) or len(self.passes) > 1
 
 
-def figures(tried: Tried, solver: str) -> Figures:
+def figures(tried: ObligationTrials, solver: str) -> Figures:
     """The figures of an obligation that was given to solvers, in the units of ``solver``."""
     trials = tried.trials
     own = [t for t in trials if t.variant.mutation is not Mutation.VERSION]
@@ -71,7 +71,7 @@ def figures(tried: Tried, solver: str) -> Figures:
     )
 
 
-def _part(tried: Tried) -> Category:
+def _part(tried: ObligationTrials) -> Category:
     """The category of an interrupted obligation: only failures are certain."""
     failed = len(tried.failed)
     return Category.UNSTABLE if 0 < failed < len(tried.trials) else Category.INCONCLUSIVE

@@ -18,10 +18,10 @@ from tlaverify.semantics.load import library_modules
 from tlaverify.semantics.places import Places
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.states.compile.computed import runtime, steps
-from tlaverify.states.compile.exact import Meaning
-from tlaverify.states.compile.expressions import Expressions
+from tlaverify.states.compile.exact import SymbolValues
+from tlaverify.states.compile.expressions import TermCompiler
 from tlaverify.states.compile.facts import Reads
-from tlaverify.states.compile.source import Source
+from tlaverify.states.compile.source import GeneratedCode
 from tlaverify.states.compile.successors import write_generator
 from tlaverify.states.compile.views import Here, Var
 from tlaverify.states.explore import Reached, State, explore
@@ -61,15 +61,15 @@ class Instance:
         self.replaced = dict(replaced or {})
         self.names = tuple(names)
         self.order = Order((*self.names, *_names_in(system.module)))
-        self._source = Source(Places(system.module.scope))
+        self._source = GeneratedCode(Places(system.module.scope))
         self.reach = reach or Reach()
         known = runtime(self.order, self.reach)
         definitions = {**system.definitions, **self.replaced}
         for symbol in constants:
             definitions.pop(symbol, None)
         values = {s: explicit(v) for s, v in constants.items()}
-        self._meaning = Meaning(constants, definitions, lambda: known["step"](), self.order)
-        self._writer = Expressions(
+        self._meaning = SymbolValues(constants, definitions, lambda: known["step"](), self.order)
+        self._writer = TermCompiler(
             system.variables, definitions, values, known, self._source, self._meaning, in_order
         )
         self._questions: dict[Callable[..., Any], Callable[..., Any]] = {}

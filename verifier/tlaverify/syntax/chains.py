@@ -10,8 +10,16 @@ from tree_sitter import Node
 
 from tlaverify.syntax import ast
 from tlaverify.syntax.ast import Expr, Span
-from tlaverify.syntax.nesting import Apply, Conflict, Element, Open, Symbol, join, nest
-from tlaverify.syntax.nesting import Select as Selection
+from tlaverify.syntax.nesting import (
+    ChainOperator,
+    Conflict,
+    Element,
+    FieldAccess,
+    OpenConstruct,
+    Subscript,
+    join,
+    nest,
+)
 from tlaverify.syntax.operators import CANONICAL, OPERATORS, Fix
 from tlaverify.syntax.reader import Reader
 
@@ -60,7 +68,7 @@ class Chains(Reader):
                 hint="name parts of it with definitions",
             )
         try:
-            if any(isinstance(element, Open) and element.label for element in elements[1:]):
+            if any(isinstance(element, OpenConstruct) and element.label for element in elements[1:]):
                 self._check_labels(elements)
             return nest(elements)
         except Conflict as conflict:
@@ -68,13 +76,14 @@ class Chains(Reader):
 
     def _check_labels(self, elements: list[Element]) -> None:
         """Refuse a label that changes how the surrounding expression is parsed."""
-        labels = [element for element in elements if isinstance(element, Open) and element.label]
+        labels = [element for element in elements if isinstance(element, OpenConstruct) and element.label]
         try:
             without: Expr | None = nest([element for element in elements if element not in labels])
         except Conflict:
             without = None
         bare = [
-            Open(lambda body: body, element.span) if element in labels else element for element in elements
+            OpenConstruct(lambda body: body, element.span) if element in labels else element
+            for element in elements
         ]
         if nest(bare) != without:
             self.fail(
@@ -109,11 +118,11 @@ class Chains(Reader):
         operand, symbol = node.named_children
         return [operand, self._symbol(symbol, Fix.POSTFIX)]
 
-    def _symbol(self, node: Node, fix: Fix) -> Symbol:
+    def _symbol(self, node: Node, fix: Fix) -> ChainOperator:
         text = self.text(node)
         self.check_longest(node, text)
         name = "-." if text == "-" and fix is Fix.PREFIX else CANONICAL[text]
-        return Symbol(OPERATORS[name], self.span(node))
+        return ChainOperator(OPERATORS[name], self.span(node))
 
     def _nonfix(self, node: Node) -> list[Node | Element]:
         # op(e): for a prefix operator, the operator before a parenthesis; else a plain application.
@@ -128,11 +137,11 @@ class Chains(Reader):
     def _function_evaluation(self, node: Node) -> list[Node | Element]:
         function, bracket, *rest = node.children
         args = tuple(self.expression(child) for child in rest if child.is_named)
-        return [function, Apply(args, join(self.span(bracket), self.span(rest[-1])))]
+        return [function, Subscript(args, join(self.span(bracket), self.span(rest[-1])))]
 
     def _record_value(self, node: Node) -> list[Node | Element]:
         record, name = node.named_children
-        return [record, Selection(self.field_name(name), self.span(name))]
+        return [record, FieldAccess(self.field_name(name), self.span(name))]
 
     def _quantification(self, node: Node) -> list[Node | Element]:
         quantifier, *middle, body = node.named_children
@@ -140,7 +149,7 @@ class Chains(Reader):
         kind = {"\\AA": "\\AA", "\\EE": "\\EE", "\\E": "\\E", "\\exists": "\\E", "∃": "\\E"}.get(text, "\\A")
         binds = self.binds(middle)
         start = self.span(quantifier)
-        return [Open(lambda e: ast.Quant(kind, binds, e, span=join(start, e.span)), start), body]
+        return [OpenConstruct(lambda e: ast.Quant(kind, binds, e, span=join(start, e.span)), start), body]
 
     def _choose(self, node: Node) -> list[Node | Element]:
         children = [child for child in node.named_children if child.type != "set_in"]
@@ -150,13 +159,16 @@ class Chains(Reader):
         names = [child for child in intro.named_children if child.type == "identifier"] if tupled else [intro]
         bind = self._bind_group(names, domain, tupled, self.span(intro))
         start = self.span(node.children[0])
-        return [Open(lambda e: ast.Choose(bind, e, span=join(start, e.span)), start), body]
+        return [OpenConstruct(lambda e: ast.Choose(bind, e, span=join(start, e.span)), start), body]
 
     def _if(self, node: Node) -> list[Node | Element]:
         test, then, other = node.named_children
         test_expr, then_expr = self._inner(test), self._inner(then)
         start = self.span(node.children[0])
-        return [Open(lambda e: ast.If(test_expr, then_expr, e, span=join(start, e.span)), start), other]
+        return [
+            OpenConstruct(lambda e: ast.If(test_expr, then_expr, e, span=join(start, e.span)), start),
+            other,
+        ]
 
     def _case(self, node: Node) -> list[Node | Element]:
         arms = [child for child in node.named_children if child.type != "case_box"]
@@ -168,13 +180,13 @@ class Chains(Reader):
         last = arms[-1]
         body = last.named_children[-1]
         if last.type == "other_arm":
-            return [Open(lambda e: ast.Case(tuple(done), e, span=join(start, e.span)), start), body]
+            return [OpenConstruct(lambda e: ast.Case(tuple(done), e, span=join(start, e.span)), start), body]
         last_test = self._inner(last.named_children[0])
 
         def build(value: Expr) -> Expr:
             return ast.Case((*done, (last_test, value)), None, span=join(start, value.span))
 
-        return [Open(build, start), body]
+        return [OpenConstruct(build, start), body]
 
     def _let(self, node: Node) -> list[Node | Element]:
         *definitions, body = node.named_children
@@ -182,7 +194,7 @@ class Chains(Reader):
         units = tuple(self.local_definition(unit) for unit in definitions)
         self.leave()
         start = self.span(node.children[0])
-        return [Open(lambda e: ast.Let(units, e, span=join(start, e.span)), start), body]
+        return [OpenConstruct(lambda e: ast.Let(units, e, span=join(start, e.span)), start), body]
 
     def _label(self, node: Node) -> list[Node | Element]:
         children = [child for child in node.named_children if child.type != "label_as"]
@@ -190,7 +202,10 @@ class Chains(Reader):
         label = self.identifier(name)
         names = tuple(self.identifier(param) for param in params)
         start = self.span(name)
-        return [Open(lambda e: ast.Label(label, names, e, span=join(start, e.span)), start, True), body]
+        return [
+            OpenConstruct(lambda e: ast.Label(label, names, e, span=join(start, e.span)), start, True),
+            body,
+        ]
 
     def _inner(self, node: Node) -> Expr:
         self.enter(node)
@@ -227,11 +242,11 @@ def _depth(elements: list[Element]) -> int:
     """The maximal depth of a chain's expression.  A sequence of /\\ or of \\/ becomes a single list."""
     opened = row = longest = 0
     for item in elements:
-        if isinstance(item, Open):
+        if isinstance(item, OpenConstruct):
             opened += 1
-        elif isinstance(item, Symbol) and item.operator.name in ("/\\", "\\/"):
+        elif isinstance(item, ChainOperator) and item.operator.name in ("/\\", "\\/"):
             row = 0
-        elif isinstance(item, Symbol | Apply | Selection):
+        elif isinstance(item, ChainOperator | Subscript | FieldAccess):
             row += 1
             longest = max(longest, row)
     return opened + longest

@@ -15,19 +15,19 @@ from collections.abc import Callable, Sequence
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.syntax import ast
 from tlaverify.syntax.ast import Expr, Span
-from tlaverify.syntax.operators import BY_THE_BOOK, OPERATORS, Fix, Operator
+from tlaverify.syntax.operators import BY_THE_BOOK, OPERATORS, Fix, OperatorSyntax
 
 
 @dataclass(frozen=True, slots=True)
-class Symbol:
+class ChainOperator:
     """A prefix, infix or postfix operator in a chain."""
 
-    operator: Operator
+    operator: OperatorSyntax
     span: Span
 
 
 @dataclass(frozen=True, slots=True)
-class Apply:
+class Subscript:
     """``[e1, ..., en]`` after a function."""
 
     args: tuple[Expr, ...]
@@ -35,7 +35,7 @@ class Apply:
 
 
 @dataclass(frozen=True, slots=True)
-class Select:
+class FieldAccess:
     """``.f`` after a record."""
 
     name: str
@@ -43,7 +43,7 @@ class Select:
 
 
 @dataclass(frozen=True, slots=True)
-class Open:
+class OpenConstruct:
     """The first part of a construct whose last part extends to the right as far as possible.
 
     Examples are ``\\A x \\in S :``, ``IF p THEN e ELSE``, ``LET ... IN`` and ``lab ::``.  ``build`` creates
@@ -55,14 +55,14 @@ class Open:
     label: bool = False
 
 
-Element = Expr | Symbol | Apply | Select | Open
+Element = Expr | ChainOperator | Subscript | FieldAccess | OpenConstruct
 Chain = Sequence[Element]
 
 
 class Conflict(Exception):
     """Two operators that must be separated by parentheses."""
 
-    def __init__(self, left: Symbol, right: Symbol) -> None:
+    def __init__(self, left: ChainOperator, right: ChainOperator) -> None:
         super().__init__(f"{left.operator.name} {right.operator.name}")
         self.left = left
         self.right = right
@@ -83,7 +83,7 @@ def nest(chain: Chain) -> Expr:
     operand: Expr | None = None
     for index in range(len(chain) - 1, -1, -1):
         element = chain[index]
-        if isinstance(element, Open):
+        if isinstance(element, OpenConstruct):
             segment = list(chain[index + 1 : last])
             body = _nest_closed(segment if operand is None else [*segment, operand])
             operand = element.build(body)
@@ -93,14 +93,14 @@ def nest(chain: Chain) -> Expr:
 
 
 #: The pending operators below the current operand: prefix operators, and infix ones with their left operand.
-_Pending = list[tuple[Symbol, Expr | None]]
+_Pending = list[tuple[ChainOperator, Expr | None]]
 
 
 def _nest_closed(chain: Sequence[Element]) -> Expr:
     pending: _Pending = []
     operand: Expr | None = None
     for element in chain:
-        if isinstance(element, Symbol):
+        if isinstance(element, ChainOperator):
             operator = element.operator
             if operator.fix is Fix.PREFIX:
                 _check_minus(pending, element)
@@ -113,16 +113,16 @@ def _nest_closed(chain: Sequence[Element]) -> Expr:
                 operand = None
             else:
                 operand = _application(element, operand)
-        elif isinstance(element, Apply):
+        elif isinstance(element, Subscript):
             assert operand is not None
-            operand = _reduce(pending, operand, Symbol(OPERATORS["["], element.span))
+            operand = _reduce(pending, operand, ChainOperator(OPERATORS["["], element.span))
             operand = ast.FnApp(operand, element.args, span=join(operand.span, element.span))
-        elif isinstance(element, Select):
+        elif isinstance(element, FieldAccess):
             assert operand is not None
-            operand = _reduce(pending, operand, Symbol(OPERATORS["."], element.span))
+            operand = _reduce(pending, operand, ChainOperator(OPERATORS["."], element.span))
             operand = ast.Field(operand, element.name, span=join(operand.span, element.span))
         else:
-            assert not isinstance(element, Open)
+            assert not isinstance(element, OpenConstruct)
             operand = element
     assert operand is not None
     while pending:
@@ -130,13 +130,13 @@ def _nest_closed(chain: Sequence[Element]) -> Expr:
     return operand
 
 
-def _check_minus(pending: _Pending, symbol: Symbol) -> None:
+def _check_minus(pending: _Pending, symbol: ChainOperator) -> None:
     # SANY restricts only this prefix operator on the left: a * -b is refused, a + -b is not.
     if symbol.operator.name == "-." and pending and pending[-1][0].operator.low > symbol.operator.high:
         raise Conflict(pending[-1][0], symbol)
 
 
-def _reduce(pending: _Pending, operand: Expr, right: Symbol) -> Expr:
+def _reduce(pending: _Pending, operand: Expr, right: ChainOperator) -> Expr:
     """Apply the pending operators that bind the operand more tightly than the operator to its right."""
     while pending:
         left = pending[-1][0]
@@ -163,7 +163,7 @@ def _close(pending: _Pending, operand: Expr) -> Expr:
     return _application(symbol, left, operand)
 
 
-def _application(symbol: Symbol, *args: Expr) -> Expr:
+def _application(symbol: ChainOperator, *args: Expr) -> Expr:
     first = args[0].span if symbol.operator.fix is not Fix.PREFIX else symbol.span
     last = args[-1].span if symbol.operator.fix is not Fix.POSTFIX else symbol.span
     name = ast.Name(symbol.operator.name, args, span=symbol.span)

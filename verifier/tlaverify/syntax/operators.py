@@ -24,7 +24,7 @@ class Fix(Enum):
 
 
 @dataclass(frozen=True, slots=True)
-class Operator:
+class OperatorSyntax:
     """An operator with its precedence range; ``left`` says that ``a op b op c`` is ``(a op b) op c``."""
 
     name: str
@@ -34,11 +34,11 @@ class Operator:
     left: bool = False
 
 
-def _infix(low: int, high: int, names: str, left: bool) -> list[Operator]:
-    return [Operator(name, low, high, Fix.INFIX, left) for name in names.split()]
+def _infix(low: int, high: int, names: str, left: bool) -> list[OperatorSyntax]:
+    return [OperatorSyntax(name, low, high, Fix.INFIX, left) for name in names.split()]
 
 
-_TABLE: Final[list[Operator]] = [
+_TABLE: Final[list[OperatorSyntax]] = [
     *_infix(1, 1, "=>", False),
     *_infix(2, 2, "<=> ~> -+->", False),
     *_infix(3, 3, "/\\ \\/", True),
@@ -68,14 +68,14 @@ _TABLE: Final[list[Operator]] = [
     *_infix(13, 13, "/ // \\oslash \\div", False),
     *_infix(13, 13, "* ** & && \\odot \\otimes \\star \\o \\bigcirc \\bullet", True),
     *_infix(14, 14, "^ ^^", False),
-    Operator("~", 4, 4, Fix.PREFIX),
-    *(Operator(name, 4, 15, Fix.PREFIX) for name in ("[]", "<>", "ENABLED", "UNCHANGED")),
-    *(Operator(name, 10, 13, Fix.PREFIX) for name in ("SUBSET", "UNION", "DOMAIN")),
-    Operator("-.", 12, 12, Fix.PREFIX),
-    *(Operator(name, 15, 15, Fix.POSTFIX) for name in ("'", "^+", "^*", "^#")),
+    OperatorSyntax("~", 4, 4, Fix.PREFIX),
+    *(OperatorSyntax(name, 4, 15, Fix.PREFIX) for name in ("[]", "<>", "ENABLED", "UNCHANGED")),
+    *(OperatorSyntax(name, 10, 13, Fix.PREFIX) for name in ("SUBSET", "UNION", "DOMAIN")),
+    OperatorSyntax("-.", 12, 12, Fix.PREFIX),
+    *(OperatorSyntax(name, 15, 15, Fix.POSTFIX) for name in ("'", "^+", "^*", "^#")),
     # not operators of the language, but they have the precedence of postfix ones: f[e] and r.f
-    Operator("[", 16, 16, Fix.POSTFIX),
-    Operator(".", 17, 17, Fix.POSTFIX),
+    OperatorSyntax("[", 16, 16, Fix.POSTFIX),
+    OperatorSyntax(".", 17, 17, Fix.POSTFIX),
 ]
 
 #: Prefix operators, with the infix operators that their operand may contain without parentheses. The book and
@@ -84,7 +84,7 @@ _TABLE: Final[list[Operator]] = [
 BY_THE_BOOK: Final = frozenset((p, i) for p in ("SUBSET", "UNION") for i in ("..", "..."))
 
 #: Canonical name -> operator.
-OPERATORS: Final[dict[str, Operator]] = {operator.name: operator for operator in _TABLE}
+OPERATORS: Final[dict[str, OperatorSyntax]] = {operator.name: operator for operator in _TABLE}
 
 #: Canonical name -> its other spellings.
 SYNONYMS: Final[dict[str, str]] = {

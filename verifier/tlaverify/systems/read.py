@@ -25,7 +25,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.obligations.cite import stated
-from tlaverify.obligations.context import Fact
+from tlaverify.obligations.context import ContextFact
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.naming import NamesAt
 from tlaverify.semantics.printing import show
@@ -89,7 +89,7 @@ def in_module(system: TransitionSystem, module: ModuleInfo) -> TransitionSystem:
     return replace(system, module=module, assumptions=_assumptions(module))
 
 
-def _assumptions(module: ModuleInfo) -> tuple[Fact, ...]:
+def _assumptions(module: ModuleInfo) -> tuple[ContextFact, ...]:
     return tuple(stated(module.scope, a, a.statement) for a in module.assumes)
 
 

@@ -10,7 +10,7 @@ from itertools import groupby
 from tlaverify.kernel.binders import exists
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Bound, Symbol, Term, builtin, ref
-from tlaverify.obligations.context import Fact
+from tlaverify.obligations.context import ContextFact
 from tlaverify.semantics.load import library_modules
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.systems.unfold import components
@@ -70,7 +70,7 @@ class TransitionSystem:
     subscript: Term
     fairness: tuple[Term, ...]
     actions: tuple[Action, ...]
-    assumptions: tuple[Fact, ...]
+    assumptions: tuple[ContextFact, ...]
     place: Place
     specification: Term
 

@@ -10,10 +10,10 @@ from typing import TYPE_CHECKING, Final
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Lit
 from tlaverify.encodings.finite.combine import TooLarge, negate
 from tlaverify.encodings.finite.construct import lift
-from tlaverify.encodings.finite.environment import Env, Frame
+from tlaverify.encodings.finite.environment import Env, SymbolicFrame
 from tlaverify.encodings.finite.guesses import Domain, Guess, some_subset
 from tlaverify.encodings.finite.recursive import recursive_function
-from tlaverify.encodings.finite.symbolic import Choice, Formula, Symbolic, SymbolicFunction, SymbolicSet
+from tlaverify.encodings.finite.symbolic import Choice, Symbolic, SymbolicFunction, SymbolicSet, Ternary
 from tlaverify.evaluate import values
 from tlaverify.evaluate.binders import membership_guards
 from tlaverify.evaluate.choose import RESERVED
@@ -55,12 +55,14 @@ def _passes(grounder: Grounder, condition: Term, x: Symbol, value: Value) -> boo
     key = (condition, value)
     known = grounder.passed.get(key)
     if known is None:
-        known = grounder.passed[key] = grounder.formula(condition, {x: value}, Frame({}, None)).fails != TRUE
+        known = grounder.passed[key] = (
+            grounder.formula(condition, {x: value}, SymbolicFrame({}, None)).fails != TRUE
+        )
     return known
 
 
 def _domains_of(
-    grounder: Grounder, term: Bind, env: Env, frame: Frame, bases: dict[Symbol, Domain] | None = None
+    grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame, bases: dict[Symbol, Domain] | None = None
 ) -> list[Domain] | None:
     """The domains of the bound variables.
 
@@ -86,15 +88,15 @@ def _domains_of(
     return out
 
 
-def quantified(grounder: Grounder, term: Bind, env: Env, frame: Frame) -> Formula:
+def quantified(grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame) -> Ternary:
     """Expand a quantifier over the domains of its variables."""
     every = term.binder is Binder.FORALL
     bases: dict[Symbol, Domain] = {}
     domains = _domains_of(grounder, term, env, frame, bases)
     if domains is None:
-        return Formula(FALSE, FALSE)
+        return Ternary(FALSE, FALSE)
     domains = [_relevant(grounder, term, b.symbol, d) for b, d in zip(term.bounds, domains, strict=True)]
-    parts: list[Formula] = []
+    parts: list[Ternary] = []
     symbols = [b.symbol for b in term.bounds]
     if prod(map(len, domains)) > _MAX_COMBINATIONS:
         raise TooLarge
@@ -113,12 +115,12 @@ def quantified(grounder: Grounder, term: Bind, env: Env, frame: Frame) -> Formul
             break
     found = grounder.combine.any_of(parts)
     if bases and found.holds != TRUE:
-        found = Formula(found.holds, -found.holds)
+        found = Ternary(found.holds, -found.holds)
         grounder.guesses.append(Guess(term, env, frame, tuple(domains), bases, found.holds))
     return negate(found) if every else found
 
 
-def bind(grounder: Grounder, term: Bind, env: Env, frame: Frame) -> Symbolic | None:
+def bind(grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame) -> Symbolic | None:
     """The value of a binder; None if it is undefined."""
     if term.binder in (Binder.FORALL, Binder.EXISTS):
         f = grounder.formula(term, env, frame)
@@ -163,7 +165,7 @@ def bind(grounder: Grounder, term: Bind, env: Env, frame: Frame) -> Symbolic | N
     return _first(grounder, [(x, inner, guard) for inner, guard, (x,) in rows()], term.body, frame)
 
 
-def _choose_any(grounder: Grounder, term: Bind, env: Env, frame: Frame) -> Symbolic | None:
+def _choose_any(grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame) -> Symbolic | None:
     """Choose like the evaluator: from a set that the body gives, else from the reserved values."""
     x = term.bounds[0].symbol
     constructor = recursive_constructor(term)
@@ -189,7 +191,7 @@ def _choose_any(grounder: Grounder, term: Bind, env: Env, frame: Frame) -> Symbo
 
 
 def _first(
-    grounder: Grounder, rows: list[tuple[Value, Env, Lit]], body: Term, frame: Frame
+    grounder: Grounder, rows: list[tuple[Value, Env, Lit]], body: Term, frame: SymbolicFrame
 ) -> Symbolic | None:
     """The first value that satisfies the body, in TLC's order, as in the evaluator."""
     cases: list[tuple[Lit, Symbolic | None]] = []
@@ -222,7 +224,7 @@ def _count(grounder: Grounder, s: SymbolicSet) -> Symbolic:
 
 
 def native_operator(
-    grounder: Grounder, op: Symbol, args: tuple[Term, ...], env: Env, frame: Frame
+    grounder: Grounder, op: Symbol, args: tuple[Term, ...], env: Env, frame: SymbolicFrame
 ) -> Symbolic | None:
     """An operator of the standard modules that the evaluator implements itself."""
     found = [grounder.value(a, env, frame) for a in args]

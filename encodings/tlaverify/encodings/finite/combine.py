@@ -8,11 +8,11 @@ from itertools import product
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Circuit, Lit
 from tlaverify.encodings.finite.symbolic import (
     Choice,
-    Formula,
     Space,
     Symbolic,
     SymbolicFunction,
     SymbolicSet,
+    Ternary,
 )
 from tlaverify.evaluate import compare
 from tlaverify.evaluate.kinds import all_alike
@@ -43,21 +43,21 @@ class Combine:
         self.circuit = circuit
         self._work = Work(steps=10**9)
 
-    def exact(self, lit: Lit) -> Formula:
-        return Formula(lit, -lit)
+    def exact(self, lit: Lit) -> Ternary:
+        return Ternary(lit, -lit)
 
-    def all_of(self, parts: Iterable[Formula]) -> Formula:
+    def all_of(self, parts: Iterable[Ternary]) -> Ternary:
         fs = list(parts)
         holds = self.circuit.and_(f.holds for f in fs)
         if all(f.fails == -f.holds for f in fs):
-            return Formula(holds, -holds)
-        return Formula(holds, self.circuit.or_(f.fails for f in fs))
+            return Ternary(holds, -holds)
+        return Ternary(holds, self.circuit.or_(f.fails for f in fs))
 
-    def any_of(self, parts: Iterable[Formula]) -> Formula:
+    def any_of(self, parts: Iterable[Ternary]) -> Ternary:
         inner = self.all_of(negate(f) for f in parts)
         return negate(inner)
 
-    def under(self, guard: Lit, f: Formula) -> Formula:
+    def under(self, guard: Lit, f: Ternary) -> Ternary:
         """``guard /\\ f`` for a guard that is always defined."""
         return self.all_of((self.exact(guard), f))
 
@@ -198,11 +198,11 @@ class Combine:
                 return SymbolicFunction(items)
         return None
 
-    def equal(self, a: Symbolic, b: Symbolic) -> Formula:
+    def equal(self, a: Symbolic, b: Symbolic) -> Ternary:
         if isinstance(a, Value) and isinstance(b, Value):
             answer = compare.equal(a, b, self._work)
             if isinstance(answer, Undefined):
-                return Formula(FALSE, FALSE)
+                return Ternary(FALSE, FALSE)
             return self.exact(TRUE if answer else FALSE)
         if _setlike(a) and _setlike(b):
             left, right = self.as_set(a).items, self.as_set(b).items
@@ -214,7 +214,7 @@ class Combine:
         if not isinstance(a, Choice) and not isinstance(b, Choice):
             f, g = self.as_function(a), self.as_function(b)
             if f is None or g is None:
-                return Formula(FALSE, FALSE)
+                return Ternary(FALSE, FALSE)
             if not f.guards and not g.guards:
                 if set(f.items) != set(g.items):
                     return self.exact(FALSE)
@@ -236,7 +236,7 @@ class Combine:
             # many pairs
             c = self.circuit
             holds = c.or_(c.and_((g, b.items[v])) for v, g in a.items.items() if v in b.items)
-            return Formula(holds, c.and_((c.or_(a.items.values()), c.or_(b.items.values()), -holds)))
+            return Ternary(holds, c.and_((c.or_(a.items.values()), c.or_(b.items.values()), -holds)))
         if isinstance(b, Choice):
             # guards exclude each other, so the values are equal if both sides have the same value
             pairs = [
@@ -248,18 +248,18 @@ class Combine:
             pairs = [(g, self.equal(v, b)) for v, g in a.items.items()]
         return self.cases(pairs)
 
-    def cases(self, pairs: Sequence[tuple[Lit, Formula]]) -> Formula:
+    def cases(self, pairs: Sequence[tuple[Lit, Ternary]]) -> Ternary:
         """The formula that equals each case under its guard; the guards exclude each other."""
-        return Formula(
+        return Ternary(
             self.circuit.or_(self.circuit.and_((g, f.holds)) for g, f in pairs),
             self.circuit.or_(self.circuit.and_((g, f.fails)) for g, f in pairs),
         )
 
-    def member(self, value: Symbolic, s: Symbolic) -> Formula:
+    def member(self, value: Symbolic, s: Symbolic) -> Ternary:
         if isinstance(value, Value) and isinstance(s, Value):
             answer = compare.member(value, s, self._work)
             if isinstance(answer, Undefined):
-                return Formula(FALSE, FALSE)
+                return Ternary(FALSE, FALSE)
             return self.exact(TRUE if answer else FALSE)
         if isinstance(value, Choice):
             return self.cases([(g, self.member(v, s)) for v, g in value.items.items()])
@@ -268,21 +268,21 @@ class Combine:
         if isinstance(s, LazySet):
             return self.cases([(g, self.member(v, s)) for g, v in self.alternatives(value)])
         if not _setlike(s):
-            return Formula(FALSE, FALSE)
+            return Ternary(FALSE, FALSE)
         elements = self.as_set(s).items
         if isinstance(value, Value):
             if value in elements:
                 return self.exact(elements[value])
             same = [self.equal(value, e) for e in elements]
-            if all(f == Formula(FALSE, TRUE) for f in same):
+            if all(f == Ternary(FALSE, TRUE) for f in same):
                 return self.exact(FALSE)
         return self.any_of(
             self.all_of((self.exact(g), self.equal(value, e))) for e, g in elements.items() if g != FALSE
         )
 
 
-def negate(f: Formula) -> Formula:
-    return Formula(f.fails, f.holds)
+def negate(f: Ternary) -> Ternary:
+    return Ternary(f.fails, f.holds)
 
 
 def _setlike(value: Symbolic) -> bool:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Final
 
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Lit
 from tlaverify.encodings.finite.combine import TooLarge
-from tlaverify.encodings.finite.environment import Env, Frame
+from tlaverify.encodings.finite.environment import Env, SymbolicFrame
 from tlaverify.encodings.finite.sequences import OPERATORS, as_sequence
 from tlaverify.encodings.finite.symbolic import Choice, Space, Symbolic, SymbolicFunction, SymbolicSet
 from tlaverify.evaluate import values
@@ -106,7 +106,7 @@ def _call(grounder: Grounder, f: Symbolic, key: Symbolic) -> Symbolic | None:
     ])
 
 
-def except_at(grounder: Grounder, args: tuple[Term, ...], env: Env, frame: Frame) -> Symbolic | None:
+def except_at(grounder: Grounder, args: tuple[Term, ...], env: Env, frame: SymbolicFrame) -> Symbolic | None:
     """``[f EXCEPT ![e] = v]``."""
     f = grounder.value(args[0], env, frame)
     key = grounder.value(args[1], env, frame)
@@ -136,7 +136,7 @@ def _updated(args: tuple[Value, ...]) -> Value | None:
     return function({k: new if k == key else v for k, v in pairs(f).items()})
 
 
-def case_of(grounder: Grounder, args: tuple[Term, ...], env: Env, frame: Frame) -> Symbolic | None:
+def case_of(grounder: Grounder, args: tuple[Term, ...], env: Env, frame: SymbolicFrame) -> Symbolic | None:
     """The first arm whose guard holds.  If several guards hold, the evaluator later checks whether the
     arms agree."""
     cases: list[tuple[Lit, Symbolic | None]] = []

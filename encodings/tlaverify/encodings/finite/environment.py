@@ -12,26 +12,26 @@ from tlaverify.kernel.term import Symbol, Term
 
 
 @dataclass(eq=False, slots=True)
-class Frame:
+class SymbolicFrame:
     """A state, with the state that primes refer to."""
 
     state: dict[Symbol, Symbolic]
-    following: Frame | None
+    following: SymbolicFrame | None
     memo: dict[Any, Any] = field(default_factory=dict)
 
 
 @dataclass(eq=False, slots=True)
-class Thunk:
+class SymbolicThunk:
     """An unevaluated argument.  Arguments with the same ``key`` have the same value (``shared``)."""
 
     term: Term
     env: Env
-    memo: dict[Frame, Symbolic | None] = field(default_factory=dict)
+    memo: dict[SymbolicFrame, Symbolic | None] = field(default_factory=dict)
     key: Hashable = None
 
 
 @dataclass(eq=False, slots=True)
-class Closure:
+class SymbolicClosure:
     """An operator argument or a LET operator."""
 
     params: tuple[Symbol, ...]
@@ -39,4 +39,4 @@ class Closure:
     env: Env
 
 
-Env = dict[Symbol, "Symbolic | Thunk | Closure"]
+Env = dict[Symbol, "Symbolic | SymbolicThunk | SymbolicClosure"]

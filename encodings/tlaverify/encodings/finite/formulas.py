@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, Final
 
 from tlaverify.encodings.finite.circuit import FALSE, TRUE
 from tlaverify.encodings.finite.combine import negate
-from tlaverify.encodings.finite.environment import Env, Frame
-from tlaverify.encodings.finite.symbolic import Formula
+from tlaverify.encodings.finite.environment import Env, SymbolicFrame
+from tlaverify.encodings.finite.symbolic import Ternary
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Bind, Term, is_builtin
 from tlaverify.obligations.enabled import expand_enabled
@@ -16,17 +16,17 @@ from tlaverify.obligations.enabled import expand_enabled
 if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder
 
-Rule = Callable[["Grounder", Apply, Env, Frame], Formula]
+Rule = Callable[["Grounder", Apply, Env, SymbolicFrame], Ternary]
 
-UNDEFINED: Final = Formula(FALSE, FALSE)
+UNDEFINED: Final = Ternary(FALSE, FALSE)
 """Neither TRUE nor FALSE."""
 
 
 def _until(
-    settled: Callable[[Formula], bool], g: Grounder, t: Apply, env: Env, frame: Frame
-) -> list[Formula]:
+    settled: Callable[[Ternary], bool], g: Grounder, t: Apply, env: Env, frame: SymbolicFrame
+) -> list[Ternary]:
     """Ground the arguments up to the first one that determines the result."""
-    out: list[Formula] = []
+    out: list[Ternary] = []
     for a in t.args:
         out.append(g.formula(a, env, frame))
         if settled(out[-1]):
@@ -34,45 +34,45 @@ def _until(
     return out
 
 
-def _and(g: Grounder, t: Apply, env: Env, frame: Frame) -> Formula:
+def _and(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
     return g.combine.all_of(_until(lambda f: f.fails == TRUE, g, t, env, frame))
 
 
-def _or(g: Grounder, t: Apply, env: Env, frame: Frame) -> Formula:
+def _or(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
     return g.combine.any_of(_until(lambda f: f.holds == TRUE, g, t, env, frame))
 
 
-def _not(g: Grounder, t: Apply, env: Env, frame: Frame) -> Formula:
+def _not(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
     return negate(g.formula(t.args[0], env, frame))
 
 
-def _implies(g: Grounder, t: Apply, env: Env, frame: Frame) -> Formula:
+def _implies(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
     left = negate(g.formula(t.args[0], env, frame))
     return left if left.holds == TRUE else g.combine.any_of((left, g.formula(t.args[1], env, frame)))
 
 
-def _iff(g: Grounder, t: Apply, env: Env, frame: Frame) -> Formula:
+def _iff(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
     a, b = (g.formula(x, env, frame) for x in t.args)
     c = g.circuit
-    return Formula(
+    return Ternary(
         c.or_((c.and_((a.holds, b.holds)), c.and_((a.fails, b.fails)))),
         c.or_((c.and_((a.holds, b.fails)), c.and_((a.fails, b.holds)))),
     )
 
 
-def _equal(g: Grounder, t: Apply, env: Env, frame: Frame) -> Formula:
+def _equal(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
     if _collects(g, t, env, frame):
         return UNDEFINED
     return g.equal(g.value(t.args[0], env, frame), g.value(t.args[1], env, frame))
 
 
-def _in(g: Grounder, t: Apply, env: Env, frame: Frame) -> Formula:
+def _in(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
     if _collects(g, t, env, frame):
         return UNDEFINED
     return g.member(g.value(t.args[0], env, frame), g.value(t.args[1], env, frame))
 
 
-def _collects(g: Grounder, t: Apply, env: Env, frame: Frame) -> bool:
+def _collects(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> bool:
     r"""While the values of primed variables are collected: record the e of ``x' = e`` or ``x' \in e``."""
     left, right = t.args
     if g.collected is None or not is_builtin(left, "'"):
@@ -87,36 +87,36 @@ def _collects(g: Grounder, t: Apply, env: Env, frame: Frame) -> bool:
     return True
 
 
-def _subseteq(g: Grounder, t: Apply, env: Env, frame: Frame) -> Formula:
+def _subseteq(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
     return g.subset(g.value(t.args[0], env, frame), g.value(t.args[1], env, frame))
 
 
-def _if(g: Grounder, t: Apply, env: Env, frame: Frame) -> Formula:
+def _if(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
     test = g.formula(t.args[0], env, frame)
     branches = ((test.holds, t.args[1]), (test.fails, t.args[2]))
     return g.combine.cases([(guard, g.formula(a, env, frame)) for guard, a in branches if guard != FALSE])
 
 
-def _prime(g: Grounder, t: Apply, env: Env, frame: Frame) -> Formula:
+def _prime(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
     return UNDEFINED if frame.following is None else g.formula(t.args[0], env, frame.following)
 
 
-def _unchanged(g: Grounder, term: Term, env: Env, frame: Frame) -> Formula:
+def _unchanged(g: Grounder, term: Term, env: Env, frame: SymbolicFrame) -> Ternary:
     if frame.following is None:
         return UNDEFINED
     return g.equal(g.value(term, env, frame.following), g.value(term, env, frame))
 
 
-def _square(g: Grounder, t: Apply, env: Env, frame: Frame) -> Formula:
+def _square(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
     return g.combine.any_of((g.formula(t.args[0], env, frame), _unchanged(g, t.args[1], env, frame)))
 
 
-def _angle(g: Grounder, t: Apply, env: Env, frame: Frame) -> Formula:
+def _angle(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
     same = _unchanged(g, t.args[1], env, frame)
     return g.combine.all_of((g.formula(t.args[0], env, frame), negate(same)))
 
 
-def _enabled(g: Grounder, t: Apply, env: Env, frame: Frame) -> Formula:
+def _enabled(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
     """Ground ENABLED A by a formula about the present state.  If there is none, the truth value is a
     guess."""
     if t not in g.written:
@@ -131,8 +131,8 @@ def _enabled(g: Grounder, t: Apply, env: Env, frame: Frame) -> Formula:
 
 
 RULES: Final[Mapping[str, Rule]] = {
-    "TRUE": lambda g, t, env, frame: Formula(TRUE, FALSE),
-    "FALSE": lambda g, t, env, frame: Formula(FALSE, TRUE),
+    "TRUE": lambda g, t, env, frame: Ternary(TRUE, FALSE),
+    "FALSE": lambda g, t, env, frame: Ternary(FALSE, TRUE),
     "/\\": _and, "\\/": _or, "~": _not, "=>": _implies, "<=>": _iff, "IF": _if,
     "=": _equal, "\\in": _in, "\\subseteq": _subseteq,
     "'": _prime,

@@ -10,11 +10,11 @@ from tlaverify.encodings.finite.bounds import bounded
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Circuit, Lit
 from tlaverify.encodings.finite.combine import Combine, TooLarge
 from tlaverify.encodings.finite.construct import case_of, construct, except_at, lift
-from tlaverify.encodings.finite.environment import Closure, Env, Frame, Thunk
+from tlaverify.encodings.finite.environment import Env, SymbolicClosure, SymbolicFrame, SymbolicThunk
 from tlaverify.encodings.finite.formulas import RULES, UNDEFINED
 from tlaverify.encodings.finite.guesses import Guess
 from tlaverify.encodings.finite.spaces import as_space, listed, member_of_space
-from tlaverify.encodings.finite.symbolic import Choice, Formula, Space, Symbolic
+from tlaverify.encodings.finite.symbolic import Choice, Space, Symbolic, Ternary
 from tlaverify.evaluate import values
 from tlaverify.evaluate.frames import Frame as ConcreteFrame
 from tlaverify.evaluate.library import NATIVE
@@ -22,16 +22,16 @@ from tlaverify.evaluate.machine import Machine
 from tlaverify.evaluate.rules import STRICT
 from tlaverify.evaluate.show import tabulate
 from tlaverify.evaluate.values import LazySet, Undefined, Value
-from tlaverify.evaluate.work import OutOfWork, Work
+from tlaverify.evaluate.work import OutOfFuel, Work
 from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Let, Num, Str, Symbol, Term, is_builtin
 
-__all__ = ["Frame", "Grounder"]
+__all__ = ["Grounder", "SymbolicFrame"]
 
 T = TypeVar("T")
-_Call: TypeAlias = tuple[Symbol, tuple[Value, ...], Frame]
+_Call: TypeAlias = tuple[Symbol, tuple[Value, ...], SymbolicFrame]
 
 _VALUES: Final = ("IF", "'")
 """Operators that are formulas only if their arguments are."""
@@ -74,7 +74,7 @@ class Grounder:
         self.passed: dict[tuple[Term, Value], bool] = {}
         self.written: Final[dict[Term, Term | None]] = {}
         self.descending = False  # whether CHOOSE takes the last value instead of the first
-        self._formulas: dict[_Call, Formula] = {}
+        self._formulas: dict[_Call, Ternary] = {}
         self._values: dict[_Call, Symbolic | None] = {}
 
     def forget(self) -> None:
@@ -88,7 +88,7 @@ class Grounder:
         if self._left < 0:
             raise TooLarge
 
-    def formula(self, term: Term, env: Env, frame: Frame) -> Formula:
+    def formula(self, term: Term, env: Env, frame: SymbolicFrame) -> Ternary:
         """The truth value of a formula as a function of the circuit's inputs.  Raises TooLarge if the
         limit is exceeded."""
         self.spend(1)
@@ -106,30 +106,30 @@ class Grounder:
             return self._defined(self.formula, self._formulas, term, env, frame)
         if op.kind is Kind.BOUND:
             found = env.get(op)
-            if isinstance(found, Thunk):
+            if isinstance(found, SymbolicThunk):
                 return self.formula(found.term, found.env, frame)
-            if isinstance(found, Closure):
+            if isinstance(found, SymbolicClosure):
                 return self.formula(found.body, found.env | self._arguments(found.params, args, env), frame)
         if op.kind is not Kind.BUILTIN:
             return self.truth(self.value(term, env, frame, formula=True))
         rule = RULES.get(op.name)
         return self.truth(self.value(term, env, frame)) if rule is None else rule(self, term, env, frame)
 
-    def truth(self, value: Symbolic | None) -> Formula:
+    def truth(self, value: Symbolic | None) -> Ternary:
         if isinstance(value, values.Boolean):
-            return Formula(TRUE, FALSE) if value.value else Formula(FALSE, TRUE)
+            return Ternary(TRUE, FALSE) if value.value else Ternary(FALSE, TRUE)
         if isinstance(value, Choice):
-            return Formula(value.items.get(values.TRUE, FALSE), value.items.get(values.FALSE, FALSE))
+            return Ternary(value.items.get(values.TRUE, FALSE), value.items.get(values.FALSE, FALSE))
         return UNDEFINED
 
-    def equal(self, a: Symbolic | None, b: Symbolic | None) -> Formula:
+    def equal(self, a: Symbolic | None, b: Symbolic | None) -> Ternary:
         if a is None or b is None:
             return UNDEFINED
         if isinstance(a, Space) or isinstance(b, Space):
             return self.combine.all_of((self.subset(a, b), self.subset(b, a)))
         return self.combine.equal(a, b)
 
-    def member(self, value: Symbolic | None, s: Symbolic | None) -> Formula:
+    def member(self, value: Symbolic | None, s: Symbolic | None) -> Ternary:
         if value is None or s is None:
             return UNDEFINED
         space = None if isinstance(value, Value) and isinstance(s, Value) else as_space(s)
@@ -137,7 +137,7 @@ class Grounder:
             return member_of_space(self, value, space)
         return self.combine.member(value, s)
 
-    def subset(self, a: Symbolic | None, b: Symbolic | None) -> Formula:
+    def subset(self, a: Symbolic | None, b: Symbolic | None) -> Ternary:
         """``a \\subseteq b``."""
         if a is None or b is None:
             return UNDEFINED
@@ -156,7 +156,7 @@ class Grounder:
             return list(self.combine.as_set(bounded(s, self.integers, self.strings)).items.items())
         return list(self.combine.as_set(s).items.items())
 
-    def value(self, term: Term, env: Env, frame: Frame, formula: bool = False) -> Symbolic | None:
+    def value(self, term: Term, env: Env, frame: SymbolicFrame, formula: bool = False) -> Symbolic | None:
         """The value of a term; None if it is undefined.  Raises TooLarge."""
         if isinstance(term, Num):
             return term.value
@@ -174,11 +174,11 @@ class Grounder:
             return self._builtin(term, env, frame)
         if op.kind is Kind.BOUND:
             found = env.get(op)
-            if isinstance(found, Thunk):
+            if isinstance(found, SymbolicThunk):
                 if frame not in found.memo:
                     found.memo[frame] = self.value(found.term, found.env, frame)
                 return found.memo[frame]
-            if isinstance(found, Closure):
+            if isinstance(found, SymbolicClosure):
                 self.spend(1)
                 return self.value(found.body, found.env | self._arguments(found.params, args, env), frame)
             return found
@@ -197,7 +197,7 @@ class Grounder:
             )
         return frame.state.get(op)
 
-    def _builtin(self, term: Apply, env: Env, frame: Frame) -> Symbolic | None:
+    def _builtin(self, term: Apply, env: Env, frame: SymbolicFrame) -> Symbolic | None:
         name, args = term.op.name, term.args
         if name in RULES and name not in _VALUES:
             f = self.formula(term, env, frame)
@@ -242,8 +242,8 @@ class Grounder:
         return op.kind is Kind.DEFINED or (op.kind is Kind.CONSTANT and op in self.definitions)
 
     def _defined(
-        self, evaluate: Callable[[Term, Env, Frame], T], known: dict[_Call, T], term: Apply, env: Env,
-        frame: Frame,
+        self, evaluate: Callable[[Term, Env, SymbolicFrame], T], known: dict[_Call, T], term: Apply, env: Env,
+        frame: SymbolicFrame,
     ) -> T:
         """Evaluate the body of a defined operator, once for the same concrete arguments."""
         key = self._key(term, env, frame)
@@ -259,21 +259,21 @@ class Grounder:
     def _arguments(self, params: tuple[Symbol, ...], args: tuple[Term, ...], env: Env) -> Env:
         return {p: self._argument(p, a, env) for p, a in zip(params, args, strict=True)}
 
-    def _argument(self, param: Symbol, arg: Term, env: Env) -> Symbolic | Thunk | Closure:
+    def _argument(self, param: Symbol, arg: Term, env: Env) -> Symbolic | SymbolicThunk | SymbolicClosure:
         """Pass an argument by name."""
         if isinstance(arg, Lambda):
-            return Closure(arg.params, arg.body, env)
+            return SymbolicClosure(arg.params, arg.body, env)
         if param.arity and isinstance(arg, Apply) and not arg.args:
             given = env.get(arg.op)
-            if isinstance(given, Closure):
+            if isinstance(given, SymbolicClosure):
                 return given
             params = tuple(fresh(f"arg{i}") for i in range(param.arity))
-            return Closure(params, Apply(arg.op, tuple(Apply(p) for p in params)), env)
+            return SymbolicClosure(params, Apply(arg.op, tuple(Apply(p) for p in params)), env)
         if isinstance(arg, Apply) and not arg.args and arg.op.kind is Kind.BOUND:
             given = env.get(arg.op)
             if given is not None:
                 return given
-        return Thunk(arg, env)
+        return SymbolicThunk(arg, env)
 
     def _let(self, term: Let, env: Env) -> Env:
         inner = dict(env)
@@ -281,10 +281,12 @@ class Grounder:
             if d.recursive:
                 raise TooLarge
             home = dict(inner)
-            inner[d.symbol] = Closure(d.params, d.body, home) if d.params else Thunk(d.body, home)
+            inner[d.symbol] = (
+                SymbolicClosure(d.params, d.body, home) if d.params else SymbolicThunk(d.body, home)
+            )
         return inner
 
-    def _key(self, term: Apply, env: Env, frame: Frame) -> _Call | None:
+    def _key(self, term: Apply, env: Env, frame: SymbolicFrame) -> _Call | None:
         """A key for the cache of defined operators; None if an argument is not concrete."""
         out: list[Value] = []
         for a in term.args:
@@ -314,7 +316,7 @@ class Grounder:
         machine = Machine(constants, self.definitions, self.descending, work)
         try:
             out = machine.value(term, inner, ConcreteFrame({}, None))
-        except (OutOfWork, RecursionError):
+        except (OutOfFuel, RecursionError):
             # the caller grounds the term instead, and would fail here again at each level of a recursion
             self.spend(_MAX_CONCRETE_STEPS - work.steps)
             return None

@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Lit
 from tlaverify.encodings.finite.combine import TooLarge
-from tlaverify.encodings.finite.environment import Env, Frame
+from tlaverify.encodings.finite.environment import Env, SymbolicFrame
 from tlaverify.encodings.finite.spaces import as_space
 from tlaverify.encodings.finite.symbolic import Symbolic, SymbolicSet
 from tlaverify.evaluate.values import Value
@@ -46,7 +46,7 @@ class Guess:
 
     term: Bind
     env: Env
-    frame: Frame
+    frame: SymbolicFrame
     domains: tuple[Domain, ...]
     bases: dict[Symbol, Domain]
     found: Lit

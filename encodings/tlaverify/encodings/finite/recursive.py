@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from tlaverify.encodings.finite.circuit import TRUE, Lit
-from tlaverify.encodings.finite.environment import Env, Frame
+from tlaverify.encodings.finite.environment import Env, SymbolicFrame
 from tlaverify.encodings.finite.symbolic import Symbolic, SymbolicFunction
 from tlaverify.evaluate.values import Value
 from tlaverify.kernel.term import Bind
@@ -34,7 +34,7 @@ class _Lazy(SymbolicFunction):
 
 def recursive_function(
     grounder: Grounder, term: Bind, constructor: Bind, domain: dict[tuple[Value, ...], Lit], env: Env,
-    frame: Frame,
+    frame: SymbolicFrame,
 ) -> Symbolic | None:
     """The unique function that satisfies the equation; None if its recursion does not end.
 

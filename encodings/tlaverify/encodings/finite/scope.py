@@ -14,16 +14,16 @@ from typing import ClassVar, Final
 
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Circuit, Lit
 from tlaverify.encodings.finite.combine import TooLarge
-from tlaverify.encodings.finite.environment import Frame
+from tlaverify.encodings.finite.environment import SymbolicFrame
 from tlaverify.encodings.finite.ground import Grounder
 from tlaverify.encodings.finite.guesses import instances
 from tlaverify.encodings.finite.symbolic import (
     Choice,
-    Formula,
     Space,
     Symbolic,
     SymbolicFunction,
     SymbolicSet,
+    Ternary,
 )
 from tlaverify.encodings.finite.type_facts import TypeFacts, is_symbol, primed
 from tlaverify.encodings.finite.unsaid import Said, actions_of, another
@@ -42,7 +42,7 @@ _SHORT: Final = 2
 
 
 @dataclass(frozen=True, slots=True)
-class Scope:
+class SearchBounds:
     """The bounds of a search for a counterexample.
 
     models      the number of elements of a constant set.
@@ -110,14 +110,14 @@ class Unknowns:
 
     def __init__(
         self, declared: Iterable[Symbol], facts: Iterable[Term], goal: Term,
-        definitions: Mapping[Symbol, Definition], scope: Scope, work: int | None = None,
+        definitions: Mapping[Symbol, Definition], scope: SearchBounds, work: int | None = None,
     ) -> None:
         self.circuit: Final = Circuit(work=work)
         self.scope = scope
         self.grounder: Final = self._GROUNDER(self.circuit, definitions, scope.integers(), scope.steps)
         self.grounder.descending = scope.descending
-        self.next: Final = Frame({}, None)
-        self.now: Final = Frame({}, self.next)
+        self.next: Final = SymbolicFrame({}, None)
+        self.now: Final = SymbolicFrame({}, self.next)
         self._definitions: Final = definitions
         self._tables: dict[Symbol, dict[tuple[Value, ...], Symbolic]] = {}
         self._type_facts: Final = TypeFacts(facts, goal, definitions)
@@ -255,7 +255,7 @@ class Unknowns:
             for s in self._type_facts.symbols_of(terms)
         )
 
-    def _unknown(self, said: tuple[str, Term] | None, frame: Frame) -> Symbolic:
+    def _unknown(self, said: tuple[str, Term] | None, frame: SymbolicFrame) -> Symbolic:
         """A new unknown of the type that the fact gives."""
         if said is None:
             return self._choice(self._everything())
@@ -269,7 +269,7 @@ class Unknowns:
             return found
         return self._subset_of(found) if relation == "\\subseteq" else self._element_of(found)
 
-    def _pointwise(self, term: Term, frame: Frame) -> Symbolic:
+    def _pointwise(self, term: Term, frame: SymbolicFrame) -> Symbolic:
         """A function whose value for each argument is in a set that depends on the argument."""
         assert isinstance(term, Bind)
         bound = term.bounds[0]
@@ -421,7 +421,7 @@ class Unknowns:
         return found if lit > 0 else not found
 
 
-def formula_of(unknowns: Unknowns, term: Term) -> Formula:
+def formula_of(unknowns: Unknowns, term: Term) -> Ternary:
     """The formula's truth value in the unknown states."""
     return unknowns.grounder.formula(term, {}, unknowns.now)
 

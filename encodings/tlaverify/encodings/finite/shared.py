@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Hashable
 from functools import cached_property
 
-from tlaverify.encodings.finite.environment import Env, Frame, Thunk
+from tlaverify.encodings.finite.environment import Env, SymbolicFrame, SymbolicThunk
 from tlaverify.encodings.finite.ground import Grounder
-from tlaverify.encodings.finite.symbolic import Formula, Symbolic
+from tlaverify.encodings.finite.symbolic import Symbolic, Ternary
 from tlaverify.kernel.term import Apply, Term
 
 
@@ -18,7 +18,7 @@ class SharingGrounder(Grounder):
     """A grounder that remembers the results for all compound terms."""
 
     @cached_property
-    def _truths(self) -> dict[Hashable, Formula]:
+    def _truths(self) -> dict[Hashable, Ternary]:
         return {}
 
     @cached_property
@@ -30,14 +30,14 @@ class SharingGrounder(Grounder):
         self._truths.clear()
         self._results.clear()
 
-    def formula(self, term: Term, env: Env, frame: Frame) -> Formula:
+    def formula(self, term: Term, env: Env, frame: SymbolicFrame) -> Ternary:
         key = frame, _closure(term, env)
         found = self._truths.get(key)
         if found is None:
             found = self._truths[key] = Grounder.formula(self, term, env, frame)
         return found
 
-    def value(self, term: Term, env: Env, frame: Frame, formula: bool = False) -> Symbolic | None:
+    def value(self, term: Term, env: Env, frame: SymbolicFrame, formula: bool = False) -> Symbolic | None:
         if formula or (type(term) is Apply and not term.args):
             return Grounder.value(self, term, env, frame, formula)
         key = frame, _closure(term, env)
@@ -52,10 +52,10 @@ def _closure(term: Term, env: Env) -> Hashable:
     if not term.free:
         return term
     meanings = [(s.name, env.get(s)) for s in term.free]
-    return term, frozenset([(name, _argument(m) if type(m) is Thunk else m) for name, m in meanings])
+    return term, frozenset([(name, _argument(m) if type(m) is SymbolicThunk else m) for name, m in meanings])
 
 
-def _argument(thunk: Thunk) -> Hashable:
+def _argument(thunk: SymbolicThunk) -> Hashable:
     if thunk.key is None:
         thunk.key = _closure(thunk.term, thunk.env)
     return thunk.key

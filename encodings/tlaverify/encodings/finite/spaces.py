@@ -10,11 +10,11 @@ from tlaverify.encodings.finite.circuit import FALSE, TRUE, Lit
 from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.symbolic import (
     Choice,
-    Formula,
     Space,
     Symbolic,
     SymbolicFunction,
     SymbolicSet,
+    Ternary,
 )
 from tlaverify.evaluate.lazy import FunctionSet, Powerset, Product, RecordSet, Sequences
 from tlaverify.evaluate.parts import Cup
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 _MAX_ELEMENTS = 6_000
 
 
-def member_of_space(grounder: Grounder, value: Symbolic, s: Space) -> Formula:
+def member_of_space(grounder: Grounder, value: Symbolic, s: Space) -> Ternary:
     combine = grounder.combine
     if s.op == "\\cup":
         return combine.any_of(grounder.member(value, p) for p in s.parts)
@@ -36,7 +36,7 @@ def member_of_space(grounder: Grounder, value: Symbolic, s: Space) -> Formula:
         return grounder.subset(value, s.parts[0])
     f = combine.as_function(value)
     if f is None:
-        return Formula(FALSE, FALSE)
+        return Ternary(FALSE, FALSE)
     if s.op == "[->]":
         domain = combine.equal(SymbolicSet(f.domain()), grounder_set(grounder, s.parts[0]))
         return combine.all_of([domain, *_values_in(grounder, f, s.parts[1])])
@@ -75,7 +75,7 @@ def _named(s: Space) -> dict[Value, Symbolic]:
     return {k: p for k, p in zip(s.parts[::2], s.parts[1::2], strict=True) if isinstance(k, str)}
 
 
-def _values_in(grounder: Grounder, f: SymbolicFunction, s: Symbolic) -> list[Formula]:
+def _values_in(grounder: Grounder, f: SymbolicFunction, s: Symbolic) -> list[Ternary]:
     """The formulas that each value of the function is in ``s``."""
     combine = grounder.combine
     return [
@@ -83,7 +83,7 @@ def _values_in(grounder: Grounder, f: SymbolicFunction, s: Symbolic) -> list[For
     ]
 
 
-def _sequence(grounder: Grounder, f: SymbolicFunction) -> Formula:
+def _sequence(grounder: Grounder, f: SymbolicFunction) -> Ternary:
     """The formula that the domain is ``1..n`` for some n."""
     domain, circuit = f.domain(), grounder.circuit
     numbers = [domain.get(i, FALSE) for i in range(1, len(domain) + 1)]
@@ -92,9 +92,9 @@ def _sequence(grounder: Grounder, f: SymbolicFunction) -> Formula:
     return grounder.combine.exact(circuit.and_([*closed, *others]))
 
 
-def _fields(grounder: Grounder, f: SymbolicFunction, fields: dict[Value, Symbolic]) -> Formula:
+def _fields(grounder: Grounder, f: SymbolicFunction, fields: dict[Value, Symbolic]) -> Ternary:
     if set(f.items) != set(fields):
-        return Formula(FALSE, TRUE)
+        return Ternary(FALSE, TRUE)
     parts = [grounder.member(v, fields[k]) for k, v in f.items.items()]
     return grounder.combine.all_of([*map(grounder.combine.exact, f.guards.values()), *parts])
 

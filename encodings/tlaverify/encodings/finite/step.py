@@ -6,15 +6,15 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 
 from tlaverify.encodings.finite.circuit import Lit
-from tlaverify.encodings.finite.scope import Scope, Unknowns
+from tlaverify.encodings.finite.scope import SearchBounds, Unknowns
 from tlaverify.encodings.finite.shared import SharingGrounder
-from tlaverify.encodings.finite.symbolic import Formula
+from tlaverify.encodings.finite.symbolic import Ternary
 from tlaverify.evaluate.values import Value
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Symbol, Term, builtin
 
 
-class Step(Unknowns):
+class StatePair(Unknowns):
     """The states ``now`` and ``next``, which can be any two states that satisfy the types.
 
     constants  the values of the declared constants.
@@ -43,7 +43,7 @@ class Step(Unknowns):
             (),
             builtin("TRUE"),
             definitions,
-            Scope(3, max(integers, default=0) + 1, steps=steps, longest=longest or len(integers)),
+            SearchBounds(3, max(integers, default=0) + 1, steps=steps, longest=longest or len(integers)),
         )
         self.grounder.integers = tuple(integers)
         self.grounder.constants.update(constants)
@@ -60,7 +60,7 @@ class Step(Unknowns):
 
     def formula(
         self, term: Term, values: Mapping[Symbol, Value] | None = None, after: bool = False
-    ) -> Formula:
+    ) -> Ternary:
         """The truth value of a state predicate or action.  With ``after``, a state predicate is evaluated
         in the second state."""
         return self.grounder.formula(term, dict(values or {}), self.next if after else self.now)

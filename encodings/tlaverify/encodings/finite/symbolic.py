@@ -53,7 +53,7 @@ class SymbolicFunction:
 
 
 @dataclass(frozen=True, slots=True)
-class Formula:
+class Ternary:
     """A three-valued formula: ``holds`` means TRUE, ``fails`` means FALSE; if neither is true, it is
     undefined."""
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from tlaverify.encodings import smt
-from tlaverify.encodings.encoder import BindRule, Encoder, Env, Rule, Unsupported
+from tlaverify.encodings.encoder import BindRule, Encoder, Env, Rule, Unencodable
 from tlaverify.encodings.named import EQUAL_VALUES, NAMED_EQUAL
 from tlaverify.encodings.rules.by_form import equal
 from tlaverify.encodings.smt import FALSE, TRUE, Expr, U
@@ -138,7 +138,7 @@ def _prime(enc: Encoder, t: Apply, env: Env) -> Value:
     arg = t.args[0]
     if isinstance(arg, Apply) and arg.op.kind is Kind.VARIABLE:
         return enc.symbol(arg.op, primed=True)
-    raise Unsupported("prime of an expression")
+    raise Unencodable("prime of an expression")
 
 
 def _quantifier(universal: bool) -> BindRule:
@@ -148,7 +148,7 @@ def _quantifier(universal: bool) -> BindRule:
         )
         symbols = [b.symbol for b in t.bounds]
         if any(s.arity for s in symbols):
-            raise Unsupported("quantifier over operators")
+            raise Unencodable("quantifier over operators")
 
         def body(values: tuple[Value, ...]) -> Expr:
             return enc.formula(t.body, {**env, **dict(zip(symbols, values, strict=True))})
@@ -159,7 +159,7 @@ def _quantifier(universal: bool) -> BindRule:
 
 
 def _temporal(enc: Encoder, t: Bind, env: Env) -> Value:
-    raise Unsupported("temporal quantifier")
+    raise Unencodable("temporal quantifier")
 
 
 RULES: dict[str, Rule] = {

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from tlaverify.encodings import smt
-from tlaverify.encodings.encoder import Encoder, Env, Rule, Unsupported
+from tlaverify.encodings.encoder import Encoder, Env, Rule, Unencodable
 from tlaverify.encodings.forms import match
 from tlaverify.encodings.rules.by_form import by_cases
 from tlaverify.encodings.smt import FALSE, Expr
@@ -18,7 +18,7 @@ def _fields(t: Apply) -> list[tuple[str, int]]:
     for i in range(0, len(t.args), 2):
         name = t.args[i]
         if not isinstance(name, Str):
-            raise Unsupported("field name")
+            raise Unencodable("field name")
         out.append((name.value, i + 1))
     return sorted(out)
 

@@ -5,8 +5,18 @@ formula, ``arena`` stores its negation normal form, ``cover`` unfolds a state of
 looks for a fair strongly connected component.
 """
 
-from tlaverify.obligations.ptl.decide import DEFAULT_BUDGET, Closed, Exhausted, Open, Result, decide
+from tlaverify.obligations.ptl.decide import DEFAULT_BUDGET, Closed, Exhausted, Result, Satisfiable, decide
 from tlaverify.obligations.ptl.formula import Formula
 from tlaverify.obligations.ptl.lasso import Lasso, holds
 
-__all__ = ["DEFAULT_BUDGET", "Closed", "Exhausted", "Formula", "Lasso", "Open", "Result", "decide", "holds"]
+__all__ = [
+    "DEFAULT_BUDGET",
+    "Closed",
+    "Exhausted",
+    "Formula",
+    "Lasso",
+    "Result",
+    "Satisfiable",
+    "decide",
+    "holds",
+]

@@ -24,7 +24,7 @@ class Closed:
 
 
 @dataclass(frozen=True, slots=True)
-class Open:
+class Satisfiable:
     """The formula has this model."""
 
     lasso: Lasso
@@ -38,7 +38,7 @@ class Exhausted:
     budget: int
 
 
-Result = Closed | Open | Exhausted
+Result = Closed | Satisfiable | Exhausted
 
 
 def decide(formula: Formula, rigid: Iterable[str] = (), budget: int = DEFAULT_BUDGET) -> Result:
@@ -60,7 +60,7 @@ def decide(formula: Formula, rigid: Iterable[str] = (), budget: int = DEFAULT_BU
         return Exhausted(budget)
     if found.path is None:
         return Closed(found.states)
-    return Open(_lasso(formula, small, arena, found.path), found.states)
+    return Satisfiable(_lasso(formula, small, arena, found.path), found.states)
 
 
 def _lasso(formula: Formula, small: Simplified, arena: Arena, path: Path) -> Lasso:

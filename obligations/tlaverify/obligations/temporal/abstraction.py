@@ -63,7 +63,7 @@ from tlaverify.obligations.ptl.formula import (
     next_,
     not_,
 )
-from tlaverify.obligations.temporal.enabled import Fact, enabled_facts
+from tlaverify.obligations.temporal.enabled import TemporalFact, enabled_facts
 from tlaverify.obligations.temporal.levels import Levels, unprime
 from tlaverify.obligations.temporal.local import local_formula
 from tlaverify.obligations.temporal.normal import Normaliser
@@ -89,7 +89,7 @@ def abstract_obligation(obligation: Obligation) -> Abstraction:
     Raises DiagnosticError for a prime around an action or a temporal formula.
     """
     abstractor = Abstractor(obligation.definitions, obligation.visible)
-    facts: list[Fact] = []
+    facts: list[TemporalFact] = []
     for hypothesis in obligation.hypotheses:
         statement = hypothesis.statement
         term = local_formula(statement) if isinstance(statement, Sequent) else statement
@@ -98,7 +98,7 @@ def abstract_obligation(obligation: Obligation) -> Abstraction:
         formula = abstractor.formula(term)
         if hypothesis.necessitable:
             formula = always(formula)
-        facts.append(Fact(formula, hypothesis.necessitable, hypothesis.under <= Level.STATE))
+        facts.append(TemporalFact(formula, hypothesis.necessitable, hypothesis.under <= Level.STATE))
     goal = abstractor.formula(obligation.goal)
     rules = enabled_facts(abstractor.enabled, abstractor.expanded, facts, frozenset(abstractor.rigid))
     formula = conj((*(f.formula for f in facts), *rules, not_(goal)))

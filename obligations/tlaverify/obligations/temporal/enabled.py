@@ -22,7 +22,7 @@ _MAX_TABLEAU_STEPS = 2_000
 
 
 @dataclass(frozen=True, slots=True)
-class Fact:
+class TemporalFact:
     """The propositional formula of a fact, with ``[]`` if the fact holds at all instants.
 
     boxed     whether it holds at all instants.
@@ -35,7 +35,7 @@ class Fact:
 
 
 def enabled_facts(
-    enabled: Mapping[str, Term], formula: Callable[[Term], Formula], facts: Sequence[Fact],
+    enabled: Mapping[str, Term], formula: Callable[[Term], Formula], facts: Sequence[TemporalFact],
     rigid: frozenset[str],
 ) -> list[Formula]:
     """The implications between atoms ``ENABLED A`` that follow from the facts.

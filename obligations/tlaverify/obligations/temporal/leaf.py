@@ -5,13 +5,15 @@ from __future__ import annotations
 from tlaverify.kernel.exact import closed_tableau
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import ClosedTableau
-from tlaverify.obligations.ptl import DEFAULT_BUDGET, Closed, Exhausted, Open, decide
+from tlaverify.obligations.ptl import DEFAULT_BUDGET, Closed, Exhausted, Satisfiable, decide
 from tlaverify.obligations.ptl.decide import Result
 from tlaverify.obligations.temporal.abstraction import abstract_obligation
 from tlaverify.obligations.temporal.arbitrary import for_arbitrary_constants
 
 
-def decide_temporal(obligation: Obligation, budget: int = DEFAULT_BUDGET) -> ClosedTableau | Open | Exhausted:
+def decide_temporal(
+    obligation: Obligation, budget: int = DEFAULT_BUDGET
+) -> ClosedTableau | Satisfiable | Exhausted:
     """Search for a model of the negated obligation by the temporal decision procedure.
 
     Returns a ClosedTableau if there is none, so that the obligation is proved.  Returns Open with a model if

@@ -24,7 +24,7 @@ from tlaverify.kernel.exact import closed_tableau, exact_queries
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Str
 from tlaverify.kernel.verdict import NotApplicable, Query
-from tlaverify.obligations.ptl import Lasso, Open
+from tlaverify.obligations.ptl import Lasso, Satisfiable
 
 
 def encode(obligation: Obligation, strategy: str) -> tuple[Query, ...]:
@@ -83,4 +83,8 @@ def decide(obligation: Obligation) -> object:
     assert isinstance(obligation.goal, Str)
     if "raise" in obligation.goal.value:
         raise KeyError("surprise")
-    return closed_tableau(obligation, 3) if obligation.goal.value == "valid" else Open(Lasso((), ({},)), 1)
+    return (
+        closed_tableau(obligation, 3)
+        if obligation.goal.value == "valid"
+        else Satisfiable(Lasso((), ({},)), 1)
+    )

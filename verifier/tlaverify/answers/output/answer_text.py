@@ -5,7 +5,7 @@ from __future__ import annotations
 import textwrap
 from collections.abc import Iterator, MutableSet
 
-from tlaverify.answers.answer import Answer
+from tlaverify.answers.answer import CheckAnswer
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.trace_text import fields_of, way_lines
 from tlaverify.kernel.term import Term
@@ -17,7 +17,7 @@ from tlaverify.systems.unfold import unfold_head
 _MAX_CULPRIT_LINES = 8
 
 
-def violation_lines(answer: Answer, width: int) -> Iterator[str]:
+def violation_lines(answer: CheckAnswer, width: int) -> Iterator[str]:
     """The violation that the exploration has found, with its behaviour."""
     finding, violation = answer.finding, answer.finding.violation
     if violation is None:
@@ -35,7 +35,7 @@ def violation_lines(answer: Answer, width: int) -> Iterator[str]:
         yield from textwrap.wrap(f"this is a behaviour of {finding.coverage.phrase}{how}", width)
 
 
-def _headline(answer: Answer, violation: Violation) -> str:
+def _headline(answer: CheckAnswer, violation: Violation) -> str:
     trace, name = violation.trace, answer.check.name
     steps = len(trace.actions)
     where = f"after {steps} step{'s' * (steps != 1)}" if steps else "an initial one"
@@ -72,7 +72,7 @@ def _cause(violation: Violation, width: int) -> Iterator[str]:
 
 
 def attempt_lines(
-    answer: Answer, command: str, width: int, quiet: bool = False, shown: MutableSet[Term] | None = None
+    answer: CheckAnswer, command: str, width: int, quiet: bool = False, shown: MutableSet[Term] | None = None
 ) -> Iterator[str]:
     """The result of the search for a proof, then what the states have shown if it is no proof.
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from tlaverify.answers.answer import Answer, InferReport, ProofAttempt
+from tlaverify.answers.answer import CheckAnswer, InferReport, ProofAttempt
 from tlaverify.answers.output.missing import missing_assumptions
 from tlaverify.answers.output.table import summary
 from tlaverify.answers.output.text import goal_name, said
@@ -40,7 +40,7 @@ def report_object(report: InferReport) -> dict[str, Any]:
     }
 
 
-def _check(answer: Answer) -> dict[str, Any]:
+def _check(answer: CheckAnswer) -> dict[str, Any]:
     attempt, violation = answer.attempt, answer.violation
     return {
         "name": answer.check.name,
@@ -81,7 +81,7 @@ def _model(finding: Finding) -> dict[str, Any] | None:
     }
 
 
-def _details(answer: Answer, interrupted: bool) -> dict[str, Any]:
+def _details(answer: CheckAnswer, interrupted: bool) -> dict[str, Any]:
     attempt, violation = answer.attempt or ProofAttempt(), answer.violation
     assert answer.check.formula is not None
     out: dict[str, Any] = {

@@ -6,7 +6,7 @@ import textwrap
 from collections.abc import Iterator
 from typing import Final
 
-from tlaverify.answers.answer import Answer, InferReport
+from tlaverify.answers.answer import CheckAnswer, InferReport
 from tlaverify.explain.render.trace_text import loop_phrase
 from tlaverify.modelcheck.results import ASSUMPTIONS, CheckKind, Coverage, Status
 from tlaverify.semantics.printing import ONE_LINE, show
@@ -43,7 +43,7 @@ def table_lines(report: InferReport, width: int) -> Iterator[str]:
     )
 
 
-def summary(answer: Answer) -> str:
+def summary(answer: CheckAnswer) -> str:
     """The answer in a few words, with the assumptions and conditions on which it rests."""
     finding, attempt, coverage = answer.finding, answer.attempt, answer.finding.coverage
     where = "" if finding.place is None else f" ({finding.place.path}:{finding.place.line})"
@@ -77,7 +77,7 @@ def summary(answer: Answer) -> str:
     return text + _no_proof(answer)
 
 
-def _violated(answer: Answer) -> str:
+def _violated(answer: CheckAnswer) -> str:
     violation, attempt = answer.violation, answer.attempt
     assert violation is not None
     trace = violation.trace
@@ -101,7 +101,7 @@ def _limits(coverage: Coverage) -> str:
     return text + (f"; the model replaces {', '.join(coverage.replaced)}" if coverage.replaced else "")
 
 
-def _no_proof(answer: Answer) -> str:
+def _no_proof(answer: CheckAnswer) -> str:
     if answer.attempt is not None and answer.attempt.objection:
         return f"; not proved: {answer.attempt.objection}"
     needs_proof = answer.check.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY)

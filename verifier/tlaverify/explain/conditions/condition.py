@@ -16,7 +16,7 @@ from dataclasses import dataclass, replace
 from itertools import combinations, product
 from typing import Any, Final
 
-from tlaverify.encodings.finite.scope import Scope
+from tlaverify.encodings.finite.scope import SearchBounds
 from tlaverify.explain.conditions.condition_theorem import ConditionTheorem, theorems_of
 from tlaverify.explain.conditions.predicates import predicates_of
 from tlaverify.explain.conditions.samples import CaseSample, Sampler, make_sampler
@@ -31,7 +31,11 @@ from tlaverify.solvers.dialogue import LocalContext, Open
 Proved = Callable[[Sequence[Obligation]], Sequence[bool]]
 """Which of the given obligations are proved."""
 
-_SCOPES: Final = (Scope(2, 2, steps=60_000), Scope(2, 3, steps=120_000), Scope(3, 3, steps=120_000))
+_SCOPES: Final = (
+    SearchBounds(2, 2, steps=60_000),
+    SearchBounds(2, 3, steps=120_000),
+    SearchBounds(3, 3, steps=120_000),
+)
 _MAX_ROUNDS: Final = 40
 _MAX_OFFERS: Final = 4
 _LARGEST: Final = 4
@@ -96,7 +100,7 @@ def find_condition(
     return None
 
 
-def _first_samples(case: FailingCase, scope: Scope, where: Open) -> list[CaseSample] | None:
+def _first_samples(case: FailingCase, scope: SearchBounds, where: Open) -> list[CaseSample] | None:
     """A sample in which the case fails and one in which it holds; None if one of them does not exist."""
     for s in dict.fromkeys((scope, *_SCOPES)):
         sampler = make_sampler(case, s, (), where)
@@ -116,13 +120,13 @@ class _Learner:
         case: FailingCase,
         predicates: Sequence[Term],
         samples: Sequence[CaseSample],
-        scope: Scope,
+        scope: SearchBounds,
         where: Open,
     ) -> None:
         self._where = where
         self._case = case
         self._scopes = list(dict.fromkeys((scope, *_SCOPES)))
-        self._samplers: dict[Scope, Sampler | None] = {}
+        self._samplers: dict[SearchBounds, Sampler | None] = {}
         self._predicates = list(predicates)
         self._all = tuple(predicates)
         self._rows: list[tuple[dict[Term, bool], bool]] = []

@@ -8,7 +8,7 @@ from typing import Final
 
 from tlaverify.encodings.finite.circuit import FALSE, Lit
 from tlaverify.encodings.finite.combine import TooLarge
-from tlaverify.encodings.finite.scope import Candidate, Scope, Unknowns, formula_of
+from tlaverify.encodings.finite.scope import Candidate, SearchBounds, Unknowns, formula_of
 from tlaverify.evaluate.evaluate import Interpretation, evaluate, truth
 from tlaverify.evaluate.values import Undefined, Value
 from tlaverify.explain.counterexample.finite_search import interpretation_of, statements
@@ -43,7 +43,12 @@ class Sampler:
     """Finds samples of a case in one scope; the conditions are literals over predicates."""
 
     def __init__(
-        self, case: FailingCase, stated: Sequence[Term], scope: Scope, predicates: Sequence[Term], where: Open
+        self,
+        case: FailingCase,
+        stated: Sequence[Term],
+        scope: SearchBounds,
+        predicates: Sequence[Term],
+        where: Open,
     ) -> None:
         obligation = case.obligation
         shapes = [builtin("\\in", ref(s), d) for s, d in case.of_goal if d is not None]
@@ -94,7 +99,9 @@ class Sampler:
         return CaseSample(meaning, fails) if all(truth(s, meaning) is True for s in self._stated) else None
 
 
-def make_sampler(case: FailingCase, scope: Scope, predicates: Sequence[Term], where: Open) -> Sampler | None:
+def make_sampler(
+    case: FailingCase, scope: SearchBounds, predicates: Sequence[Term], where: Open
+) -> Sampler | None:
     """A sampler; None if the finite encoding cannot express the case.  ``where`` opens contexts of Z3."""
     stated = statements(case.obligation)
     if stated is None:

@@ -10,7 +10,7 @@ from typing import Final
 
 from tlaverify.encodings.finite.circuit import FALSE, Lit
 from tlaverify.encodings.finite.combine import TooLarge
-from tlaverify.encodings.finite.scope import Candidate, Scope, Unknowns, formula_of
+from tlaverify.encodings.finite.scope import Candidate, SearchBounds, Unknowns, formula_of
 from tlaverify.encodings.finite.type_facts import TypeFacts
 from tlaverify.encodings.finite.unsaid import Said, actions_of
 from tlaverify.evaluate.evaluate import SPENT, Interpretation, truth
@@ -28,7 +28,12 @@ from tlaverify.obligations.replace import symbols_of
 from tlaverify.solvers.dialogue import LocalContext, Open
 
 SCOPES: Final = (
-    Scope(2, 2), Scope(2, 2, loose=True), Scope(2, 2, descending=True), Scope(0, 2), Scope(2, 3), Scope(3, 3),
+    SearchBounds(2, 2),
+    SearchBounds(2, 2, loose=True),
+    SearchBounds(2, 2, descending=True),
+    SearchBounds(0, 2),
+    SearchBounds(2, 3),
+    SearchBounds(3, 3),
 )
 """The scopes that are searched, smallest first."""
 
@@ -61,7 +66,7 @@ class Counterexample:
     tables: Mapping[Symbol, Mapping[tuple[Value, ...], Value]]
     state: Mapping[Symbol, Value]
     next_state: Mapping[Symbol, Value]
-    scope: Scope
+    scope: SearchBounds
     undecided: tuple[str, ...] = ()
     witnesses: tuple[Value, ...] = ()
     descending: bool = False
@@ -69,8 +74,12 @@ class Counterexample:
 
 
 def find_counterexample(
-    obligation: Obligation, scopes: Sequence[Scope] = SCOPES, budget: int = 20_000_000, candidates: int = 6,
-    where: Open = LocalContext, work: int = _WORK,
+    obligation: Obligation,
+    scopes: Sequence[SearchBounds] = SCOPES,
+    budget: int = 20_000_000,
+    candidates: int = 6,
+    where: Open = LocalContext,
+    work: int = _WORK,
 ) -> Counterexample | None:
     """A confirmed counterexample with small sets, or None.
 
@@ -104,7 +113,12 @@ def find_counterexample(
 
 
 def _search(
-    obligation: Obligation, scopes: Sequence[Scope], budget: int, candidates: int, where: Open, work: int
+    obligation: Obligation,
+    scopes: Sequence[SearchBounds],
+    budget: int,
+    candidates: int,
+    where: Open,
+    work: int,
 ) -> Counterexample | None:
     stated = statements(obligation)
     if stated is None:
@@ -133,14 +147,14 @@ class _FiniteSearch:
     where: Open
     work: int
 
-    def run(self, scopes: Sequence[Scope], candidates: int) -> Counterexample | None:
+    def run(self, scopes: Sequence[SearchBounds], candidates: int) -> Counterexample | None:
         """The first counterexample in these scopes, in others that the obligation suggests, or in
         ``candidates`` scopes from models."""
         goal, definitions = self.obligation.goal, self.obligation.definitions
         parts = [t for whole in reached((*self.stated, goal), definitions) for t in subterms(whole)]
         numerals = list(dict.fromkeys(t.value for t in parts if isinstance(t, Num)))
         chooses = any(isinstance(t, Bind) and t.binder is Binder.CHOOSE for t in parts)
-        too_large: list[Scope] = []
+        too_large: list[SearchBounds] = []
         free = self._scopes_of_free(scopes[0])
         wider = _scopes_of_numerals(numerals, scopes)
         also = [replace(s, free=2) for s in wider if free]
@@ -163,7 +177,7 @@ class _FiniteSearch:
                     return found
         return None
 
-    def _scopes_of_free(self, scope: Scope) -> tuple[Scope, ...]:
+    def _scopes_of_free(self, scope: SearchBounds) -> tuple[SearchBounds, ...]:
         """Scopes that allow variables to change if the step does not determine their next value."""
         obligation = self.obligation
         type_facts = TypeFacts(self.stated, obligation.goal, obligation.definitions)
@@ -173,7 +187,7 @@ class _FiniteSearch:
             return ()
         return tuple(replace(scope, free=n) for n in (1, 2))
 
-    def _in_scope(self, opened: Opened, scope: Scope) -> Counterexample | None:
+    def _in_scope(self, opened: Opened, scope: SearchBounds) -> Counterexample | None:
         """Search one scope.  Raises one of ``_TOO_LARGE``."""
         obligation = self.obligation
         stated = (*self.stated, *opened.stated)
@@ -225,7 +239,7 @@ class _FiniteSearch:
             raise OutOfWork("the evaluation of the goal")
         return value is False and all(truth(s, meaning) is True for s in self.stated)
 
-    def _settled(self, candidate: Candidate, scope: Scope) -> Counterexample:
+    def _settled(self, candidate: Candidate, scope: SearchBounds) -> Counterexample:
         """The counterexample, without changes of variables that it does not need."""
         meaning = interpretation_of(candidate, self.obligation)
         found = Counterexample(
@@ -241,14 +255,14 @@ class _FiniteSearch:
         return found
 
 
-def _within(small: Scope, scope: Scope) -> bool:
+def _within(small: SearchBounds, scope: SearchBounds) -> bool:
     """Whether ``scope`` contains ``small``.  If ``small`` is too large to search, so is ``scope``."""
     if not small.models:
         return not scope.models and small.naturals <= scope.naturals
     return small.models <= scope.models and small.naturals <= scope.naturals
 
 
-def _scopes_of_numerals(numerals: Sequence[int], scopes: Sequence[Scope]) -> tuple[Scope, ...]:
+def _scopes_of_numerals(numerals: Sequence[int], scopes: Sequence[SearchBounds]) -> tuple[SearchBounds, ...]:
     """Scopes with the numbers that the obligation mentions, if ``scopes`` do not contain them."""
     largest = max(numerals, default=0)
     most = max(s.naturals for s in scopes)

@@ -15,7 +15,7 @@ from dataclasses import dataclass, field, replace
 from typing import Final
 
 from tlaverify.encodings.encode import NotApplicable, encode
-from tlaverify.encodings.finite.scope import Scope
+from tlaverify.encodings.finite.scope import SearchBounds
 from tlaverify.encodings.names import name_of, symbol_text
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Kind, Symbol
@@ -44,8 +44,8 @@ _LARGEST_INTERVAL: Final = 64
 
 
 def scopes_of_models(
-    obligation: Obligation, numerals: Iterable[int], base: Scope, where: Open
-) -> Iterator[Scope]:
+    obligation: Obligation, numerals: Iterable[int], base: SearchBounds, where: Open
+) -> Iterator[SearchBounds]:
     """Yield different scopes: ``base`` extended by the values in a model of one of the obligation's queries.
 
     numerals  the numbers that the obligation mentions.
@@ -85,7 +85,9 @@ class _Reading:
     longest: int = 0
 
 
-def _scope(found: _Reading, constants: dict[str, Symbol], numerals: list[int], base: Scope) -> Scope:
+def _scope(
+    found: _Reading, constants: dict[str, Symbol], numerals: list[int], base: SearchBounds
+) -> SearchBounds:
     """``base`` extended by the values in the model; ``base`` itself if it contains them already."""
     usual = set(base.integers())
     numbers = [n for n in dict.fromkeys((*found.numbers, *numerals)) if n not in usual]

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from tlaverify.evaluate.values import Value, to_text
-from tlaverify.evaluate.work import OutOfWork
+from tlaverify.evaluate.work import OutOfFuel
 from tlaverify.explain.counterexample.action import ActionTaken, action_taken
 from tlaverify.explain.counterexample.blame import Blame, why_false
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of
@@ -89,7 +89,7 @@ def read_counterexample(obligation: Obligation, found: Counterexample) -> Readin
         action = action_taken(machine, stated, frame)
         chosen = chosen_names(obligation, machine, frame)
         case = [s.name for s, _ in focus(obligation, found).of_action]
-    except (OutOfWork, RecursionError):
+    except (OutOfFuel, RecursionError):
         reasons, action, chosen, case = [], None, {}, []
     names = _plain_names(found, chosen)
     formulas = (*stated, obligation.goal)

@@ -11,7 +11,7 @@ from tlaverify.infer.problem.fresh_names import unused_name
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Num, Term, builtin, is_builtin
-from tlaverify.proofs.draft import By, Draft, Step, Steps
+from tlaverify.proofs.draft import ByProof, Draft, DraftStep, StepsProof
 
 FIRST_FACTS: Final = ("FS_EmptySet", "FS_Interval", "PartIsFinite", "OneElementMore")
 OTHER_FACTS: Final = (
@@ -29,22 +29,27 @@ def corollaries(taken: Container[str]) -> dict[str, tuple[str, Draft]]:
     pair, rest = rf"\E {x}, {y} \in {s} : {x} # {y} /\ {s} = {{{x}, {y}}}", rf"{s} \ {{{x}}}"
     more = [rf"{x} \in {t}", rf"{s} \subseteq {t}", rf"{t} \subseteq {s} \cup {{{x}}}"]
 
-    def via(claim: str, proof: Draft, *facts: str) -> Steps:
-        return Steps((Step("1", f"ASSUME NEW {s}, {claim}", proof), Step("", "QED", By(("<1>1", *facts)))))
+    def via(claim: str, proof: Draft, *facts: str) -> StepsProof:
+        return StepsProof(
+            (
+                DraftStep("1", f"ASSUME NEW {s}, {claim}", proof),
+                DraftStep("", "QED", ByProof(("<1>1", *facts))),
+            )
+        )
 
-    pick_both = Steps(
+    pick_both = StepsProof(
         (
-            Step("1", rf"PICK {x} \in {s} : TRUE", By(("<1>1", "FS_EmptySet"))),
-            Step(
+            DraftStep("1", rf"PICK {x} \in {s} : TRUE", ByProof(("<1>1", "FS_EmptySet"))),
+            DraftStep(
                 "2",
                 rf"IsFiniteSet({rest}) /\ Cardinality({rest}) = 1",
-                By(("<1>1", "<2>1", "FS_RemoveElement")),
+                ByProof(("<1>1", "<2>1", "FS_RemoveElement")),
             ),
-            Step("3", f"PICK {y} : {rest} = {{{y}}}", By(("<2>2", "FS_Singleton"))),
-            Step("", "QED", By(("<2>1", "<2>3"))),
+            DraftStep("3", f"PICK {y} : {rest} = {{{y}}}", ByProof(("<2>2", "FS_Singleton"))),
+            DraftStep("", "QED", ByProof(("<2>1", "<2>3"))),
         )
     )
-    itself, given = By(("<1>1",)), " /\\ ".join(more)
+    itself, given = ByProof(("<1>1",)), " /\\ ".join(more)
     return {
         "AtMostOneElement": (
             rf"\A {s} : ({single}) => Cardinality({s}) <= 1",
@@ -53,7 +58,7 @@ def corollaries(taken: Container[str]) -> dict[str, tuple[str, Draft]]:
         "PartIsFinite": (
             f"\\A {s}, {t} : IsFiniteSet({t}) /\\ {s} \\subseteq {t}\n"
             rf"  => IsFiniteSet({s}) /\ Cardinality({s}) \in Nat /\ Cardinality({s}) <= Cardinality({t})",
-            By(("FS_Subset", "FS_CardinalityType")),
+            ByProof(("FS_Subset", "FS_CardinalityType")),
         ),
         "OneElementMore": (
             f"\\A {s}, {t}, {x} : IsFiniteSet({s}) /\\ {x} \\notin {s} /\\ {given}\n"

@@ -26,7 +26,7 @@ from tlaverify.kernel.term import (
     negation,
     ref,
 )
-from tlaverify.proofs.draft import By, Draft, Step, Steps, replaced
+from tlaverify.proofs.draft import ByProof, Draft, DraftStep, StepsProof, replaced
 from tlaverify.proofs.module import WIDTH, ModuleUnit, ProofModule
 from tlaverify.semantics.naming import NamesAt
 from tlaverify.semantics.printing import ONE_LINE, called, show
@@ -100,7 +100,7 @@ class _Builder:
             yield self._theorem(name, *corollaries(self._taken)[corollary])
         for symbol, (name, fact) in self._outside.items():
             yield self._theorem(
-                name, self._block(fact), By(("NoSetContainsEverything",), self._called([symbol]))
+                name, self._block(fact), ByProof(("NoSetContainsEverything",), self._called([symbol]))
             )
         for name, fact in (pair for facts in self._quorum_facts.values() for pair in facts.items()):
             yield self._theorem(name, self._block(fact), self._by([], self._definitions([fact])))
@@ -131,11 +131,14 @@ class _Builder:
             *self._unfolded(self._conjuncts.values()),
         ]
         steps.append(
-            (f"{whole} /\\ UNCHANGED {subscript} => {whole}'", By(self._pragmas, tuple(dict.fromkeys(names))))
+            (
+                f"{whole} /\\ UNCHANGED {subscript} => {whole}'",
+                ByProof(self._pragmas, tuple(dict.fromkeys(names))),
+            )
         )
         for i, (key, (_, proof)) in enumerate(zip(keys, steps, strict=True), 1):
             self.keys[at := f"{self._name}!{self._consecution}!<1>{i}"] = key
-            for case in proof.steps if isinstance(proof, Steps) else ():
+            for case in proof.steps if isinstance(proof, StepsProof) else ():
                 self.keys[f"{at}!<2>{case.label or 'QED'}"] = key._replace(case=int(case.label or 0))
         statement = f"{whole} /\\ [{self._operand(self._system.next)}]_{subscript} => {whole}'"
         return self._theorem(self._consecution, statement, _cases(1, steps, [whole]))
@@ -151,7 +154,7 @@ class _Builder:
         typed = [] if conjunct is types else ["<1>1"]
         proof: Draft
         if plan.states and typed:
-            proof = By(tuple(typed), tuple(dict.fromkeys(self._unfolded([types, conjunct]))))
+            proof = ByProof(tuple(typed), tuple(dict.fromkeys(self._unfolded([types, conjunct]))))
         elif plan.states:
             cases = (f"({self._line(s)}) /\\ {next_} => ({self._line(t)})'" for s, t in plan.states.items())
             proof = _cases(2, [(case, self._by([], self._next)) for case in cases], [types.name])
@@ -177,10 +180,10 @@ class _Builder:
 
     def _safety_theorem(self) -> ModuleUnit:
         """``Spec => []P`` by name, so that the theorem follows later changes of Spec."""
-        system, goal, implies = self._system, self._plan.invariant.goal, By((), (self._whole,))
+        system, goal, implies = self._system, self._plan.invariant.goal, ByProof((), (self._whole,))
         for stated in self._restated:
             names = dict.fromkeys([self._whole, *self._unfolded([goal, stated])])
-            goal, implies = stated, By((self._corollaries[_AT_MOST_ONE],), tuple(names))
+            goal, implies = stated, ByProof((self._corollaries[_AT_MOST_ONE],), tuple(names))
         specification, fair = (
             system.specification,
             symbols_in(conjunction(system.fairness), system.definitions),
@@ -189,8 +192,10 @@ class _Builder:
         temporal = [s for s in used if s.kind is Kind.DEFINED and s.level is Level.TEMPORAL and s not in fair]
         if len(unfolded := self._called(temporal)) < len(temporal):  # LOCAL definitions cannot be unfolded
             specification, unfolded = system.formula, ()
-        qed = By((self._initiation, self._consecution, "<1>1", "PTL"), unfolded)
-        proof = Steps((Step("1", f"{self._whole} => {goal.name}", implies), Step("", "QED", qed)))
+        qed = ByProof((self._initiation, self._consecution, "<1>1", "PTL"), unfolded)
+        proof = StepsProof(
+            (DraftStep("1", f"{self._whole} => {goal.name}", implies), DraftStep("", "QED", qed))
+        )
         premise = (self._line if is_builtin(specification, "/\\") else self._operand)(specification)
         return self._theorem(self._safe, f"{premise} => []{goal.name}", proof)
 
@@ -209,14 +214,14 @@ class _Builder:
         )
         return ("ExpandENABLED",) if any(s.name == "ENABLED" for s in used) else ()
 
-    def _by(self, facts: Sequence[str], definitions: Iterable[str], key: StepKey | None = None) -> By:
+    def _by(self, facts: Sequence[str], definitions: Iterable[str], key: StepKey | None = None) -> ByProof:
         """Cite the facts, the assumptions, and the step's theorems about finite sets."""
         step = self._plan.step(key)
         assumed = (
             n for n in self._assumed if step.optional or self._repeated.get(n) not in self._plan.optional
         )
         about_sets = (self._corollaries.get(f, f) for f in step.facts or ())
-        return By((*facts, *assumed, *about_sets, *self._pragmas), tuple(dict.fromkeys(definitions)))
+        return ByProof((*facts, *assumed, *about_sets, *self._pragmas), tuple(dict.fromkeys(definitions)))
 
     def _about_quorums(self, terms: Iterable[Term], names: list[str]) -> tuple[list[str], list[str]]:
         """Return the theorems about the terms' families, and ``names`` without their definitions."""
@@ -283,8 +288,8 @@ def _triple(premises: Iterable[Conjunct], action: str, conjunct: Conjunct) -> st
     return " /\\ ".join([*(p.name for p in premises), action]) + f" => {conjunct.name}'"
 
 
-def _cases(level: int, steps: Sequence[tuple[str, Draft]], definitions: Iterable[str]) -> Steps:
+def _cases(level: int, steps: Sequence[tuple[str, Draft]], definitions: Iterable[str]) -> StepsProof:
     """Number the steps, and add a QED that cites all of them."""
-    numbered = [Step(str(i), *step) for i, step in enumerate(steps, 1)]
-    qed = By(tuple(f"<{level}>{step.label}" for step in numbered), tuple(definitions))
-    return Steps((*numbered, Step("", "QED", qed)))
+    numbered = [DraftStep(str(i), *step) for i, step in enumerate(steps, 1)]
+    qed = ByProof(tuple(f"<{level}>{step.label}" for step in numbered), tuple(definitions))
+    return StepsProof((*numbered, DraftStep("", "QED", qed)))

@@ -12,7 +12,7 @@ from typing import Final
 
 from tlaverify.encodings.finite.circuit import Lit
 from tlaverify.encodings.finite.combine import TooLarge
-from tlaverify.encodings.finite.step import Step
+from tlaverify.encodings.finite.step import StatePair
 from tlaverify.evaluate.show import explicit
 from tlaverify.evaluate.values import Value
 from tlaverify.infer.clauses.lemma import Lemma
@@ -78,7 +78,7 @@ class CtiOracle:
         system, goal, required = sample.instance.system, problem.searched, problem.steps
         self.sample: Final = sample
         self._stated: Final = conjunction((goal, *required))
-        self._step: Final = Step(
+        self._step: Final = StatePair(
             sample.instance.constants, problem.typing.types, system.definitions, sample.bounds.numbers,
             sample.bounds.wider, steps, sample.longest or (sample.bounds.longest if wider else 0),
         )

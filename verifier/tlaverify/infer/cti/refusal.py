@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from typing import Final
 
 from tlaverify.encodings.finite.combine import TooLarge
-from tlaverify.encodings.finite.step import Step
+from tlaverify.encodings.finite.step import StatePair
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.samples.sample import Sample
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
@@ -41,8 +41,8 @@ def refusal(problem: Problem, sample: Sample, steps: int) -> NotSearched:
 def _blamed(problem: Problem, sample: Sample, steps: int) -> Iterator[tuple[str, Place | None, str]]:
     system, types = problem.system, problem.typing.types
 
-    def step(variables: Iterable[Symbol]) -> Step:
-        return Step(
+    def step(variables: Iterable[Symbol]) -> StatePair:
+        return StatePair(
             sample.instance.constants, {v: types[v] for v in variables}, system.definitions,
             sample.bounds.numbers, sample.bounds.wider, steps,
         )

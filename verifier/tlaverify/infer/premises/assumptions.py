@@ -19,7 +19,7 @@ from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin, ref
-from tlaverify.obligations.context import Fact
+from tlaverify.obligations.context import ContextFact
 from tlaverify.semantics.printing import show
 from tlaverify.states.bounds import StateBounds
 from tlaverify.states.constants import are_satisfiable, small_instances
@@ -71,7 +71,7 @@ def require_instance(system: TransitionSystem, added: Sequence[str] = ()) -> Non
     ])
 
 
-def _satisfiable(system: TransitionSystem, assumptions: Sequence[Fact]) -> bool:
+def _satisfiable(system: TransitionSystem, assumptions: Sequence[ContextFact]) -> bool:
     return are_satisfiable(replace(system, assumptions=tuple(assumptions)))
 
 
@@ -102,7 +102,7 @@ def lacking(problem: Problem, trace: Trace) -> Iterator[Term]:
     system = problem.system
     values = trace.instance.constants
     for formula in (*_instantiated(system, values), *_meeting(system, trace), *disjoint(system, values)):
-        assumed = Fact(Hypothesis(formula, necessitable=True, under=Level.CONSTANT), True)
+        assumed = ContextFact(Hypothesis(formula, necessitable=True, under=Level.CONSTANT), True)
         if _holds(problem.goal, replace(system, assumptions=(*system.assumptions, assumed))):
             yield formula
 

@@ -32,7 +32,7 @@ from tlaverify.kernel.term import (
 from tlaverify.proof_search.premise_selection import helpful_steps
 from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import Definitions, head_unfolded, is_recursive
-from tlaverify.proofs.draft import Steps
+from tlaverify.proofs.draft import StepsProof
 from tlaverify.semantics.levels import level_of
 
 _MAX_CONDITIONS: Final = 12
@@ -41,7 +41,7 @@ _LEMMAS: Final = 2
 _TERMS: Final = 2_000
 
 
-def from_failing_case(problem: Subgoal) -> Iterator[Steps]:
+def from_failing_case(problem: Subgoal) -> Iterator[StepsProof]:
     """Try as a lemma each condition under which the goal is proved, unless the facts contradict it."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
     if level_of(goal, definitions) is Level.TEMPORAL:

@@ -17,14 +17,14 @@ from tlaverify.proof_search.inferred import Inferred
 from tlaverify.proof_search.problem import Subgoal, closed, numbered
 from tlaverify.proof_search.shapes import claim_of, implication
 from tlaverify.proof_search.strategies.liveness import ends_of, invariants_at, liveness_claim
-from tlaverify.proofs.draft import Steps
+from tlaverify.proofs.draft import StepsProof
 from tlaverify.semantics.levels import level_of
 
 _MAX_THEOREMS: Final = 4
 """The largest number of theorems that are used; the last ones are taken."""
 
 
-def bridges(problem: Subgoal) -> Iterator[Steps]:
+def bridges(problem: Subgoal) -> Iterator[StepsProof]:
     """Link the ends of the leads-to properties that theorems state with one another, and with the goal."""
     claim, stated = liveness_claim(problem), list(islice(_stated(problem), _MAX_THEOREMS))
     if claim is None or not stated:

@@ -12,12 +12,12 @@ from tlaverify.kernel.term import Kind, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.proof_search.divide import ways_of
 from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import peeled, terms_assumed
-from tlaverify.proofs.draft import Step, Steps
+from tlaverify.proofs.draft import DraftStep, StepsProof
 from tlaverify.systems.actions import actions_of
 from tlaverify.systems.system import Action
 
 
-def cases(problem: Subgoal) -> Iterator[Steps]:
+def cases(problem: Subgoal) -> Iterator[StepsProof]:
     """Split a goal about a step of ``[Next]_vars``: a case for each action and one for ``UNCHANGED vars``."""
     obligation = problem.obligation
     definitions = obligation.definitions
@@ -39,7 +39,7 @@ def cases(problem: Subgoal) -> Iterator[Steps]:
         yield closed(*first, *steps)
 
 
-def ways(problem: Subgoal) -> Iterator[Steps]:
+def ways(problem: Subgoal) -> Iterator[StepsProof]:
     """Split a goal about one action into a case for each of the action's disjuncts.
 
         Receive(p) == inbox[p] # << >> /\\ (Ack(p) \\/ Data(p))    gives    CASE Ack(p) and CASE Data(p)
@@ -54,7 +54,7 @@ def _is_case(action: Action, given: Sequence[object]) -> bool:
     return any(isinstance(t, Term) and match(action.formula, t, variables, {}) is not None for t in given)
 
 
-def _case(number: int, action: Action, goal: Term, problem: Subgoal) -> Step:
+def _case(number: int, action: Action, goal: Term, problem: Subgoal) -> DraftStep:
     """``CASE A``, or ``ASSUME NEW p \\in P, A(p) PROVE goal``."""
     if not action.parameters:
         return problem.step(number, action.formula, keyword="CASE")

@@ -35,7 +35,7 @@ from tlaverify.proof_search.constructions import Material, SearchSpace, material
 from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.prover import LONG
 from tlaverify.proof_search.shapes import existential, head_unfolded
-from tlaverify.proofs.draft import Step, Steps
+from tlaverify.proofs.draft import DraftStep, StepsProof
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import all_conjuncts, unfold_head
 
@@ -57,7 +57,7 @@ class _Place:
     goal: bool
 
 
-def constructions(problem: Subgoal) -> Iterator[Steps]:
+def constructions(problem: Subgoal) -> Iterator[StepsProof]:
     """Construct a witness for an existential goal, or an instance of a universal fact."""
     definitions = problem.obligation.definitions
     if level_of(problem.obligation.goal, definitions) is Level.TEMPORAL:
@@ -80,7 +80,7 @@ def _peers(problem: Subgoal, place: _Place) -> tuple[Term, ...]:
     return tuple(dict.fromkeys(members))
 
 
-def _named(problem: Subgoal, place: _Place, material: Material) -> Iterator[Steps]:
+def _named(problem: Subgoal, place: _Place, material: Material) -> Iterator[StepsProof]:
     values = list(islice(dict.fromkeys(material.members(place.space)), _TRIED))
     formulas = [substitute(place.formula, {place.variable: value}) for value in values]
     goal = problem.obligation.goal
@@ -151,12 +151,12 @@ def _space(bound: Bound, body: Term, definitions: Mapping[Symbol, Definition]) -
     return next((SearchSpace(s) for s in inside), None)
 
 
-def picks(problem: Subgoal) -> Iterator[Steps]:
+def picks(problem: Subgoal) -> Iterator[StepsProof]:
     """PICK the sets and functions that exist by the facts, so that others can be built from them."""
     definitions = problem.obligation.definitions
     if level_of(problem.obligation.goal, definitions) is Level.TEMPORAL:
         return
-    steps: list[Step] = []
+    steps: list[DraftStep] = []
     names: list[str] = []
     for fact in problem.known:
         finite = isinstance(fact, Apply) and fact.op.name == "IsFiniteSet"  # its enumeration is of no use

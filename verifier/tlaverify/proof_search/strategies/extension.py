@@ -28,12 +28,12 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import head_unfolded
-from tlaverify.proofs.draft import Steps
+from tlaverify.proofs.draft import StepsProof
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import unfold_head
 
 
-def extension(problem: Subgoal) -> Iterator[Steps]:
+def extension(problem: Subgoal) -> Iterator[StepsProof]:
     """Reduce an equality to two inclusions, or to equal lengths or domains and equal elements."""
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is Level.TEMPORAL:
@@ -64,7 +64,7 @@ def extension(problem: Subgoal) -> Iterator[Steps]:
             return
 
 
-def positions(problem: Subgoal) -> Iterator[Steps]:
+def positions(problem: Subgoal) -> Iterator[StepsProof]:
     """If a formula mentions ``s \\o t``, state that ``t[i]`` is the element at ``Len(s) + i`` of it."""
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is Level.TEMPORAL:

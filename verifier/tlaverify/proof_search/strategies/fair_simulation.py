@@ -12,10 +12,10 @@ from tlaverify.kernel.term import builtin, is_builtin, is_builtin_of
 from tlaverify.proof_search.problem import Subgoal, closed, numbered
 from tlaverify.proof_search.strategies.liveness import fairness, invariants_at, liveness_claim
 from tlaverify.proof_search.strategies.strengthen import twice
-from tlaverify.proofs.draft import Steps
+from tlaverify.proofs.draft import StepsProof
 
 
-def fair_simulation(problem: Subgoal) -> Iterator[Steps]:
+def fair_simulation(problem: Subgoal) -> Iterator[StepsProof]:
     """For the goal ``Spec => WF_w(B)`` or ``SF_w(B)``, try each fair action of the specification."""
     claim = liveness_claim(problem)
     if claim is None or not is_builtin_of(wanted := claim.other[0], ("WF_", "SF_")):

@@ -32,7 +32,7 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import Definitions
-from tlaverify.proofs.draft import Steps
+from tlaverify.proofs.draft import StepsProof
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import unfold_head
 
@@ -40,7 +40,7 @@ _MAX_PARTS: Final = 4
 """The largest number of finite sets, and of elements, that supersets are built from."""
 
 
-def finiteness(problem: Subgoal) -> Iterator[Steps]:
+def finiteness(problem: Subgoal) -> Iterator[StepsProof]:
     """Try as a superset: a set known to be finite, the union of two, or one with an additional element."""
     obligation = problem.obligation
     definitions = obligation.definitions

@@ -16,11 +16,11 @@ from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Level, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import assumed_action
-from tlaverify.proofs.draft import Steps
+from tlaverify.proofs.draft import StepsProof
 from tlaverify.systems.unfold import all_conjuncts
 
 
-def frames(problem: Subgoal) -> Iterator[Steps]:
+def frames(problem: Subgoal) -> Iterator[StepsProof]:
     """Add an unnamed step for each such operator that gives a value and is used in the goal."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
     action = assumed_action(problem.obligation)

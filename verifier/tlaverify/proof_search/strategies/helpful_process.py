@@ -17,12 +17,12 @@ from tlaverify.proof_search.problem import Subgoal, closed, numbered
 from tlaverify.proof_search.shapes import implication
 from tlaverify.proof_search.strategies.liveness import fair_parts, fairness, leads_to, of_one
 from tlaverify.proof_search.strategies.strengthen import twice
-from tlaverify.proofs.draft import Steps
+from tlaverify.proofs.draft import StepsProof
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import unfold_head
 
 
-def by_helpful_process(problem: Subgoal) -> Iterator[Steps]:
+def by_helpful_process(problem: Subgoal) -> Iterator[StepsProof]:
     """Take as ``M(p)`` a guard of a fair action of p, if P implies that it holds for some process p."""
     goal = leads_to(problem)
     if goal is None:
@@ -50,7 +50,7 @@ def by_helpful_process(problem: Subgoal) -> Iterator[Steps]:
             )
 
 
-def by_helpful_action(problem: Subgoal) -> Iterator[Steps]:
+def by_helpful_action(problem: Subgoal) -> Iterator[StepsProof]:
     """With several fair actions, of which P enables at least one: each leads to Q when its guards hold."""
     goal, definitions = leads_to(problem), problem.obligation.definitions
     if goal is None or len(actions := list(fairness(problem, goal.claim))) < 2:

@@ -33,7 +33,7 @@ from tlaverify.kernel.term import (
 from tlaverify.obligations.replace import symbols_of
 from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import Definitions, head_unfolded, implication, is_recursive, terms_assumed
-from tlaverify.proofs.draft import By, Steps
+from tlaverify.proofs.draft import ByProof, StepsProof
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import unfold_head
 
@@ -62,7 +62,7 @@ class _Claim:
     unsaid: bool = False
 
 
-def induction(problem: Subgoal) -> Iterator[Steps]:
+def induction(problem: Subgoal) -> Iterator[StepsProof]:
     """Try the induction rules of the library that the proof may cite.
 
     Not over sequences without a recursive definition: their elements may be arbitrary.
@@ -70,12 +70,12 @@ def induction(problem: Subgoal) -> Iterator[Steps]:
     yield from _inductions(problem, late=False)
 
 
-def over_sequences(problem: Subgoal) -> Iterator[Steps]:
+def over_sequences(problem: Subgoal) -> Iterator[StepsProof]:
     """The inductions that ``induction`` leaves out."""
     yield from _inductions(problem, late=True)
 
 
-def _inductions(problem: Subgoal, late: bool) -> Iterator[Steps]:
+def _inductions(problem: Subgoal, late: bool) -> Iterator[StepsProof]:
     names = {f.name for f in problem.facts}
     definitions = problem.obligation.definitions
     level = level_of(problem.obligation.goal, definitions)
@@ -218,7 +218,7 @@ class _Induction:
         own = claim.variable.name.split("$")[0]
         self._variable: Final = Symbol(problem.free(own), Kind.CONSTANT, scope="draft")
 
-    def steps(self, rule: str) -> Steps:
+    def steps(self, rule: str) -> StepsProof:
         """The definition of P, the premises of the rule, its conclusion, and QED."""
         own = self._variable
         holds = substitute(self._claim.holds, {self._claim.variable: ref(own)})
@@ -226,7 +226,7 @@ class _Induction:
         finite = [_finite(self._problem, *self._claim.whole.args)] if self._claim.unsaid else []
         premises = [self._problem.step(n, p) for n, p in enumerate((*finite, *self._premises(rule)), 1)]
         level = self._problem.level
-        cited = By((*(f"<{level}>{n + 1}" for n in range(len(premises))), rule))
+        cited = ByProof((*(f"<{level}>{n + 1}" for n in range(len(premises))), rule))
         return closed(define, *premises, self._problem.step(len(premises) + 1, self._conclusion(), cited))
 
     def _premises(self, rule: str) -> Iterator[Term | Sequent]:

@@ -9,13 +9,13 @@ from tlaverify.proof_search.problem import Strategy, Subgoal
 from tlaverify.proof_search.shapes import claim_of, implication, terms_assumed
 from tlaverify.proof_search.strategies.invariance import known_invariants
 from tlaverify.proof_search.strategies.strengthen import twice
-from tlaverify.proofs.draft import Steps
+from tlaverify.proofs.draft import StepsProof
 
 
 def with_types(strategy: Strategy) -> Strategy:
     r"""The strategy with one more open step, ``Spec => [](x \in S)``, if its steps use inferred types."""
 
-    def typed(problem: Subgoal) -> Iterator[Steps]:
+    def typed(problem: Subgoal) -> Iterator[StepsProof]:
         for steps in strategy(problem):
             used = {p for step in steps.steps for p in step.given}
             types = [t for t in problem.inferred.types if used & {*twice([t])}] if used else []
@@ -30,6 +30,6 @@ def with_types(strategy: Strategy) -> Strategy:
                 continue
             always = implication(claim.assumed, builtin("[]", conjunction(types)))
             *others, last = steps.steps
-            yield Steps((*others, problem.step(len(others) + 1, always), last))
+            yield StepsProof((*others, problem.step(len(others) + 1, always), last))
 
     return typed

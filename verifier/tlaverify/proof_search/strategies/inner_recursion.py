@@ -31,7 +31,7 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import implication, terms_assumed
-from tlaverify.proofs.draft import By, Steps
+from tlaverify.proofs.draft import ByProof, StepsProof
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.printing import show
 from tlaverify.systems.unfold import unfold_head
@@ -39,7 +39,7 @@ from tlaverify.systems.unfold import unfold_head
 _RULE: Final = "FS_WFInduction"
 
 
-def by_inner_recursion(problem: Subgoal) -> Iterator[Steps]:
+def by_inner_recursion(problem: Subgoal) -> Iterator[StepsProof]:
     """Try the first such call in the goal or its assumptions whose set is assumed to be finite."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
     if problem.level > 1 or level_of(goal, definitions) is not Level.CONSTANT:
@@ -69,7 +69,9 @@ def _over_subsets(function: Term, whole: Term) -> tuple[Symbol, Bind] | None:
     return None
 
 
-def _steps(problem: Subgoal, call: Term, whole: Term, found: tuple[Symbol, Bind], given: list[Term]) -> Steps:
+def _steps(
+    problem: Subgoal, call: Term, whole: Term, found: tuple[Symbol, Bind], given: list[Term]
+) -> StepsProof:
     own, value = found
     function, subset = (Symbol(problem.free(name), Kind.CONSTANT, scope="draft") for name in "FT")
     predicate = Symbol(problem.free("P"), Kind.CONSTANT, 1, scope="draft")
@@ -84,7 +86,7 @@ def _steps(problem: Subgoal, call: Term, whole: Term, found: tuple[Symbol, Bind]
         problem.define(head, body),
         problem.define(f"{predicate.name}({subset.name})", claim),
         problem.step(1, Sequent((New(subset, subsets), hypothesis), Apply(predicate, (part,)))),
-        problem.step(2, Apply(predicate, (whole,)), By((f"<{problem.level}>1", _RULE))),
+        problem.step(2, Apply(predicate, (whole,)), ByProof((f"<{problem.level}>1", _RULE))),
     )
 
 

@@ -35,7 +35,7 @@ from tlaverify.proof_search.facts import Citable, relevant, symbols_in
 from tlaverify.proof_search.lemma import HornClause, lemma_of
 from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import assumed_action
-from tlaverify.proofs.draft import Step, Steps
+from tlaverify.proofs.draft import DraftStep, StepsProof
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import unfold_head
 
@@ -47,7 +47,7 @@ _SHARE: Final = 0.01
 """Share of the budget for proving one instance."""
 
 
-def instances(problem: Subgoal) -> Iterator[Steps]:
+def instances(problem: Subgoal) -> Iterator[StepsProof]:
     """Add instances of lemmas for the terms of the assumed action, as unnamed steps."""
     obligation = problem.obligation
     action = assumed_action(obligation)
@@ -68,7 +68,7 @@ def instances(problem: Subgoal) -> Iterator[Steps]:
         f: [s for s in dict.fromkeys(_conclusions(f, terms, obligation.goal)) if is_new(s)]
         for f in problem.facts if f.level is Level.CONSTANT and not (f.schema or f.assumed or f.rule)
     }
-    steps: list[Step] = []
+    steps: list[DraftStep] = []
     for fact in relevant([f for f, statements in conclusions.items() if statements], known, _LEMMAS):
         for statement in conclusions[fact][: _MAX_INSTANCES - len(steps)]:
             found = problem.suffices(replace(obligation, goal=statement), share=_SHARE)

@@ -34,7 +34,7 @@ from tlaverify.proof_search.strategies.strengthen import (
     predicates_in_scope,
     twice,
 )
-from tlaverify.proofs.draft import OpenLeaf, Step, Steps
+from tlaverify.proofs.draft import DraftStep, OpenLeaf, StepsProof
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.printing import show
 from tlaverify.systems.unfold import all_conjuncts
@@ -48,7 +48,7 @@ _LONG: Final = 50
 """The length of an invariant's text from which it gets a name."""
 
 
-def invariance(problem: Subgoal) -> Iterator[Steps]:
+def invariance(problem: Subgoal) -> Iterator[StepsProof]:
     """Prove what a specification implies: initial conditions, invariants, and properties of its steps.
 
     Invariants follow from those that theorems state, or are proved by induction, if necessary together with
@@ -76,7 +76,7 @@ def invariance(problem: Subgoal) -> Iterator[Steps]:
     own_steps = [*_inductive(problem, claim, known, states, quickly=True)]
     best = plain = [*own_steps, *others]
     for number, (share, more) in enumerate(_additional(problem, claim, states) if _open(best) else ()):
-        stronger: list[Step] = []
+        stronger: list[DraftStep] = []
         if number == 1 and (written := _with_written(problem, claim, known, states)):
             yield closed(*numbered(written))
         with problem.prover.at_most(share), suppress(OutOfBudget):
@@ -98,7 +98,7 @@ def invariance(problem: Subgoal) -> Iterator[Steps]:
 
 def _with_written(
     problem: Subgoal, claim: TemporalGoal, known: Sequence[Term], states: Sequence[Term]
-) -> list[Step]:
+) -> list[DraftStep]:
     """The proof with predicates of the module that are inductive in small instances; empty if there are none.
 
     Its steps are likely to hold, so they may stay open for other strategies.
@@ -137,7 +137,7 @@ def _additional(
             yield _STRENGTHENING[2], (*problem.inferred.types, *lemmas)
 
 
-def _open(steps: Sequence[Step]) -> int:
+def _open(steps: Sequence[DraftStep]) -> int:
     """The number of steps for which citations were searched in vain; liveness is left to other strategies."""
     return sum(s.proof == _TRIED for s in steps)
 
@@ -148,7 +148,7 @@ def _inductive(
     known: Sequence[Term],
     predicates: Sequence[Term],
     quickly: bool = False,
-) -> Iterator[Step]:
+) -> Iterator[DraftStep]:
     """Two steps: the conjunction of the predicates holds initially, and every step preserves it.
 
     quickly  leave the second step open if one query does not prove it and there are no lemmas to cite.
@@ -169,7 +169,7 @@ def _has_lemmas(problem: Subgoal) -> bool:
     return any(f.level is Level.ACTION and not f.assumed for f in problem.facts)
 
 
-def _others(problem: Subgoal, claim: TemporalGoal, known: Sequence[Term]) -> Iterator[Step]:
+def _others(problem: Subgoal, claim: TemporalGoal, known: Sequence[Term]) -> Iterator[DraftStep]:
     """Steps for the other conclusions: about the initial state, about all steps, and about liveness."""
     definitions = problem.obligation.definitions
     now = [p for p in claim.other if level_of(p, definitions) <= Level.STATE]
@@ -190,7 +190,7 @@ def _others(problem: Subgoal, claim: TemporalGoal, known: Sequence[Term]) -> Ite
 def _with_own(
     problem: Subgoal, claim: TemporalGoal, known: Sequence[Term], states: Sequence[Term], own: Sequence[Term],
     most: int,
-) -> list[Step]:
+) -> list[DraftStep]:
     """The proof with inductive predicates of the module; those that it uses are proved, too.
 
     most  the proof must have fewer open steps than this; else it is empty.
@@ -228,8 +228,8 @@ def _with_own(
 
 
 def _for_liveness(
-    problem: Subgoal, claim: TemporalGoal, steps: list[Step], whole: Sequence[Term]
-) -> list[Step]:
+    problem: Subgoal, claim: TemporalGoal, steps: list[DraftStep], whole: Sequence[Term]
+) -> list[DraftStep]:
     """The steps, with ``Spec => []Inv`` before those about liveness, whose proofs may need it."""
     later = [s for s in steps if not s.is_proved]
     always = implication(claim.assumed, builtin("[]", conjunction(whole)))
@@ -237,7 +237,7 @@ def _for_liveness(
     return [*(s for s in steps if s.is_proved), *first, *later]
 
 
-def with_name(problem: Subgoal, steps: Sequence[Step], predicates: Sequence[Term]) -> list[Step]:
+def with_name(problem: Subgoal, steps: Sequence[DraftStep], predicates: Sequence[Term]) -> list[DraftStep]:
     """The steps with a local definition for the conjunction of the predicates, if it is long.
 
         DEFINE Inv == /\\ pc \\in [Proc -> {"cs", "idle"}]
@@ -256,7 +256,7 @@ def with_name(problem: Subgoal, steps: Sequence[Step], predicates: Sequence[Term
     names: dict[Term, Term] = {whole: own, **{builtin(op, whole): builtin(op, own) for op in ("'", "[]")}}
     parts = {part for p in predicates for part in conjuncts(p)}
 
-    def renamed(step: Step) -> Step:
+    def renamed(step: DraftStep) -> DraftStep:
         if step.formula is None:
             return step
         conclusion = step.formula
@@ -268,7 +268,7 @@ def with_name(problem: Subgoal, steps: Sequence[Step], predicates: Sequence[Term
         formula = implication((*used, *left), names.get(conclusion, conclusion))
         return replace(step, statement=problem.step("", formula).statement)
 
-    return [Step("", head + body), *map(renamed, steps)]
+    return [DraftStep("", head + body), *map(renamed, steps)]
 
 
 def known_invariants(

@@ -27,7 +27,7 @@ from tlaverify.proof_search.problem import Subgoal, closed, numbered
 from tlaverify.proof_search.prover import OutOfBudget
 from tlaverify.proof_search.strategies.liveness import LeadsTo, fairness, leads_to
 from tlaverify.proof_search.strategies.strengthen import twice
-from tlaverify.proofs.draft import Step, Steps
+from tlaverify.proofs.draft import DraftStep, StepsProof
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import unfold_head
 
@@ -39,7 +39,7 @@ _TRIED: Final = 10
 """The largest number of predicates that are tried: first values that actions assign, then negated guards."""
 
 
-def by_leads_to_chain(problem: Subgoal) -> Iterator[Steps]:
+def by_leads_to_chain(problem: Subgoal) -> Iterator[StepsProof]:
     """Search for a chain of predicates of the form ``x = c`` (an action assigns c to x) or ``~guard``.
 
     If no chain starts from P, one for ``~Q ~> Q`` is searched for, which implies the goal.
@@ -89,7 +89,7 @@ def _next_in(*predicates: Term) -> Term:
     return disjunction([builtin("'", p) for p in predicates])
 
 
-def _proof(problem: Subgoal, goal: LeadsTo, step: Apply, chain: Sequence[Term]) -> Iterator[Step]:
+def _proof(problem: Subgoal, goal: LeadsTo, step: Apply, chain: Sequence[Term]) -> Iterator[DraftStep]:
     """The premises of WF1 for each link: steps keep the predicate or lead on, and a fair step leads on."""
     before, after = goal.before, goal.after
     known = (*goal.not_yet, *twice(goal.known))

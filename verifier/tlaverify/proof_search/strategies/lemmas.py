@@ -20,7 +20,7 @@ from tlaverify.proof_search.facts import relevant, symbols_in
 from tlaverify.proof_search.lemma import HornClause, lemma_of
 from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import head_unfolded
-from tlaverify.proofs.draft import By, Step, Steps
+from tlaverify.proofs.draft import ByProof, DraftStep, StepsProof
 from tlaverify.semantics.levels import level_of
 
 _PREMISES: Final = 4
@@ -30,7 +30,7 @@ _SHARE: Final = 0.05
 """Share of the budget for finding theorems about the next state that prove the goal."""
 
 
-def lemmas(problem: Subgoal) -> Iterator[Steps]:
+def lemmas(problem: Subgoal) -> Iterator[StepsProof]:
     """For each lemma that concludes the goal, construct a set or function that satisfies its premises."""
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is not Level.CONSTANT:
@@ -47,7 +47,7 @@ def lemmas(problem: Subgoal) -> Iterator[Steps]:
                     yield from _named(problem, lemma, values)
 
 
-def by_premises(problem: Subgoal) -> Iterator[Steps]:
+def by_premises(problem: Subgoal) -> Iterator[StepsProof]:
     """Prove the premises of a theorem that concludes the goal itself, such as the ASSUMEs of an instance."""
     goal = problem.obligation.goal
     for fact in reversed(problem.facts):
@@ -59,7 +59,7 @@ def by_premises(problem: Subgoal) -> Iterator[Steps]:
             yield closed(*(problem.step(n, premise) for n, premise in enumerate(missing, 1)))
 
 
-def _named(problem: Subgoal, lemma: HornClause, values: dict[Symbol, Term]) -> Iterator[Steps]:
+def _named(problem: Subgoal, lemma: HornClause, values: dict[Symbol, Term]) -> Iterator[StepsProof]:
     """Define a value for a variable of the lemma that neither the goal nor the known facts determine."""
     definitions = problem.obligation.definitions
     for premise in lemma.premises:
@@ -84,7 +84,7 @@ def _named(problem: Subgoal, lemma: HornClause, values: dict[Symbol, Term]) -> I
                 yield closed(problem.define(name, value), problem.step(1, statement))
 
 
-def in_next_state(problem: Subgoal) -> Iterator[Steps]:
+def in_next_state(problem: Subgoal) -> Iterator[StepsProof]:
     """Use theorems about a state in the next state: ``<1>1. Lemma'  BY Lemma, PTL``."""
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is not Level.ACTION:
@@ -104,5 +104,5 @@ def in_next_state(problem: Subgoal) -> Iterator[Steps]:
     used = [primed[h] for h in found.facts if h in primed]
     if used:
         yield closed(*(
-            Step(str(n), f"{f.name}'", By((f.name, "PTL"))) for n, f in enumerate(used, 1)
+            DraftStep(str(n), f"{f.name}'", ByProof((f.name, "PTL"))) for n, f in enumerate(used, 1)
         ))

@@ -32,7 +32,7 @@ from tlaverify.proof_search.problem import Subgoal, closed, numbered
 from tlaverify.proof_search.shapes import TemporalGoal, claim_of, implication, terms_assumed
 from tlaverify.proof_search.strategies.invariance import known_invariants
 from tlaverify.proof_search.strategies.strengthen import twice
-from tlaverify.proofs.draft import Step, Steps
+from tlaverify.proofs.draft import DraftStep, StepsProof
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import unfold_head
 
@@ -60,10 +60,10 @@ class Fair:
     """
 
     formula: Apply
-    follows: Step | None = None
+    follows: DraftStep | None = None
 
 
-def liveness(problem: Subgoal) -> Iterator[Steps]:
+def liveness(problem: Subgoal) -> Iterator[StepsProof]:
     """Prove ``P ~> Q`` by rule WF1 or SF1.
 
     The premises are: every step keeps P or reaches Q, a fair step reaches Q, and P enables this step.  For
@@ -127,7 +127,7 @@ def _are_states(problem: Subgoal, terms: Sequence[Term]) -> bool:
     return all(level_of(t, problem.obligation.definitions) <= Level.STATE for t in terms)
 
 
-def _by_fairness(problem: Subgoal, goal: LeadsTo) -> Iterator[Steps]:
+def _by_fairness(problem: Subgoal, goal: LeadsTo) -> Iterator[StepsProof]:
     """The premises of rules WF1 and SF1, for each fair action whose steps lead from P to Q."""
     claim, known, before, after = goal.claim, goal.known, goal.before, goal.after
     now = builtin("'", after)

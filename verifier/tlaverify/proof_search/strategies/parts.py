@@ -9,19 +9,19 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Level, builtin, is_builti
 from tlaverify.proof_search.divide import is_divisible
 from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import claim_of, head_unfolded, implication, peeled, terms_assumed
-from tlaverify.proofs.draft import Steps
+from tlaverify.proofs.draft import StepsProof
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import unfold_head
 
 
-def conjuncts_of_step(problem: Subgoal) -> Iterator[Steps]:
+def conjuncts_of_step(problem: Subgoal) -> Iterator[StepsProof]:
     """``parts`` for a conjunction about the next state: it comes before all that adds facts to the goal."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
     if level_of(goal, definitions) is Level.ACTION and is_divisible(problem.obligation):
         yield from parts(problem)
 
 
-def properties(problem: Subgoal) -> Iterator[Steps]:
+def properties(problem: Subgoal) -> Iterator[StepsProof]:
     """A step for each liveness property, if the goal says that a specification has several."""
     obligation, definitions = problem.obligation, problem.obligation.definitions
     if level_of(obligation.goal, definitions) is Level.TEMPORAL:
@@ -31,7 +31,7 @@ def properties(problem: Subgoal) -> Iterator[Steps]:
             yield closed(*(problem.step(n, goal) for n, goal in enumerate(goals, 1)))
 
 
-def parts(problem: Subgoal) -> Iterator[Steps]:
+def parts(problem: Subgoal) -> Iterator[StepsProof]:
     """SUFFICES for an implication or universal formula; otherwise a step for each conjunct or direction.
 
     ``A \\cup B \\subseteq C`` counts as a conjunction, and ``{F(x) : x \\in S} \\subseteq C`` as universal.

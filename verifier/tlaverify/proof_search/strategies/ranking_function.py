@@ -30,11 +30,11 @@ from tlaverify.proof_search.shapes import implication
 from tlaverify.proof_search.strategies.induction import every_number
 from tlaverify.proof_search.strategies.liveness import Fair, LeadsTo, fairness, leads_to
 from tlaverify.proof_search.strategies.strengthen import twice
-from tlaverify.proofs.draft import By, Step, Steps
+from tlaverify.proofs.draft import ByProof, DraftStep, StepsProof
 from tlaverify.systems.unfold import unfold_head
 
 
-def by_ranking_function(problem: Subgoal) -> Iterator[Steps]:
+def by_ranking_function(problem: Subgoal) -> Iterator[StepsProof]:
     """Try ranking functions ``x`` and ``N - x`` for variables x in an interval; NatInduction is needed."""
     goal = leads_to(problem)
     if goal is None or not any(f.name == "NatInduction" for f in problem.facts):
@@ -78,7 +78,7 @@ def _decreases(problem: Subgoal, goal: LeadsTo, fair: Fair, ranking: Ranking) ->
     )
 
 
-def proof_by_rank(problem: Subgoal, goal: LeadsTo, ranking: Ranking) -> Steps:
+def proof_by_rank(problem: Subgoal, goal: LeadsTo, ranking: Ranking) -> StepsProof:
     """The induction over the rank. Any strategy may prove its open steps."""
     number, rank = (Symbol(problem.free(name), Kind.CONSTANT, scope="draft") for name in ("n", "Rank"))
     claim = Symbol(problem.free("H"), Kind.CONSTANT, 1, scope="draft")
@@ -106,11 +106,11 @@ def proof_by_rank(problem: Subgoal, goal: LeadsTo, ranking: Ranking) -> Steps:
         problem.step("", implication(goal.claim.assumed, builtin("[]", conjunction(known)))),
         problem.define(rank.name, ranking.value),
         problem.define(f"{claim.name}({number.name})", leads(n, goal.after)),
-        Step("", f"HIDE DEF {claim.name}"),
+        DraftStep("", f"HIDE DEF {claim.name}"),
         problem.step("", implication((*known, goal.before, *goal.not_yet), within)),
-        problem.step("", holds(Num(0)), By((f"{at}1", f"{at}2", "PTL"), (claim.name,))),
+        problem.step("", holds(Num(0)), ByProof((f"{at}1", f"{at}2", "PTL"), (claim.name,))),
         problem.step("", following, closed(problem.step(1, leads(more, nearer)))),
-        problem.step("", every_number(number, holds), By((f"{at}3", f"{at}4", "NatInduction"))),
+        problem.step("", every_number(number, holds), ByProof((f"{at}3", f"{at}4", "NatInduction"))),
         problem.step("", builtin("\\in", top, builtin("Nat"))),
-        problem.step("", holds(top), By((f"{at}5", f"{at}6"))),
+        problem.step("", holds(top), ByProof((f"{at}5", f"{at}6"))),
     ]))

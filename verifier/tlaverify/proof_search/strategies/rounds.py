@@ -17,11 +17,11 @@ from tlaverify.proof_search.ranking.ranking import ProgressGoal, find_ranking
 from tlaverify.proof_search.shapes import terms_assumed
 from tlaverify.proof_search.strategies.liveness import fair_parts, leads_to
 from tlaverify.proof_search.strategies.ranking_function import proof_by_rank
-from tlaverify.proofs.draft import Steps
+from tlaverify.proofs.draft import StepsProof
 from tlaverify.systems.unfold import unfold_head
 
 
-def in_rounds(problem: Subgoal) -> Iterator[Steps]:
+def in_rounds(problem: Subgoal) -> Iterator[StepsProof]:
     """Look for a ranking function that one fair action decreases, or all of them; NatInduction is needed."""
     goal, definitions = leads_to(problem), problem.obligation.definitions
     if goal is None or not any(f.name == "NatInduction" for f in problem.facts):

@@ -14,7 +14,7 @@ from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin
 from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import assumed_action, terms_assumed
-from tlaverify.proofs.draft import Steps
+from tlaverify.proofs.draft import StepsProof
 from tlaverify.systems.actions import actions_of, disjuncts
 from tlaverify.systems.system import Action
 
@@ -25,22 +25,22 @@ _LOOK: Final = 0.02
 """Shares of the budget for trying one action of High: in the first pass and in the thorough one."""
 
 
-def namesake(problem: Subgoal) -> Iterator[Steps]:
+def namesake(problem: Subgoal) -> Iterator[StepsProof]:
     """For the goal ``[High]_w`` under an assumed action: try the action of High with the same name."""
     yield from _simulated(problem, {0}, _LOOK)
 
 
-def simulation(problem: Subgoal) -> Iterator[Steps]:
+def simulation(problem: Subgoal) -> Iterator[StepsProof]:
     """For the goal ``[High]_w`` if High has no such action: try "no change", then all actions of High."""
     yield from _simulated(problem, {1, 2}, _GLANCE)
 
 
-def thorough_simulation(problem: Subgoal) -> Iterator[Steps]:
+def thorough_simulation(problem: Subgoal) -> Iterator[StepsProof]:
     """Like ``simulation``, with a larger budget for each action."""
     yield from _simulated(problem, {1, 2}, _LOOK)
 
 
-def _simulated(problem: Subgoal, ranks: Set[int], share: float) -> Iterator[Steps]:
+def _simulated(problem: Subgoal, ranks: Set[int], share: float) -> Iterator[StepsProof]:
     goal = problem.obligation.goal
     if not is_builtin(goal, "[]_"):
         return

@@ -25,11 +25,11 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import head_unfolded
-from tlaverify.proofs.draft import By, Steps
+from tlaverify.proofs.draft import ByProof, StepsProof
 from tlaverify.semantics.levels import level_of
 
 
-def smallest(problem: Subgoal) -> Iterator[Steps]:
+def smallest(problem: Subgoal) -> Iterator[StepsProof]:
     """For an existential goal over a set of natural numbers that is not empty."""
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is not Level.CONSTANT:
@@ -55,6 +55,6 @@ def smallest(problem: Subgoal) -> Iterator[Steps]:
     define = problem.define(f"{predicate.name}({k.name})", builtin("\\in", ref(k), domain))
     first = problem.step(1, some(Apply(predicate, (ref(m),))))
     least = problem.step(
-        2, some(conjunction((Apply(predicate, (ref(m),)), none))), By((f"<{problem.level}>1", rule.name))
+        2, some(conjunction((Apply(predicate, (ref(m),)), none))), ByProof((f"<{problem.level}>1", rule.name))
     )
     yield closed(define, first, least)

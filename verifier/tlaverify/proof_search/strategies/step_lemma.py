@@ -14,11 +14,11 @@ from tlaverify.proof_search.problem import Subgoal, closed, numbered
 from tlaverify.proof_search.shapes import TemporalGoal, claim_of, terms_assumed
 from tlaverify.proof_search.strategies.invariance import known_invariants
 from tlaverify.proof_search.strategies.strengthen import twice
-from tlaverify.proofs.draft import Steps
+from tlaverify.proofs.draft import StepsProof
 from tlaverify.semantics.levels import level_of
 
 
-def by_step_lemma(problem: Subgoal) -> Iterator[Steps]:
+def by_step_lemma(problem: Subgoal) -> Iterator[StepsProof]:
     """Try each such predicate that implies the goal, those of the last theorems first."""
     obligation, definitions = problem.obligation, problem.obligation.definitions
     if level_of(obligation.goal, definitions) is not Level.TEMPORAL:

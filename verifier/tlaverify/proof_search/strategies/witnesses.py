@@ -17,14 +17,14 @@ from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_
 from tlaverify.proof_search.lemma import HornClause, lemma_of
 from tlaverify.proof_search.problem import Subgoal, closed
 from tlaverify.proof_search.shapes import existential
-from tlaverify.proofs.draft import Steps
+from tlaverify.proofs.draft import StepsProof
 from tlaverify.semantics.levels import level_of
 
 _TRIED: Final = 6
 """The largest number of witnesses that are tried."""
 
 
-def witnesses(problem: Subgoal) -> Iterator[Steps]:
+def witnesses(problem: Subgoal) -> Iterator[StepsProof]:
     """Try the elements that theorems name in the domain of the goal, those of the last theorems first."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
     shown = existential(goal, definitions) if level_of(goal, definitions) is not Level.TEMPORAL else None

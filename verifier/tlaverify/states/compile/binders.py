@@ -18,7 +18,7 @@ from tlaverify.states.compile.quantified import range_of_numbers
 from tlaverify.states.compile.views import Here, Var
 
 if TYPE_CHECKING:
-    from tlaverify.states.compile.expressions import Expressions
+    from tlaverify.states.compile.expressions import TermCompiler
 
 _MAX_UNCOUNTED_SIZE: Final = 16
 """For larger sets, the iterations are counted (``computed.steps``)."""
@@ -41,7 +41,7 @@ class Loop:
 
 
 def loops(
-    w: Expressions, term: Bind, here: Here, ordered: bool = False,
+    w: TermCompiler, term: Bind, here: Here, ordered: bool = False,
     ranges: Callable[[str, Term], str] | None = None,
 ) -> tuple[list[Loop], Here, Term]:
     r"""Translate the bound variables to loops.
@@ -103,7 +103,7 @@ def _guard(binder: Binder, body: Term, symbols: frozenset[Symbol]) -> tuple[Appl
     return None
 
 
-def items(w: Expressions, domain: Term, here: Here, ordered: bool) -> tuple[str, Var]:
+def items(w: TermCompiler, domain: Term, here: Here, ordered: bool) -> tuple[str, Var]:
     """The text of the iterable for a loop through the set, and what is known of its elements."""
     if w.facts.constant(domain):
         found = w.constant(domain)
@@ -121,7 +121,7 @@ def items(w: Expressions, domain: Term, here: Here, ordered: bool) -> tuple[str,
     return f"{'reached' if ordered else 'items'}({w.raw(domain, here)})", known
 
 
-def quantifier(w: Expressions, term: Bind, here: Here) -> str:
+def quantifier(w: TermCompiler, term: Bind, here: Here) -> str:
     r"""Translate a quantifier to ``all(P for x in S)`` or ``any(P for x in S)``.
 
     If S is infinite and P calculates with numbers, only a part of S is searched.  This part can contain a
@@ -140,7 +140,7 @@ def quantifier(w: Expressions, term: Bind, here: Here) -> str:
     return f"telling({text}, {word == 'any'})" if partly else text
 
 
-def _as_action(w: Expressions, term: Bind) -> Term | None:
+def _as_action(w: TermCompiler, term: Bind) -> Term | None:
     r"""An action that is enabled if and only if ``\E x, y : P`` holds: P with primed variables for x and y.
 
     INSTANCE turns ENABLED and fairness into this form.  None for other formulas, and if the system has too
@@ -154,13 +154,13 @@ def _as_action(w: Expressions, term: Bind) -> Term | None:
     return instantiate(term, [builtin("'", ref(v)) for v in w.variables[: len(term.bounds)]])
 
 
-def comprehension(w: Expressions, term: Bind, here: Here, write: Callable[[Term, Here], str]) -> str:
+def comprehension(w: TermCompiler, term: Bind, here: Here, write: Callable[[Term, Here], str]) -> str:
     """``[e for x in S]``."""
     through, inner, body = loops(w, term, here)
     return f"[{write(body, inner)} {' '.join(map(str, through))}]"
 
 
-def bind(w: Expressions, term: Bind, here: Here) -> str:
+def bind(w: TermCompiler, term: Bind, here: Here) -> str:
     """Translate a binder other than a quantifier."""
     if term.binder is Binder.MAP:
         if any(b.domain is not None and w.is_infinite(b.domain, here) for b in term.bounds):
@@ -175,7 +175,7 @@ def bind(w: Expressions, term: Bind, here: Here) -> str:
     raise w.refuse(term)
 
 
-def _test(w: Expressions, term: Bind, here: Here) -> str:
+def _test(w: TermCompiler, term: Bind, here: Here) -> str:
     """``lambda x: P``."""
     domain = term.bounds[0].domain
     constant = domain is not None and w.facts.constant(domain)
@@ -183,7 +183,7 @@ def _test(w: Expressions, term: Bind, here: Here) -> str:
     return f"lambda {x.text}: step() or {w.truth(term.body, here.binding({term.bounds[0].symbol: x}))}"
 
 
-def _filter(w: Expressions, term: Bind, here: Here) -> str:
+def _filter(w: TermCompiler, term: Bind, here: Here) -> str:
     domain = term.bounds[0].domain
     assert domain is not None
     if w.may_be_raw(domain, here):
@@ -193,7 +193,7 @@ def _filter(w: Expressions, term: Bind, here: Here) -> str:
     return f"frozenset([{through[0].names} {through[0]} if {w.truth(body, inner)}])"
 
 
-def _subsets(w: Expressions, term: Bind, here: Here) -> str:
+def _subsets(w: TermCompiler, term: Bind, here: Here) -> str:
     r"""The text of SUBSET S in ``{Q \in SUBSET S : Cardinality(Q) = n /\ P}``, which only lists subsets of
     size n.  Empty for other filters."""
     domain, chosen = term.bounds[0].domain, ref(term.bounds[0].symbol)
@@ -209,12 +209,12 @@ def _subsets(w: Expressions, term: Bind, here: Here) -> str:
     return ""
 
 
-def _exact(w: Expressions, term: Bind, here: Here) -> str:
+def _exact(w: TermCompiler, term: Bind, here: Here) -> str:
     """A function that computes the explicit set if a domain is infinite."""
     return f"lambda: {w.sure(term, here, 'infinite()', truth=False)}"
 
 
-def _image(w: Expressions, term: Bind, here: Here) -> str:
+def _image(w: TermCompiler, term: Bind, here: Here) -> str:
     """``{e : x \\in S}`` for an infinite S."""
     through, inner, body = loops(w, term, here)
     names = ", ".join(loop.names for loop in through)
@@ -226,7 +226,7 @@ def _image(w: Expressions, term: Bind, here: Here) -> str:
     return f"Image(({sets}), {call}, lambda {name}: {member}, {_exact(w, term, here)})"
 
 
-def _choose(w: Expressions, term: Bind, here: Here) -> str:
+def _choose(w: TermCompiler, term: Bind, here: Here) -> str:
     domain = term.bounds[0].domain
     if domain is not None:
         return f"choose({w.raw(domain, here)}, {_test(w, term, here)})"
@@ -240,7 +240,7 @@ def _choose(w: Expressions, term: Bind, here: Here) -> str:
     return f"choose(ATOMS, {_test(w, term, here)})"
 
 
-def _function(w: Expressions, term: Bind, here: Here) -> str:
+def _function(w: TermCompiler, term: Bind, here: Here) -> str:
     if any(b.domain is not None and w.may_be_raw(b.domain, here) for b in term.bounds):
         return _computed(w, term, here, "_")
     through, inner, body = loops(w, term, here)
@@ -248,7 +248,7 @@ def _function(w: Expressions, term: Bind, here: Here) -> str:
     return f"function({{{key}: {w.value(body, inner)} {' '.join(map(str, through))}}})"
 
 
-def _computed(w: Expressions, term: Bind, here: Here, name: str) -> str:
+def _computed(w: TermCompiler, term: Bind, here: Here, name: str) -> str:
     """A function whose values are computed on demand; the text uses ``name`` for recursive calls."""
     sets = [w.raw(b.domain, here) for b in term.bounds if b.domain is not None]
     names = [w.fresh("x") for _ in term.bounds]

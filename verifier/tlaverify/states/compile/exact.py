@@ -24,7 +24,7 @@ _COST: Final = 200
 _KEPT: Final = 50_000
 
 
-class Meaning:
+class SymbolValues:
     """The interpretation of an instance's symbols for the evaluator.
 
     count  called once for each unit of work (``computed.steps``).
@@ -51,7 +51,7 @@ class Meaning:
                 self.definitions[symbol] = Definition(symbol, (), ref(own))
 
 
-class Question:
+class ExactTerm:
     """A term to evaluate for given values of its variables.
 
     now, after  the variables in the current state and in the next state.
@@ -60,7 +60,7 @@ class Question:
     """
 
     def __init__(
-        self, term: Term, meaning: Meaning, now: Iterable[Symbol], after: Iterable[Symbol],
+        self, term: Term, meaning: SymbolValues, now: Iterable[Symbol], after: Iterable[Symbol],
         bound: Iterable[Symbol], truth: bool,
     ) -> None:
         self._term, self._meaning, self._truth = term, meaning, truth

@@ -36,14 +36,14 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.obligations.recursion import for_given_operators
 from tlaverify.states.compile import binders, lets
-from tlaverify.states.compile.exact import Meaning, Question
+from tlaverify.states.compile.exact import ExactTerm, SymbolValues
 from tlaverify.states.compile.facts import Facts
 from tlaverify.states.compile.library import AS_IN_TLC, NATIVE
 from tlaverify.states.compile.membership import Sets, kind_in
 from tlaverify.states.compile.operators import FORMULAS, value_of
-from tlaverify.states.compile.source import Source
+from tlaverify.states.compile.source import GeneratedCode
 from tlaverify.states.compile.successors import write_generator
-from tlaverify.states.compile.views import Here, Var, View, kind_name
+from tlaverify.states.compile.views import Here, StateView, Var, kind_name
 from tlaverify.states.problems import NotExplored
 
 _DEEPEST: Final = 30
@@ -57,15 +57,20 @@ _RELATIONS: Final = frozenset({"=", "\\in", "\\subseteq", "<", "<=", "ENABLED"})
 Write: TypeAlias = Callable[[Term, Here], str]
 
 
-class Expressions:
+class TermCompiler:
     """Translates terms, and adds the functions and constants that the texts use to ``names``.
 
     constants  the values of the declared constants that ``definitions`` does not define.
     """
 
     def __init__(
-        self, variables: tuple[Symbol, ...], definitions: Mapping[Symbol, Definition],
-        constants: Mapping[Symbol, Value], names: dict[str, Any], source: Source, meaning: Meaning,
+        self,
+        variables: tuple[Symbol, ...],
+        definitions: Mapping[Symbol, Definition],
+        constants: Mapping[Symbol, Value],
+        names: dict[str, Any],
+        source: GeneratedCode,
+        meaning: SymbolValues,
         in_order: bool = False,
     ) -> None:
         self.variables = variables
@@ -131,7 +136,7 @@ class Expressions:
         after = {v: here.after and here.after.codes.get(v) for v in self.variables if v in reads.after}
         if not all((*now.values(), *after.values())):
             return text
-        question = self.keep(Question(closed, self.meaning, now, after, free, truth))
+        question = self.keep(ExactTerm(closed, self.meaning, now, after, free, truth))
         groups = (now.values(), after.values(), (here.bound[s].code for s in free))
         given = ", ".join(f"({' '.join(f'{code},' for code in group)})" for group in groups)
         return f"sure(lambda: {text}, lambda: {question}({given}))"
@@ -263,7 +268,7 @@ class Expressions:
         key = (term, written)
         if key not in self._once:
             self._once[key] = None  # the failure is reported where the value is needed
-            here = Here(View({}, "None"))
+            here = Here(StateView({}, "None"))
             try:
                 text = self._raw(term, here)
                 if written and self.may_be_raw(term, here):
@@ -374,7 +379,7 @@ class Expressions:
 
     def whole_step(self, bound: Mapping[Symbol, Var]) -> Here:
         """The scope inside a function with the states S and T as parameters."""
-        return Here(View.of("S", self.variables), View.of("T", self.variables), bound)
+        return Here(StateView.of("S", self.variables), StateView.of("T", self.variables), bound)
 
     def _outlined(self, term: Term, here: Here) -> str | None:
         """Move a deeply nested term into a function of its own, and return a call of it; None for other

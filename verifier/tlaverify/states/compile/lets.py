@@ -13,10 +13,10 @@ from tlaverify.kernel.term import Apply, Kind, Let, LetDef, Symbol, Term, is_bui
 from tlaverify.states.compile.views import Here, Var
 
 if TYPE_CHECKING:
-    from tlaverify.states.compile.expressions import Expressions
+    from tlaverify.states.compile.expressions import TermCompiler
 
 
-def let(w: Expressions, term: Let, here: Here, write: Callable[[Term, Here], str]) -> str:
+def let(w: TermCompiler, term: Let, here: Here, write: Callable[[Term, Here], str]) -> str:
     """Translate ``LET x == e IN b`` to ``(lambda x: b)(e)``.  ``write`` translates b."""
     first, rest = open_first(term)
     if must_be_put_in(first, rest, w.facts.definitions):
@@ -70,7 +70,7 @@ def put_in(d: LetDef, rest: Term) -> Term:
     return substitute(rest, {d.symbol: lambda_(d.params, d.body) if d.params else d.body})
 
 
-def defined(w: Expressions, d: LetDef, rest: Term, here: Here) -> tuple[str, Var]:
+def defined(w: TermCompiler, d: LetDef, rest: Term, here: Here) -> tuple[str, Var]:
     """Translate what a definition defines; returns the text and the variable for it in ``rest``."""
     name = w.fresh("v")
     if d.params:
@@ -92,7 +92,7 @@ def _around(d: LetDef, here: Here) -> tuple[LetDef, dict[Symbol, Var]]:
     return d, {s: v for s, v in here.bound.items() if s in d.body.free and s not in own}
 
 
-def _operator(w: Expressions, d: LetDef, name: str, here: Here) -> tuple[str, Var]:
+def _operator(w: TermCompiler, d: LetDef, name: str, here: Here) -> tuple[str, Var]:
     truth = w.facts.formula(d.body)
     later = tuple(not d.recursive and not w.facts.certain(p, d.body) for p in d.params)
     itself = Var(name, truth=truth, params=later, let=_around(d, here))

@@ -30,24 +30,24 @@ from tlaverify.states.compile.views import Here, Var
 from tlaverify.states.problems import AssertionFailed
 
 if TYPE_CHECKING:
-    from tlaverify.states.compile.expressions import Expressions
+    from tlaverify.states.compile.expressions import TermCompiler
 
 _MAX_OUTCOMES: Final = 100_000
 """The number of combinations of random elements that are tried for one step."""
 
-Rule: TypeAlias = "Callable[[Expressions, tuple[Term, ...], Here], str]"
+Rule: TypeAlias = "Callable[[TermCompiler, tuple[Term, ...], Here], str]"
 
 
 def _calls(name: str) -> Rule:
     """A rule that calls a function of ``library``.  Arguments that are operators become Python functions."""
 
-    def rule(w: Expressions, args: tuple[Term, ...], here: Here) -> str:
+    def rule(w: TermCompiler, args: tuple[Term, ...], here: Here) -> str:
         return f"{name}({', '.join(_argument(w, a, here) for a in args)})"
 
     return rule
 
 
-def _argument(w: Expressions, term: Term, here: Here) -> str:
+def _argument(w: TermCompiler, term: Term, here: Here) -> str:
     if not isinstance(term, Lambda):
         return w.value(term, here)
     names = [w.fresh("x") for _ in term.params]
@@ -56,24 +56,24 @@ def _argument(w: Expressions, term: Term, here: Here) -> str:
     return f"lambda {', '.join(names)}: {write(term.body, inner)}"
 
 
-def _finite(w: Expressions, args: tuple[Term, ...], here: Here) -> str:
+def _finite(w: TermCompiler, args: tuple[Term, ...], here: Here) -> str:
     return f"is_finite({w.raw(args[0], here)})"
 
 
-def _assert(w: Expressions, args: tuple[Term, ...], here: Here) -> str:
+def _assert(w: TermCompiler, args: tuple[Term, ...], here: Here) -> str:
     return f"(TRUE if {w.truth(args[0], here)} else asserted(lambda: {w.value(args[1], here)}))"
 
 
 def _differs(what: str) -> Rule:
     """A rule for operators whose value differs between runs of TLC."""
 
-    def rule(w: Expressions, args: tuple[Term, ...], here: Here) -> str:
+    def rule(w: TermCompiler, args: tuple[Term, ...], here: Here) -> str:
         return f"fail({what + ' depends on the run of TLC'!r})"
 
     return rule
 
 
-def _tlc_get(w: Expressions, args: tuple[Term, ...], here: Here) -> str:
+def _tlc_get(w: TermCompiler, args: tuple[Term, ...], here: Here) -> str:
     other = _differs("TLCGet")(w, args, here)
     return f"(level or {other})" if args == (Str("level"),) else other
 

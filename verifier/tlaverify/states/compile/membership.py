@@ -26,7 +26,7 @@ from tlaverify.states.compile.alike import member
 from tlaverify.states.compile.views import Here, Var, kind_name
 
 if TYPE_CHECKING:
-    from tlaverify.states.compile.expressions import Expressions
+    from tlaverify.states.compile.expressions import TermCompiler
 
 _NAME: Final = re.compile(r"\bplain\d+\b")
 _HEAD: Final = re.compile(r"def .*:\n")
@@ -62,7 +62,7 @@ def kind_inside(s: Value) -> Kind | None:
     return None
 
 
-def kind_in(w: Expressions, term: Term, here: Here) -> Kind | None:
+def kind_in(w: TermCompiler, term: Term, here: Here) -> Kind | None:
     """The kind that the term has in all states (``evaluate.kinds``); None if it is not known."""
     if isinstance(term, Apply) and term.op.kind is Role.BOUND and not term.args:
         return here.bound[term.op].of

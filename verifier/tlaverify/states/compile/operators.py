@@ -15,13 +15,13 @@ from tlaverify.states.compile.views import SIMPLE, Here
 from tlaverify.systems.unfold import components
 
 if TYPE_CHECKING:
-    from tlaverify.states.compile.expressions import Expressions
+    from tlaverify.states.compile.expressions import TermCompiler
 
 _SHORT: Final = 40
 """The largest length of a text that may be repeated in an expression."""
 
 Args: TypeAlias = tuple[Term, ...]
-Rule: TypeAlias = "Callable[[Expressions, Args, Here], str]"
+Rule: TypeAlias = "Callable[[TermCompiler, Args, Here], str]"
 
 
 def _values(template: str) -> Rule:
@@ -42,7 +42,7 @@ def _all(before: str, after: str = ")") -> Rule:
 def _numbers(template: str) -> Rule:
     """A rule for numbers.  A sign before an argument makes Python refuse all other values."""
 
-    def rule(w: Expressions, args: Args, here: Here) -> str:
+    def rule(w: TermCompiler, args: Args, here: Here) -> str:
         return template.format(*(
             w.value(a, here) if w.kind(a, here) == "int" else f"+{w.value(a, here)}" for a in args
         ))
@@ -51,13 +51,13 @@ def _numbers(template: str) -> Rule:
 
 
 def _junction(word: str, empty: str) -> Rule:
-    def rule(w: Expressions, args: Args, here: Here) -> str:
+    def rule(w: TermCompiler, args: Args, here: Here) -> str:
         return f"({f'{word} '.join(w.truth(a, here) + w.source.mark(a) for a in args)})" if args else empty
 
     return rule
 
 
-def _implies(w: Expressions, args: Args, here: Here) -> str:
+def _implies(w: TermCompiler, args: Args, here: Here) -> str:
     return f"(not {w.truth(args[0], here)} or {w.truth(args[1], here)})"
 
 
@@ -70,7 +70,7 @@ def _is_itself(x: Term, tuple_: Term) -> bool:
     )
 
 
-def _equal(w: Expressions, args: Args, here: Here) -> str:
+def _equal(w: TermCompiler, args: Args, here: Here) -> str:
     if all(w.facts.formula(a) for a in args):
         return f"({w.truth(args[0], here)} == {w.truth(args[1], here)})"
     kinds = [w.kind(a, here) for a in args]
@@ -88,7 +88,7 @@ def _equal(w: Expressions, args: Args, here: Here) -> str:
     return f"same({texts[0]}, {texts[1]})"
 
 
-def _member(w: Expressions, args: Args, here: Here) -> str:
+def _member(w: TermCompiler, args: Args, here: Here) -> str:
     item, s = args
     if is_builtin(s, "..") and w.facts.definition(s) is None:
         low, high = (w.value(a, here) for a in s.args)
@@ -125,7 +125,7 @@ def _member(w: Expressions, args: Args, here: Here) -> str:
 def _of_sets(name: str, operator: str) -> Rule:
     """A rule for two sets: Python's operator if their elements are known to be of the same kind."""
 
-    def rule(w: Expressions, args: Args, here: Here) -> str:
+    def rule(w: TermCompiler, args: Args, here: Here) -> str:
         a, b = (w.raw(x, here) for x in args)
         kinds = [w.elements_kind(x, here) for x in args]
         plain = "Model" in kinds or (kinds[0] == kinds[1] and kinds[0] in SIMPLE)
@@ -135,29 +135,29 @@ def _of_sets(name: str, operator: str) -> Rule:
     return rule
 
 
-def _truth_if(w: Expressions, args: Args, here: Here) -> str:
+def _truth_if(w: TermCompiler, args: Args, here: Here) -> str:
     test, yes, no = (w.truth(a, here) for a in args)
     return f"({yes} if {test} else {no})"
 
 
-def _truth_case(w: Expressions, args: Args, here: Here) -> str:
+def _truth_case(w: TermCompiler, args: Args, here: Here) -> str:
     return _cases(w, args, [w.truth(a, here) for a in args])
 
 
-def _unchanged(w: Expressions, args: Args, here: Here) -> str:
+def _unchanged(w: TermCompiler, args: Args, here: Here) -> str:
     parts = components(args[0], w.facts.definitions)
     return FORMULAS["/\\"](w, tuple(builtin("=", builtin("'", p), p) for p in parts), here)
 
 
-def _box(w: Expressions, args: Args, here: Here) -> str:
+def _box(w: TermCompiler, args: Args, here: Here) -> str:
     return f"({w.truth(args[0], here)} or {_unchanged(w, args[1:], here)})"
 
 
-def _angle(w: Expressions, args: Args, here: Here) -> str:
+def _angle(w: TermCompiler, args: Args, here: Here) -> str:
     return f"({w.truth(args[0], here)} and not {_unchanged(w, args[1:], here)})"
 
 
-def _composition(w: Expressions, args: Args, here: Here) -> str:
+def _composition(w: TermCompiler, args: Args, here: Here) -> str:
     term = builtin("\\cdot", *args)
     if here.after is None:
         raise w.refuse(term, "there is no next state here")
@@ -188,7 +188,7 @@ FORMULAS: Final[dict[str, Rule]] = {
 """Rules for formulas; the expressions have the value True or False."""
 
 
-def _cases(w: Expressions, args: Args, parts: Sequence[str]) -> str:
+def _cases(w: TermCompiler, args: Args, parts: Sequence[str]) -> str:
     """A CASE from its translated parts: pairs of a test and a value, then perhaps the value for OTHER."""
     if not w.facts.exclusive(args[: len(args) // 2 * 2 : 2]):
         return f"case({', '.join(f'lambda: {p}' for p in parts)})"
@@ -198,17 +198,17 @@ def _cases(w: Expressions, args: Args, parts: Sequence[str]) -> str:
     return out
 
 
-def _if(w: Expressions, args: Args, here: Here) -> str:
+def _if(w: TermCompiler, args: Args, here: Here) -> str:
     return f"({w.raw(args[1], here)} if {w.truth(args[0], here)} else {w.raw(args[2], here)})"
 
 
-def _case(w: Expressions, args: Args, here: Here) -> str:
+def _case(w: TermCompiler, args: Args, here: Here) -> str:
     tests = len(args) - len(args) % 2
     parts = [(w.truth if i < tests and i % 2 == 0 else w.raw)(a, here) for i, a in enumerate(args)]
     return _cases(w, args, parts)
 
 
-def _application(w: Expressions, args: Args, here: Here) -> str:
+def _application(w: TermCompiler, args: Args, here: Here) -> str:
     f, x = args
     if isinstance(f, Apply) and f.op.kind is Kind.BOUND and not f.args and isinstance(x, Num):
         var = here.bound[f.op]
@@ -219,30 +219,30 @@ def _application(w: Expressions, args: Args, here: Here) -> str:
     return f"{function}[{argument}]" if plain else f"apply({function}, {argument})"
 
 
-def _record(w: Expressions, args: Args, here: Here) -> str:
+def _record(w: TermCompiler, args: Args, here: Here) -> str:
     pairs = (f"({w.value(f, here)}, {w.value(v, here)})" for f, v in zip(args[::2], args[1::2], strict=True))
     return f"Function(({', '.join(pairs)},))"
 
 
-def _records(w: Expressions, args: Args, here: Here) -> str:
+def _records(w: TermCompiler, args: Args, here: Here) -> str:
     pairs = zip(args[::2], args[1::2], strict=True)
     fields = sorted((f.value, w.raw(s, here)) for f, s in pairs if isinstance(f, Str))
     return f"RecordSet(({''.join(f'({f!r}, {s}), ' for f, s in fields)}))"
 
 
-def _cup(w: Expressions, args: Args, here: Here) -> str:
+def _cup(w: TermCompiler, args: Args, here: Here) -> str:
     a, b = (w.raw(x, here) for x in args)
     return f"ask('\\\\cup', {a}, {b})" if any(w.may_be_raw(x, here) for x in args) else f"({a} | {b})"
 
 
-def _union(w: Expressions, args: Args, here: Here) -> str:
+def _union(w: TermCompiler, args: Args, here: Here) -> str:
     part = args[0]
     if isinstance(part, Bind) and part.binder is Binder.MAP and w.facts.lazy(part.body):
         return f"BigUnion(frozenset({comprehension(w, part, here, w.raw)}))"
     return f"union({w.value(part, here)})"
 
 
-def _prime(w: Expressions, args: Args, here: Here) -> str:
+def _prime(w: TermCompiler, args: Args, here: Here) -> str:
     if here.after is None:
         raise w.refuse(builtin("'", args[0]), "there is no next state here")
     return w.raw(args[0], Here(here.after, None, here.bound))
@@ -288,7 +288,7 @@ VALUES: Final[dict[str, Rule]] = {
 """Rules for all other terms that Python can compute faster; the values can be lazy sets."""
 
 
-def value_of(w: Expressions, term: Apply, here: Here) -> str:
+def value_of(w: TermCompiler, term: Apply, here: Here) -> str:
     """An application of a built-in operator that is no formula; without a rule, the evaluator computes it."""
     name = term.op.name
     if name in VALUES:

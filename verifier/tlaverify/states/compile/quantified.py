@@ -17,7 +17,7 @@ from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Num, Str, Term
 
 if TYPE_CHECKING:
-    from tlaverify.states.compile.expressions import Expressions
+    from tlaverify.states.compile.expressions import TermCompiler
     from tlaverify.states.compile.views import Here
 
 _COMPARING: Final = frozenset({
@@ -30,7 +30,7 @@ _QUANTIFIERS: Final = (Binder.FORALL, Binder.EXISTS)
 _MAX_MAGNITUDE: Final = 2_000
 
 
-def range_of_numbers(w: Expressions, term: Bind, here: Here) -> Callable[[str, Term], str] | None:
+def range_of_numbers(w: TermCompiler, term: Bind, here: Here) -> Callable[[str, Term], str] | None:
     """For a quantifier over Nat or Int: a function that gives the text of the range to try.
 
     Its arguments are the text of the names bound between the quantifier and the loop, and the domain.  None
@@ -59,14 +59,14 @@ class _NotCompared(Exception):
     """The formula calculates with numbers."""
 
 
-def _numbers(w: Expressions, term: Term | None) -> str:
+def _numbers(w: TermCompiler, term: Term | None) -> str:
     """"Nat" or "Int" if the term is that set, also by definition; else the empty string."""
     while term is not None and (definition := w.facts.definition(term)) is not None and not definition.params:
         term = definition.body
     return term.op.name if isinstance(term, Apply) and term.op.name in ("Nat", "Int") else ""
 
 
-def _look(w: Expressions, term: Term) -> tuple[int, int, bool]:
+def _look(w: TermCompiler, term: Term) -> tuple[int, int, bool]:
     """The nesting depth of infinite quantifiers, the largest number in the term, and whether it uses indices
     of tuples.
 
@@ -82,7 +82,7 @@ def _look(w: Expressions, term: Term) -> tuple[int, int, bool]:
     return found
 
 
-def _find(w: Expressions, term: Term) -> tuple[int, int, bool]:
+def _find(w: TermCompiler, term: Term) -> tuple[int, int, bool]:
     if isinstance(term, Num):
         return 0, term.value, False
     if isinstance(term, Str):
@@ -105,7 +105,7 @@ def _find(w: Expressions, term: Term) -> tuple[int, int, bool]:
     return deep, most, indexed
 
 
-def _parts(w: Expressions, term: Term) -> Iterator[Term]:
+def _parts(w: TermCompiler, term: Term) -> Iterator[Term]:
     yield from children(term)
     if isinstance(term, Apply):
         definition = w.facts.definition(term)

@@ -17,7 +17,7 @@ from tlaverify.states.problems import Fault, NotExplored
 _MARK: Final = re.compile(r"#(\d+)$")
 
 
-class Source:
+class GeneratedCode:
     """The generated code, and the term that each line is about."""
 
     def __init__(self, places: Places) -> None:

@@ -18,12 +18,12 @@ from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.states.compile import binders, lets
 from tlaverify.states.compile.membership import element_of
-from tlaverify.states.compile.views import Here, Var, View
+from tlaverify.states.compile.views import Here, StateView, Var
 from tlaverify.states.problems import NotExplored
 from tlaverify.systems.unfold import components
 
 if TYPE_CHECKING:
-    from tlaverify.states.compile.expressions import Expressions
+    from tlaverify.states.compile.expressions import TermCompiler
 
 _SHARED: Final = 25
 """The conjuncts after a disjunction are repeated for each disjunct if they have at most this many
@@ -33,7 +33,7 @@ _NESTED: Final = 15
 
 
 def write_generator(
-    w: Expressions, formula: Term, initial: bool, place: Place | None = None,
+    w: TermCompiler, formula: Term, initial: bool, place: Place | None = None,
     bound: Mapping[Symbol, Var] | None = None, whole: bool = True, known: Iterable[Symbol] = (),
     name: str = "",
 ) -> str:
@@ -52,7 +52,7 @@ def write_generator(
     name = name or w.fresh("g")
     given = dict(bound or {})
     writer = _Writer(w, initial, whole, place)
-    state = writer.with_values(View(dict.fromkeys(w.variables), "None"), known)
+    state = writer.with_values(StateView(dict.fromkeys(w.variables), "None"), known)
     values = [state.codes[v] or "" for v in known]
     writer.line(0, f"def {name}({', '.join(['S', *(v.text for v in given.values()), *values])}):")
     writer.go((_Item(formula, given, w.source.owner),), state, 1)
@@ -91,19 +91,19 @@ class _Shared:
 
 
 class _Writer:
-    def __init__(self, w: Expressions, initial: bool, whole: bool, place: Place | None) -> None:
+    def __init__(self, w: TermCompiler, initial: bool, whole: bool, place: Place | None) -> None:
         self.w = w
         self.initial = initial
         self.whole = whole
         self.lines: list[str] = []
-        self._now = View.of("S", w.variables)
+        self._now = StateView.of("S", w.variables)
         self._names = {v: f"t{i}" for i, v in enumerate(w.variables)}
         self._shared: list[_Shared] = []
         self._place = place
         self._outlined = 0
         """The depth at which the innermost generator begins."""
 
-    def with_values(self, state: View, variables: Iterable[Symbol]) -> View:
+    def with_values(self, state: StateView, variables: Iterable[Symbol]) -> StateView:
         """The state in which these variables, too, have the values of the code's variables for them."""
         for v in variables:
             state = state.with_value(v, self._names[v])
@@ -113,15 +113,15 @@ class _Writer:
         """Add a line of code; ``term`` is what it is about, if anything."""
         self.lines.append(" " * depth + text + ("\n" if term is None else self.w.source.mark(term)))
 
-    def _here(self, item: _Item, state: View) -> Here:
+    def _here(self, item: _Item, state: StateView) -> Here:
         return Here(state, None, item.bound) if self.initial else Here(self._now, state, item.bound)
 
-    def _missing(self, term: Term, state: View) -> frozenset[Symbol]:
+    def _missing(self, term: Term, state: StateView) -> frozenset[Symbol]:
         """The variables without a value yet that the term reads."""
         reads = self.w.facts.reads(term)
         return (reads.now if self.initial else reads.after) - state.known
 
-    def go(self, todo: _Todo, state: View, depth: int) -> None:
+    def go(self, todo: _Todo, state: StateView, depth: int) -> None:
         """Write code for the states that satisfy ``todo``; ``state`` has the variables with a value so
         far."""
         if depth - self._outlined >= _NESTED:
@@ -144,7 +144,7 @@ class _Writer:
                     return
         self._stuck(todo, state, depth)
 
-    def _end(self, state: View, depth: int) -> None:
+    def _end(self, state: StateView, depth: int) -> None:
         open_ones = [v.name for v in self.w.variables if v not in state.known]
         if open_ones and self.whole:
             prime = "" if self.initial else "'"
@@ -152,7 +152,7 @@ class _Writer:
             return
         self.line(depth, f"yield {state.text if self.w.variables else '()'}")
 
-    def _stuck(self, todo: _Todo, state: View, depth: int) -> None:
+    def _stuck(self, todo: _Todo, state: StateView, depth: int) -> None:
         item = todo[0]
         missing = sorted(v.name for v in self._missing(item.term, state))
         prime = "" if self.initial else "'"
@@ -166,7 +166,7 @@ class _Writer:
             raise error
         self.line(depth, f"raise {self.w.keep(error)}")
 
-    def _apart(self, todo: _Todo, state: View, depth: int) -> None:
+    def _apart(self, todo: _Todo, state: StateView, depth: int) -> None:
         """Move the rest to a generator of its own."""
         name = self.w.fresh("h")
         self.line(depth, f"def {name}():")
@@ -175,7 +175,7 @@ class _Writer:
         self._outlined = before
         self.line(depth, f"yield from {name}()")
 
-    def _branch(self, ways: Iterable[tuple[str, _Todo]], rest: _Todo, state: View, depth: int) -> None:
+    def _branch(self, ways: Iterable[tuple[str, _Todo]], rest: _Todo, state: StateView, depth: int) -> None:
         """Write code for alternatives, each with its condition, followed by ``rest``.  A long ``rest`` is
         shared."""
         ways = list(ways)
@@ -195,7 +195,7 @@ class _Writer:
             before += shared.lines
         self.lines = before + self.lines
 
-    def _call(self, shared: _Shared, state: View, depth: int) -> None:
+    def _call(self, shared: _Shared, state: StateView, depth: int) -> None:
         new = [v for v in self.w.variables if v in state.known - shared.known]
         given = ", ".join(self._names[v] for v in new)
         name = shared.names.get(state.known)
@@ -209,7 +209,7 @@ class _Writer:
             self.lines, self._shared = saved, others
         self.line(depth, f"yield from {name}({given})")
 
-    def _test(self, tests: _Todo, rest: _Todo, state: View, depth: int) -> None:
+    def _test(self, tests: _Todo, rest: _Todo, state: StateView, depth: int) -> None:
         """Write a single test for several conjuncts."""
         self.line(depth, "if (")
         for i, item in enumerate(tests):
@@ -219,7 +219,7 @@ class _Writer:
         self.line(depth, "):")
         self.go(rest, state, depth + 1)
 
-    def _take(self, item: _Item, before: _Todo, after: _Todo, state: View, depth: int) -> bool:
+    def _take(self, item: _Item, before: _Todo, after: _Todo, state: StateView, depth: int) -> bool:
         """Write code for a conjunct that is not a test, and for the rest; False if it needs variables
         without a value."""
         term, rest = item.term, (*before, *after)
@@ -258,7 +258,7 @@ class _Writer:
             return self._equation(item, before, after, state, depth)
         return name in ("\\in", "\\subseteq") and self._element(item, rest, state, depth)
 
-    def _composition(self, item: _Item, rest: _Todo, state: View, depth: int) -> bool:
+    def _composition(self, item: _Item, rest: _Todo, state: StateView, depth: int) -> bool:
         r"""Translate ``A \cdot B``: a loop over the states that a step of A and then one of B lead to."""
         name = self.w.fresh("x")
         self.line(depth, f"for {name} in {self.w.composed(item.term, self._here(item, state))}:", item.term)
@@ -272,7 +272,7 @@ class _Writer:
         self.go(rest, self.with_values(state, set(self.w.variables) - state.known), depth + 2)
         return True
 
-    def _target(self, term: Term, state: View) -> Symbol | None:
+    def _target(self, term: Term, state: StateView) -> Symbol | None:
         """The variable that the term consists of, if it has no value yet."""
         if not self.initial:
             if not is_builtin(term, "'"):
@@ -282,7 +282,7 @@ class _Writer:
             return term.op
         return None
 
-    def _equation(self, item: _Item, before: _Todo, after: _Todo, state: View, depth: int) -> bool:
+    def _equation(self, item: _Item, before: _Todo, after: _Todo, state: StateView, depth: int) -> bool:
         left, right = item.term.args  # type: ignore[attr-defined]
         for side, other in ((left, right), (right, left)):
             variable = self._target(side, state)
@@ -305,7 +305,7 @@ class _Writer:
             return [builtin("'", p) for p in inner]
         return list(components(term, self.w.facts.definitions))
 
-    def _element(self, item: _Item, rest: _Todo, state: View, depth: int) -> bool:
+    def _element(self, item: _Item, rest: _Todo, state: StateView, depth: int) -> bool:
         left, right = item.term.args  # type: ignore[attr-defined]
         variable = self._target(left, state)
         if variable is None or self._missing(right, state):
@@ -319,7 +319,7 @@ class _Writer:
         self.go(rest, state.with_value(variable, name), depth + 1)
         return True
 
-    def _binder(self, item: _Item, rest: _Todo, state: View, depth: int) -> bool:
+    def _binder(self, item: _Item, rest: _Todo, state: StateView, depth: int) -> bool:
         term = item.term
         assert isinstance(term, Bind)
         if any(b.domain is not None and self._missing(b.domain, state) for b in term.bounds):
@@ -343,7 +343,7 @@ class _Writer:
             return True
         return False
 
-    def _cases(self, item: _Item, rest: _Todo, state: View, depth: int) -> bool:
+    def _cases(self, item: _Item, rest: _Todo, state: StateView, depth: int) -> bool:
         """Translate IF and CASE."""
         args = item.term.args  # type: ignore[attr-defined]
         tests, values = args[: len(args) // 2 * 2 : 2], (*args[1::2], *args[len(args) // 2 * 2 :])
@@ -361,7 +361,7 @@ class _Writer:
             self.line(depth, "else: no_case()", item.term)
         return True
 
-    def _let(self, item: _Item, before: _Todo, after: _Todo, state: View, depth: int) -> bool:
+    def _let(self, item: _Item, before: _Todo, after: _Todo, state: StateView, depth: int) -> bool:
         term = item.term
         assert isinstance(term, Let)
         first, rest = open_first(term)
@@ -379,7 +379,7 @@ class _Writer:
         self.go((*before, inner, *after), state, depth)
         return True
 
-    def _unfold_action(self, item: _Item, before: _Todo, after: _Todo, state: View, depth: int) -> bool:
+    def _unfold_action(self, item: _Item, before: _Todo, after: _Todo, state: StateView, depth: int) -> bool:
         """Expand the definition of an action; its parameters become names for the arguments' values."""
         w, term = self.w, item.term
         definition = w.facts.definition(term)
@@ -406,7 +406,7 @@ class _Writer:
         return True
 
     def _recursive(
-        self, item: _Item, definition: Definition, rest: _Todo, state: View, depth: int
+        self, item: _Item, definition: Definition, rest: _Todo, state: StateView, depth: int
     ) -> bool:
         """Translate the application of an action that is defined by recursion: it has a generator of its own,
         which calls itself."""

@@ -15,10 +15,10 @@ from tlaverify.kernel.term import Apply, Bind, Lambda, Let, Symbol, Term, builti
 from tlaverify.states.compile.views import Here, Var
 
 if TYPE_CHECKING:
-    from tlaverify.states.compile.expressions import Expressions
+    from tlaverify.states.compile.expressions import TermCompiler
 
 
-def update(w: Expressions, args: tuple[Term, ...], here: Here) -> str:
+def update(w: TermCompiler, args: tuple[Term, ...], here: Here) -> str:
     """Translate ``EXCEPT(f, x, e)``; if e mentions the old value ``f[x]``, it is computed once."""
     f, x, value = args
     old = builtin("APPLY", f, x)

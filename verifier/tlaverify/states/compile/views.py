@@ -55,7 +55,7 @@ class Var:
 
 
 @dataclass(frozen=True, slots=True)
-class View:
+class StateView:
     """A state in generated code.
 
     codes  the expression for each variable's value; None if it has no value yet.
@@ -66,14 +66,14 @@ class View:
     text: str
 
     @staticmethod
-    def of(name: str, variables: Iterable[Symbol]) -> View:
+    def of(name: str, variables: Iterable[Symbol]) -> StateView:
         """The state stored in the Python variable ``name``."""
-        return View({v: f"{name}[{i}]" for i, v in enumerate(variables)}, name)
+        return StateView({v: f"{name}[{i}]" for i, v in enumerate(variables)}, name)
 
-    def with_value(self, variable: Symbol, code: str) -> View:
+    def with_value(self, variable: Symbol, code: str) -> StateView:
         """The state after the variable has got a value."""
         codes = {**self.codes, variable: code}
-        return View(codes, f"({' '.join(f'{c},' for c in codes.values())})")
+        return StateView(codes, f"({' '.join(f'{c},' for c in codes.values())})")
 
     @property
     def known(self) -> frozenset[Symbol]:
@@ -85,8 +85,8 @@ class View:
 class Here:
     """The scope of generated code: the current state, the next state or None, and the bound variables."""
 
-    now: View
-    after: View | None = None
+    now: StateView
+    after: StateView | None = None
     bound: Mapping[Symbol, Var] = field(default_factory=dict)
 
     def binding(self, names: Mapping[Symbol, Var]) -> Here:

@@ -30,7 +30,7 @@ _MD5_DIGITS: Final = 32
 
 
 @dataclass(frozen=True, slots=True)
-class Options:
+class PlusCalOptions:
     """The translator's options in a module.
 
     fairness  the fairness of processes that do not specify it: unfair, wf or sf
@@ -41,7 +41,7 @@ class Options:
     root: str = "Lbl_"
 
 
-def options_in(module: str) -> Options | None:
+def options_in(module: str) -> PlusCalOptions | None:
     """The options in the text of a module; None if they request an older version of PlusCal."""
     match = _OPTIONS.search(module)
     words = [option.lstrip("-") for option in re.split(r"[\s,]+", match[1])] if match else []
@@ -51,10 +51,12 @@ def options_in(module: str) -> Options | None:
     fairness = next((option for option in words if option in ("wf", "sf", "wfNext", "nof")), "")
     if "termination" in words:
         fairness = fairness or "wf"
-    return Options(fairness if fairness in ("wf", "sf") else "unfair", root)
+    return PlusCalOptions(fairness if fairness in ("wf", "sf") else "unfair", root)
 
 
-def is_of(checksum: str, text: str, options: Options = Options(), *, fair: bool = False) -> bool | None:
+def is_of(
+    checksum: str, text: str, options: PlusCalOptions = PlusCalOptions(), *, fair: bool = False
+) -> bool | None:
     """Whether the checksum, in lower-case hexadecimal digits, belongs to an algorithm.
 
     text  the algorithm, starting with its name; leading blanks keep the columns of its first line
@@ -78,7 +80,7 @@ def is_of(checksum: str, text: str, options: Options = Options(), *, fair: bool 
     return False
 
 
-def difference(text: str, options: Options, translation: str) -> int | None:
+def difference(text: str, options: PlusCalOptions, translation: str) -> int | None:
     """The first line of the algorithm, from 0, that differs from the translation; None if they agree.
 
     Raises NotPlusCal.
@@ -88,7 +90,7 @@ def difference(text: str, options: Options, translation: str) -> int | None:
     return first_difference(algorithm, add_control(algorithm), translation)
 
 
-def _read(text: str, options: Options) -> Algorithm:
+def _read(text: str, options: PlusCalOptions) -> Algorithm:
     algorithm = parse(text)
     expand_macros(algorithm)
     add_labels(algorithm, options.root)

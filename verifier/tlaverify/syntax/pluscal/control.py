@@ -16,7 +16,7 @@ from tlaverify.syntax.pluscal.tree import Algorithm, Block, Statement, Unit, bef
 
 
 @dataclass(slots=True, eq=False)
-class Action:
+class AtomicStep:
     """A step: its name, its process or procedure, its statements, and its label (empty without ``pc``)."""
 
     name: str
@@ -25,7 +25,7 @@ class Action:
     label: str = ""
 
 
-def add_control(algorithm: Algorithm) -> list[Action]:
+def add_control(algorithm: Algorithm) -> list[AtomicStep]:
     """Transform the algorithm, whose names must be distinct.  Returns all its steps.  Raises NotPlusCal."""
     control = _Control(algorithm.procedures)
     units = (*algorithm.procedures, *algorithm.processes)
@@ -37,7 +37,7 @@ def add_control(algorithm: Algorithm) -> list[Action]:
             control.go_through(body, "Error" if control.unit in algorithm.procedures else "Done")
     else:
         loops = ((unit, body[0].blocks[0]) for unit, body in every if body)
-        control.actions += (Action(unit.name if unit else "Next", unit, body) for unit, body in loops)
+        control.actions += (AtomicStep(unit.name if unit else "Next", unit, body) for unit, body in loops)
     for _, body in every:
         _sort_assignments(body)
     return control.actions
@@ -91,7 +91,7 @@ class _Control:
     def __init__(self, procedures: Iterable[Unit]) -> None:
         self._procedures = {unit.name: unit for unit in procedures}
         self.unit: Unit | None = None
-        self.actions: list[Action] = []
+        self.actions: list[AtomicStep] = []
 
     def go_through(self, block: Block, after: str) -> None:
         """Translate a sequence of steps.  The last one continues at the label ``after``."""
@@ -105,7 +105,7 @@ class _Control:
                 branch = Statement("if", values=loop.values, blocks=[again, does])
                 does = again if _is_true(loop) else [branch]
                 self.go_through(body[at:], label)
-            self.actions.append(Action(label, self.unit, does, label))
+            self.actions.append(AtomicStep(label, self.unit, does, label))
 
     def _end_with_jump(self, block: Block, after: str) -> Block:
         """Make every path through the block end with an assignment to ``pc``."""

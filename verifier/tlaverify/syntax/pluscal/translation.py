@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator
 from itertools import groupby, takewhile
 from typing import Final
 
-from tlaverify.syntax.pluscal.control import Action
+from tlaverify.syntax.pluscal.control import AtomicStep
 from tlaverify.syntax.pluscal.expressions import Expression
 from tlaverify.syntax.pluscal.tokens import Token, tokens
 from tlaverify.syntax.pluscal.tree import Algorithm, Block, Declaration, Statement, Unit
@@ -28,7 +28,7 @@ _NOT_ACTIONS: Final = frozenset({"Init", "Next", "Spec", "Terminating", "Termina
 _Text = Iterator[str | Token]
 
 
-def first_difference(algorithm: Algorithm, actions: Iterable[Action], translation: str) -> int | None:
+def first_difference(algorithm: Algorithm, actions: Iterable[AtomicStep], translation: str) -> int | None:
     """The first line of the algorithm that the translation contradicts (0 if unknown); None if they agree."""
     begin = re.search(r"^ProcSet ==" if algorithm.processes else r"^Init ==", translation, re.MULTILINE)
     at = begin.start() if begin else len(translation)
@@ -127,7 +127,7 @@ class _Expected:
             self._self = ["CHOOSE", "self", "\\in", *members, ":", "TRUE"]
             yield from ("[", *members, "->", *self._value(declaration.value), "]")
 
-    def action(self, action: Action) -> _Text:
+    def action(self, action: AtomicStep) -> _Text:
         """One step."""
         one = action.unit and action.unit.identity and not _is_set(action.unit)
         self._self = _identity(action.unit) if action.unit and one else ["self"]
