@@ -2,88 +2,12 @@
 
 from __future__ import annotations
 
-import signal
-import threading
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
-from dataclasses import dataclass
+from collections.abc import Sequence
 from pathlib import Path
-from types import FrameType
-from typing import TYPE_CHECKING, Annotated
 
-from tlaverify.cli.flags import ProofFlags
+from tlaverify.cli.infer_flags import InferFlags
+from tlaverify.cli.signals import stopped_by_limits
 from tlaverify.cli.traces import check_module_file
-
-if TYPE_CHECKING:
-    import typer
-
-
-@dataclass(frozen=True, slots=True)
-class InferFlags(ProofFlags):
-    """The flags of ``verify infer``."""
-
-    property: Annotated[
-        list[str] | None,
-        typer.Option(
-            "--property",
-            "-p",
-            metavar="NAME",
-            help="A property, or a theorem Spec => P; may be given several times (default: each check "
-            "of the configuration, or else the first theorem without a proof).",
-        ),
-    ] = None
-    spec: Annotated[
-        str | None, typer.Option("--spec", metavar="NAME", help="The specification (default: the one found).")
-    ] = None
-    types: Annotated[
-        str | None,
-        typer.Option("--types", metavar="NAME", help="The type invariant (default: the one found)."),
-    ] = None
-    config: Annotated[
-        Path | None,
-        typer.Option("--config", metavar="FILE", help="TLC's configuration (default: the one found)."),
-    ] = None
-    assume: Annotated[
-        list[str] | None,
-        typer.Option(
-            "--assume", metavar="FORMULA",
-            help="An additional assumption; may be given several times.",
-        ),
-    ] = None
-    hint: Annotated[
-        list[str] | None,
-        typer.Option(
-            "--hint", metavar="FORMULA", help="A predicate that lemmas may use; may be given several times."
-        ),
-    ] = None
-    write: Annotated[
-        Path | None,
-        typer.Option("--write", metavar="FILE", help="Write the module with the proof, once it is proved."),
-    ] = None
-    reports: Annotated[
-        list[Path] | None,
-        typer.Option(
-            "--report",
-            metavar="FILE",
-            help="Write a report of the proof or of the violating behaviour: .html (with a picture), .svg "
-            "(the picture alone) and others; may be repeated.",
-        ),
-    ] = None
-    itf: Annotated[
-        Path | None,
-        typer.Option("--itf", metavar="FILE", help="Write the violating behaviour as an ITF trace."),
-    ] = None
-    tla: Annotated[
-        Path | None,
-        typer.Option("--tla", metavar="FILE", help="Write this behaviour as a module and .cfg for TLC."),
-    ] = None
-    verbose: Annotated[
-        bool, typer.Option("--verbose", "-v", help="Print all lemmas of each proof, also those shown before.")
-    ] = False
-    max_states: Annotated[
-        int,
-        typer.Option("--max-states", metavar="N", help="Explore this many states, then only random walks."),
-    ] = 1_000_000
 
 
 def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
@@ -112,21 +36,3 @@ def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
         else:
             results = [answer_model(paths[0], flags, settings, console)]
     return print_document(results, several, settings, console)
-
-
-@contextmanager
-def stopped_by_limits() -> Iterator[None]:
-    """Treat signals that limit the run time like Ctrl-C, so that the results found so far are printed."""
-    main = threading.current_thread() is threading.main_thread()
-    signals = [getattr(signal, name) for name in ("SIGTERM", "SIGXCPU") if main and hasattr(signal, name)]
-
-    def stop(number: int, _frame: FrameType | None) -> None:
-        signal.signal(number, signal.SIG_IGN)  # the kernel repeats SIGXCPU every second
-        raise KeyboardInterrupt
-
-    before = [signal.signal(s, stop) for s in signals]
-    try:
-        yield
-    finally:
-        for s, handler in zip(signals, before, strict=True):
-            signal.signal(s, handler)

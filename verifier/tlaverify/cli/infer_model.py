@@ -29,7 +29,7 @@ from tlaverify.session.prove import Prover
 from tlaverify.session.workspace import Workspace
 
 if TYPE_CHECKING:
-    from tlaverify.cli.infer import InferFlags
+    from tlaverify.cli.infer_flags import InferFlags
 
 _WIDTH: Final = 96
 _EXITS: Final = {

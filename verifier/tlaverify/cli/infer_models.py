@@ -22,8 +22,9 @@ from typing import IO, Any
 from tlaverify.cli.config import Settings, UsageProblem
 from tlaverify.cli.console import Console
 from tlaverify.cli.exits import Exit
-from tlaverify.cli.infer import InferFlags, stopped_by_limits
+from tlaverify.cli.infer_flags import InferFlags
 from tlaverify.cli.infer_model import ModelResult, answer_model
+from tlaverify.cli.signals import stopped_by_limits
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.report.checks import CheckTable
 from tlaverify.session.internal import internal_error

@@ -17,6 +17,7 @@ from tlaverify.cli import (
     explain,
     find_proof,
     infer,
+    infer_flags,
     init,
     ledger,
     list,
@@ -62,7 +63,7 @@ app.command("prove")(with_flags(
     "MODULE!THEOREM, FILE:LINE, a module for all its theorems ...",
 ))  # fmt: skip
 app.command("infer")(with_flags(
-    infer.InferFlags, infer.verify_infer, "MODULE.tla", "The module with the specification."
+    infer_flags.InferFlags, infer.verify_infer, "MODULE.tla", "The module with the specification."
 ))  # fmt: skip
 app.command("minimise")(minimise.command)
 app.command("audit")(audit.command)
