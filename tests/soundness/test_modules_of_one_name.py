@@ -74,3 +74,28 @@ def test_a_nested_module_keeps_the_parameters_that_it_shares_with_the_enclosing_
     ]
     (tmp_path / "Outer.tla").write_text("\n".join(lines), encoding="utf-8")
     assert run(["all", str(tmp_path / "Outer.tla"), "--no-cache", "-j", "1"]) == code
+
+
+TWO_DECLARATIONS = {
+    "A": "VARIABLE x\nVal == x",
+    "B": "VARIABLE x\nOther == x",
+    "AB": "EXTENDS A, B, TLAPS\nEn == ENABLED (Other' = 0 /\\ Val' = 1)\n"
+    "THEOREM L == En BY ExpandENABLED DEF En, Val, Other",
+    "Mid": "EXTENDS TLAPS\nVARIABLE y\nJ == INSTANCE AB WITH x <- 0\n"
+    "En == ENABLED (y' = 0 /\\ (J!Val' = 1 \\/ J!Other' = 1))\n"
+    "THEOREM L == En BY ExpandENABLED DEF En, J!Val, J!Other",
+}
+
+
+@pytest.mark.parametrize("instance", [
+    "EXTENDS A, TLAPS\nI == INSTANCE Mid WITH y <- x",
+    "EXTENDS TLAPS\nVARIABLE y\nI == INSTANCE AB WITH x <- y",
+    "EXTENDS A, TLAPS\nI == INSTANCE AB",
+    "EXTENDS B, A, TLAPS\nI == INSTANCE AB",
+])
+def test_an_instance_replaces_both_parameters_of_one_name(instance: str, tmp_path: Path) -> None:
+    names = "I!J!Val, I!J!Other" if "Mid" in instance else "I!Val, I!Other"
+    main = f"{instance}\nTHEOREM T == FALSE BY I!L, ExpandENABLED DEF I!En, {names}"
+    for name, text in {**TWO_DECLARATIONS, "Main": main}.items():
+        (tmp_path / f"{name}.tla").write_text(f"---- MODULE {name} ----\n{text}\n====\n", encoding="utf-8")
+    assert run(["all", str(tmp_path / "Main.tla"), "--no-cache", "-j", "1", "--budget", "0.1"]) in (10, 11)

@@ -22,8 +22,13 @@ class Place:
     end_column: int
 
 
-_lambda = lru_cache(4096)(Lambda)
-"""One object for each definition, so that traversals open it only once."""
+@lru_cache(4096)
+def _lambda(params: tuple[Symbol, ...], body: Term, identity: int) -> Lambda:
+    """One object for each definition, so that traversals open it only once.
+
+    ``identity`` is ``id(body)``, because equal bodies may differ in the levels of their bound variables.
+    """
+    return Lambda(params, body)
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,7 +53,7 @@ class Definition:
     @property
     def operator(self) -> Lambda:
         """``LAMBDA params : body``."""
-        return _lambda(self.params, self.body)
+        return _lambda(self.params, self.body, id(self.body))
 
     @property
     def opaque(self) -> bool:

@@ -35,7 +35,8 @@ def substituted_values(
             raise refuse("bad-substitution", f"`{s.name}` is substituted for twice", scope, s.span)
         given[s.name] = s
     values: dict[Symbol, Term] = {}
-    for name, symbol in parameters.items():
+    for symbol in (*module.constants, *module.variables):  # two extended modules may declare one name
+        name = symbol.name
         span = given[name].span if name in given else node.span
         if name in given:
             value: ast.Expr = given[name].value

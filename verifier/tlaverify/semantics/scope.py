@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Definition, Place, Sequent
-from tlaverify.kernel.term import Lambda, Level, Symbol, Term
+from tlaverify.kernel.term import Kind, Lambda, Level, Symbol, Term
 from tlaverify.semantics.table import Table
 from tlaverify.syntax import ast
 
@@ -366,4 +366,4 @@ class Scope:
 def _at_other_levels(symbol: Symbol) -> list[Symbol]:
     """The symbols that differ from this one only in their level."""
     others = (level for level in Level if level is not symbol.level)
-    return [Symbol(symbol.name, symbol.kind, symbol.arity, level, symbol.scope) for level in others]
+    return [Symbol(symbol.name, Kind.DEFINED, symbol.arity, level, symbol.scope) for level in others]
