@@ -35,10 +35,10 @@ from tlaverify.kernel.term import (
 _CARDINALITY: Final = Symbol("Cardinality", Kind.DEFINED, 1, scope="FiniteSets")
 _FINITE: Final = Symbol("IsFiniteSet", Kind.DEFINED, 1, scope="FiniteSets")
 _SETS: Final = 8
-"""The largest number of sets, those of the goal first; the first ``_COMPARED`` are compared pairwise."""
+"""State facts for at most this many sets, the goal's first.  Compare the first ``_COMPARED`` pairwise."""
 _COMPARED: Final = 5
 _WHOLES: Final = 2
-"""The largest number of other sets of which these may be subsets."""
+"""At most this many further sets, such as ``1 .. N``, are tried as supersets of the compared sets."""
 _CHANGED: Final = 6
 """The largest number of facts about sets that may differ by one element."""
 _EMPTY: Final = builtin("{}")
@@ -347,7 +347,7 @@ def _last_of(domain: Term | None) -> Iterator[Term]:
 
 
 def _differing(a: Term, b: Term, element: Term) -> Term:
-    """The sizes of sets that agree on all other elements.  From FS_AddElement, FS_RemoveElement."""
+    """Relate the sizes of sets equal up to ``element``.  From FS_AddElement, FS_RemoveElement."""
     x = fresh("x")
     alike = builtin("<=>", builtin("\\in", ref(x), a), builtin("\\in", ref(x), b))
     others = builtin("=>", builtin("~", builtin("=", ref(x), element)), alike)

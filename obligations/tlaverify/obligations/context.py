@@ -28,8 +28,8 @@ _Statement = Term | Sequent
 class Around:
     """The last ``HINTS`` facts that a module states before a proof.  Only hints use them; see ``Around.of``.
 
-    Most obligations of a proof share the tuple ``facts``.  The set ``statements`` tells quickly whether it
-    can be shared.
+    Most obligations of a proof share the tuple ``facts``.  The set ``statements`` lets ``without`` check
+    quickly whether it can return that tuple unchanged.
     """
 
     facts: tuple[Hypothesis, ...] = ()

@@ -49,7 +49,7 @@ class Asker:
     roots, proof_file, complete  as in ``run.InferOptions``.
     progress, status             as in ``run.Listener``.
 
-    Raises DiagnosticError if a module in ``proof_file`` would extend other files than the question's.
+    Raises DiagnosticError if a file beside ``proof_file`` would shadow a module of the specification.
     """
 
     question: Question
@@ -126,7 +126,7 @@ class Asker:
         return [nothing_satisfies(None, unmet)] if unmet else []
 
     def _certified(self, formula: Term, problem: Problem, outcome: Inference) -> ProofAttempt:
-        """The attempt with this outcome.  No other code says that an invariant is proved."""
+        """Turn the outcome into a ProofAttempt.  Only this method may report an invariant as proved."""
         if isinstance(outcome, Falsified):
             violation = Violation(outcome.trace, certain=not outcome.trace.given)
             return ProofAttempt(problem, outcome, violation=violation)
@@ -175,7 +175,7 @@ class Asker:
     def _opened(self, from_model: Sequence[Term]) -> tuple[TransitionSystem, Additions]:
         """The system with the additions of the command line and these assumptions from the TLC model.
 
-        The constants of the model are its examples.
+        The system uses the TLC model's values as example values for its constants.
         """
         question, model = self.question, self.subject.model
         module, additions = open_module(

@@ -23,7 +23,7 @@ ENABLED: Final = os.environ.get("TLAVERIFY_LINT") == "1"
 _MAX_CACHED_TERMS: Final = 50_000
 _P = ParamSpec("_P")
 _checked: Final[dict[int, tuple[Term, Level, bool]]] = {}
-"""The level of each well-formed term and whether it is first-order, by id.  The term reserves its id."""
+"""Maps id(term) to (term, level, is first-order).  Holding the term prevents reuse of its id."""
 
 
 class IllFormed(Exception):
@@ -31,7 +31,7 @@ class IllFormed(Exception):
 
 
 def checked_pass(*, keeps_level: bool = True) -> Callable[[Callable[_P, Term]], Callable[_P, Term]]:
-    """Decorate a pass from a term to a term.  The result must be well-formed and release no bound variable.
+    """Decorate a term-to-term pass.  The result must be well-formed; no variable may escape its binder.
 
     keeps_level  whether the result's level may not exceed that of the pass's first term argument.
     """

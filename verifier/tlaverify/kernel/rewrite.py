@@ -1,7 +1,8 @@
 """Traverse and rewrite terms without capture.
 
-``children`` and ``subterms`` show the variables of binders, which a pass may read but cannot bind or
-substitute.  ``map_children`` opens each binder that it enters, so its callback sees only fresh variables.
+``children`` and ``subterms`` do not open binders: a pass may read the bound variables in their results, but
+cannot bind or substitute them.
+``map_children`` opens each binder that it enters, so its callback sees only fresh variables.
 """
 
 from __future__ import annotations
@@ -94,10 +95,10 @@ _ENTERED: Final = _Entered()
 def _under(term: Bind | Lambda, fn: Callable[[Term], Term]) -> tuple[tuple[Symbol, ...], Term | None]:
     """Open the binder and apply ``fn`` to its body.  Returns the fresh variables and the new body.
 
-    Returns None if ``fn`` changes nothing.
+    The new body is None if ``fn`` changes nothing.
 
-    Each binder keeps its opened body, so that the caches of passes find it again.  A traversal that enters a
-    binder inside that same binder gets other variables.
+    The opened body is cached on the binder, so that the caches of passes get hits.  If a traversal is already
+    inside this binder, the binder is opened again with new variables.
     """
     entered = _ENTERED.variables
     try:

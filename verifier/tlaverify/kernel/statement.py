@@ -64,11 +64,11 @@ class _Known:
 
 
 _MAX_CACHED_DEFINITIONS: Final = 4_000
-"""Several times the number of definitions in a module and the library.  An editor changes a module with each
-keystroke."""
+"""The cache holds several times the definitions of a module and the library.  It needs a limit because each
+keystroke in an editor creates new definitions."""
 _KNOWN: Final[dict[int, _Known]] = {}
-"""By the value's id.  Obligations share their definitions and hypotheses, and ``==`` ignores some of their
-fields."""
+"""A cache of the definitions and hypotheses that obligations share.  The key is ``id(value)``, because
+``==`` ignores some of their fields."""
 
 
 def _known(value: Definition | Hypothesis) -> _Known:

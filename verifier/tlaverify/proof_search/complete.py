@@ -20,7 +20,7 @@ _DEPTH: Final = 3
 def completed(checked: Checked, prover: prove.Prover) -> dict[str, Draft] | None:
     """Return proofs of all unproved steps by step id; None if one is not found. Raises KeyboardInterrupt.
 
-    The proofs cite no theorem of the user's modules, because nothing checks these here.
+    The proofs cite no theorem from the user's other modules, because this run does not check those theorems.
     """
     program = checked.module.program
     assert program is not None

@@ -38,9 +38,9 @@ _MANY: Final = 12
 
 
 def worth_expanding(definitions: Iterable[Symbol]) -> list[Symbol]:
-    """The definitions without Cardinality and IsFiniteSet: the encodings know theorems about these.
+    """Drop Cardinality and IsFiniteSet from the definitions to expand.
 
-    See ``encodings/cardinality.py``.  They only help while the operators are not expanded.
+    The encodings add theorems about both (``encodings/cardinality.py``), which only apply to unexpanded uses.
     """
     return [d for d in definitions if d.scope != "FiniteSets"]
 
@@ -56,7 +56,7 @@ def distinct(selections: Iterable[Selection]) -> list[Selection]:
 def helpful_steps(obligation: Obligation) -> list[Hypothesis]:
     """The earlier steps of the proof that may help: those about the same case; for a QED, also its siblings.
 
-    A step that repeats the statement of a theorem has the theorem's name.
+    A QED also gets the facts with a theorem's name, because a step that restates a theorem takes that name.
     """
     level, _, label = obligation.step.rpartition("!")[2].partition(">")
     return [
@@ -70,7 +70,7 @@ def helpful_steps(obligation: Obligation) -> list[Hypothesis]:
 
 
 def without_other_conjuncts(obligation: Obligation, own: Sequence[Hypothesis]) -> list[Hypothesis]:
-    """For a goal about the next state: the steps that are about none, because these are seldom needed."""
+    """If the goal is primed and not a QED, drop the steps with a primed statement: they are seldom needed."""
     if obligation.step.endswith("QED") or not is_builtin(obligation.goal, "'"):
         return list(own)
     return [h for h in own if not is_builtin(h.statement, "'")]
@@ -80,8 +80,8 @@ def first_selections(obligation: Obligation, own: Sequence[Hypothesis]) -> Itera
     """Selections for a QED, which combines earlier steps, and for a SUFFICES, which restates its goal.
 
     Definitions are expanded, starting from the goal and from ``[Next]_vars``, until the symbols of the steps
-    appear: the steps state what is needed about these. The first selection only has the definitions on a path
-    to such a symbol.
+    appear.  Those symbols stay unexpanded, because the steps state what is needed about them.  The first
+    selection only expands the definitions that lead to one of those symbols.
     """
     if obligation.kind == "suffices":
         yield ()
@@ -124,7 +124,7 @@ def temporal_selections(
     near, far, _ = definitions_around(obligation)
     bodies = [obligation.definitions[d].body for d in (*near, *far) if d.level is Level.TEMPORAL]
     mentioned = symbols_in([obligation.goal, *bodies])
-    same = tuple(  # of the same specification
+    same = tuple(  # temporal facts whose temporal symbols all occur in the goal or the nearby definitions
         f.hypothesis for f in facts
         if f.level is Level.TEMPORAL and all(s in mentioned for s in f.symbols if s.level is Level.TEMPORAL)
     )
@@ -156,7 +156,7 @@ def selections(
     if not in_assumptions.keys() <= {*every}:
         yield (*own, *dict.fromkeys((*every, *in_assumptions)), *assumed)
     chosen_by = {d for d in every if _chooses(obligation.definitions[d].body)}
-    plain = [d for d in every if d not in chosen_by]  # lemmas state properties of a CHOOSE: keep it closed
+    plain = [d for d in every if d not in chosen_by]  # do not expand a CHOOSE: lemmas describe it
     bodies = [obligation.definitions[d].body for d in every]
     heads = heads_of(obligation.goal)
     close = relevant(others, symbols_in(statements), _MANY, heads)
@@ -237,7 +237,7 @@ def _is_out_of_reach(fact: Hypothesis, obligation: Obligation) -> bool:
 
 
 def _domains(obligation: Obligation) -> frozenset[Symbol]:
-    """The defined sets that constants of the proof are elements of; their definitions rarely matter.
+    """The defined sets S in hypotheses ``c \\in S`` about a constant c.  They rarely need to be expanded.
 
         Procs, after NEW i \\in Procs
     """
@@ -260,7 +260,7 @@ def _chooses(body: Term) -> bool:
 
 
 def _mentioned(facts: Sequence[Citable], obligation: Obligation) -> frozenset[Symbol]:
-    """The symbols in the facts, except formulas such as TypeOK: facts only help while these stay closed."""
+    """The symbols to leave unexpanded so that the facts apply: all in the facts but formulas like TypeOK."""
     definitions = obligation.definitions
     formulas = {d for d in definitions if not d.arity and is_formula(definitions[d].body)}
     return frozenset(s for f in facts for s in f.symbols) - formulas

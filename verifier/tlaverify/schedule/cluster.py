@@ -1,8 +1,8 @@
 """Proving on the workers of a Dask cluster, with the same tasks and the same verdicts as on one machine.
 
 Each obligation is one Dask task that contains all its data.  The worker's machine proves it as a local run
-would (``schedule.node``): in a separate process with limits on memory and on silence, which is replaced if it
-dies.  Losing a machine costs time but changes no verdict.
+would (``schedule.node``): in a separate process, with a memory limit and a timeout between progress
+messages.  A dead process is replaced.  Losing a machine costs time but changes no verdict.
 
 Every worker of the cluster is trusted.  It must have the same versions of this program and of the solvers:
 each task names them, and a worker with other versions refuses the task.

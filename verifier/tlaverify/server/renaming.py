@@ -128,7 +128,7 @@ def _changed(
 
 
 def _extending(texts: Mapping[Path, str], module: str) -> set[str]:
-    """The module, and those that contain all its names without a prefix."""
+    """The module and all modules that import it, directly or not, by EXTENDS or an unnamed INSTANCE."""
     found = {module}
     for _ in texts:
         more = {

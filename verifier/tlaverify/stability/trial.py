@@ -25,7 +25,7 @@ from tlaverify.stability.mutants import rename_symbols, shuffle_assertions
 
 
 class Mutation(Enum):
-    """What a variant changes.  The second to the fourth are Mariposa's mutations."""
+    """What a variant changes.  RESEED, SHUFFLE and RENAME are the mutations of the tool Mariposa."""
 
     ORIGINAL = "original"
     RESEED = "reseed"
@@ -59,7 +59,7 @@ class Trial:
     solved  all queries of an encoding were unsatisfiable, or no solver was needed.
     by      the pass that solved it; empty if none did.
     units   the resource units that each solver used, over all passes.
-    share   the largest part of its budget that a query with an answer used; near 1, it almost had no answer.
+    share   the largest fraction of its budget that an unsat query used; near 1, the budget almost ran out.
     error   a defect of this program that prevented an answer.
     """
 

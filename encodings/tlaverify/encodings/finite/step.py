@@ -22,8 +22,8 @@ class StatePair(Unknowns):
     integers   the integers that may occur in the states.
     searched   the range of quantifiers over Int.
     steps      the largest number of ground formulas.  Raises TooLarge if it is exceeded.
-    longest    the largest length of sequences in the first state.  In the second state they can be longer by
-               one element, and its numbers are those of ``searched``.  If it is 0, the states are alike.
+    longest    the maximum length of sequences in ``now``.  In ``next``, sequences may be one element longer,
+               and integers range over ``searched``.  If ``longest`` is 0, both states have the same bounds.
     """
 
     _GROUNDER = SharingGrounder

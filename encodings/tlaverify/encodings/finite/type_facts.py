@@ -98,7 +98,7 @@ class TypeFacts:
         return self._said_pointwise(symbol, facts)
 
     def _said_pointwise(self, symbol: Symbol, facts: Iterable[Term]) -> tuple[str, Term] | None:
-        r"""``DOMAIN f = S`` and ``\A x \in S : f[x] \in T`` as a function constructor with the body T."""
+        r"""Find a fact ``\A x \in S : f[x] \in T`` about f; return ``("pointwise", [x \in S |-> T])``."""
         for fact in facts:
             if not isinstance(fact, Bind) or fact.binder is not Binder.FORALL or len(fact.bounds) != 1:
                 continue

@@ -31,7 +31,9 @@ _NEUTRAL: Final[dict[str, Term]] = {"+": Num(0), "*": Num(1), "\\cup": _EMPTY_SE
 
 @dataclass(frozen=True, slots=True)
 class Fold:
-    """A fold ``F(S) = first + summand(x) + ...`` over the elements x, ``ELEMENT``, of the parameter ``own``.
+    """A fold: ``F(S)`` is ``first`` plus the sum of ``summand`` over all elements of S.
+
+    ``own`` is the parameter S.  In ``summand``, the variable ``ELEMENT`` stands for the element.
 
     operator  "+", "*" or "\\cup".
     """

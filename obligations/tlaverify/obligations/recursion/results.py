@@ -29,7 +29,7 @@ from tlaverify.obligations.recursion.order import IS_SEQUENCE, ByLength, ByNumbe
 
 
 def results(recursion: Recursion) -> Iterator[Axiom]:
-    """Type axioms: all values are in Nat, are in Int, or are sequences.  The body's form selects them."""
+    """Type axioms: all values are in Nat, are in Int, or are sequences.  Chosen by the form of the body."""
     leaves = list(_leaves(recursion.body))
     if any(c.inner for c in recursion.calls):
         return
@@ -54,8 +54,8 @@ def _sequences(recursion: Recursion) -> Axiom:
     """Axiom: if the body is a sequence whenever its calls are sequences, then all values are sequences.
 
     There is no side condition on the arguments.  The premise is about the whole domain D, and the induction
-    follows the calls, which stay in D.  If the value of a call does not matter, it may be any value; then the
-    premise is used for some sequence instead.
+    follows the calls, which stay in D.  A call that does not affect the result need not return a sequence;
+    for such a call, the premise is instantiated with an arbitrary sequence.
     """
     body, values = _abstract_calls(recursion)
     known = tuple(Apply(IS_SEQUENCE, (ref(v),)) for v in values)
@@ -116,7 +116,7 @@ def _of_sequences(
     """The type axiom for arguments in ``Seq(kind)``, under the premise that all calls stay in that set.
 
     Side condition: the argument is in ``Seq(kind)``, both in the premises and in the conclusion.  The
-    induction follows the calls among these sequences; by the second premise, there are no others.
+    induction is over the recursive calls; the premises after the first keep their arguments in ``Seq(kind)``.
     """
     domain = builtin("Seq", kind)
     own = order.parameter

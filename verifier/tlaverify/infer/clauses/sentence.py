@@ -11,7 +11,7 @@ from tlaverify.semantics.printing import show
 def sentence(lemma: Lemma) -> str:
     """Translate the lemma into English, without a full stop. Returns "" if it is too complex.
 
-    Only lemmas about one element, or about two of one kind, have one.
+    Only lemmas with one variable, or with two variables of the same sort, are translated.
     """
     given = [x for x in lemma.literals if x.positive]
     shown = [x for x in lemma.literals if not x.positive]

@@ -138,7 +138,7 @@ def facts_of_operators(
 
 
 def _operators_on_state(system: TransitionSystem) -> Iterator[Symbol]:
-    r"""The operators like ``Quorums(S) == {Q \in SUBSET S : ...}`` that steps apply to the state."""
+    r"""Operators like ``Quorums(S) == {Q \in SUBSET S : ...}`` that Next calls with a state-dependent S."""
     terms = (t for whole in reached([system.next], system.definitions) for t in subterms(whole))
     calls = (t for t in terms if isinstance(t, Apply) and len(t.args) == 1 and t.op in system.definitions)
     for operator in dict.fromkeys(t.op for t in calls if variables_in(t.args[0], system.definitions)):

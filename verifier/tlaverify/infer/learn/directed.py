@@ -19,7 +19,7 @@ from tlaverify.states.explore import State
 _TARGETS: Final = 4
 """The number of ground instances of the lemma that are aimed at."""
 _STATES: Final = 150
-"""The number of states that are looked at for each of them."""
+"""The search for one ground instance stops once it has seen this many states."""
 
 
 def violating_state(lemma: Lemma, sample: Sample) -> State | None:

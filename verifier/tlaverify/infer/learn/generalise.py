@@ -14,7 +14,7 @@ from tlaverify.kernel.term import Term
 
 _MAX_VARIABLES: Final = 5
 _MAX_RELATED: Final = 12
-"""The largest number of ways to relate the elements of a lemma by one constant."""
+"""For each constant relation, at most this many tuples of a lemma's elements are tried as its arguments."""
 
 
 class Generaliser:
@@ -39,7 +39,7 @@ class Generaliser:
         """Generalise the cube that ``cover`` selects from ``row``. Returns None if a sample refutes it.
 
         First, each element becomes a variable.  Guards, and literals about constants such as
-        ``<<a, b>> \\in Link``, state all relations between the elements.  Then the lemma is weakened while it
+        ``<<a, b>> \\in Link``, state all relations between the elements.  Then it is generalised while it
         stays true in all samples: relations are dropped, and new variables replace single occurrences.
         """
         cover = tuple(cover)
@@ -56,7 +56,8 @@ class Generaliser:
     ) -> frozenset[int] | None:
         """Find a sampled counterexample to a clause. Return the atoms on which it agrees with ``row``.
 
-        chosen  the atoms whose values the clause denies, for all elements that are related like theirs.
+        chosen  the atoms of the clause.  The clause says that they never all have their values in ``row``,
+                for any elements that satisfy the same guards and constant relations.
         others  the atoms to compare, about the same elements.
 
         None if the clause is true.

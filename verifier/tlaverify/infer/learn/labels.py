@@ -13,7 +13,7 @@ from tlaverify.kernel.term import Str, Term, builtin, is_builtin
 
 
 def join_labels(graph: ProofGraph, why: Sequence[Reason]) -> tuple[ProofGraph, tuple[Reason, ...]]:
-    """The same graph with fewer lemmas, and its reasons."""
+    """Merge the lemmas that differ only in a label.  Return the new graph and the updated reasons."""
     joined = _joined(graph.lemmas)
     new = {x: None if x is None else joined[x] for x in (None, *graph.lemmas)}
     needs: dict[Lemma | None, dict[Lemma, None]] = {}

@@ -35,7 +35,7 @@ class SetCover(Learner):
                 out.update(dict.fromkeys(self._of_cost(cti, state, relevant, cost)))
             if not out and relevant != every:
                 out.update(dict.fromkeys(self._of_cost(cti, state, every, cost - 1)))
-            # a lemma about all subsets is hard to prove, and usually has a simpler form of the next cost
+            # a lemma over all subsets is hard to prove; the next cost level usually has a simpler one
             subsets = any(is_builtin(s, "SUBSET") for x in out if len(x.literals) > cost for s in x.sorts)
             if enough or (out and not subsets):
                 break
@@ -46,7 +46,7 @@ class SetCover(Learner):
     ) -> Iterator[Lemma]:
         constants = cti.oracle.sample.instance.constants
         same = (o.sample for o in state.oracles if o.sample.instance.constants == constants)
-        sample = max(same, key=lambda s: len(s.bounds.numbers))  # here the fewest clauses hold by chance
+        sample = max(same, key=lambda s: len(s.bounds.numbers))  # more numbers: fewer chance matches
         for tier, tier_cost in enumerate(self.tier_costs):
             if not 0 < cost - tier_cost <= self.max_atoms:
                 continue
