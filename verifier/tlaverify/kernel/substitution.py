@@ -118,7 +118,8 @@ class _Substitution:
             value = self._values.get(term.op) if term.op.kind is Kind.BOUND else None
             if value is not None and not term.args:
                 return value
-            args = tuple([self.of(a) for a in term.args])
+            untouched = self._keys.isdisjoint
+            args = tuple([a if untouched(a.free) else self.of(a) for a in term.args])
             out = Apply(term.op, args) if value is None else applied(value, args)
         elif isinstance(term, Bind):
             domains = [None if b.domain is None else self.of(b.domain) for b in term.bounds]

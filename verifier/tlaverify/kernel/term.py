@@ -220,9 +220,14 @@ class Apply(Term):
     def __init__(self, op: Symbol, args: tuple[Term, ...] = ()) -> None:
         self.op: Final = op
         self.args: Final = args
-        free = _free(args) if args else _NONE
-        self.free = free | {op} if op.kind is Kind.BOUND else free
-        self._hash = hash((op._hash, *[a._hash for a in args]))
+        free = frozenset((op,)) if op.kind is Kind.BOUND else _NONE
+        hashes = [op._hash]
+        for arg in args:
+            hashes.append(arg._hash)
+            if arg.free and arg.free is not free:
+                free = free | arg.free if free else arg.free
+        self.free = free
+        self._hash = hash(tuple(hashes))
 
     __hash__ = Term.__hash__
 

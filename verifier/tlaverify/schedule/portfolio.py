@@ -20,6 +20,7 @@ from __future__ import annotations
 import tomllib
 from collections.abc import Mapping
 from dataclasses import replace
+from functools import lru_cache
 from pathlib import Path
 from typing import Any, Literal, cast, get_args
 
@@ -72,9 +73,14 @@ def load_portfolio(name: str) -> Portfolio:
     except (OSError, UnicodeDecodeError) as problem:
         raise PortfolioError(f"cannot read the portfolio {name!r}: {problem}") from problem
     try:
-        return _build(tomllib.loads(text))
+        return _parse(text)
     except (tomllib.TOMLDecodeError, KeyError, TypeError, ValueError, AttributeError) as problem:
         raise PortfolioError(f"bad portfolio {name}: {problem}") from problem
+
+
+@lru_cache(32)
+def _parse(text: str) -> Portfolio:
+    return _build(tomllib.loads(text))
 
 
 def _build(data: Mapping[str, Any]) -> Portfolio:

@@ -26,7 +26,7 @@ from __future__ import annotations
 import tomllib
 from collections.abc import Mapping
 from dataclasses import field
-from functools import cache
+from functools import cache, lru_cache
 from pathlib import Path
 from types import MappingProxyType
 from typing import Any, Literal, cast
@@ -113,6 +113,7 @@ def read_driver(path: Path) -> Driver:
     return _parse(text, str(path))
 
 
+@lru_cache(32)
 def _parse(text: str, where: str) -> Driver:
     try:
         data = tomllib.loads(text)
