@@ -29,6 +29,8 @@ from tlaverify.schedule.options import Options
 from tlaverify.session.prove import Prover
 from tlaverify.session.workspace import Workspace
 
+pytestmark = pytest.mark.slow
+
 LOCK = r"""---- MODULE Lock ----
 CONSTANT Proc
 VARIABLES pc, free

@@ -10,6 +10,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.slow
+
 DATA = Path(__file__).parents[2] / "data" / "cli"
 FEW = ("--seeds", "2", "--shuffles", "2", "--renamings", "1", "--jobs", "1")
 

@@ -11,6 +11,8 @@ import pytest
 
 from tlaverify.session import suggestions
 
+pytestmark = pytest.mark.slow
+
 COUNTER = r"""VARIABLE x
 Init == x = 0
 Next == x' = x + 1

@@ -13,6 +13,8 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.semantics.load import load_module
 
+pytestmark = pytest.mark.slow
+
 SPECS = Path(__file__).parents[3] / "specs"
 
 

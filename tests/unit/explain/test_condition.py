@@ -19,6 +19,8 @@ from tlaverify.schedule.run import run
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.printing import called, show
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[3]
 STANDARD = {"Naturals", "Integers", "Sequences", "FiniteSets", "TLAPS", "TLC"}
 

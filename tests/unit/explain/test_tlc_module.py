@@ -23,6 +23,8 @@ from tlaverify.obligations.generate import obligations_of
 from tlaverify.semantics.load import load_module
 from tlaverify.semantics.program import ModuleInfo
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[3]
 
 MODULE = """

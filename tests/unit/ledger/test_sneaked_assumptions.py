@@ -6,6 +6,8 @@ import json
 
 import pytest
 
+pytestmark = pytest.mark.slow
+
 HONEST = """\
 ---- MODULE Claim ----
 EXTENDS Naturals, TLAPS

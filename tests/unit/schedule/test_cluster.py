@@ -25,6 +25,8 @@ from tlaverify.schedule.result import Result
 from tlaverify.schedule.run import run
 from tlaverify.schedule.sqlite_cache import SqliteCache
 
+pytestmark = pytest.mark.slow
+
 pytest.importorskip("distributed", reason="the extra cluster is not installed")
 
 ROOT = Path(__file__).parents[3]

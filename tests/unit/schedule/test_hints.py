@@ -23,6 +23,8 @@ from tlaverify.schedule.run import run
 from tlaverify.schedule.sqlite_cache import SqliteCache
 from tlaverify.semantics.load import load_module
 
+pytestmark = pytest.mark.slow
+
 MODULE = r"""---- MODULE Queue ----
 EXTENDS Integers
 CONSTANT Size

@@ -10,6 +10,8 @@ import pytest
 from test_edits import actions, at, edited
 from wire import Editor
 
+pytestmark = pytest.mark.slow
+
 Edit = Callable[[], Editor]
 
 MODULE = r"""---- MODULE Parts ----
