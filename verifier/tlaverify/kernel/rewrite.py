@@ -76,10 +76,7 @@ def map_parts(
     domains = [in_domain(b.domain) if in_domain and b.domain else b.domain for b in term.bounds]
     variables, body = _under(term, in_body)
     if body is not None:
-        closed = bind(term.binder, map(Bound, variables, domains), body)
-        if all(b.symbol.name == v.name for b, v in zip(closed.bounds, variables, strict=True)):
-            closed.opened = variables, body  # opening would give the same, so the next pass can skip it
-        return closed
+        return bind(term.binder, map(Bound, variables, domains), body)
     if all(new is b.domain for new, b in zip(domains, term.bounds, strict=True)):
         return term
     return Bind(term.binder, tuple(map(Bound, (b.symbol for b in term.bounds), domains)), term.body)
