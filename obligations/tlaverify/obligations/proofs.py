@@ -37,7 +37,7 @@ def prove(
     if isinstance(proof, ast.Unreadable):
         emitter.refuse(context, step, suffix, place, "not checked: its proof could not be read")
         return
-    if proof is None or isinstance(proof, ast.Omitted):
+    if proof is None or isinstance(proof, ast.OmittedProof):
         emitter.emit(context, step, kind, place, omitted=True, suffix=suffix)
         return
     if isinstance(proof, ast.By):

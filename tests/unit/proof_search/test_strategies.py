@@ -12,10 +12,10 @@ from tlaverify.proof_search.facts import citable_facts, heads_of, relevant, symb
 from tlaverify.proof_search.find import find_proof
 from tlaverify.proof_search.problem import Strategy, Subgoal
 from tlaverify.proof_search.prover import BudgetedProver
-from tlaverify.proof_search.strategies.cases import ways
-from tlaverify.proof_search.strategies.extension import extension, positions
+from tlaverify.proof_search.strategies.cases import disjunct_cases
+from tlaverify.proof_search.strategies.extension import concatenation_indices, extensionality
 from tlaverify.proof_search.strategies.instances import instances
-from tlaverify.proof_search.strategies.simulation import namesake, simulation, thorough_simulation
+from tlaverify.proof_search.strategies.simulation import same_name_simulation, simulation, thorough_simulation
 from tlaverify.proofs.draft import DraftStep, OpenLeaf, StepsProof, lines
 from tlaverify.proofs.elaborate import obligations_of_draft
 from tlaverify.schedule.options import Options
@@ -319,9 +319,17 @@ THEOREM Rests == ASSUME NEW s, NEW t, NEW u, s \o t = s \o u, NEW i \in Nat PROV
 @pytest.mark.parametrize(
     ("name", "strategy", "expected"),
     [
-        ("Lists", extension, ["Len(s) = Len(t)", "ASSUME  NEW i \\in 1..Len(s)\nPROVE   s[i] = t[i]", "QED"]),
-        ("Numbers", extension, []),
-        ("Rests", positions, ["t[i] = (s \\o t)[Len(s) + i]", "u[i] = (s \\o u)[Len(s) + i]", "QED"]),
+        (
+            "Lists",
+            extensionality,
+            ["Len(s) = Len(t)", "ASSUME  NEW i \\in 1..Len(s)\nPROVE   s[i] = t[i]", "QED"],
+        ),
+        ("Numbers", extensionality, []),
+        (
+            "Rests",
+            concatenation_indices,
+            ["t[i] = (s \\o t)[Len(s) + i]", "u[i] = (s \\o u)[Len(s) + i]", "QED"],
+        ),
     ],
 )
 def test_equal_by_their_elements(
@@ -417,10 +425,10 @@ THEOREM Map == Next => [H!Next]_({r[1] : r \in rows})
         ("Keep", thorough_simulation, []),
         ("Again", simulation, ["UNCHANGED {r[1] : r \\in rows}", "QED"]),
         ("Maybe", simulation, ["[H!Add(x)]_({r[1] : r \\in rows})", "QED"]),
-        ("Change", ways, ["CASE Put(x)", "CASE Remove(x)", "QED"]),
-        ("Remove", ways, []),
-        ("Add", namesake, ["H!Add(x)", "QED"]),
-        ("Drop", namesake, []),
+        ("Change", disjunct_cases, ["CASE Put(x)", "CASE Remove(x)", "QED"]),
+        ("Remove", disjunct_cases, []),
+        ("Add", same_name_simulation, ["H!Add(x)", "QED"]),
+        ("Drop", same_name_simulation, []),
     ],
 )
 def test_a_step_is_one_of_another_specification(

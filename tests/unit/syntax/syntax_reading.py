@@ -71,7 +71,7 @@ def shown(expr: ast.Expr) -> str:
                     return f"({inner[0]}{name})"
         case ast.OpApp((ast.Name(name, ()),)):
             return name
-        case ast.Num(value):
+        case ast.NumberLiteral(value):
             return str(value)
         case ast.Paren(body):
             return shown(body)

@@ -51,9 +51,9 @@ def test_lists_around_a_let_stay_open() -> None:
         """
     ).units
     assert isinstance(unit, ast.OpDef) and isinstance(unit.body, ast.Junction)
-    assert [type(item) for item in unit.body.items] == [OpApp, ast.Let, OpApp]
+    assert [type(item) for item in unit.body.items] == [OpApp, ast.LetIn, OpApp]
     let = unit.body.items[1]
-    assert isinstance(let, ast.Let) and names(let.units) == ["B", "C", "D"]
+    assert isinstance(let, ast.LetIn) and names(let.units) == ["B", "C", "D"]
     bodies = [u.body for u in let.units if isinstance(u, ast.OpDef)]
     assert bodies[:2] == [ast.Junction("\\/", (P, Q))] * 2
 

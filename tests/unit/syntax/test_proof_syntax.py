@@ -20,7 +20,7 @@ x, y, P, Q, S = (ref(name) for name in ("x", "y", "P", "Q", "S"))
     ("text", "proof"),
     [
         ("OBVIOUS", ast.Obvious()),
-        ("PROOF OMITTED", ast.Omitted()),
+        ("PROOF OMITTED", ast.OmittedProof()),
         ("BY P, <1>2 DEF Q", ast.By((P, ref("<1>2")), (Q,))),
         ("PROOF BY ONLY P", ast.By((P,), (), only=True)),
         ("BY DEFS I!F, \\ll, Dec!\\ll, MODULE M", None),

@@ -55,13 +55,18 @@ def test_place_of_a_span() -> None:
 def test_comments_nest_and_keep_columns() -> None:
     definition = unit('A == (* one (* two \\* *) "x *) 1 \\* the end (*')
     assert isinstance(definition, ast.OpDef)
-    assert definition.body == ast.Num(1)
+    assert definition.body == ast.NumberLiteral(1)
     assert definition.body.span == ast.Span(2, 32, 2, 33)
 
 
 def test_strings_may_hold_comment_signs() -> None:
     assert expression('<<"(*", "\\\\*", "a\\"b", "\\\\* (*">>') == ast.Tuple(
-        (ast.Str("(*"), ast.Str("\\*"), ast.Str('a"b'), ast.Str("\\* (*"))
+        (
+            ast.StringLiteral("(*"),
+            ast.StringLiteral("\\*"),
+            ast.StringLiteral('a"b'),
+            ast.StringLiteral("\\* (*"),
+        )
     )
 
 

@@ -6,7 +6,7 @@ import pytest
 from syntax_reading import expression, module, shown, unit
 
 from tlaverify.syntax import ast
-from tlaverify.syntax.ast import Args, Arity, BindGroup, Name, Num, OpApp, Select, Str
+from tlaverify.syntax.ast import Args, Arity, BindGroup, Name, NumberLiteral, OpApp, Select, StringLiteral
 
 
 def ref(name: str, *args: ast.Expr) -> OpApp:
@@ -23,12 +23,12 @@ x, y, z, S, T = (ref(name) for name in ("x", "y", "z", "S", "T"))
         ("2bs", ref("2bs")),
         ("TRUE", ref("TRUE")),
         ("ℕ", ref("Nat")),
-        ("12", Num(12)),
-        ("\\b101", Num(5)),
-        ("\\O17", Num(15)),
-        ("\\hfF", Num(255)),
-        ("3.14", ast.Decimal("3.14")),
-        ('"a\\tb\\"c\\\\"', Str('a\tb"c\\')),
+        ("12", NumberLiteral(12)),
+        ("\\b101", NumberLiteral(5)),
+        ("\\O17", NumberLiteral(15)),
+        ("\\hfF", NumberLiteral(255)),
+        ("3.14", ast.DecimalLiteral("3.14")),
+        ('"a\\tb\\"c\\\\"', StringLiteral('a\tb"c\\')),
         ("(x)", ast.Paren(x)),
         ("{}", ast.SetEnum(())),
         ("{x, y}", ast.SetEnum((x, y))),
@@ -51,7 +51,13 @@ x, y, z, S, T = (ref(name) for name in ("x", "y", "z", "S", "T"))
         ("S \\X T \\times {x}", ast.Times((S, T, ast.SetEnum((x,))))),
         (
             "[x EXCEPT ![y].f = @, !.g[1, 2] = z]",
-            ast.Except(x, (ast.Update(((y,), "f"), ast.At()), ast.Update(("g", (Num(1), Num(2))), z))),
+            ast.Except(
+                x,
+                (
+                    ast.Update(((y,), "f"), ast.At()),
+                    ast.Update(("g", (NumberLiteral(1), NumberLiteral(2))), z),
+                ),
+            ),
         ),
         ("IF x THEN y ELSE z", ast.If(x, y, z)),
         ("CASE x -> y [] y -> z [] OTHER -> x", ast.Case(((x, y), (y, z)), x)),
@@ -70,7 +76,10 @@ x, y, z, S, T = (ref(name) for name in ("x", "y", "z", "S", "T"))
         ("WF_x(y)", ast.Fairness("WF_", x, y)),
         ("SF_<<x, y>>(z)", ast.Fairness("SF_", ast.Tuple((x, y)), z)),
         ("[][x]_y", ref("[]", ast.Box(x, y))),
-        ("F(x, +, LAMBDA p, q : p)", ref("F", x, ref("+"), ast.Lambda((Arity("p"), Arity("q")), ref("p")))),
+        (
+            "F(x, +, LAMBDA p, q : p)",
+            ref("F", x, ref("+"), ast.LambdaExpr((Arity("p"), Arity("q")), ref("p"))),
+        ),
         ("F(-.)", ref("F", ref("-."))),
         ("-x", ref("-.", x)),
         ("+(x, y)", ref("+", x, y)),
@@ -84,10 +93,10 @@ x, y, z, S, T = (ref(name) for name in ("x", "y", "z", "S", "T"))
         ("Foo!⟩!@!:", OpApp((Name("Foo"), Select(">>"), Select("@"), Select(":")))),
         ("lab :: x", ast.Label("lab", (), x)),
         ("lab(p, q) :: x", ast.Label("lab", ("p", "q"), x)),
-        ("LET f[x \\in S] == y IN z", ast.Let((ast.FnDef("f", (BindGroup(("x",), S),), y),), z)),
+        ("LET f[x \\in S] == y IN z", ast.LetIn((ast.FnDef("f", (BindGroup(("x",), S),), y),), z)),
         (
             "LET RECURSIVE A(_) A(p) == x I == INSTANCE M IN z",
-            ast.Let(
+            ast.LetIn(
                 (
                     ast.RecursiveDecl((Arity("A", 1),)),
                     ast.OpDef("A", (Arity("p"),), x),
@@ -134,7 +143,7 @@ def test_nested_cases_take_the_arms() -> None:
                 (
                     ast.Substitution("x", y),
                     ast.Substitution("\\prec", ref("\\ll")),
-                    ast.Substitution("F", ast.Lambda((Arity("q"),), ref("q"))),
+                    ast.Substitution("F", ast.LambdaExpr((Arity("q"),), ref("q"))),
                 ),
             ),
         ),

@@ -7,13 +7,6 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[3]
 SOURCE_ROOTS = ("verifier", "encodings", "obligations")
 
-SYNTAX_TWINS = ("Decimal", "Lambda", "Let", "Num", "Omitted", "Str")
-"""Syntax nodes that share a name with the kernel's class for the same construct; code writes ``ast.Let``."""
-ALLOWED = dict.fromkeys(SYNTAX_TWINS, "syntax/ast.py") | {
-    # This subclass keeps the name of its base, because the order of lazy sets depends on their class names.
-    "Image": "states/compile/described.py",
-}
-
 
 def test_each_public_class_name_is_defined_once() -> None:
     homes: dict[str, list[str]] = defaultdict(list)
@@ -22,7 +15,6 @@ def test_each_public_class_name_is_defined_once() -> None:
         for path in sorted(package.rglob("*.py")):
             file = path.relative_to(package).as_posix()
             for name in re.findall(r"^class ([A-Z]\w*)", path.read_text(encoding="utf-8"), re.MULTILINE):
-                if ALLOWED.get(name) != file:
-                    homes[name].append(file)
+                homes[name].append(file)
     assert homes["Term"] == ["kernel/term.py"]
     assert {name: files for name, files in homes.items() if len(files) > 1} == {}

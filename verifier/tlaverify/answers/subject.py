@@ -220,7 +220,7 @@ def named_check(module: ModuleInfo, name: str) -> tuple[Check, TransitionSystem 
 def _open_theorem(module: ModuleInfo) -> Iterator[tuple[Check, TransitionSystem | None]]:
     """The first theorem ``Spec => []P`` without a proof, if there is one."""
     for claim in claims(module):
-        if claim.theorem.node.proof is None or isinstance(claim.theorem.node.proof, ast.Omitted):
+        if claim.theorem.node.proof is None or isinstance(claim.theorem.node.proof, ast.OmittedProof):
             yield named_check(module, claim.theorem.id)
             return
 

@@ -70,9 +70,9 @@ def infer_question(
     """Like ``infer``, with the caller's workers, and with a callback for each kind of event."""
 
     def complete(checked: Checked) -> Mapping[str, Draft] | None:
-        from tlaverify.proof_search.complete import completed  # few runs need it
+        from tlaverify.proof_search.complete import complete_proof  # few runs need it
 
-        return completed(checked, prover)
+        return complete_proof(checked, prover)
 
     try:
         report = answer_question(question, prover, replace(settings, complete=complete), listener, workspace)

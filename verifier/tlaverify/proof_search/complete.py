@@ -14,10 +14,10 @@ from tlaverify.session import prove
 
 _MAX_STEP_SECONDS: Final = 8.0
 """Nominal seconds for each step."""
-_DEPTH: Final = 3
+_MAX_DEPTH: Final = 3
 
 
-def completed(checked: Checked, prover: prove.Prover) -> dict[str, Draft] | None:
+def complete_proof(checked: Checked, prover: prove.Prover) -> dict[str, Draft] | None:
     """Return proofs of all unproved steps by step id; None if one is not found. Raises KeyboardInterrupt.
 
     The proofs cite no theorem from the user's other modules, because this run does not check those theorems.
@@ -33,7 +33,7 @@ def completed(checked: Checked, prover: prove.Prover) -> dict[str, Draft] | None
         places = (f.hypothesis.place for f in citable_facts(theorem.context) if not f.assumed)
         without = {p for p in places if p is not None and p.path not in trusted}
         within = BudgetedProver(prover.options, prover.pool, _MAX_STEP_SECONDS * prover.options.budget)
-        attempt = find_proof(theorem, within, _DEPTH, without, step)
+        attempt = find_proof(theorem, within, _MAX_DEPTH, without, step)
         if attempt.interrupted:
             raise KeyboardInterrupt
         if attempt.open(step):

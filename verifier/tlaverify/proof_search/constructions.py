@@ -33,7 +33,7 @@ from tlaverify.obligations.prepare import prepare
 from tlaverify.systems.unfold import unfold_head
 
 _MAX_PARTS: Final = 3
-"""The largest number of functions, images and existence facts that are used."""
+"""Maximum number of functions, images and existential facts to build from."""
 
 _X: Final = fresh("x")
 _Y: Final = fresh("y")
@@ -73,7 +73,9 @@ class Material:
         yield from self._sets(space.over) if space.to is None else self._functions(space.over, space.to)
 
     def _sequences(self) -> Iterator[Term]:
-        """What is left of a sequence after another, the first part of equal length, and both in a row."""
+        r"""For each pair of sequences s and t, yield t split at ``Len(s)``, and ``s \o t``; then short
+        sequences.
+        """
         for s, t in permutations(self.sequences, 2):
             length, end = builtin("Len", s), builtin("Len", t)
             yield builtin("SubSeq", t, builtin("+", length, Num(1)), end)
@@ -162,7 +164,7 @@ def _states_existence(t: Bind) -> bool:
 def space_of(domain: Term | None, definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:
     """The powerset or function space that ``domain`` is a subset of, after expanding definitions.
 
-        {f \\in [S -> T] : P(f)}   gives   Space(S, T)
+        {f \\in [S -> T] : P(f)}   gives   SearchSpace(S, T)
     """
     if domain is None:
         return None
@@ -176,9 +178,9 @@ def space_of(domain: Term | None, definitions: Mapping[Symbol, Definition]) -> S
     if is_builtin(shown, "[->]"):
         return SearchSpace(shown.args[0], shown.args[1])
     if is_builtin(shown, "\\cap"):
-        return _first(shown.args, definitions)
+        return _first_space(shown.args, definitions)
     return None
 
 
-def _first(sets: Sequence[Term], definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:
+def _first_space(sets: Sequence[Term], definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:
     return next((s for s in (space_of(t, definitions) for t in sets) if s is not None), None)

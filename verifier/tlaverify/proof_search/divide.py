@@ -1,7 +1,7 @@
-"""Tell whether a goal can be divided into cases or conjuncts.
+"""Decide whether a goal can be divided into cases or conjuncts.
 
-The parts of a long goal are mostly proved in milliseconds, where the whole uses up any budget.  So such a
-goal gets a few short queries only, and the thorough search for citations is left to its parts.
+The parts of a long goal are often proved in milliseconds, while the whole goal exhausts any budget. A
+divisible goal therefore gets only a few short queries; the thorough search for citations runs on its parts.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Level, Term, is_builtin
-from tlaverify.proof_search.shapes import cases_around, head_unfolded, peeled, terms_assumed
+from tlaverify.proof_search.shapes import enclosing_assumptions, goal_as_sequent, head_unfolded, terms_assumed
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import unfold_head
 
@@ -19,20 +19,24 @@ from tlaverify.systems.unfold import unfold_head
 def is_divisible(obligation: Obligation) -> bool:
     """Whether a goal about states or steps is a conjunction, or is about several actions."""
     definitions = obligation.definitions
-    sequent = peeled(obligation.goal, definitions, lambda _: False)
+    sequent = goal_as_sequent(obligation.goal, definitions, lambda _: False)
     premises = [t for t in sequent.context if isinstance(t, Term)]
     stated = (sequent.goal, *premises, *terms_assumed(obligation))
     if all(level_of(t, definitions) is Level.CONSTANT for t in stated):
         return False
-    if is_builtin(head_unfolded(sequent.goal, definitions), "/\\") or next(ways_of(obligation), None):
+    if is_builtin(head_unfolded(sequent.goal, definitions), "/\\") or next(
+        action_disjuncts(obligation), None
+    ):
         return True
-    cases = (h.statement for h in cases_around(obligation))
+    cases = (h.statement for h in enclosing_assumptions(obligation))
     in_case = any(isinstance(t, Term) and level_of(t, definitions) is Level.ACTION for t in cases)
     return not in_case and any(is_builtin(t, "[]_") for t in stated[1:])
 
 
-def ways_of(obligation: Obligation) -> Iterator[tuple[Term, ...]]:
-    """The disjuncts of each disjunction in an assumed action, unless one of them is assumed, too."""
+def action_disjuncts(obligation: Obligation) -> Iterator[tuple[Term, ...]]:
+    """List the disjuncts of each disjunction in an assumed action. Skip a disjunction if a disjunct is
+    assumed.
+    """
     definitions = obligation.definitions
     steps = (h.statement for h in obligation.hidden if h.name.startswith("<"))
     given = dict.fromkeys((*terms_assumed(obligation), *steps))

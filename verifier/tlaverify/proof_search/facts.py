@@ -24,14 +24,14 @@ from tlaverify.semantics.naming import NamesAt
 from tlaverify.semantics.printing import show
 from tlaverify.semantics.scope import Entry, FactEntry, InstanceEntry
 
-_COMMON: Final = frozenset((
+_COMMON_OPERATORS: Final = frozenset((
     "/\\", "\\/", "~", "=>", "<=>", "=", "TRUE", "FALSE", "\\in", "IF", "CASE", "{}", "<<>>", "APPLY", "'",
     "BOOLEAN", "STRING", "+", "-", "<", "<=", "..", "Nat", "Int",
 ))  # fmt: skip
 """Built-in operators that are too common to indicate relevance."""
 
 
-_NEARER: Final = 1.25
+_SAME_RELATION_WEIGHT: Final = 1.25
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,7 +81,7 @@ def _citable(name: str, fact: Hypothesis, assumed: bool, context: Context) -> Ci
 
 
 def heads_of(goal: Term) -> frozenset[str]:
-    """The built-in relations that a formula concludes, below quantifiers and premises: ``<``, ``\\in``."""
+    r"""Return the built-in relations, such as ``<`` or ``\in``, in the conclusion of a formula."""
     while (isinstance(goal, Bind) and goal.binder is Binder.FORALL) or is_builtin(goal, "=>"):
         goal = goal.body if isinstance(goal, Bind) else goal.args[-1]
     if is_builtin(goal, "/\\"):
@@ -111,7 +111,7 @@ def symbols_in(statements: Iterable[Term | Sequent]) -> frozenset[Symbol]:
     """The operators, constants and variables in the statements, without the common built-in operators."""
     return frozenset(
         s for term in terms_of(statements) for s in mentions.symbols_in(term)
-        if s.kind is not Kind.BOUND and not (s.kind is Kind.BUILTIN and s.name in _COMMON)
+        if s.kind is not Kind.BOUND and not (s.kind is Kind.BUILTIN and s.name in _COMMON_OPERATORS)
     )
 
 
@@ -133,7 +133,7 @@ def relevant(
     def score(fact: Citable) -> float:
         shared = sum(weight[s] for s in fact.symbols if s in near)
         other = sum(1 for s in fact.symbols if s not in near)
-        nearer = 1.0 if heads.isdisjoint(fact.heads) else _NEARER
+        nearer = 1.0 if heads.isdisjoint(fact.heads) else _SAME_RELATION_WEIGHT
         return nearer * shared / (shared + other) if shared else 0.0
 
     out: list[Citable] = []

@@ -13,7 +13,7 @@ from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Obligation, Place
 from tlaverify.kernel.term import Level, builtin, is_builtin
 from tlaverify.obligations.generate import ProofContext
-from tlaverify.proof_search.citations import PRAGMAS, Premises, Sufficient, cite
+from tlaverify.proof_search.citations import PRAGMAS, Premises, SufficientPremises, cite
 from tlaverify.proof_search.facts import Citable, citable_facts
 from tlaverify.proof_search.inferred import Inferred
 from tlaverify.proof_search.minimisation import Minimiser
@@ -23,9 +23,9 @@ from tlaverify.proof_search.prover import LONG, BudgetedProver, OutOfBudget
 from tlaverify.proof_search.shapes import is_recursive, terms_assumed
 from tlaverify.proof_search.strategies.abduction import from_failing_case
 from tlaverify.proof_search.strategies.bridges import bridges
-from tlaverify.proof_search.strategies.cases import cases, ways
+from tlaverify.proof_search.strategies.cases import cases, disjunct_cases
 from tlaverify.proof_search.strategies.constructions import constructions, picks
-from tlaverify.proof_search.strategies.extension import extension, positions
+from tlaverify.proof_search.strategies.extension import concatenation_indices, extensionality
 from tlaverify.proof_search.strategies.fair_simulation import fair_simulation
 from tlaverify.proof_search.strategies.finiteness import finiteness
 from tlaverify.proof_search.strategies.frames import frames
@@ -41,7 +41,7 @@ from tlaverify.proof_search.strategies.liveness import liveness
 from tlaverify.proof_search.strategies.parts import conjuncts_of_step, parts, properties
 from tlaverify.proof_search.strategies.ranking_function import by_ranking_function
 from tlaverify.proof_search.strategies.rounds import in_rounds
-from tlaverify.proof_search.strategies.simulation import namesake, simulation, thorough_simulation
+from tlaverify.proof_search.strategies.simulation import same_name_simulation, simulation, thorough_simulation
 from tlaverify.proof_search.strategies.smallest import smallest
 from tlaverify.proof_search.strategies.step_lemma import by_step_lemma
 from tlaverify.proof_search.strategies.witnesses import witnesses
@@ -62,36 +62,64 @@ from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.printing import called
 
 STRATEGIES: Final[tuple[Strategy, ...]] = (
-    by_step_lemma, invariance, properties, bridges, with_types(by_helpful_action), with_types(liveness),
-    with_types(fair_simulation), with_types(by_leads_to_chain), with_types(by_ranking_function), in_rounds,
-    with_types(by_helpful_process), by_premises, cases, namesake, frames, ways, conjuncts_of_step,
-    simulation, in_next_state, instances, thorough_simulation, finiteness, witnesses, constructions, smallest,
-    lemmas, by_inner_recursion, induction, parts, extension, positions, over_sequences, picks,
+    by_step_lemma,
+    invariance,
+    properties,
+    bridges,
+    with_types(by_helpful_action),
+    with_types(liveness),
+    with_types(fair_simulation),
+    with_types(by_leads_to_chain),
+    with_types(by_ranking_function),
+    in_rounds,
+    with_types(by_helpful_process),
+    by_premises,
+    cases,
+    same_name_simulation,
+    frames,
+    disjunct_cases,
+    conjuncts_of_step,
+    simulation,
+    in_next_state,
+    instances,
+    thorough_simulation,
+    finiteness,
+    witnesses,
+    constructions,
+    smallest,
+    lemmas,
+    by_inner_recursion,
+    induction,
+    parts,
+    extensionality,
+    concatenation_indices,
+    over_sequences,
+    picks,
     from_failing_case,
 )
 """The strategies, in the order in which they are tried."""
-_ADDING: Final[tuple[Strategy, ...]] = (instances,)
-"""Those that only add facts.  They are tried below the greatest depth, too."""
+_FACT_ADDING: Final[tuple[Strategy, ...]] = (instances,)
+"""Strategies that only add facts. These are also tried beyond the depth limit."""
 
-_GUESSING: Final[tuple[Strategy, ...]] = (induction, over_sequences, from_failing_case)
-_GUESS: Final = 0.3
-"""These strategies may make false steps of a true goal, so that each attempt gets this share of the rest."""
+_SPECULATIVE: Final[tuple[Strategy, ...]] = (induction, over_sequences, from_failing_case)
+_SPECULATIVE_SHARE: Final = 0.3
+"""Share of the remaining budget for one attempt of a strategy that may produce false subgoals."""
 
-_BEFORE_STEPS: Final = 0.15
+_CONSTANT_GOAL_SHARE: Final = 0.15
 """Share of the budget for citations that prove a constant formula, before it is proved in steps."""
 
-_BEFORE_CASES: Final = 0.2
-"""The same for a state predicate or an action."""
-_AGAIN: Final = 0.03
+_PRE_SPLIT_SHARE: Final = 0.2
+"""Share of the budget for citations that prove a state predicate or an action, before a case split."""
+_RETRY_SHARE: Final = 0.03
 """Share of the budget for citations that prove a goal after SUFFICES."""
 
-_MINIMISING: Final = 0.15
+_MINIMISATION_SHARE: Final = 0.15
 """Share of the budget that is kept for removing unused citations after the search."""
 
-_AT_A_TIME: Final = 3
-"""Each leaf gets 1/3 of what remains of that share: the results for the first leaves help with the others."""
+_MINIMISATION_DIVISOR: Final = 3
+"""Each leaf gets 1/3 of the remaining minimisation budget, because early results help with later leaves."""
 
-_LEADING: Final = 6
+_MAX_LEADING_STEPS: Final = 6
 """The largest number of unnamed steps (SUFFICES, PICK, instances of lemmas) before a goal."""
 
 
@@ -107,7 +135,7 @@ class SearchResult:
     interrupted: bool = False
 
     def open(self, step: str) -> dict[str, Refutation | None]:
-        """The steps without a proof, with any counterexample; ``step`` is the id of what the draft proves."""
+        """List the unproved steps with their counterexamples. ``step`` is the id of the draft's root."""
         return {name: leaf.refuted for name, leaf in leaves(self.draft, step) if isinstance(leaf, OpenLeaf)}
 
 
@@ -127,7 +155,7 @@ def find_proof(
     inferred = Inferred(theorem)
     search = _ProofSearch(theorem, prover, depth + level_below(at) - 1, facts, at, watch, inferred)
     obligation = next(o for o in obligations_of_draft(theorem, OpenLeaf(), at) if o.omitted)
-    prover.kept = _MINIMISING * prover.budget
+    prover.kept = _MINIMISATION_SHARE * prover.budget
     try:
         search.solve(obligation, level_below(at))
         prover.kept = 0.0
@@ -137,19 +165,21 @@ def find_proof(
     return SearchResult(without_unused_steps(search.draft, level_below(at)))
 
 
-def _before_steps(obligation: Obligation) -> float:
+def _citation_share(obligation: Obligation) -> float:
     """The share of the budget for citations, before strategies are tried."""
     goal, definitions = obligation.goal, obligation.definitions
     level = level_of(goal, definitions)
     if level is Level.CONSTANT:
-        return _BEFORE_STEPS
+        return _CONSTANT_GOAL_SHARE
     whole = builtin("/\\", goal, *terms_assumed(obligation))
     used = worth_expanding(s for s in symbols_in(whole, definitions) if s in definitions)
     if level is Level.TEMPORAL:
         return 1.0
     recursive = any(is_recursive(definitions[s]) for s in used)
     # if the strategies fail, the theorem itself gets the rest of the budget
-    return _AGAIN if recursive and "<" not in obligation.step.removesuffix("!<1>QED") else _BEFORE_CASES
+    return (
+        _RETRY_SHARE if recursive and "<" not in obligation.step.removesuffix("!<1>QED") else _PRE_SPLIT_SHARE
+    )
 
 
 @dataclass(slots=True)
@@ -169,8 +199,8 @@ class _ProofSearch:
     def minimise(self) -> None:
         """Remove unused citations from each leaf while the budget lasts.
 
-        Citations that one leaf does not need are mostly unused in the next, too. So the first leaves get more
-        of it.
+        A citation that one leaf does not need is usually unused in the next leaf too, so the first leaves get
+        more of the budget.
         """
         todo = [(name, leaf) for name, leaf in leaves(self.draft, self.root) if isinstance(leaf, ByProof)]
         todo = [(name, leaf) for name, leaf in todo if not leaf.minimal]
@@ -179,14 +209,18 @@ class _ProofSearch:
         for done, (name, leaf) in enumerate(todo):
             self.best = self.draft
             if not schemas.isdisjoint(leaf.facts):
-                continue  # it cites the steps that prove the premises of an induction rule
-            share = (1 - self.prover.spent / self.prover.budget) / min(_AT_A_TIME, len(todo) - done)
+                continue  # this leaf cites the steps that prove the premises of an induction rule
+            share = (1 - self.prover.spent / self.prover.budget) / min(
+                _MINIMISATION_DIVISOR, len(todo) - done
+            )
             enough = self._sufficient(name, leaf) if share > 0 else None
             if enough is not None:
                 self._put(name, self._by(enough.bare, minimiser.minimal(enough, share)))
 
-    def _sufficient(self, name: str, leaf: ByProof) -> Sufficient | None:
-        """What a leaf cites, as premises of its obligation; None if this is ambiguous or proves nothing."""
+    def _sufficient(self, name: str, leaf: ByProof) -> SufficientPremises | None:
+        """Convert a leaf's citations to premises of its obligation; None if they are ambiguous or do not
+        prove it.
+        """
         opened = replaced(self.draft, {name: OpenLeaf()}, self.root)
         now, then = (
             [o for o in obligations_of_draft(self.theorem, d, self.root) if o.step == name]
@@ -209,14 +243,14 @@ class _ProofSearch:
         if effort is None:
             return None
         bare = replace(bare, omitted=False, hidden=(), around=(), backends=cited.backends)
-        return Sufficient(bare, tuple(selection), effort, pragmas)
+        return SufficientPremises(bare, tuple(selection), effort, pragmas)
 
     def _by(self, obligation: Obligation, found: Premises) -> ByProof:
         return Subgoal(self.theorem, obligation, self.facts, self.prover).by(found)
 
     def solve(self, obligation: Obligation, level: int) -> bool:
         """Search for a proof of an open leaf and put it into the draft; returns whether it is complete."""
-        part = _before_steps(obligation) if level <= self.depth else 1.0
+        part = _citation_share(obligation) if level <= self.depth else 1.0
         proved = self._cite(obligation, part=part, thorough=level > self.depth)
         if proved is not None:
             return proved
@@ -224,7 +258,7 @@ class _ProofSearch:
             deepest = level == level_below(obligation.step) and is_builtin(obligation.goal, "'")
             if deepest and self._reduce(obligation.step, obligation, level) == 0:
                 return True
-            return self._leave(obligation, "no citations were found that prove it")
+            return self._mark_open(obligation, "no citations were found that prove it")
         if self._reduce(obligation.step, obligation, level) == 0:
             return True
         if part < 1 and obligation.step == self.root:
@@ -232,7 +266,7 @@ class _ProofSearch:
             if self._cite(obligation, thorough=True):
                 return True
             self.draft = before
-        return self._leave(obligation, "no proof was found")
+        return self._mark_open(obligation, "no proof was found")
 
     def _cite(
         self, obligation: Obligation, share: float = 1.0, part: float = 1.0, thorough: bool = False
@@ -248,9 +282,9 @@ class _ProofSearch:
         try:
             found = cite(obligation, self.facts, self.prover, (), share, part, thorough)
         except OutOfBudget:
-            return self._leave(obligation, "the budget was used up")
+            return self._mark_open(obligation, "the budget was used up")
         if isinstance(found, Refutation):
-            return self._leave(obligation, "there is a counterexample", found)
+            return self._mark_open(obligation, "there is a counterexample", found)
         if found is None:
             return None
         self._put(obligation.step, self._by(obligation, found.whole))
@@ -269,7 +303,7 @@ class _ProofSearch:
         fewest: int | None = None
         tried: list[StepsProof] = []
         problem = Subgoal(self.theorem, obligation, self.facts, self.prover, level, self.inferred)
-        for strategy in STRATEGIES if level <= self.depth else _ADDING:
+        for strategy in STRATEGIES if level <= self.depth else _FACT_ADDING:
             try:
                 for steps in strategy(problem):
                     if steps in tried:
@@ -290,11 +324,13 @@ class _ProofSearch:
         return fewest
 
     def _part_of_budget(self, strategy: Strategy) -> AbstractContextManager[None]:
-        """Limit what one attempt of a strategy may spend if others may have to be tried after it."""
-        if strategy not in _GUESSING:
+        """Cap the budget of one attempt if the strategy is speculative, so that later strategies can still
+        run.
+        """
+        if strategy not in _SPECULATIVE:
             return nullcontext()
         left = self.prover.budget - self.prover.kept - self.prover.spent
-        return self.prover.at_most(max(0.0, _GUESS * left / self.prover.budget))
+        return self.prover.at_most(max(0.0, _SPECULATIVE_SHARE * left / self.prover.budget))
 
     def _try(self, at: str, steps: StepsProof, level: int, since: int) -> int | None:
         """Prove the steps of a reduction.
@@ -306,33 +342,35 @@ class _ProofSearch:
         self._put(at, steps)
         try:
             made = obligations_of_draft(self.theorem, self.draft, self.root)
-        except DiagnosticError:  # a name that is not in scope there, for example
+        except DiagnosticError:  # for example, a step uses a name that is not in scope
             return None
         inside = [o for o in made if o.omitted and o.step.startswith(f"{at}!")]
         goal = next(o for o in inside if o.step == f"{at}!<{level}>QED")
-        leading = all(not s.label for s in steps.steps)  # they only change the goal or add facts
+        leading = all(not s.label for s in steps.steps)  # these steps only change the goal or add facts
         essential = [o for o in inside if o.kind in ("suffices", "pick") or (o is goal and not leading)]
         if not all(self.solve(o, self.depth + 1) for o in essential):
             return None  # the steps do not imply the goal
         if leading:
             done = tuple(s for s in steps_at(self.draft, self.root, at) if s.statement != "QED")
-            if len(done) > _LEADING:
+            if len(done) > _MAX_LEADING_STEPS:
                 return None
             picked = all(s.statement.startswith("PICK") for s in done[since:])  # solvers skolemise, too
-            # for a constant formula, the same has just been tried for the goal before SUFFICES
+            # a constant goal has just been tried in its form before SUFFICES
             again = level_of(goal.goal, goal.definitions) is Level.CONSTANT
-            proved = None if picked else self._cite(goal, _AGAIN if again else 1.0, _before_steps(goal))
+            proved = (
+                None if picked else self._cite(goal, _RETRY_SHARE if again else 1.0, _citation_share(goal))
+            )
             if proved is None:
                 return self._reduce(at, goal, level, done)
             return 0 if proved else 1
         left = 0
         for obligation in inside:
             if obligation not in essential:
-                self._keep()
+                self._remember_best()
                 left += not self.solve(obligation, level_below(obligation.step))
         return left
 
-    def _leave(self, obligation: Obligation, why: str, refuted: Refutation | None = None) -> bool:
+    def _mark_open(self, obligation: Obligation, why: str, refuted: Refutation | None = None) -> bool:
         """Mark a leaf as open, with the reason; a leaf that was replaced by steps keeps them."""
         if dict(leaves(self.draft, self.root)).get(obligation.step) is not None:
             self._put(obligation.step, OpenLeaf(why, refuted=refuted))
@@ -341,7 +379,7 @@ class _ProofSearch:
     def _put(self, step: str, proof: Draft) -> None:
         self.draft = replaced(self.draft, {step: proof}, self.root)
 
-    def _keep(self) -> None:
+    def _remember_best(self) -> None:
         """Remember the draft if more of its leaves are proved than in the best one so far."""
         self.best = max(self.best, self.draft, key=lambda d: self._proved(d))
 

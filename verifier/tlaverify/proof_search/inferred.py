@@ -1,4 +1,4 @@
-"""Invariants of a specification that no theorem states; they are found when they are first needed."""
+"""Infer invariants of a specification on demand, for proofs that need more than the theorems state."""
 
 from __future__ import annotations
 
@@ -14,7 +14,8 @@ from tlaverify.systems.system import TransitionSystem
 
 
 class Inferred:
-    """What ``verify infer`` knows of a theorem's specification.  Nothing of it is proved.
+    """Candidate invariants that ``verify infer`` finds for a theorem's specification. They are not yet
+    proved.
 
     theorem  the theorem; without one, nothing is found.
     """
@@ -37,15 +38,19 @@ class Inferred:
 
     @cached_property
     def types(self) -> tuple[Term, ...]:
-        r"""``x \in S`` for each variable; empty if the theorem is about no specification."""
+        r"""Return ``x \in S`` for each variable; empty if the theorem does not assume a specification."""
         return () if self.system is None else types_of(self.system)
 
     def written(self, always: tuple[Term, ...]) -> tuple[Term, ...]:
-        """The types, and predicates of the module with which these are inductive in small instances."""
+        """Return the types and module predicates that make the formulas ``always`` inductive in small
+        instances.
+        """
         return definitions_for(self.system, always) if self.system and self.types else ()
 
     def lemmas(self, always: tuple[Term, ...]) -> tuple[Term, ...]:
-        """State predicates that help to prove that these state predicates and actions always hold."""
+        """Return state predicates that help to prove ``[]P`` for each state predicate or action P in
+        ``always``.
+        """
         if always not in self._lemmas:
             found = lemmas_for(self.system, always) if self.system and self.types else ()
             self._lemmas[always] = tuple(found)

@@ -56,18 +56,18 @@ def insert_proof(
 def _counterpart(theorem: ProofContext, before: Snapshot, now: Snapshot) -> TheoremSnapshot | None:
     """The same theorem in another version of the module; None if its statement changed or it is ambiguous.
 
-    Theorems without a name that have equal statements are matched by position, if their number is unchanged.
+    Unnamed theorems with equal statements are matched by position, unless one was added or removed.
     """
     assert isinstance(theorem.unit, TheoremUnit)
-    old, new = [*_alike(theorem, before)], [*_alike(theorem, now)]
+    old, new = [*_same_theorems(theorem, before)], [*_same_theorems(theorem, now)]
     if theorem.unit.name is None and len(old) != len(new):
         return None
     place = next((n for n, t in enumerate(old) if t.id == theorem.id), None)
     return new[place] if place is not None and place < len(new) else None
 
 
-def _alike(theorem: ProofContext, snapshot: Snapshot) -> Iterator[TheoremSnapshot]:
-    """The theorems with the same name (or also without one) and the same statement."""
+def _same_theorems(theorem: ProofContext, snapshot: Snapshot) -> Iterator[TheoremSnapshot]:
+    """List the theorems in ``snapshot`` with the same name (or no name) and statement as ``theorem``."""
     for other in snapshot.theorems.values():
         one, unit = theorem.unit, other.context.unit
         if isinstance(unit, TheoremUnit) and isinstance(one, TheoremUnit):

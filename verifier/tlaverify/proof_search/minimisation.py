@@ -12,21 +12,21 @@ from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, Obligation
 from tlaverify.kernel.term import Level, Symbol, is_builtin
 from tlaverify.obligations.replace import terms_of
-from tlaverify.proof_search.citations import Premises, Sufficient
-from tlaverify.proof_search.prover import LEAST, BudgetedProver, Effort, OutOfBudget
+from tlaverify.proof_search.citations import Premises, SufficientPremises
+from tlaverify.proof_search.prover import MIN_FACTOR, BudgetedProver, Effort, OutOfBudget
 from tlaverify.proof_search.shapes import terms_assumed
 from tlaverify.semantics.levels import level_of
 
-SHARE: Final = 0.05
+LEAF_SHARE: Final = 0.05
 """Default share of the budget for minimising the citations of one leaf."""
-_AT_ONCE: Final = 4
-"""How many queries are sent at once, before their cost is checked."""
-_LESS: Final = 0.5
+_BATCH_SIZE: Final = 4
+"""Number of queries in a batch. The cost is checked between batches."""
+_REDUCED_EFFORT: Final = 0.5
 """A query with fewer definitions is easier: it gets this fraction of the effort that the full proof took."""
 
 
 class Minimiser:
-    """Minimises the citations of one leaf after the other, and uses what it learnt about each citation.
+    """Minimises the citations of each leaf in turn, and remembers which citations were needed.
 
     needed  the citations that an earlier leaf needed.
     unused  the citations that earlier leaves did not need.
@@ -37,9 +37,9 @@ class Minimiser:
         self.needed: Final[set[Addition]] = set()
         self.unused: Final[set[Addition]] = set()
 
-    def minimal(self, enough: Sufficient, share: float = SHARE) -> Premises:
-        """The citations that are needed, as far as this can be decided with a ``share`` of the budget."""
-        less = replace(enough.effort, factor=max(LEAST, _LESS * enough.effort.factor))
+    def minimal(self, enough: SufficientPremises, share: float = LEAF_SHARE) -> Premises:
+        """Return the needed citations, minimising only as far as a ``share`` of the budget allows."""
+        less = replace(enough.effort, factor=max(MIN_FACTOR, _REDUCED_EFFORT * enough.effort.factor))
         proved = _WithinBudget(self._prover, less, share * self._prover.budget)
         selection = list(enough.selection)
         for droppable in (_other_actions(enough.bare, selection), self.unused):
@@ -50,7 +50,7 @@ class Minimiser:
         known = [a for a in selection if a in needed]
         new = [a for a in selection if a not in needed]
         kept = [*known, *_minimal(with_additions(enough.bare, known), new, proved)]
-        kept = _in_use(enough.bare, kept)
+        kept = _without_unused_definitions(enough.bare, kept)
         if not proved.ended:  # a proof step that this leaf needs is of no use to the next one
             self.needed.update(a for a in kept if isinstance(a, Symbol) or not a.name.startswith("<"))
         self.unused.update(set(enough.selection).difference(kept))
@@ -62,7 +62,7 @@ class Minimiser:
 
 
 def _other_actions(bare: Obligation, selection: Sequence[Addition]) -> set[Addition]:
-    """The actions that neither the goal nor a cited step mentions, if such a step is an action: a CASE."""
+    """If a cited step is an action (a CASE), return the actions that no cited step or goal mentions."""
     steps = [a.statement for a in selection if isinstance(a, Hypothesis) and a.name.startswith("<")]
     cases = [t for t in terms_of(steps) if level_of(t, bare.definitions) is Level.ACTION]
     own = {s for t in (bare.goal, *cases) for s in symbols_in(t, bare.definitions)}
@@ -71,9 +71,9 @@ def _other_actions(bare: Obligation, selection: Sequence[Addition]) -> set[Addit
 
 
 def _assumed_actions(bare: Obligation, selection: Sequence[Addition]) -> set[Addition]:
-    """The actions that ``[Next]_vars`` consists of, if it is assumed and no fact says what they do.
+    """Return the actions of an assumed ``[Next]_vars``, unless a fact describes their effect.
 
-    A step of an action that is not expanded may change everything, so none of them is worth a query.
+    An unexpanded action may change any variable, so a query without its definition cannot succeed.
     """
     facts = [a.statement for a in selection if isinstance(a, Hypothesis)]
     if any(level_of(t, bare.definitions) is Level.ACTION for t in terms_of(facts)):
@@ -84,7 +84,7 @@ def _assumed_actions(bare: Obligation, selection: Sequence[Addition]) -> set[Add
 
 
 class _WithinBudget:
-    """Tells which obligations are proved; answers False for all that remain once ``work`` has been spent."""
+    """Checks whether obligations are proved. Answers False for the rest once ``work`` has been spent."""
 
     def __init__(self, prover: BudgetedProver, effort: Effort, work: float) -> None:
         self._prover: Final = prover
@@ -96,7 +96,7 @@ class _WithinBudget:
         out: list[bool] = []
         while len(out) < len(obligations) and not self.ended:
             try:
-                out += self._prover(obligations[len(out) : len(out) + _AT_ONCE], self._effort)
+                out += self._prover(obligations[len(out) : len(out) + _BATCH_SIZE], self._effort)
             except OutOfBudget:
                 self.ended = True
             self.ended = self.ended or self._prover.spent >= self._end
@@ -108,12 +108,14 @@ def _minimal(bare: Obligation, selection: Sequence[Addition], proved: _WithinBud
     facts: list[Addition] = [a for a in selection if isinstance(a, Hypothesis)]
     definitions: list[Addition] = [a for a in selection if isinstance(a, Symbol)]
     facts = _fewest(with_additions(bare, definitions), facts, proved)
-    definitions = [a for a in _in_use(bare, [*facts, *definitions]) if isinstance(a, Symbol)]
+    definitions = [
+        a for a in _without_unused_definitions(bare, [*facts, *definitions]) if isinstance(a, Symbol)
+    ]
     return [*facts, *_fewest(with_additions(bare, facts), definitions, proved)]
 
 
-def _in_use(bare: Obligation, selection: Sequence[Addition]) -> list[Addition]:
-    """The premises without definitions that neither the obligation nor the selected facts use."""
+def _without_unused_definitions(bare: Obligation, selection: Sequence[Addition]) -> list[Addition]:
+    """Drop the definitions that neither the obligation nor the selected facts use."""
     facts = [a for a in selection if isinstance(a, Hypothesis)]
     near, far, _ = definitions_around(with_additions(bare, facts))
     return [a for a in selection if isinstance(a, Hypothesis) or a in near or a in far]

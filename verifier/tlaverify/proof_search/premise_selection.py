@@ -26,15 +26,15 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.obligations.replace import terms_of
 from tlaverify.proof_search.facts import Citable, heads_of, relevant, symbols_in
-from tlaverify.proof_search.shapes import cases_around
+from tlaverify.proof_search.shapes import enclosing_assumptions
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.load import library_modules
 
 Selection: TypeAlias = tuple[Addition, ...]
 
 _SMALL_SELECTION: Final = 4
-_MANY: Final = 12
-"""How many facts the small and the large selections cite."""
+_LARGE_SELECTION: Final = 12
+"""Number of facts in the large selections."""
 
 
 def worth_expanding(definitions: Iterable[Symbol]) -> list[Symbol]:
@@ -54,7 +54,7 @@ def distinct(selections: Iterable[Selection]) -> list[Selection]:
 
 
 def helpful_steps(obligation: Obligation) -> list[Hypothesis]:
-    """The earlier steps of the proof that may help: those about the same case; for a QED, also its siblings.
+    """Select the earlier steps that may help: steps about the same case and, for a QED, its siblings.
 
     A QED also gets the facts with a theorem's name, because a step that restates a theorem takes that name.
     """
@@ -64,7 +64,7 @@ def helpful_steps(obligation: Obligation) -> list[Hypothesis]:
         if h.name and (
             (label == "QED" and (h.name.startswith(f"{level}>") or not h.name.startswith("<")))
             or (h.name.startswith("<")
-                and not (_is_another_way(h, obligation) or _is_out_of_reach(h, obligation)))
+                and not (_is_about_another_case(h, obligation) or _has_unrelated_premise(h, obligation)))
         )
     ]
 
@@ -91,8 +91,8 @@ def first_selections(obligation: Obligation, own: Sequence[Hypothesis]) -> Itera
         return
     definitions = obligation.definitions
     mentioned = symbols_in([h.statement for h in steps])
-    case = [h for h in cases_around(obligation) if h in own]
-    assumed = terms_of(h.statement for h in (*without_any_step(obligation, own), *case))
+    case = [h for h in enclosing_assumptions(obligation) if h in own]
+    assumed = terms_of(h.statement for h in (*facts_without_next(obligation, own), *case))
     met = symbols_in([obligation.goal, *(t for t in assumed if level_of(t, definitions) is Level.ACTION)])
     opened: dict[Symbol, frozenset[Symbol]] = {}
     while new := [d for d in definitions if d in met and d not in mentioned and d not in opened]:
@@ -128,7 +128,7 @@ def temporal_selections(
         f.hypothesis for f in facts
         if f.level is Level.TEMPORAL and all(s in mentioned for s in f.symbols if s.level is Level.TEMPORAL)
     )
-    lemmas = tuple(f.hypothesis for f in relevant(others, mentioned, _MANY))
+    lemmas = tuple(f.hypothesis for f in relevant(others, mentioned, _LARGE_SELECTION))
     for cited in dict.fromkeys(((), same, temporal, (*temporal, *lemmas))):
         whole = replace(obligation, hypotheses=(*own, *cited, *obligation.hypotheses))
         near, far, _ = definitions_around(whole)
@@ -138,10 +138,10 @@ def temporal_selections(
 def selections(
     obligation: Obligation, facts: Sequence[Citable], own: Sequence[Hypothesis], likely: list[Selection]
 ) -> Iterator[Selection]:
-    """Selections of premises in the order to try them; the best are also put at the front of ``likely``."""
-    given = without_any_step(obligation, own)
+    """Yield selections of premises in the order to try them. The best also go to the front of ``likely``."""
+    given = facts_without_next(obligation, own)
     statements = [obligation.goal, *(h.statement for h in (*given, *own))]
-    local = symbols_in([obligation.goal]) & obligation.visible  # such as the predicate of an induction
+    local = symbols_in([obligation.goal]) & obligation.visible  # for example, the predicate of an induction
     statements += [obligation.definitions[d].body for d in local if d in obligation.definitions]
     near, far, _ = definitions_around(replace(obligation, hypotheses=(*own, *given)))
     whole_text = (*near, *far)
@@ -152,19 +152,20 @@ def selections(
     yield (*own, *near)
     yield (*own, *whole_text, *assumed)
     yield (*own, *every, *assumed)
-    in_assumptions = _of_constants(obligation, assumed)
+    in_assumptions = _constant_definitions(obligation, assumed)
     if not in_assumptions.keys() <= {*every}:
         yield (*own, *dict.fromkeys((*every, *in_assumptions)), *assumed)
-    chosen_by = {d for d in every if _chooses(obligation.definitions[d].body)}
+    chosen_by = {d for d in every if _contains_choose(obligation.definitions[d].body)}
     plain = [d for d in every if d not in chosen_by]  # do not expand a CHOOSE: lemmas describe it
     bodies = [obligation.definitions[d].body for d in every]
     heads = heads_of(obligation.goal)
-    close = relevant(others, symbols_in(statements), _MANY, heads)
-    wide = relevant(others, symbols_in([*statements, *bodies]), _MANY, heads)
-    library = _library()
+    close = relevant(others, symbols_in(statements), _LARGE_SELECTION, heads)
+    wide = relevant(others, symbols_in([*statements, *bodies]), _LARGE_SELECTION, heads)
+    library = _library_names()
     domains = _domains(obligation)
     mentioned = _mentioned(close, obligation)
-    if any(d.scope in library and d in mentioned for d in every):  # the encoding has axioms for some of them
+    # the encoding has axioms for some library operators
+    if any(d.scope in library and d in mentioned for d in every):
         yield (*own, *(d for d in every if d.scope not in library or d not in mentioned), *assumed)
     for chosen in (close[:_SMALL_SELECTION], wide[:_SMALL_SELECTION], wide, close):
         cited = [f.hypothesis for f in chosen]
@@ -190,16 +191,22 @@ def selections(
     yield tuple(own)
 
 
-def _of_constants(obligation: Obligation, assumed: Sequence[Hypothesis]) -> dict[Symbol, None]:
+def _constant_definitions(obligation: Obligation, assumed: Sequence[Hypothesis]) -> dict[Symbol, None]:
     """The definitions without parameters that the assumptions use, like ``Node == Client \\cup Server``."""
     definitions = obligation.definitions
     used = mentions.symbols_in(conjunction(list(terms_of(h.statement for h in assumed))), definitions)
-    return {d: None for d in used if d in definitions and not d.arity and not _chooses(definitions[d].body)}
+    return {
+        d: None
+        for d in used
+        if d in definitions and not d.arity and not _contains_choose(definitions[d].body)
+    }
 
 
-def without_any_step(obligation: Obligation, own: Sequence[Hypothesis]) -> tuple[Hypothesis, ...]:
+def facts_without_next(obligation: Obligation, own: Sequence[Hypothesis]) -> tuple[Hypothesis, ...]:
     """The usable facts; without ``[Next]_vars`` if an action is assumed, because the action says more."""
-    terms = (h.statement for h in cases_around(obligation) if h in own and isinstance(h.statement, Term))
+    terms = (
+        h.statement for h in enclosing_assumptions(obligation) if h in own and isinstance(h.statement, Term)
+    )
     if not any(level_of(t, obligation.definitions) is Level.ACTION for t in terms):
         return obligation.hypotheses
     return tuple(
@@ -208,10 +215,10 @@ def without_any_step(obligation: Obligation, own: Sequence[Hypothesis]) -> tuple
     )
 
 
-def _is_another_way(fact: Hypothesis, obligation: Obligation) -> bool:
+def _is_about_another_case(fact: Hypothesis, obligation: Obligation) -> bool:
     """Whether the fact is an earlier step about another action, or about the initial state.
 
-        for the goal Inv' under the action Receive: Init => Inv, and ASSUME Send PROVE Inv'
+        Examples for the goal ``Inv'`` under the action Receive: ``Init => Inv``, ``ASSUME Send PROVE Inv'``.
     """
     statement = fact.statement
     if isinstance(statement, Sequent):
@@ -222,10 +229,10 @@ def _is_another_way(fact: Hypothesis, obligation: Obligation) -> bool:
     return obligation.goal in (statement.args[1], builtin("'", statement.args[1]))
 
 
-def _is_out_of_reach(fact: Hypothesis, obligation: Obligation) -> bool:
+def _has_unrelated_premise(fact: Hypothesis, obligation: Obligation) -> bool:
     """Whether the fact has a premise that occurs neither in the goal nor in any other fact.
 
-        for the goal High!Next under the action Send: Init => High!Init
+        Example for the goal ``High!Next`` under the action Send: ``Init => High!Init``.
     """
     statement = fact.statement
     if not is_builtin(statement, "=>"):
@@ -237,9 +244,9 @@ def _is_out_of_reach(fact: Hypothesis, obligation: Obligation) -> bool:
 
 
 def _domains(obligation: Obligation) -> frozenset[Symbol]:
-    """The defined sets S in hypotheses ``c \\in S`` about a constant c.  They rarely need to be expanded.
+    r"""Return each defined set S in a hypothesis ``c \in S`` about a constant. These rarely need expanding.
 
-        Procs, after NEW i \\in Procs
+    Example: ``Procs``, after ``NEW i \in Procs``.
     """
     stated = [h.statement for h in obligation.hypotheses]
     members = (t.args for t in stated if is_builtin(t, "\\in"))
@@ -251,16 +258,16 @@ def _domains(obligation: Obligation) -> frozenset[Symbol]:
 
 
 @cache
-def _library() -> frozenset[str]:
+def _library_names() -> frozenset[str]:
     return frozenset(library_modules())
 
 
-def _chooses(body: Term) -> bool:
+def _contains_choose(body: Term) -> bool:
     return any(isinstance(t, Bind) and t.binder is Binder.CHOOSE for t in subterms(body))
 
 
 def _mentioned(facts: Sequence[Citable], obligation: Obligation) -> frozenset[Symbol]:
-    """The symbols to leave unexpanded so that the facts apply: all in the facts but formulas like TypeOK."""
+    """Return the symbols to leave unexpanded so that the facts apply. Formulas like TypeOK are excluded."""
     definitions = obligation.definitions
     formulas = {d for d in definitions if not d.arity and is_formula(definitions[d].body)}
     return frozenset(s for f in facts for s in f.symbols) - formulas

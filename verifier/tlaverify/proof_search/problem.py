@@ -13,10 +13,10 @@ from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
 from tlaverify.kernel.term import Bind, Binder, Level, Term, free_name, is_builtin
 from tlaverify.obligations.generate import ProofContext
-from tlaverify.proof_search.citations import Premises, Sufficient, cite
+from tlaverify.proof_search.citations import Premises, SufficientPremises, cite
 from tlaverify.proof_search.facts import Citable
 from tlaverify.proof_search.inferred import Inferred
-from tlaverify.proof_search.minimisation import SHARE, Minimiser
+from tlaverify.proof_search.minimisation import LEAF_SHARE, Minimiser
 from tlaverify.proof_search.premise_selection import helpful_steps, worth_expanding
 from tlaverify.proof_search.prover import BRIEF, QUICK, BudgetedProver, Effort
 from tlaverify.proof_search.shapes import implication
@@ -51,9 +51,9 @@ class Subgoal:
         If the share is small, unused premises are not removed here, but at the end of the whole search.
         """
         found = cite(obligation, self.facts, self.prover, offered, share)
-        if not isinstance(found, Sufficient):
+        if not isinstance(found, SufficientPremises):
             return None
-        return found.whole if share < SHARE and not offered else Minimiser(self.prover).minimal(found)
+        return found.whole if share < LEAF_SHARE and not offered else Minimiser(self.prover).minimal(found)
 
     def by_theorem(self, goal: Term, theorem: Citable) -> Premises | None:
         """Try to prove the goal from one theorem, in one query.  The theorem's operators are not expanded."""
@@ -67,9 +67,11 @@ class Subgoal:
     def needed(
         self, given: Sequence[Term], offered: Sequence[Term], goal: Term
     ) -> tuple[tuple[Term, ...], ByProof] | None:
-        """Which formulas of ``offered`` are needed besides ``given`` to prove ``goal``, and the citations."""
+        """Return the formulas of ``offered`` that ``goal`` needs in addition to ``given``, and the citations.
+        """
         names = {Hypothesis(t, f"<0>{n}"): t for n, t in enumerate(offered)}
-        order = sorted(names, key=lambda h: not is_builtin(h.statement, "'"))  # the first are dropped first
+        # formulas at the front are dropped first
+        order = sorted(names, key=lambda h: not is_builtin(h.statement, "'"))
         found = self.suffices(self._query(given, goal), tuple(order))
         if found is None:
             return None
@@ -85,7 +87,7 @@ class Subgoal:
 
     @property
     def known(self) -> tuple[Term, ...]:
-        """The formulas known at this leaf: usable facts, earlier steps, and the module's assumptions."""
+        """The formulas assumed at this leaf: usable facts, earlier steps, and the module's assumptions."""
         hidden = (h.statement for h in self.obligation.hidden if h.name.startswith("<"))
         assumed = (f.hypothesis.statement for f in self.facts if f.assumed)
         every = (*(h.statement for h in self.obligation.hypotheses), *hidden, *assumed)
@@ -122,7 +124,9 @@ class Subgoal:
 
     def follows(self, given: Sequence[Term], goal: Term, share: float) -> bool:
         """Whether citations are found that prove ``given => goal`` within a share of the budget."""
-        return isinstance(cite(self._query(given, goal), self.facts, self.prover, (), share), Sufficient)
+        return isinstance(
+            cite(self._query(given, goal), self.facts, self.prover, (), share), SufficientPremises
+        )
 
     def _query(self, given: Sequence[Term], goal: Term) -> Obligation:
         """The obligation ``given |- goal`` for an arbitrary state or step of any behaviour."""
@@ -134,7 +138,7 @@ class Subgoal:
         )
 
     def by(self, found: Premises) -> ByProof:
-        """The BY with these premises: steps first, then theorems in the order of the module."""
+        """Build the BY clause for these premises: steps first, then theorems in module order."""
         names = {f.hypothesis: f.name for f in self.facts}
         order = {f.name: n for n, f in enumerate(self.facts, 1)}
         cited = {names.get(f, f.name): None for f in found.facts}
@@ -157,14 +161,14 @@ class Subgoal:
         )
 
     def pick(self, formula: Bind, names: Sequence[str]) -> DraftStep:
-        """PICK values that exist by the formula ``\\E ..``, under the given names."""
+        """Build a PICK step that gives ``names`` to the witnesses of the existential ``formula``."""
         left = iter(names)
         named = bind(Binder.EXISTS, *open_bind(formula, lambda _: fresh(next(left))))
         text = Writer(self.obligation.names).formula(named, 2)
         return DraftStep("", "PICK " + text.removeprefix("\\E "), OPEN)
 
     def free(self, name: str) -> str:
-        """The name itself if it is unused here, otherwise the name with a number."""
+        """Return ``name`` if it is unused here, otherwise ``name`` with a number appended."""
         return free_name(name, self.taken)
 
     def taken(self, name: str) -> bool:
@@ -179,11 +183,11 @@ Strategy: TypeAlias = Callable[[Subgoal], Iterator[StepsProof]]
 
 
 def numbered(steps: Sequence[DraftStep]) -> list[DraftStep]:
-    """The steps, labelled 1, 2, 3, ..., but for definitions, which take no proof."""
+    """Label the steps 1, 2, 3, ...; definitions get no label."""
     numbers = count(1)
     return [s if s.proof is None else replace(s, label=str(next(numbers))) for s in steps]
 
 
-def closed(*steps: DraftStep) -> StepsProof:
+def with_qed(*steps: DraftStep) -> StepsProof:
     """The steps followed by an open QED."""
     return StepsProof((*steps, DraftStep("", "QED", OpenLeaf())))

@@ -18,18 +18,18 @@ from tlaverify.schedule.result import Result
 from tlaverify.schedule.run import asked
 from tlaverify.schedule.worker_pool import WorkerPool
 
-_EACH: Final = 0.02
+_QUERY_OVERHEAD_SECONDS: Final = 0.02
 """Fixed cost of a query in nominal seconds, added to the solver's work."""
-_AGAIN: Final = 0.1
-"""The part of that cost for a query whose answer is known."""
+_CACHED_COST_FRACTION: Final = 0.1
+"""Fraction of the fixed cost that is charged for a query whose answer is already known."""
 
-LEAST: Final = 0.05
-_MORE: Final = 3.0
-"""A query that resembles a proved one gets this multiple of its work, but at least LEAST."""
+MIN_FACTOR: Final = 0.05
+_WORK_MARGIN: Final = 3.0
+"""A query that resembles a proved query gets this multiple of that query's work, at least MIN_FACTOR."""
 
 
-_HANGS: Final = 15.0
-"""Seconds after which a query is given up.  Z3 does not count its work on products of many numbers."""
+_TIMEOUT_SECONDS: Final = 15.0
+"""Timeout of a query in seconds. Z3's resource limit does not count work on large nonlinear products."""
 
 
 class OutOfBudget(Exception):
@@ -51,15 +51,15 @@ class Effort:
 
 
 TYPED: Final = Effort("probe", 1.0, ("typed-def",))
-"""Tried first: this encoding proves most goals, and the others cost far more where formulas are long."""
+"""The first effort to try. This encoding proves most goals; the others cost far more on long formulas."""
 QUICK: Final = Effort("probe", 0.25)
 BRIEF: Final = Effort("probe", 0.5)
 WHOLE: Final = Effort("probe", 1.0)
 LONG: Final = Effort("search", 1.0)
-_LONGER: Final = 2.5
+_LONG_TYPED_FACTOR: Final = 2.5
 """The budget of the typed encoding in LONG, as a multiple of that in TYPED."""
-_TEMPORAL: Final = Effort("probe", LEAST, ("uninterpreted",))
-"""For what the temporal decision procedure proves: solvers would not help."""
+_TEMPORAL: Final = Effort("probe", MIN_FACTOR, ("uninterpreted",))
+"""Minimal effort, for goals that the temporal decision procedure proves without a solver."""
 
 
 class BudgetedProver:
@@ -72,7 +72,7 @@ class BudgetedProver:
     def __init__(
         self, options: Options, pool: WorkerPool, budget: float, cache: Cache | None = None
     ) -> None:
-        self._options: Final = replace(probing(options), timeout=options.timeout or _HANGS)
+        self._options: Final = replace(probing(options), timeout=options.timeout or _TIMEOUT_SECONDS)
         self._pool: Final = pool
         self._cache: Final = cache
         self.budget: Final = budget
@@ -95,22 +95,24 @@ class BudgetedProver:
         return [r.proved for r in self._results(obligations, effort)]
 
     def decide(self, obligations: Sequence[Obligation]) -> list[Effort | Refutation | None]:
-        """For each obligation, the effort that proves it, a counterexample from a small scope, or None."""
+        """For each obligation, return the effort that proved it, a small counterexample, or None."""
         out: list[Effort | Refutation | None] = []
         for result in self._results(obligations, LONG, REFUTER):
             found = result.verdict.counterexample if isinstance(result.verdict, Refuted) else None
-            out.append(found if isinstance(found, Refutation) else _taken(result, LONG))
+            out.append(found if isinstance(found, Refutation) else _effort_for_similar(result, LONG))
         return out
 
     def prove(self, obligation: Obligation, effort: Effort) -> Effort | None:
-        """The effort that proves the obligation, usually less than the given one; None if it does not."""
-        return _taken(self._results([obligation], effort)[0], effort)
+        """Try to prove the obligation. Return the effort used (usually less than ``effort``), or None on
+        failure.
+        """
+        return _effort_for_similar(self._results([obligation], effort)[0], effort)
 
     def by_solver(self, obligation: Obligation) -> Effort | None:
         """Like ``prove`` with the effort QUICK, but without proofs by the temporal decision procedure."""
         result = self._results([obligation], QUICK)[0]
         by_rules = result.attempts and result.attempts[-1].encoding == "ptl"
-        return None if by_rules else _taken(result, QUICK)
+        return None if by_rules else _effort_for_similar(result, QUICK)
 
     def _results(
         self, obligations: Sequence[Obligation], effort: Effort, refuter: str = ""
@@ -127,11 +129,13 @@ class BudgetedProver:
         new = {key: o for key, o in zip(keys, obligations, strict=True) if key not in self._asked}
         results = asked([*new.values()], options, self._cache, self._pool) if new else ()
         self._asked.update(zip(new, results, strict=True))
-        self.spent += _EACH * max(len(new), _AGAIN) + sum(r.work for r in results)
+        self.spent += _QUERY_OVERHEAD_SECONDS * max(len(new), _CACHED_COST_FRACTION) + sum(
+            r.work for r in results
+        )
         return tuple(self._asked[key] for key in keys)
 
 
-def _taken(result: Result, effort: Effort) -> Effort | None:
+def _effort_for_similar(result: Result, effort: Effort) -> Effort | None:
     """The effort for similar obligations: the encoding that succeeded, and a multiple of the work it took."""
     if not result.proved:
         return None
@@ -139,8 +143,9 @@ def _taken(result: Result, effort: Effort) -> Effort | None:
     if last is None or last.outcome is None or not last.digest:
         return _TEMPORAL if last is not None and last.encoding == "ptl" else effort
     share = last.outcome.resources / last.budget if last.budget else 1.0
-    factor = effort.factor * min(1.0, max(LEAST, _MORE * share))
+    factor = effort.factor * min(1.0, max(MIN_FACTOR, _WORK_MARGIN * share))
     encodings = (last.encoding.partition("/")[0],)
-    if effort.portfolio == LONG.portfolio and last.name == "typed":  # the search for models is slow to fail
-        return Effort(TYPED.portfolio, _LONGER * factor, encodings)
+    # the counterexample search takes long to fail
+    if effort.portfolio == LONG.portfolio and last.name == "typed":
+        return Effort(TYPED.portfolio, _LONG_TYPED_FACTOR * factor, encodings)
     return Effort(effort.portfolio, factor, encodings)

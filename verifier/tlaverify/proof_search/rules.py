@@ -1,4 +1,4 @@
-"""Library modules with induction rules that a proof may need, but that the theorem's module does not extend.
+"""Find library modules with useful induction rules that the theorem's module does not extend yet.
 
 Before: ``EXTENDS Integers, TLAPS`` and a theorem about all numbers.
 After:  ``EXTENDS Integers, TLAPS, NaturalsInduction``, so that the proof may cite NatInduction.
@@ -64,13 +64,13 @@ def extended(
     text = extending(theorem.module.node, theorem.module.source.text, names)
     try:
         module = load_module(path, roots, files=Files({os.path.realpath(path): text})).main
-    except DiagnosticError:  # two definitions of one name, say
+    except DiagnosticError:  # for example, a name is defined twice
         return None
     return next((c for c in proof_contexts(module) if c.id == theorem.id), None)
 
 
 def cited_modules(draft: Draft, theorem: ProofContext, names: Sequence[str]) -> tuple[str, ...]:
-    """Those of the library modules ``names`` that the theorem's module must extend for this proof."""
+    """Select the library modules in ``names`` that the theorem's module must extend for this proof."""
     leaf_proofs = (leaf for _, leaf in leaves(draft, theorem.id) if isinstance(leaf, ByProof))
     cited = dict.fromkeys(name for leaf in leaf_proofs for name in (*leaf.facts, *leaf.definitions))
     unknown = [n for n in cited if not n.startswith("<") and theorem.context.scope.lookup(n) is None]

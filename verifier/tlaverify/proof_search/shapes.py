@@ -75,7 +75,7 @@ def claim_of(goal: Term, hypotheses: Sequence[Term], definitions: Definitions) -
 
 def _premises(goal: Term, definitions: Definitions) -> tuple[tuple[Term, ...], Term]:
     """Split ``a /\\ b => c`` into ``(a, b)`` and ``c``; definitions of temporal formulas are expanded."""
-    shown = _behind(goal, definitions)
+    shown = _unfold_if_temporal(goal, definitions)
     if is_builtin(shown, "=>"):
         more, conclusion = _premises(shown.args[1], definitions)
         return (*conjuncts(shown.args[0]), *more), conclusion
@@ -84,7 +84,7 @@ def _premises(goal: Term, definitions: Definitions) -> tuple[tuple[Term, ...], T
 
 def temporal_parts(term: Term, definitions: Definitions) -> Iterator[Term]:
     """The conjuncts of a formula; definitions of temporal formulas are expanded to find them."""
-    shown = _behind(term, definitions)
+    shown = _unfold_if_temporal(term, definitions)
     if is_builtin(shown, "/\\"):
         for part in shown.args:
             yield from temporal_parts(part, definitions)
@@ -92,7 +92,7 @@ def temporal_parts(term: Term, definitions: Definitions) -> Iterator[Term]:
         yield shown
 
 
-def _behind(term: Term, definitions: Definitions) -> Term:
+def _unfold_if_temporal(term: Term, definitions: Definitions) -> Term:
     temporal = isinstance(term, Apply) and level_of(term, definitions) is Level.TEMPORAL
     return unfold_head(term, definitions) if temporal else term
 
@@ -108,7 +108,7 @@ def head_unfolded(term: Term, definitions: Definitions) -> Term:
     if is_builtin_of(inner, _LOGIC):
         return builtin(inner.op.name, *(builtin("'", a) for a in inner.args))
     if isinstance(inner, Bind) and inner.binder in (Binder.FORALL, Binder.EXISTS):
-        # a prime also applies to a domain that is not constant: such a goal stays as it is
+        # the prime would also apply to a non-constant domain, so leave this goal unchanged
         domains = [b.domain for b in inner.bounds if b.domain is not None]
         if all(level_of(d, definitions) is Level.CONSTANT for d in domains):
             return map_body(inner, partial(builtin, "'"))
@@ -116,7 +116,9 @@ def head_unfolded(term: Term, definitions: Definitions) -> Term:
 
 
 def existential(formula: Term, definitions: Definitions) -> Bind | None:
-    r"""The formula as ``\E x \in S : P``, if it is one or says that a value is in ``{e : x \in S}``."""
+    r"""Rewrite an existential formula or ``v \in {e : x \in S}`` as ``\E x \in S : P``; otherwise return
+    None.
+    """
     shown = head_unfolded(formula, definitions)
     image = unfold_head(shown.args[1], definitions) if is_builtin(shown, "\\in") else None
     if is_builtin(shown, "\\in") and isinstance(image, Bind) and image.binder is Binder.MAP:
@@ -129,7 +131,7 @@ def existential(formula: Term, definitions: Definitions) -> Bind | None:
 _LOGIC = CONNECTIVES | {"IF"}
 
 
-def peeled(
+def goal_as_sequent(
     goal: Term, definitions: Definitions, taken: Callable[[str], bool], primed: bool = True
 ) -> Sequent:
     """Move the universal quantifiers and premises of a goal into its ASSUME.
@@ -176,7 +178,7 @@ def terms_assumed(obligation: Obligation) -> tuple[Term, ...]:
     return tuple(h.statement for h in obligation.hypotheses if isinstance(h.statement, Term))
 
 
-def cases_around(obligation: Obligation) -> list[Hypothesis]:
+def enclosing_assumptions(obligation: Obligation) -> list[Hypothesis]:
     """The assumptions of the enclosing steps: ``Send(p)`` inside the proof of ``CASE Send(p)``."""
     return [h for h in obligation.hidden if h.name in obligation.step.split("!")]
 
@@ -184,7 +186,7 @@ def cases_around(obligation: Obligation) -> list[Hypothesis]:
 def assumed_action(obligation: Obligation) -> Apply | None:
     """The action that the innermost enclosing case assumes."""
     found = None
-    for t in (h.statement for h in cases_around(obligation)):
+    for t in (h.statement for h in enclosing_assumptions(obligation)):
         if isinstance(t, Apply) and t.op.kind is Kind.DEFINED:
             found = t if level_of(t, obligation.definitions) is Level.ACTION else found
     return found
@@ -193,7 +195,7 @@ def assumed_action(obligation: Obligation) -> Apply | None:
 def needs_induction(obligation: Obligation) -> bool:
     """Whether a theorem is about all numbers, sequences or sets, and mentions a recursive definition.
 
-    False for steps without a quantifier over numbers: those of an induction need no other.
+    False for a step without a quantifier over numbers: the steps of an induction need no second one.
     """
     goal = obligation.goal
     numbers = isinstance(goal, Bind) and is_builtin_of(goal.bounds[0].domain, ("Nat", ".."))

@@ -1,4 +1,4 @@
-"""Remove the steps of a found proof that no other step cites, and number the rest anew.
+"""Remove the uncited steps of a generated proof, and renumber the rest.
 
 Before: ``<1>1. A``, ``<1>2. B``, ``<1> QED BY <1>2``.  After: ``<1>1. B``, ``<1> QED BY <1>1``.
 """
@@ -12,7 +12,7 @@ from tlaverify.proofs.draft import ByProof, Draft, DraftStep, OpenLeaf, StepsPro
 
 
 def without_unused_steps(draft: Draft, level: int) -> Draft:
-    """The proof, whose steps have this level, without uncited steps.  An open step may need any of them."""
+    """Remove the uncited steps from a proof at ``level``. Steps are kept if an open step may need them."""
     if not isinstance(draft, StepsProof):
         return draft
     steps = [replace(s, proof=s.proof and without_unused_steps(s.proof, level + 1)) for s in draft.steps]

@@ -191,7 +191,7 @@ class Elaborator(Names):
         self.limit_argument(node.kind, action, Level.ACTION, node.action.span, scope)
         return builtin(node.kind, sub, action)
 
-    def _let(self, node: ast.Let, scope: Scope) -> Term:
+    def _let(self, node: ast.LetIn, scope: Scope) -> Term:
         inner, defs = let_definitions(self, node.units, scope)
         return let(defs, self.expression(node.body, inner))
 
@@ -222,7 +222,7 @@ class Elaborator(Names):
         if len(set(node.params)) != len(node.params):
             raise refuse("label", f"the label `{node.name}` repeats a parameter", scope, node.span)
 
-    def _stray_lambda(self, node: ast.Lambda, scope: Scope) -> Term:
+    def _stray_lambda(self, node: ast.LambdaExpr, scope: Scope) -> Term:
         raise refuse("not-a-formula", "LAMBDA stands where an expression is needed", scope, node.span)
 
     def _stray_sequent(self, node: ast.AssumeProve, scope: Scope) -> Term:
@@ -232,9 +232,9 @@ class Elaborator(Names):
 # Cached per class, because there are many elaborators: one for each step of a proof.
 _RULES: Final[dict[type, Callable[[Elaborator, Any, Scope], Term]]] = {
     ast.OpApp: Elaborator.application,
-    ast.Num: lambda _, n, s: Num(n.value),
-    ast.Str: lambda _, n, s: Str(n.value),
-    ast.Decimal: lambda _, n, s: Decimal(n.text),
+    ast.NumberLiteral: lambda _, n, s: Num(n.value),
+    ast.StringLiteral: lambda _, n, s: Str(n.value),
+    ast.DecimalLiteral: lambda _, n, s: Decimal(n.text),
     ast.Paren: lambda e, n, s: e.expression(n.body, s),
     ast.Junction: Elaborator._junction,
     ast.Quant: Elaborator._quant,
@@ -254,11 +254,11 @@ _RULES: Final[dict[type, Callable[[Elaborator, Any, Scope], Term]]] = {
     ast.At: Elaborator._at_sign,
     ast.If: lambda e, n, s: builtin("IF", *e.all((n.test, n.then, n.other), s)),
     ast.Case: Elaborator._case,
-    ast.Let: Elaborator._let,
+    ast.LetIn: Elaborator._let,
     ast.Box: lambda e, n, s: e._action("[]_", n, s),
     ast.Angle: lambda e, n, s: e._action("<<>>_", n, s),
     ast.Fairness: Elaborator._fairness,
     ast.Label: Elaborator._label,
-    ast.Lambda: Elaborator._stray_lambda,
+    ast.LambdaExpr: Elaborator._stray_lambda,
     ast.AssumeProve: Elaborator._stray_sequent,
 }

@@ -80,7 +80,7 @@ class Names(LevelChecks):
         """An operator with the given arity: a name, a symbol, ``LAMBDA`` or ``Op!@``."""
         while isinstance(node, ast.Paren):
             node = node.body
-        if isinstance(node, ast.Lambda):
+        if isinstance(node, ast.LambdaExpr):
             if len(node.params) != arity:
                 raise refuse(
                     "arity",
@@ -100,7 +100,7 @@ class Names(LevelChecks):
             node.span,
         )
 
-    def lambda_(self, node: ast.Lambda, scope: Scope) -> Lambda:
+    def lambda_(self, node: ast.LambdaExpr, scope: Scope) -> Lambda:
         inner, params = self.parameters(node.params, scope)
         return lambda_(params, self.expression(node.body, inner))
 

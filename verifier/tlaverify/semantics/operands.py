@@ -37,7 +37,7 @@ def operands(node: ast.Expr | ast.NewDecl) -> tuple[ast.Expr, ...] | None:
     if isinstance(node, ast.RecCons | ast.RecSet):
         return tuple(e for _, e in node.fields)
     if isinstance(node, ast.Field):
-        return (node.record, ast.Str(node.name, span=node.span))
+        return (node.record, ast.StringLiteral(node.name, span=node.span))
     if isinstance(node, ast.Except):
         return (node.fn,)
     if isinstance(node, ast.If):
@@ -67,7 +67,7 @@ def nodes(node: ast.Expr | ast.AssumeProve) -> Iterator[ast.Expr]:
     while stack:
         n = stack.pop()
         yield n
-        if isinstance(n, (ast.Paren, ast.Label, ast.Let, ast.Lambda)):
+        if isinstance(n, (ast.Paren, ast.Label, ast.LetIn, ast.LambdaExpr)):
             stack.append(n.body)
         elif isinstance(n, Binding):
             stack.append(n.body)

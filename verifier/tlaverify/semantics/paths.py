@@ -138,13 +138,13 @@ class _Walker:
 
     def _step(self, at: _Position, part: ast.Select | ast.Args) -> _Position:
         node = at.node
-        if isinstance(node, Binding | ast.Lambda):
+        if isinstance(node, Binding | ast.LambdaExpr):
             return self._binder(at, node, part)
         if isinstance(part, ast.Args) or part.what == "@":
             raise self._refuse("there are no bound variables here that arguments could replace", part.span)
         if isinstance(node, ast.AssumeProve):
             return self._assume(at, node, part)
-        if isinstance(node, ast.Let):
+        if isinstance(node, ast.LetIn):
             self._number(part, 1)
             self._enter_let(at, node)
             at.node = node.body
@@ -182,11 +182,11 @@ class _Walker:
     def _binder(
         self,
         at: _Position,
-        node: Binding | ast.Lambda,
+        node: Binding | ast.LambdaExpr,
         part: ast.Select | ast.Args,
     ) -> _Position:
         if isinstance(part, ast.Select) and part.what != "@":
-            if isinstance(node, ast.Lambda):
+            if isinstance(node, ast.LambdaExpr):
                 raise self._nothing(part)
             domains = [b.domain for b in binds(node)]
             named = domains[self._number(part, len(domains)) - 1]
@@ -221,9 +221,9 @@ class _Walker:
     def _enter_binder(
         self,
         at: _Position,
-        node: Binding | ast.Lambda,
+        node: Binding | ast.LambdaExpr,
     ) -> tuple[Symbol, ...]:
-        if isinstance(node, ast.Lambda):
+        if isinstance(node, ast.LambdaExpr):
             at.scope, symbols = self.elab.parameters(node.params, at.scope)
         else:
             at.scope, groups = self.elab.groups(binds(node), at.scope)
@@ -231,7 +231,7 @@ class _Walker:
         at.params.extend(symbols)
         return symbols
 
-    def _enter_let(self, at: _Position, node: ast.Let) -> None:
+    def _enter_let(self, at: _Position, node: ast.LetIn) -> None:
         """Move the position into a LET, and add its definitions to the scope."""
         at.scope, defs = let_definitions(self.elab, node.units, at.scope)
         at.lets.append(defs)
@@ -318,8 +318,8 @@ class _Walker:
 
         if isinstance(node, ast.Paren):
             yield same(node.body)
-        elif isinstance(node, Binding | ast.Lambda):
-            if not isinstance(node, ast.Lambda):
+        elif isinstance(node, Binding | ast.LambdaExpr):
+            if not isinstance(node, ast.LambdaExpr):
                 for bind in binds(node):
                     if bind.domain is not None:
                         yield same(bind.domain)
@@ -327,7 +327,7 @@ class _Walker:
                 inside = same(node.body)
                 self._enter_binder(inside, node)
                 yield inside
-        elif isinstance(node, ast.Let):
+        elif isinstance(node, ast.LetIn):
             if any(isinstance(n, ast.Label) for n in nodes(node.body)):
                 inside = same(node.body)
                 self._enter_let(inside, node)
@@ -349,7 +349,7 @@ class _Walker:
     ) -> Term | Sequent | _Position:
         """``!op(args)`` after a LET expression: the operator ``op`` that the LET defines."""
         local = bare(at.node)
-        if at.operands or not isinstance(local, ast.Let):
+        if at.operands or not isinstance(local, ast.LetIn):
             raise self._refuse(f"`!{part.name}` is a name, but the expression reached is no LET", part.span)
         self._enter_let(at, local)
         entry = at.scope.lookup(part.name)
@@ -399,7 +399,7 @@ class _Walker:
                     "this names a NEW declaration without a domain, which is no fact", node.span
                 )
             return builtin("\\in", ref(entry.symbol), self.elab.quoted(body.domain, at.scope))
-        if isinstance(body, ast.Lambda):
+        if isinstance(body, ast.LambdaExpr):
             params, inner = open_lambda(self.elab.lambda_(body, at.scope))
             at.params.extend(params)
             at.operator = True

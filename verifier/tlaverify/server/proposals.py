@@ -9,7 +9,7 @@ from typing import Final
 from tlaverify.api.proving import BUDGET_S, ProofRequest
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.obligations.generate import ProofContext
-from tlaverify.proof_search.citations import Sufficient, cite
+from tlaverify.proof_search.citations import SufficientPremises, cite
 from tlaverify.proof_search.decompose import decompositions
 from tlaverify.proof_search.facts import citable_facts
 from tlaverify.proof_search.minimisation import Minimiser
@@ -103,7 +103,7 @@ def decomposed(state: ModuleState, theorem: ProofContext, step: str, title: str)
         try:
             for part in obligations_of_draft(theorem, draft, step):
                 found = cite(part, facts, searcher) if part.omitted else None
-                if isinstance(found, Sufficient):
+                if isinstance(found, SufficientPremises):
                     by = replace(problem, obligation=part).by(Minimiser(searcher).minimal(found))
                     draft = replaced(draft, {part.step: by}, step)
         except OutOfBudget:

@@ -76,17 +76,17 @@ class OpApp(Node):
 
 
 @dataclass(frozen=True, slots=True)
-class Num(Node):
+class NumberLiteral(Node):
     value: int
 
 
 @dataclass(frozen=True, slots=True)
-class Decimal(Node):
+class DecimalLiteral(Node):
     text: str
 
 
 @dataclass(frozen=True, slots=True)
-class Str(Node):
+class StringLiteral(Node):
     """A string literal; ``value`` is unescaped and unquoted."""
 
     value: str
@@ -244,7 +244,7 @@ class Case(Node):
 
 
 @dataclass(frozen=True, slots=True)
-class Let(Node):
+class LetIn(Node):
     units: tuple[Unit, ...]
     body: Expr
 
@@ -258,7 +258,7 @@ class Arity(Node):
 
 
 @dataclass(frozen=True, slots=True)
-class Lambda(Node):
+class LambdaExpr(Node):
     params: tuple[Arity, ...]
     body: Expr
 
@@ -317,9 +317,9 @@ class AssumeProve(Node):
 
 Expr = (
     OpApp
-    | Num
-    | Decimal
-    | Str
+    | NumberLiteral
+    | DecimalLiteral
+    | StringLiteral
     | Paren
     | Junction
     | Quant
@@ -339,8 +339,8 @@ Expr = (
     | At
     | If
     | Case
-    | Let
-    | Lambda
+    | LetIn
+    | LambdaExpr
     | Box
     | Angle
     | Fairness
@@ -391,7 +391,7 @@ class FnDef(Node):
 
 @dataclass(frozen=True, slots=True)
 class Substitution(Node):
-    """``name <- value``; the value may name an operator (an OpApp without arguments, or a Lambda)."""
+    """``name <- value``; the value may name an operator (an OpApp without arguments, or a LambdaExpr)."""
 
     name: str
     value: Expr
@@ -451,12 +451,12 @@ class Module(Node):
 
 
 @dataclass(frozen=True, slots=True)
-class Omitted(Node):
+class OmittedProof(Node):
     pass
 
 
 @dataclass(frozen=True, slots=True)
-class Unreadable(Omitted):
+class Unreadable(OmittedProof):
     """A proof with a syntax error (see ``recover``)."""
 
 
@@ -484,7 +484,7 @@ class Steps(Node):
     steps: tuple[Step, ...]
 
 
-Proof = Omitted | Obvious | By | Steps
+Proof = OmittedProof | Obvious | By | Steps
 
 
 @dataclass(frozen=True, slots=True)

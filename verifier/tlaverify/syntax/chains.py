@@ -194,7 +194,7 @@ class Chains(Reader):
         units = tuple(self.local_definition(unit) for unit in definitions)
         self.leave()
         start = self.span(node.children[0])
-        return [OpenConstruct(lambda e: ast.Let(units, e, span=join(start, e.span)), start), body]
+        return [OpenConstruct(lambda e: ast.LetIn(units, e, span=join(start, e.span)), start), body]
 
     def _label(self, node: Node) -> list[Node | Element]:
         children = [child for child in node.named_children if child.type != "label_as"]

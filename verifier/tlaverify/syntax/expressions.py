@@ -113,18 +113,18 @@ class Expressions(Chains):
     def _number(self, node: Node) -> Expr:
         text = self.text(node)
         if text[0] == "\\":
-            return ast.Num(int(text[2:], _BASE[text[1].lower()]), span=self.span(node))
+            return ast.NumberLiteral(int(text[2:], _BASE[text[1].lower()]), span=self.span(node))
         if len(text) > 4000:
             self.fail("syntax", "this number has more than 4000 digits", self.span(node))
         if not text.isdecimal():  # the parser takes the level of ``<+>`` for a number
             self.fail("syntax", f"unexpected {text}", self.span(node))
-        return ast.Num(int(text), span=self.span(node))
+        return ast.NumberLiteral(int(text), span=self.span(node))
 
     def _decimal(self, node: Node) -> Expr:
         if self.text(node).startswith("."):
             hint = "write 0 before the dot"
             self.fail("syntax", "a number begins with a digit", self.span(node), hint=hint)
-        return ast.Decimal(self.text(node), span=self.span(node))
+        return ast.DecimalLiteral(self.text(node), span=self.span(node))
 
     def _string(self, node: Node) -> Expr:
         inside = self.text(node)[1:-1]
@@ -137,7 +137,7 @@ class Expressions(Chains):
                     hint='the escapes are \\" \\\\ \\t \\n \\f \\r',
                 )
         value = _ESCAPE.sub(lambda match: _ESCAPES[match[1]], inside)
-        return ast.Str(value, span=self.span(node))
+        return ast.StringLiteral(value, span=self.span(node))
 
     def _at(self, node: Node) -> Expr:
         return ast.At(span=self.span(node))
@@ -264,7 +264,7 @@ class Expressions(Chains):
     def _lambda(self, node: Node) -> Expr:
         *params, body = node.named_children
         arities = tuple(ast.Arity(self.identifier(param), span=self.span(param)) for param in params)
-        return ast.Lambda(arities, self.expression(body), span=self.span(node))
+        return ast.LambdaExpr(arities, self.expression(body), span=self.span(node))
 
 
 #: The types of expression nodes with a fixed start and end.

@@ -41,7 +41,7 @@ class Lowering(Units):
         if "OBVIOUS" in keywords:
             return ast.Obvious(span=span)
         if "OMITTED" in keywords:
-            return ast.Omitted(span=span)
+            return ast.OmittedProof(span=span)
         facts, defs = self.use_body(node.named_children[-1])
         last = (*facts, *defs)[-1].span
         return ast.By(facts, defs, "ONLY" in keywords, span=join(span, last))

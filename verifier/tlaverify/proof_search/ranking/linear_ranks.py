@@ -10,17 +10,18 @@ from tlaverify.kernel.verdict import Answer
 from tlaverify.solvers.dialogue import Dialogue
 
 _MAX_RESOURCE_UNITS: Final = 1_000_000
-_LARGEST: Final = 12
-"""The largest absolute value of a factor."""
-_OFFSET: Final = 3
+_MAX_COEFFICIENT: Final = 12
+"""Maximum absolute value of a coefficient."""
+_COEFFICIENT_COST: Final = 3
 """A coefficient costs as much as an offset of this size: ``N`` is simpler than ``5``."""
 
 Coefficients = list[int]
-"""A factor for each number, and then an offset."""
+"""One coefficient for each numeric term, followed by the offset."""
 
 
 class Point(NamedTuple):
-    """What a rank may depend on: the phase, the numbers of the state, and those of the constants."""
+    """The inputs of a ranking function: the phase, and the numeric terms of the state and of the constants.
+    """
 
     phase: tuple[Any, ...]
     numbers: tuple[int, ...]
@@ -30,10 +31,11 @@ class Point(NamedTuple):
 def linear_ranks(
     points: Iterable[Point], steps: Iterable[tuple[Point, Point, bool]]
 ) -> tuple[dict[tuple[Any, ...], Coefficients], Coefficients] | None:
-    """Small coefficients for each phase, and those of a bound that depends on the constants alone.
+    """Solve for small coefficients of the rank in each phase, and of an upper bound over the constants.
 
-    steps  pairs of points, and whether the rank must get smaller; it may never get larger.
-    Ranks are natural numbers below the bound.  None if Z3 finds no solution.
+    Ranks are natural numbers below the bound. Returns None if Z3 finds no solution.
+
+    steps  pairs of points, each with a flag: the rank must decrease (true) or must not increase (false).
     """
     points = list(dict.fromkeys(points))
     fixed = len(points[0].constants) + 1
@@ -45,10 +47,10 @@ def linear_ranks(
     def rank(point: Point) -> str:
         return _sum(names[point.phase], (*point.numbers, *point.constants))
 
-    facts = [f"(<= (abs {name}) {_LARGEST})" for row in rows for name in row[:-1]]
+    facts = [f"(<= (abs {name}) {_MAX_COEFFICIENT})" for row in rows for name in row[:-1]]
     facts += [f"(< (- 1) {rank(p)} {_sum(most, p.constants)})" for p in points]
     facts += [f"({'<' if fair else '<='} {rank(b)} {rank(a)})" for a, b, fair in dict.fromkeys(steps)]
-    costs = (_sum([f"(abs {name})" for name in row], [_OFFSET] * (len(row) - 1)) for row in rows)
+    costs = (_sum([f"(abs {name})" for name in row], [_COEFFICIENT_COST] * (len(row) - 1)) for row in rows)
     cost = f"(+ 0 {' '.join(costs)})"
     dialogue = Dialogue(_MAX_RESOURCE_UNITS)
     dialogue.tell("".join(f"(declare-const {name} Int)" for row in rows for name in row))

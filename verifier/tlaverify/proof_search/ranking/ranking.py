@@ -1,7 +1,7 @@
 """Find a ranking function for ``P ~> Q`` in the states of small instances.
 
-The function is linear in the numbers of the state, with other coefficients in each phase.  It is a
-conjecture, like all that is found here.
+The function is linear in the numbers of the state, with separate coefficients for each phase.  The result is
+only a conjecture.
 Source: C. Urban, A. Gurfinkel and T. Kahsai, "Synthesizing ranking functions from bits and pieces", 2016.
 """
 
@@ -24,8 +24,8 @@ from tlaverify.states.problems import NotExplored
 from tlaverify.systems.numerals import numerals_in
 from tlaverify.systems.system import TransitionSystem
 
-_SIZES: Final = (2, 3, 4, 5)
-_STATES: Final = 1_500
+_INSTANCE_SIZES: Final = (2, 3, 4, 5)
+_MAX_STATES: Final = 1_500
 _MAX_SPLITS: Final = 12
 
 
@@ -44,9 +44,9 @@ class ProgressGoal:
 
 @dataclass(frozen=True, slots=True)
 class Ranking:
-    """``value`` is a number from 0, and below ``above``, that fair steps decrease and no step increases.
+    """A ranking function: ``0 <= value < above``; fair steps decrease ``value`` and no step increases it.
 
-    bounds  comparisons of variables with constants that hold in all listed states.
+    bounds  comparisons of variables with constants that hold in all explored states.
     """
 
     value: Term
@@ -80,9 +80,9 @@ def find_ranking(system: TransitionSystem, progress: ProgressGoal) -> Ranking | 
 
 
 def _nodes(system: TransitionSystem, parameters: Mapping[Symbol, Term]) -> Iterator[_Node]:
-    for size in _SIZES:
+    for size in _INSTANCE_SIZES:
         instance = small_instances(system, size)[0]
-        reached = instance.explore(_STATES)
+        reached = instance.explore(_MAX_STATES)
         if not reached.complete:
             return
         for row in product(*(instance.call(instance.members(d), ()) for d in parameters.values())):
@@ -90,9 +90,9 @@ def _nodes(system: TransitionSystem, parameters: Mapping[Symbol, Term]) -> Itera
 
 
 def _steps(nodes: Sequence[_Node], progress: ProgressGoal) -> dict[_Node, dict[_Node, bool]]:
-    """The steps between the states that wait for ``after``, and whether each is fair.
+    """List the steps between states where ``after`` is still pending, each with a flag for "fair".
 
-    Empty if such a state has no fair step, or if a step makes ``before`` false too early.
+    Empty if a pending state has no fair step, or if a step makes ``before`` false too early.
     """
     steps: dict[_Node, dict[_Node, bool]] = {}
     for node in nodes:

@@ -1,4 +1,4 @@
-r"""A lemma from a failing case: the condition that separates it from the cases that are proved.
+r"""Abduce a lemma from a failing case: the condition that separates it from the proved cases.
 
 Before: a goal about ``IF Fee(n) > n THEN a ELSE b`` that is only proved for the first branch.
 After:  the step ``Fee(n) > n``, which any strategy may prove, and a QED that cites it.
@@ -30,37 +30,37 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.proof_search.premise_selection import helpful_steps
-from tlaverify.proof_search.problem import Subgoal, closed
+from tlaverify.proof_search.problem import Subgoal, with_qed
 from tlaverify.proof_search.shapes import Definitions, head_unfolded, is_recursive
 from tlaverify.proofs.draft import StepsProof
 from tlaverify.semantics.levels import level_of
 
 _MAX_CONDITIONS: Final = 12
 """The number of conditions that are tried."""
-_LEMMAS: Final = 2
-_TERMS: Final = 2_000
+_MAX_LEMMAS: Final = 2
+_MAX_TERMS: Final = 2_000
 
 
 def from_failing_case(problem: Subgoal) -> Iterator[StepsProof]:
-    """Try as a lemma each condition under which the goal is proved, unless the facts contradict it."""
+    """Try each condition that implies the goal as a lemma, unless the facts contradict the condition."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
     if level_of(goal, definitions) is Level.TEMPORAL:
         return
     other_cases = {h.statement for h in problem.obligation.hidden if h.name.startswith("<")}
     other_cases -= {h.statement for h in helpful_steps(problem.obligation)}
     known = [t for t in problem.known if level_of(t, definitions) < Level.TEMPORAL and t not in other_cases]
-    terms = islice(_expanded([goal, *known], definitions), _TERMS)
+    terms = islice(_expanded([goal, *known], definitions), _MAX_TERMS)
     found = dict.fromkeys(c for t in terms for c in _conditions(t, definitions) if not c.free)
     new = [c for c in found if c not in (goal, head_unfolded(goal, definitions), *known)]
     conditions = new[:_MAX_CONDITIONS]
     helpful = (c for c in conditions if all(problem.follow([builtin("=>", c, goal)])))
     possible = (c for c in helpful if not any(problem.follow([negation(c)])))
-    for condition in islice(possible, _LEMMAS):
-        yield closed(problem.step(1, _for_all_values(condition, problem)))
+    for condition in islice(possible, _MAX_LEMMAS):
+        yield with_qed(problem.step(1, _for_all_values(condition, problem)))
 
 
 def _expanded(terms: list[Term], definitions: Definitions) -> Iterator[Term]:
-    """The subterms, breadth first, also of the definitions that are not recursive."""
+    """Yield the subterms breadth first, including the subterms of non-recursive definitions."""
     for term in terms:  # grows during the iteration
         yield term
         known = definitions.get(term.op) if isinstance(term, Apply) else None
@@ -87,7 +87,8 @@ def _conditions(term: Term, definitions: Definitions) -> Iterator[Term]:
 
 
 def _for_all_values(condition: Term, problem: Subgoal) -> Term:
-    r"""``\A k \in Nat : C(k)`` for a condition on one variable x with ``x \in Nat``: induction needs it."""
+    r"""Generalise a condition ``C(x)`` with ``x \in Nat`` to ``\A k \in Nat : C(k)``, as induction requires.
+    """
     definitions = problem.obligation.definitions
     variables = variables_in(condition, definitions)
     if len(variables) != 1 or not all(problem.follow([builtin("\\in", ref(variables[0]), builtin("Nat"))])):

@@ -1,4 +1,4 @@
-"""Prove a liveness property from those that theorems state, with implications between their predicates.
+"""Prove a liveness property by chaining proved leads-to theorems with implications.
 
 Before: the goal ``P ~> R``, and a theorem that says ``P ~> Q``.
 After:  the step ``Q => R``; the rest is propositional temporal logic.
@@ -14,26 +14,26 @@ from typing import Final
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Level, Term, builtin, is_builtin, is_builtin_of, negation
 from tlaverify.proof_search.inferred import Inferred
-from tlaverify.proof_search.problem import Subgoal, closed, numbered
+from tlaverify.proof_search.problem import Subgoal, numbered, with_qed
 from tlaverify.proof_search.shapes import claim_of, implication
-from tlaverify.proof_search.strategies.liveness import ends_of, invariants_at, liveness_claim
+from tlaverify.proof_search.strategies.liveness import invariants_at, leads_to_operands, liveness_claim
 from tlaverify.proofs.draft import StepsProof
 from tlaverify.semantics.levels import level_of
 
 _MAX_THEOREMS: Final = 4
-"""The largest number of theorems that are used; the last ones are taken."""
+"""Maximum number of theorems to chain. The latest theorems are preferred."""
 
 
 def bridges(problem: Subgoal) -> Iterator[StepsProof]:
-    """Link the ends of the leads-to properties that theorems state with one another, and with the goal."""
-    claim, stated = liveness_claim(problem), list(islice(_stated(problem), _MAX_THEOREMS))
+    """Propose implications that link the goal and the proved leads-to properties into a chain."""
+    claim, stated = liveness_claim(problem), list(islice(_proved_leads_to(problem), _MAX_THEOREMS))
     if claim is None or not stated:
         return
     starts, ends = ([pair[side] for pair in stated] for side in (0, 1))
     if (enabled := _enabled(goal := claim.other[0])) is not None:
         # if the action stays enabled, a theorem leads to a state in which it is not
         pairs = [(enabled, after) for after in (*starts, *map(negation, ends))]
-    elif (own := ends_of(goal, "<>")) is not None:
+    elif (own := leads_to_operands(goal, "<>")) is not None:
         pairs = [(a, b) for a, b in product((own[0], *ends), (*starts, own[1])) if a != b and (a, b) != own]
     else:
         return
@@ -45,21 +45,22 @@ def bridges(problem: Subgoal) -> Iterator[StepsProof]:
     }
     if true and (found := problem.suffices(problem.obligation, tuple(true))) is not None:
         steps = (problem.implied((a,), known, b) for fact, (a, b) in true.items() if fact in found.facts)
-        yield closed(*numbered([*steps]))
+        yield with_qed(*numbered([*steps]))
 
 
 def _enabled(goal: Term) -> Term | None:
-    r"""When the action of a fairness condition is enabled.  In an instance, it reads ``[]<>~E \/ []<>A``."""
+    r"""Return the enabling condition E of a fairness goal. In an INSTANCE the goal reads ``[]<>~E \/ []<>A``.
+    """
     if is_builtin_of(goal, ("WF_", "SF_")):
         return builtin("ENABLED", builtin("<<>>_", *goal.args[::-1]))
-    ends = ends_of(goal.args[0], "<>") if is_builtin(goal, "\\/") else None
+    ends = leads_to_operands(goal.args[0], "<>") if is_builtin(goal, "\\/") else None
     return None if ends is None else ends[0]
 
 
-def _stated(problem: Subgoal) -> Iterator[tuple[Term, Term]]:
+def _proved_leads_to(problem: Subgoal) -> Iterator[tuple[Term, Term]]:
     """P and Q of each ``P ~> Q`` that a theorem concludes, the last theorem first."""
     definitions = problem.obligation.definitions
     for fact in reversed(problem.facts):
         if fact.level is Level.TEMPORAL and isinstance(statement := fact.hypothesis.statement, Term):
-            found = (ends_of(part, "<>") for part in claim_of(statement, (), definitions).other)
+            found = (leads_to_operands(part, "<>") for part in claim_of(statement, (), definitions).other)
             yield from (e for e in found if e and all(level_of(t, definitions) <= Level.STATE for t in e))

@@ -9,9 +9,9 @@ from tlaverify.encodings.matching import match
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.sequent import New, Sequent
 from tlaverify.kernel.term import Kind, Symbol, Term, builtin, is_builtin, ref
-from tlaverify.proof_search.divide import ways_of
-from tlaverify.proof_search.problem import Subgoal, closed
-from tlaverify.proof_search.shapes import peeled, terms_assumed
+from tlaverify.proof_search.divide import action_disjuncts
+from tlaverify.proof_search.problem import Subgoal, with_qed
+from tlaverify.proof_search.shapes import goal_as_sequent, terms_assumed
 from tlaverify.proofs.draft import DraftStep, StepsProof
 from tlaverify.systems.actions import actions_of
 from tlaverify.systems.system import Action
@@ -21,7 +21,7 @@ def cases(problem: Subgoal) -> Iterator[StepsProof]:
     """Split a goal about a step of ``[Next]_vars``: a case for each action and one for ``UNCHANGED vars``."""
     obligation = problem.obligation
     definitions = obligation.definitions
-    sequent = peeled(obligation.goal, definitions, problem.taken, primed=False)
+    sequent = goal_as_sequent(obligation.goal, definitions, problem.taken, primed=False)
     given = (*terms_assumed(obligation), *(h.statement for h in obligation.hidden if h.name.startswith("<")),
              *(e for e in sequent.context))
     change = next((t for t in given if isinstance(t, Term) and is_builtin(t, "[]_")), None)
@@ -36,16 +36,16 @@ def cases(problem: Subgoal) -> Iterator[StepsProof]:
     steps = [_case(n, a, sequent.goal, problem) for n, a in enumerate(actions, 1)]
     steps.append(problem.step(len(steps) + 1, builtin("UNCHANGED", subscript), keyword="CASE"))
     if len(steps) > 1:
-        yield closed(*first, *steps)
+        yield with_qed(*first, *steps)
 
 
-def ways(problem: Subgoal) -> Iterator[StepsProof]:
+def disjunct_cases(problem: Subgoal) -> Iterator[StepsProof]:
     """Split a goal about one action into a case for each of the action's disjuncts.
 
         Receive(p) == inbox[p] # << >> /\\ (Ack(p) \\/ Data(p))    gives    CASE Ack(p) and CASE Data(p)
     """
-    for disjuncts in islice(ways_of(problem.obligation), 1):
-        yield closed(*(problem.step(n, a, keyword="CASE") for n, a in enumerate(disjuncts, 1)))
+    for disjuncts in islice(action_disjuncts(problem.obligation), 1):
+        yield with_qed(*(problem.step(n, a, keyword="CASE") for n, a in enumerate(disjuncts, 1)))
 
 
 def _is_case(action: Action, given: Sequence[object]) -> bool:

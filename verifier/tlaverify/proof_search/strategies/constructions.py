@@ -32,19 +32,19 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.proof_search.constructions import Material, SearchSpace, material_of, space_of
-from tlaverify.proof_search.problem import Subgoal, closed
+from tlaverify.proof_search.problem import Subgoal, with_qed
 from tlaverify.proof_search.prover import LONG
 from tlaverify.proof_search.shapes import existential, head_unfolded
 from tlaverify.proofs.draft import DraftStep, StepsProof
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import all_conjuncts, unfold_head
 
-_TRIED: Final = 8
+_MAX_CANDIDATES: Final = 8
 """The largest number of sets or functions that are tried for one variable."""
 
 
 @dataclass(frozen=True, slots=True)
-class _Place:
+class _Target:
     """A variable that can be instantiated with a set or function from ``space``.
 
     formula  the formula about the variable, either in the goal or in a fact.
@@ -67,12 +67,14 @@ def constructions(problem: Subgoal) -> Iterator[StepsProof]:
         return
     material = material_of(problem.obligation)
     for place in places:
-        peers = _peers(problem, place)
-        yield from _named(problem, place, replace(material, functions=peers) if len(peers) > 1 else material)
+        peers = _known_members(problem, place)
+        yield from _define_witness(
+            problem, place, replace(material, functions=peers) if len(peers) > 1 else material
+        )
 
 
-def _peers(problem: Subgoal, place: _Place) -> tuple[Term, ...]:
-    """The functions that are known to be in the set from which the goal wants one."""
+def _known_members(problem: Subgoal, place: _Target) -> tuple[Term, ...]:
+    """Return the functions that are known to be in the domain of the existential goal."""
     wanted, *_ = conjuncts(place.formula)
     if not place.goal or place.space.to is None or not is_builtin(wanted, "\\in"):
         return ()
@@ -80,8 +82,8 @@ def _peers(problem: Subgoal, place: _Place) -> tuple[Term, ...]:
     return tuple(dict.fromkeys(members))
 
 
-def _named(problem: Subgoal, place: _Place, material: Material) -> Iterator[StepsProof]:
-    values = list(islice(dict.fromkeys(material.members(place.space)), _TRIED))
+def _define_witness(problem: Subgoal, place: _Target, material: Material) -> Iterator[StepsProof]:
+    values = list(islice(dict.fromkeys(material.members(place.space)), _MAX_CANDIDATES))
     formulas = [substitute(place.formula, {place.variable: value}) for value in values]
     goal = problem.obligation.goal
     queries = formulas if place.goal else [builtin("=>", s, goal) for s in formulas]
@@ -94,13 +96,13 @@ def _named(problem: Subgoal, place: _Place, material: Material) -> Iterator[Step
     name = problem.free("h" if place.space.to is not None else "s" if place.space.sequences else "D")
     named = substitute(place.formula, {place.variable: ref(Symbol(name, Kind.CONSTANT, scope="draft"))})
     steps = (problem.step(n, part) for n, part in enumerate(conjuncts(named), 1))
-    yield closed(problem.define(name, found), *steps)
+    yield with_qed(problem.define(name, found), *steps)
 
 
-def _in_goal(problem: Subgoal, goal: Term) -> Iterator[_Place]:
-    """The variable of an existential goal.
+def _in_goal(problem: Subgoal, goal: Term) -> Iterator[_Target]:
+    r"""Find the variable of an existential goal.
 
-    It may stand in the condition of a set filter, or under another ``\\E`` for which an element is known.
+    The quantifier may be inside a set filter, or under another ``\E`` that has a known witness.
     """
     definitions = problem.obligation.definitions
     if (shown := existential(goal, definitions)) is None:
@@ -112,15 +114,15 @@ def _in_goal(problem: Subgoal, goal: Term) -> Iterator[_Place]:
     if (space := _space(bound, body, definitions)) is not None:
         inside = () if bound.domain is None else (builtin("\\in", ref(bound.symbol), bound.domain),)
         holds = () if is_builtin(body, "TRUE") else (body,)
-        yield _Place(bound.symbol, space, conjunction((*inside, *holds)), True)
+        yield _Target(bound.symbol, space, conjunction((*inside, *holds)), True)
         return
     known = (t.args[0] for t in problem.known if is_builtin(t, "\\in") and t.args[1] == bound.domain)
     for element in islice(known, 1):
         yield from _in_goal(problem, instantiate(shown, (element,)))
 
 
-def _in_facts(problem: Subgoal) -> Iterator[_Place]:
-    """The variables of facts that are about all sets or all functions of some kind."""
+def _in_facts(problem: Subgoal) -> Iterator[_Target]:
+    """Find the variables of facts that quantify universally over sets or functions."""
     definitions = problem.obligation.definitions
     for fact in (part for known in problem.known for part in all_conjuncts(known, definitions)):
         shown = head_unfolded(fact, definitions)
@@ -128,12 +130,12 @@ def _in_facts(problem: Subgoal) -> Iterator[_Place]:
             space = space_of(shown.args[0], definitions)
             if space is not None:
                 variable = fresh("A")
-                yield _Place(variable, space, builtin("\\in", ref(variable), shown.args[1]), False)
+                yield _Target(variable, space, builtin("\\in", ref(variable), shown.args[1]), False)
         elif isinstance(shown, Bind) and shown.binder is Binder.FORALL and len(shown.bounds) == 1:
             (bound,), body = open_bind(shown)
             space = _space(bound, body, definitions)
             if space is not None:
-                yield _Place(bound.symbol, space, body, False)
+                yield _Target(bound.symbol, space, body, False)
 
 
 def _space(bound: Bound, body: Term, definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:
@@ -152,7 +154,7 @@ def _space(bound: Bound, body: Term, definitions: Mapping[Symbol, Definition]) -
 
 
 def picks(problem: Subgoal) -> Iterator[StepsProof]:
-    """PICK the sets and functions that exist by the facts, so that others can be built from them."""
+    """PICK the sets and functions that the facts say exist, as material for further constructions."""
     definitions = problem.obligation.definitions
     if level_of(problem.obligation.goal, definitions) is Level.TEMPORAL:
         return
@@ -166,18 +168,20 @@ def picks(problem: Subgoal) -> Iterator[StepsProof]:
         if bound.domain is None or space_of(bound.domain, definitions) is None:
             continue
         inside = builtin("\\in", ref(bound.symbol), bound.domain)
-        if not any(_is_one(inside, bound.symbol, other) for other in problem.known):
-            names.append(_letter(bound.symbol.name.split("$")[0], lambda n: n in names or problem.taken(n)))
+        if not any(_matches(inside, bound.symbol, other) for other in problem.known):
+            names.append(
+                _fresh_name(bound.symbol.name.split("$")[0], lambda n: n in names or problem.taken(n))
+            )
             steps.append(problem.pick(shown, names[-1:]))
     if steps:
-        yield closed(*steps)
+        yield with_qed(*steps)
 
 
-def _is_one(inside: Term, variable: Symbol, fact: Term) -> bool:
+def _matches(inside: Term, variable: Symbol, fact: Term) -> bool:
     return match(inside, fact, frozenset((variable,)), {}) is not None
 
 
-def _letter(name: str, taken: Callable[[str], bool]) -> str:
+def _fresh_name(name: str, taken: Callable[[str], bool]) -> str:
     """A free name: one of the next letters (``g`` after ``f``), or a longer name with a number."""
     following = [chr(ord(name) + n) for n in range(4)] if len(name) == 1 else []
     numbered = (f"{name}{n or ''}" for n in count())

@@ -26,14 +26,14 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
-from tlaverify.proof_search.problem import Subgoal, closed
+from tlaverify.proof_search.problem import Subgoal, with_qed
 from tlaverify.proof_search.shapes import head_unfolded
 from tlaverify.proofs.draft import StepsProof
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import unfold_head
 
 
-def extension(problem: Subgoal) -> Iterator[StepsProof]:
+def extensionality(problem: Subgoal) -> Iterator[StepsProof]:
     """Reduce an equality to two inclusions, or to equal lengths or domains and equal elements."""
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is Level.TEMPORAL:
@@ -44,7 +44,7 @@ def extension(problem: Subgoal) -> Iterator[StepsProof]:
     a, b = shown.args
     if any(_is_set(unfold_head(t, obligation.definitions)) for t in (a, b)):
         both = (builtin("\\subseteq", a, b), builtin("\\subseteq", b, a))
-        yield closed(*(problem.step(n, part) for n, part in enumerate(both, 1)))
+        yield with_qed(*(problem.step(n, part) for n, part in enumerate(both, 1)))
         return
     index = Symbol(problem.free("i"), Kind.CONSTANT, scope="draft")
     same = builtin("=", *(builtin("APPLY", t, ref(index)) for t in (a, b)))
@@ -60,12 +60,12 @@ def extension(problem: Subgoal) -> Iterator[StepsProof]:
     ]
     for (size, domain), enough in zip(ways, problem.follow(queries), strict=True):
         if enough:
-            yield closed(problem.step(1, size), problem.step(2, Sequent((New(index, domain),), same)))
+            yield with_qed(problem.step(1, size), problem.step(2, Sequent((New(index, domain),), same)))
             return
 
 
-def positions(problem: Subgoal) -> Iterator[StepsProof]:
-    """If a formula mentions ``s \\o t``, state that ``t[i]`` is the element at ``Len(s) + i`` of it."""
+def concatenation_indices(problem: Subgoal) -> Iterator[StepsProof]:
+    r"""If a formula mentions ``s \o t``, state that ``(s \o t)[Len(s) + i] = t[i]``."""
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is Level.TEMPORAL:
         return
@@ -80,7 +80,7 @@ def positions(problem: Subgoal) -> Iterator[StepsProof]:
         for s in joined if s.args[1] == e.args[0]
     ]
     if steps:
-        yield closed(*(problem.step(n, t) for n, t in enumerate(steps, 1)))
+        yield with_qed(*(problem.step(n, t) for n, t in enumerate(steps, 1)))
 
 
 def _is_set(term: Term) -> bool:

@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from tlaverify.kernel.term import builtin, is_builtin, is_builtin_of
-from tlaverify.proof_search.problem import Subgoal, closed, numbered
+from tlaverify.proof_search.problem import Subgoal, numbered, with_qed
 from tlaverify.proof_search.strategies.liveness import fairness, invariants_at, liveness_claim
-from tlaverify.proof_search.strategies.strengthen import twice
+from tlaverify.proof_search.strategies.strengthen import with_primed
 from tlaverify.proofs.draft import StepsProof
 
 
@@ -25,7 +25,7 @@ def fair_simulation(problem: Subgoal) -> Iterator[StepsProof]:
         if is_builtin(wanted, "SF_") and not is_builtin(fair.formula, "SF_"):
             continue
         step = builtin("<<>>_", *fair.formula.args[::-1])
-        taken = problem.implied((step,), (*claim.steps, *twice(known)), abstract)
+        taken = problem.implied((step,), (*claim.steps, *with_primed(known)), abstract)
         if taken.is_proved:
             enabled = problem.implied((builtin("ENABLED", abstract),), known, builtin("ENABLED", step))
-            yield closed(*numbered([*([fair.follows] if fair.follows else []), taken, enabled]))
+            yield with_qed(*numbered([*([fair.follows] if fair.follows else []), taken, enabled]))

@@ -30,7 +30,7 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
-from tlaverify.proof_search.problem import Subgoal, closed
+from tlaverify.proof_search.problem import Subgoal, with_qed
 from tlaverify.proof_search.shapes import Definitions
 from tlaverify.proofs.draft import StepsProof
 from tlaverify.semantics.levels import level_of
@@ -60,17 +60,21 @@ def finiteness(problem: Subgoal) -> Iterator[StepsProof]:
     queries = [builtin("\\subseteq", wanted, s) for s in larger]
     for part, holds in zip(queries, problem.follow(queries), strict=True):
         if holds:
-            yield closed(problem.step(1, part))
+            yield with_qed(problem.step(1, part))
             break
     operator = next((s for s in definitions if s.name == "IsFiniteSet"), None)
     if operator is not None:
-        steps = _made_of(unfold_head(wanted, definitions), wanted, lambda s: Apply(operator, (s,)))
+        steps = _finiteness_premises(
+            unfold_head(wanted, definitions), wanted, lambda s: Apply(operator, (s,))
+        )
         if steps:
-            yield closed(*(problem.step(n, t) for n, t in enumerate(steps, 1)))
+            yield with_qed(*(problem.step(n, t) for n, t in enumerate(steps, 1)))
 
 
-def _made_of(shown: Term, wanted: Term, finite: Callable[[Term], Term]) -> tuple[Term, ...]:
-    """Statements that imply that a set is finite; ``shown`` is ``wanted`` with its name expanded."""
+def _finiteness_premises(shown: Term, wanted: Term, finite: Callable[[Term], Term]) -> tuple[Term, ...]:
+    """Yield statements that imply that ``wanted`` is finite. ``shown`` is ``wanted`` with its definition
+    expanded.
+    """
     if isinstance(shown, Bind) and shown.binder is Binder.MAP:
         domains = tuple(b.domain for b in shown.bounds if b.domain is not None)
         if len(domains) == 1:

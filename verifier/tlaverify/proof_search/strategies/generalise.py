@@ -25,7 +25,7 @@ _MAX_CANDIDATES: Final = 8
 def generalised(
     goals: Iterable[Term], steps: Sequence[Term], definitions: Definitions
 ) -> Iterator[tuple[Term, ...]]:
-    """Candidates for invariants, made of the conclusions of ``goals``, in groups.  They need not hold.
+    """Derive groups of candidate invariants from the conclusions of ``goals``. Candidates may be false.
 
     steps  the formulas that all steps satisfy, such as ``[Next]_vars``.
     """

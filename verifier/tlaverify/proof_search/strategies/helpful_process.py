@@ -13,10 +13,10 @@ from dataclasses import replace
 from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Bind, Binder, Level, Term, builtin, conjunction, disjunction, is_builtin
-from tlaverify.proof_search.problem import Subgoal, closed, numbered
+from tlaverify.proof_search.problem import Subgoal, numbered, with_qed
 from tlaverify.proof_search.shapes import implication
-from tlaverify.proof_search.strategies.liveness import fair_parts, fairness, leads_to, of_one
-from tlaverify.proof_search.strategies.strengthen import twice
+from tlaverify.proof_search.strategies.liveness import fair_parts, fairness, leads_to, skolemised
+from tlaverify.proof_search.strategies.strengthen import with_primed
 from tlaverify.proofs.draft import StepsProof
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import unfold_head
@@ -42,8 +42,8 @@ def by_helpful_process(problem: Subgoal) -> Iterator[StepsProof]:
             leads = builtin("=>", guard, later)
             each = bind(Binder.FORALL, bounds, leads)
             always = bind(Binder.FORALL, bounds, builtin("[]", leads))
-            yield closed(
-                problem.step(1, of_one(problem, claim, always)),
+            yield with_qed(
+                problem.step(1, skolemised(problem, claim, always)),
                 problem.step(2, implication(claim.assumed, builtin("[]", each))),
                 problem.step(3, builtin("=>", each, builtin("=>", exists, later))),
                 replace(problem.implied(given, goal.known, exists), label="4"),
@@ -51,14 +51,14 @@ def by_helpful_process(problem: Subgoal) -> Iterator[StepsProof]:
 
 
 def by_helpful_action(problem: Subgoal) -> Iterator[StepsProof]:
-    """With several fair actions, of which P enables at least one: each leads to Q when its guards hold."""
+    """Split P by the guards of several fair actions: P enables one of them, and each leads to Q."""
     goal, definitions = leads_to(problem), problem.obligation.definitions
     if goal is None or len(actions := list(fairness(problem, goal.claim))) < 2:
         return
     given, guards = (goal.before, *goal.not_yet), []
     for fair in actions:
         subscript, action = fair.formula.args
-        step = (*given, *twice(goal.known), builtin("<<>>_", action, subscript))
+        step = (*given, *with_primed(goal.known), builtin("<<>>_", action, subscript))
         own = [
             p for p in conjuncts(unfold_head(action, definitions)) if level_of(p, definitions) is Level.STATE
         ]
@@ -69,7 +69,7 @@ def by_helpful_action(problem: Subgoal) -> Iterator[StepsProof]:
     if (some := problem.implied(given, goal.known, disjunction(guards))).is_proved:
         cases = (builtin("~>", conjunction((goal.before, guard)), goal.after) for guard in guards)
         steps = (problem.step("", implication(goal.claim.assumed, case)) for case in cases)
-        yield closed(*numbered([some, *steps]))
+        yield with_qed(*numbered([some, *steps]))
 
 
 def _guards(problem: Subgoal, fairness: Term) -> Iterator[Term]:

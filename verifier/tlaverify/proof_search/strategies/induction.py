@@ -31,7 +31,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.obligations.replace import symbols_of
-from tlaverify.proof_search.problem import Subgoal, closed
+from tlaverify.proof_search.problem import Subgoal, with_qed
 from tlaverify.proof_search.shapes import Definitions, head_unfolded, implication, is_recursive, terms_assumed
 from tlaverify.proofs.draft import ByProof, StepsProof
 from tlaverify.semantics.levels import level_of
@@ -39,7 +39,7 @@ from tlaverify.systems.unfold import unfold_head
 
 _STRONG: Final = "GeneralNatInduction"
 _FINITE_SETS: Final = "FS_Induction"
-_FOR_FINITE: Final = 0.03
+_FINITENESS_SHARE: Final = 0.03
 """Share of the budget for proving that a subset is finite."""
 _RULES: Final = {
     "Nat": ("NatInduction", _STRONG),
@@ -51,27 +51,28 @@ _RULES: Final = {
 
 @dataclass(frozen=True, slots=True)
 class _Claim:
-    """A claim for induction: ``holds`` is true for all ``variable \\in whole``.
+    r"""A claim for induction: ``holds`` is true for all ``variable \in whole``.
 
-    ``whole`` is Nat, ``Seq(S)`` or ``SUBSET S``.  ``unsaid`` tells that no fact says that S is finite.
+    ``whole`` is Nat, ``Seq(S)`` or ``SUBSET S``. If ``must_prove_finite`` is set, no fact states that S is
+    finite.
     """
 
     variable: Symbol
     holds: Term
     whole: Apply
-    unsaid: bool = False
+    must_prove_finite: bool = False
 
 
 def induction(problem: Subgoal) -> Iterator[StepsProof]:
     """Try the induction rules of the library that the proof may cite.
 
-    Not over sequences without a recursive definition: their elements may be arbitrary.
+    Induction over a sequence is skipped unless a recursive definition occurs; see ``over_sequences``.
     """
     yield from _inductions(problem, late=False)
 
 
 def over_sequences(problem: Subgoal) -> Iterator[StepsProof]:
-    """The inductions that ``induction`` leaves out."""
+    """Try the inductions over sequences that ``induction`` skips."""
     yield from _inductions(problem, late=True)
 
 
@@ -80,8 +81,10 @@ def _inductions(problem: Subgoal, late: bool) -> Iterator[StepsProof]:
     definitions = problem.obligation.definitions
     level = level_of(problem.obligation.goal, definitions)
     if level is Level.STATE and not late and _STRONG in names and problem.level == 1:
-        # what holds of a ballot follows from any smaller one, and not only from the last
-        numbers = (c for c in _claims(problem) if is_builtin(c.whole, "Nat") and _looks_back(c, definitions))
+        # a property of a ballot may depend on any smaller ballot, so use strong induction
+        numbers = (
+            c for c in _claims(problem) if is_builtin(c.whole, "Nat") and _refers_to_smaller(c, definitions)
+        )
         yield from (_Induction(problem, claim).steps(_STRONG) for claim in islice(numbers, 2))
     if level is not Level.CONSTANT:
         return
@@ -106,14 +109,14 @@ def _claims(problem: Subgoal) -> Iterator[_Claim]:
         for bound in bounds:
             body = forall((b for b in bounds if b is not bound), inside)
             if bound.domain is not None:
-                yield from _over(
+                yield from _claim_over(
                     bound.symbol, unfold_head(bound.domain, definitions), implication(premises, body)
                 )
     given = terms_assumed(problem.obligation)
     if isinstance(goal, Apply) and goal.args and goal.op not in problem.theorem.context.definitions and (
         goal.op.kind is Kind.DEFINED and any(isinstance(t, Apply) and t.op == goal.op for t in problem.known)
     ):
-        return  # the proof defines this predicate for an induction, of which this is the step
+        return  # this goal is the step of an induction, and the proof defines this predicate for it
     intervals = [t for t in given if is_builtin(t, "\\in") and is_builtin(t.args[1], "..")]
     no_intervals = [t for t in given if t not in intervals]
     for fact in (*reversed(intervals), *no_intervals):  # the last index moves first
@@ -134,10 +137,10 @@ def _claims(problem: Subgoal) -> Iterator[_Claim]:
         own = {subject.op: ref(variable)}
         holds = replace_symbols(implication(others, goal), own)
         if not finite:
-            for claim in _over(variable, unfold_head(fact.args[1], definitions), holds):
+            for claim in _claim_over(variable, unfold_head(fact.args[1], definitions), holds):
                 yield from dict.fromkeys((_generalised(claim, problem), claim))
             continue
-        if others:  # assumptions about the whole set are mostly useful for its subsets without change
+        if others:  # assumptions about the whole set are usually useful for its subsets unchanged
             yield _Claim(variable, replace_symbols(goal, own), builtin("SUBSET", subject), part)
         yield _Claim(variable, holds, builtin("SUBSET", subject), part)
 
@@ -147,19 +150,19 @@ def _is_subset(fact: Apply) -> bool:
 
 
 def _is_folded_over(problem: Subgoal, subject: Term) -> bool:
-    """Whether the goal gives the set to an operator, as in ``Sum(f, S)``, and the set is finite."""
+    """Whether the set is finite and the goal passes it to an operator, as in ``Sum(f, S)``."""
     calls = (t for t in subterms(problem.obligation.goal) if isinstance(t, Apply) and subject in t.args)
     if not any(t.op.kind is not Kind.BUILTIN and t.op.scope != "FiniteSets" for t in calls):
         return False
     has_rule = any(f.name == _FINITE_SETS for f in problem.facts)
-    return has_rule and problem.follows((), _finite(problem, subject), _FOR_FINITE)
+    return has_rule and problem.follows((), _finite(problem, subject), _FINITENESS_SHARE)
 
 
 def _generalised(claim: _Claim, problem: Subgoal) -> _Claim:
-    r"""The claim for all values of the other constants, if the step needs the hypothesis for other values.
+    r"""Generalise the claim over the other constants if the induction step needs other values of them.
 
-    It does for an argument that recursive calls change: ``\A a \in Nat : Add(n, a) = a + n``.  And a fact
-    about a state at a smaller ballot is mostly needed for another value or process.
+    This applies to an argument that recursive calls change: ``\A a \in Nat : Add(n, a) = a + n``. Likewise, a
+    fact about a smaller ballot is usually needed for another value or process.
     """
     definitions, given = problem.obligation.definitions, terms_assumed(problem.obligation)
     of_state = level_of(claim.holds, definitions) is Level.STATE
@@ -175,8 +178,8 @@ def _generalised(claim: _Claim, problem: Subgoal) -> _Claim:
     return claim
 
 
-def _looks_back(claim: _Claim, definitions: Definitions) -> bool:
-    """Whether the claim may say something of smaller numbers, as "safe at b" does."""
+def _refers_to_smaller(claim: _Claim, definitions: Definitions) -> bool:
+    """Whether the claim may refer to smaller numbers, as "safe at ballot b" does in Paxos."""
     return any(s.name in ("..", "<", "<=") for s in symbols_in(claim.holds, definitions))
 
 
@@ -198,8 +201,8 @@ def _descends(claim: _Claim, definitions: Definitions) -> bool:
     return False
 
 
-def _over(variable: Symbol, domain: Term, holds: Term) -> Iterator[_Claim]:
-    """The claim for all elements of the domain; for an interval, the claim for all numbers that are in it."""
+def _claim_over(variable: Symbol, domain: Term, holds: Term) -> Iterator[_Claim]:
+    """Build the claim over ``domain``. An interval becomes Nat, with membership as a premise."""
     if is_builtin_of(domain, ("Nat", "Seq")):
         yield _Claim(variable, holds, domain)
     elif is_builtin(domain, ".."):
@@ -223,11 +226,11 @@ class _Induction:
         own = self._variable
         holds = substitute(self._claim.holds, {self._claim.variable: ref(own)})
         define = self._problem.define(f"{self._predicate.name}({own.name})", holds)
-        finite = [_finite(self._problem, *self._claim.whole.args)] if self._claim.unsaid else []
+        finite = [_finite(self._problem, *self._claim.whole.args)] if self._claim.must_prove_finite else []
         premises = [self._problem.step(n, p) for n, p in enumerate((*finite, *self._premises(rule)), 1)]
         level = self._problem.level
         cited = ByProof((*(f"<{level}>{n + 1}" for n in range(len(premises))), rule))
-        return closed(define, *premises, self._problem.step(len(premises) + 1, self._conclusion(), cited))
+        return with_qed(define, *premises, self._problem.step(len(premises) + 1, self._conclusion(), cited))
 
     def _premises(self, rule: str) -> Iterator[Term | Sequent]:
         own, whole = ref(self._variable), self._claim.whole

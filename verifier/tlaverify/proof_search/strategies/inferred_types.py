@@ -8,7 +8,7 @@ from tlaverify.kernel.term import builtin, conjunction
 from tlaverify.proof_search.problem import Strategy, Subgoal
 from tlaverify.proof_search.shapes import claim_of, implication, terms_assumed
 from tlaverify.proof_search.strategies.invariance import known_invariants
-from tlaverify.proof_search.strategies.strengthen import twice
+from tlaverify.proof_search.strategies.strengthen import with_primed
 from tlaverify.proofs.draft import StepsProof
 
 
@@ -18,7 +18,7 @@ def with_types(strategy: Strategy) -> Strategy:
     def typed(problem: Subgoal) -> Iterator[StepsProof]:
         for steps in strategy(problem):
             used = {p for step in steps.steps for p in step.given}
-            types = [t for t in problem.inferred.types if used & {*twice([t])}] if used else []
+            types = [t for t in problem.inferred.types if used & {*with_primed([t])}] if used else []
             if not types:
                 yield steps
                 continue

@@ -29,7 +29,7 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
-from tlaverify.proof_search.problem import Subgoal, closed
+from tlaverify.proof_search.problem import Subgoal, with_qed
 from tlaverify.proof_search.shapes import implication, terms_assumed
 from tlaverify.proofs.draft import ByProof, StepsProof
 from tlaverify.semantics.levels import level_of
@@ -40,7 +40,7 @@ _RULE: Final = "FS_WFInduction"
 
 
 def by_inner_recursion(problem: Subgoal) -> Iterator[StepsProof]:
-    """Try the first such call in the goal or its assumptions whose set is assumed to be finite."""
+    """Try the first call of such an operator, in the goal or its assumptions, on a set assumed finite."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
     if problem.level > 1 or level_of(goal, definitions) is not Level.CONSTANT:
         return
@@ -82,7 +82,7 @@ def _steps(
     claim = replace_terms(claim, {call: builtin("APPLY", ref(function), part), whole: part})
     smaller = Bound(fresh("U"), builtin("\\", builtin("SUBSET", part), builtin("{}", part)))
     hypothesis = bind(Binder.FORALL, (smaller,), Apply(predicate, (ref(smaller.symbol),)))
-    return closed(
+    return with_qed(
         problem.define(head, body),
         problem.define(f"{predicate.name}({subset.name})", claim),
         problem.step(1, Sequent((New(subset, subsets), hypothesis), Apply(predicate, (part,)))),
@@ -91,7 +91,9 @@ def _steps(
 
 
 def _claim(goal: Term, call: Term, whole: Term, given: list[Term]) -> Term:
-    """The goal with the assumptions that a subset may lack, and for all elements of the call's value."""
+    """Build the induction claim: the goal, for each element of the call's value, under non-inherited
+    assumptions.
+    """
     members = [t for t in given if is_builtin(t, "\\in") and t.args[1] == call]
     premises = [t for t in given if t not in members and whole in subterms(t) and not _is_inherited(t, whole)]
     claim = implication(premises, goal)

@@ -33,13 +33,13 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.proof_search.facts import Citable, relevant, symbols_in
 from tlaverify.proof_search.lemma import HornClause, lemma_of
-from tlaverify.proof_search.problem import Subgoal, closed
+from tlaverify.proof_search.problem import Subgoal, with_qed
 from tlaverify.proof_search.shapes import assumed_action
 from tlaverify.proofs.draft import DraftStep, StepsProof
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import unfold_head
 
-_LEMMAS: Final = 8
+_MAX_LEMMAS: Final = 8
 """The largest number of lemmas that are used, the most relevant first."""
 _MAX_INSTANCES: Final = 4
 """The largest number of instances that are added."""
@@ -69,21 +69,21 @@ def instances(problem: Subgoal) -> Iterator[StepsProof]:
         for f in problem.facts if f.level is Level.CONSTANT and not (f.schema or f.assumed or f.rule)
     }
     steps: list[DraftStep] = []
-    for fact in relevant([f for f, statements in conclusions.items() if statements], known, _LEMMAS):
+    for fact in relevant([f for f, statements in conclusions.items() if statements], known, _MAX_LEMMAS):
         for statement in conclusions[fact][: _MAX_INSTANCES - len(steps)]:
             found = problem.suffices(replace(obligation, goal=statement), share=_SHARE)
             found = found or problem.by_theorem(statement, fact)
             if found is not None:
                 steps.append(problem.step("", statement, problem.by(found)))
     if steps:
-        yield closed(*steps)
+        yield with_qed(*steps)
 
 
 def _terms(
     term: Term, around: tuple[Bound, ...], definitions: Mapping[Symbol, Definition]
 ) -> Iterator[tuple[Apply, tuple[Bound, ...]]]:
     """The terms in an action with their enclosing quantifiers; non-constant definitions are expanded."""
-    term = _applied(term)
+    term = _simplify_except(term)
     if isinstance(term, Bind):
         for bound in term.bounds:
             if bound.domain is not None:
@@ -106,7 +106,7 @@ def _terms(
 def _conclusions(
     fact: Citable, terms: Collection[tuple[Apply, tuple[Bound, ...]]], goal: Term
 ) -> Iterator[Term]:
-    """The conclusions of the theorem for the terms that match a part of them, and for bound variables."""
+    """Instantiate the theorem's conclusions by matching them with ``terms`` and with bound variables."""
     lemma = lemma_of(fact.hypothesis.statement)
     if lemma is None:
         return
@@ -135,7 +135,7 @@ def _for_variable(lemma: HornClause, bound: Bound, goal: Term) -> Iterator[dict[
 
 
 def _closed(formula: Term, around: Sequence[Bound]) -> Term:
-    """The formula under those of the enclosing quantifiers ``around`` whose variables occur in it."""
+    """Close ``formula`` under the quantifiers in ``around`` whose variables occur in it."""
     for bound in reversed(around):
         if bound.symbol in formula.free:
             formula = bind(Binder.FORALL, (bound,), formula)
@@ -150,13 +150,13 @@ def _patterns(lemma: HornClause) -> Iterator[Apply]:
                 yield t
 
 
-def _applied(term: Term) -> Term:
+def _simplify_except(term: Term) -> Term:
     """Simplify ``[f EXCEPT ![a] = v][b]``: to v if a and b are the same term, and to ``f[b]`` otherwise.
 
     The latter is a guess, because different terms can be equal. It only serves to choose instances: each
     instance is proved before it is used.
     """
-    new = map_children(term, _applied)
+    new = map_children(term, _simplify_except)
     while is_builtin(new, "APPLY") and is_builtin(new.args[0], "EXCEPT"):
         changed, at = new.args
         assert isinstance(changed, Apply)

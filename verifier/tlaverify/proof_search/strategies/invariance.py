@@ -24,7 +24,7 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.proof_search.facts import Citable
-from tlaverify.proof_search.problem import Subgoal, closed, numbered
+from tlaverify.proof_search.problem import Subgoal, numbered, with_qed
 from tlaverify.proof_search.prover import OutOfBudget
 from tlaverify.proof_search.shapes import Definitions, TemporalGoal, claim_of, implication, terms_assumed
 from tlaverify.proof_search.strategies.generalise import generalised
@@ -32,20 +32,19 @@ from tlaverify.proof_search.strategies.strengthen import (
     closed_under_steps,
     inductive_predicates,
     predicates_in_scope,
-    twice,
+    with_primed,
 )
 from tlaverify.proofs.draft import DraftStep, OpenLeaf, StepsProof
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.printing import show
 from tlaverify.systems.unfold import all_conjuncts
 
-_TRIED: Final = OpenLeaf(tried=True)
-_STRENGTHENING: Final = 0.5, 0.6, 0.75
-"""Shares of the budget for additional predicates that make P inductive: those of the module, with types, and
-with inferred lemmas."""
+_FAILED_LEAF: Final = OpenLeaf(tried=True)
+_STRENGTHENING_SHARES: Final = 0.5, 0.6, 0.75
+"""Shares of the budget for strengthening P: with module predicates, with types, and with inferred lemmas."""
 
-_LONG: Final = 50
-"""The length of an invariant's text from which it gets a name."""
+_LONG_INVARIANT_CHARS: Final = 50
+"""An invariant of at least this many characters gets a local definition."""
 
 
 def invariance(problem: Subgoal) -> Iterator[StepsProof]:
@@ -68,40 +67,42 @@ def invariance(problem: Subgoal) -> Iterator[StepsProof]:
     if states and known:
         implied = problem.implied((), known, conjunction(states))
         if implied.is_proved:
-            yield closed(*numbered([implied, *_others(problem, claim, known)]))
+            yield with_qed(*numbered([implied, *_other_conclusions(problem, claim, known)]))
             return
     if not claim.steps:
         return
-    others = [*_others(problem, claim, known)]
+    others = [*_other_conclusions(problem, claim, known)]
     own_steps = [*_inductive(problem, claim, known, states, quickly=True)]
     best = plain = [*own_steps, *others]
-    for number, (share, more) in enumerate(_additional(problem, claim, states) if _open(best) else ()):
+    for number, (share, more) in enumerate(
+        _extra_predicates(problem, claim, states) if _count_failed(best) else ()
+    ):
         stronger: list[DraftStep] = []
-        if number == 1 and (written := _with_written(problem, claim, known, states)):
-            yield closed(*numbered(written))
+        if number == 1 and (written := _from_tested_predicates(problem, claim, known, states)):
+            yield with_qed(*numbered(written))
         with problem.prover.at_most(share), suppress(OutOfBudget):
             own = inductive_predicates(problem, claim, known, states, more, quickly=number == 0)
             if own:
-                stronger = _with_own(problem, claim, known, states, own, _open(best))
-        if stronger and _open(stronger) < _open(best):
+                stronger = _from_module_predicates(problem, claim, known, states, own, _count_failed(best))
+        if stronger and _count_failed(stronger) < _count_failed(best):
             best = stronger
-        if not _open(best):
+        if not _count_failed(best):
             break  # before the next predicates are searched
     found = best if best is not plain else None
-    if _open(best) and _open(own_steps) and not _has_lemmas(problem):  # now with long queries
+    if _count_failed(best) and _count_failed(own_steps) and not _has_lemmas(problem):  # now with long queries
         with suppress(OutOfBudget):
             plain = [*_inductive(problem, claim, known, states), *others]
-    if found is not None and (not _open(found) or _open(plain)):
-        yield closed(*numbered(found))
-    yield closed(*numbered(plain))
+    if found is not None and (not _count_failed(found) or _count_failed(plain)):
+        yield with_qed(*numbered(found))
+    yield with_qed(*numbered(plain))
 
 
-def _with_written(
+def _from_tested_predicates(
     problem: Subgoal, claim: TemporalGoal, known: Sequence[Term], states: Sequence[Term]
 ) -> list[DraftStep]:
-    """The proof with predicates of the module that are inductive in small instances; empty if there are none.
+    """Build a proof from module predicates that are inductive in small instances; empty if there are none.
 
-    Its steps are likely to hold, so they may stay open for other strategies.
+    The steps are likely to hold, so they may stay open for other strategies.
     """
     definitions = problem.obligation.definitions
     if not (written := problem.inferred.written(claim.always)):
@@ -115,31 +116,33 @@ def _with_written(
     whole = own if implied else [*own, *states]
     steps = [*_inductive(problem, claim, known, whole)]
     steps += [problem.implied(whole, known, conjunction(states))] if implied else []
-    return with_name(problem, [*steps, *_others(problem, claim, (*known, conjunction(whole)))], whole)
+    return with_named_invariant(
+        problem, [*steps, *_other_conclusions(problem, claim, (*known, conjunction(whole)))], whole
+    )
 
 
-def _additional(
+def _extra_predicates(
     problem: Subgoal, claim: TemporalGoal, states: Sequence[Term]
 ) -> Iterator[tuple[float, tuple[Term, ...]]]:
-    """Predicates to try besides the module's own, each with the share of the budget for all up to these."""
-    yield _STRENGTHENING[0], ()  # with short queries
-    yield _STRENGTHENING[0], ()
+    """Yield groups of extra predicates to try, each with a cumulative share of the budget."""
+    yield _STRENGTHENING_SHARES[0], ()  # with short queries
+    yield _STRENGTHENING_SHARES[0], ()
     if claim.always and problem.inferred.types:
-        yield _STRENGTHENING[1], problem.inferred.types
+        yield _STRENGTHENING_SHARES[1], problem.inferred.types
         loops = tuple(generalised(states, claim.steps, problem.obligation.definitions))
         integers = tuple(
             builtin("\\in", t.args[0], builtin("Int")) for t in problem.inferred.types
             if is_builtin(t, "\\in") and is_builtin(t.args[1], "Nat")
         )
         for results in (*loops, *((*integers, *r) for r in loops if integers)):
-            yield _STRENGTHENING[1], (*problem.inferred.types, *results)
+            yield _STRENGTHENING_SHARES[1], (*problem.inferred.types, *results)
         if lemmas := problem.inferred.lemmas(claim.always):
-            yield _STRENGTHENING[2], (*problem.inferred.types, *lemmas)
+            yield _STRENGTHENING_SHARES[2], (*problem.inferred.types, *lemmas)
 
 
-def _open(steps: Sequence[DraftStep]) -> int:
-    """The number of steps for which citations were searched in vain; liveness is left to other strategies."""
-    return sum(s.proof == _TRIED for s in steps)
+def _count_failed(steps: Sequence[DraftStep]) -> int:
+    """Count the steps whose citation search failed. Liveness steps are left to other strategies."""
+    return sum(s.proof == _FAILED_LEAF for s in steps)
 
 
 def _inductive(
@@ -157,11 +160,15 @@ def _inductive(
         whole = conjunction(predicates)
         yield problem.implied(claim.initially(problem.obligation.definitions), known, whole)
         given, after = (*predicates, *claim.steps), builtin("'", whole)
-        if not quickly or _has_lemmas(problem) or problem.hold((*given, *twice(known)), (after,), True)[0]:
-            yield problem.implied(given, twice(known), after)
+        if (
+            not quickly
+            or _has_lemmas(problem)
+            or problem.hold((*given, *with_primed(known)), (after,), True)[0]
+        ):
+            yield problem.implied(given, with_primed(known), after)
         else:
-            formula = implication((*twice(known), *given), after)
-            yield replace(problem.step("", formula, _TRIED), given=twice(known), formula=formula)
+            formula = implication((*with_primed(known), *given), after)
+            yield replace(problem.step("", formula, _FAILED_LEAF), given=with_primed(known), formula=formula)
 
 
 def _has_lemmas(problem: Subgoal) -> bool:
@@ -169,7 +176,7 @@ def _has_lemmas(problem: Subgoal) -> bool:
     return any(f.level is Level.ACTION and not f.assumed for f in problem.facts)
 
 
-def _others(problem: Subgoal, claim: TemporalGoal, known: Sequence[Term]) -> Iterator[DraftStep]:
+def _other_conclusions(problem: Subgoal, claim: TemporalGoal, known: Sequence[Term]) -> Iterator[DraftStep]:
     """Steps for the other conclusions: about the initial state, about all steps, and about liveness."""
     definitions = problem.obligation.definitions
     now = [p for p in claim.other if level_of(p, definitions) <= Level.STATE]
@@ -177,9 +184,9 @@ def _others(problem: Subgoal, claim: TemporalGoal, known: Sequence[Term]) -> Ite
     if now:
         yield problem.implied(claim.initially(definitions), known, conjunction(now))
     if actions:
-        step = problem.implied(claim.steps, twice(known), conjunction(actions))
+        step = problem.implied(claim.steps, with_primed(known), conjunction(actions))
         if not step.is_proved:  # leave out the primed invariants: they mostly follow, and make queries longer
-            plain = problem.step("", implication((*known, *claim.steps), conjunction(actions)), _TRIED)
+            plain = problem.step("", implication((*known, *claim.steps), conjunction(actions)), _FAILED_LEAF)
             step = replace(plain, given=tuple(known))
         yield step
     for later in claim.other:
@@ -187,25 +194,25 @@ def _others(problem: Subgoal, claim: TemporalGoal, known: Sequence[Term]) -> Ite
             yield problem.step("", implication(claim.assumed, later))
 
 
-def _with_own(
+def _from_module_predicates(
     problem: Subgoal, claim: TemporalGoal, known: Sequence[Term], states: Sequence[Term], own: Sequence[Term],
     most: int,
 ) -> list[DraftStep]:
-    """The proof with inductive predicates of the module; those that it uses are proved, too.
+    """Build a proof from inductive predicates of the module, proving the predicates that it uses.
 
-    most  the proof must have fewer open steps than this; else it is empty.
+    most  return no steps unless the proof has fewer open steps than this.
     """
-    lemmas = problem.inferred.found  # nothing is searched here
+    lemmas = problem.inferred.found  # only the lemmas found so far; no new search
     if lemmas and {*states, *lemmas} <= {*own}:
         said = {*variables_in(conjunction((*claim.always, *lemmas)), problem.obligation.definitions)}
         types = [p for p in own if p in problem.inferred.types and said & {*variables_in(p, {})}]
         whole = (*types, *states, *lemmas)
         steps = [*_inductive(problem, claim, known, whole)]
-        steps += _others(problem, claim, (*known, conjunction(whole)))
-        if not _open(steps):
-            return with_name(problem, _for_liveness(problem, claim, steps, whole), whole)
+        steps += _other_conclusions(problem, claim, (*known, conjunction(whole)))
+        if not _count_failed(steps):
+            return with_named_invariant(problem, _with_invariance_step(problem, claim, steps, whole), whole)
     every = (*known, *own)
-    steps = list(_others(problem, claim, every))
+    steps = list(_other_conclusions(problem, claim, every))
     wanted: list[Term] = []
     if states:  # simplest if the other predicates imply the goal
         others, inductive = tuple(p for p in every if p not in states), any(p in own for p in states)
@@ -217,27 +224,29 @@ def _with_own(
             steps += [problem.implied((), every, conjunction(left))] if left else []
         else:
             steps.append(implied)
-    if _open(steps) >= most:
+    if _count_failed(steps) >= most:
         return []
     used = {p for s in steps for p in s.given}
     wanted += [p for p in own if p not in wanted and (p in used or builtin("'", p) in used)]
     if not wanted:
         return steps
     closed_ = closed_under_steps(problem, claim, known, own, wanted)
-    return with_name(problem, [*_inductive(problem, claim, known, closed_), *steps], closed_)
+    return with_named_invariant(problem, [*_inductive(problem, claim, known, closed_), *steps], closed_)
 
 
-def _for_liveness(
+def _with_invariance_step(
     problem: Subgoal, claim: TemporalGoal, steps: list[DraftStep], whole: Sequence[Term]
 ) -> list[DraftStep]:
-    """The steps, with ``Spec => []Inv`` before those about liveness, whose proofs may need it."""
+    """Insert ``Spec => []Inv`` before the liveness steps, whose proofs may need it."""
     later = [s for s in steps if not s.is_proved]
     always = implication(claim.assumed, builtin("[]", conjunction(whole)))
     first = [replace(problem.step("", always), formula=always)] if later else []
     return [*(s for s in steps if s.is_proved), *first, *later]
 
 
-def with_name(problem: Subgoal, steps: Sequence[DraftStep], predicates: Sequence[Term]) -> list[DraftStep]:
+def with_named_invariant(
+    problem: Subgoal, steps: Sequence[DraftStep], predicates: Sequence[Term]
+) -> list[DraftStep]:
     """The steps with a local definition for the conjunction of the predicates, if it is long.
 
         DEFINE Inv == /\\ pc \\in [Proc -> {"cs", "idle"}]
@@ -246,7 +255,7 @@ def with_name(problem: Subgoal, steps: Sequence[DraftStep], predicates: Sequence
     whole = conjunction(tuple(predicates))
     name = problem.free("Inv")
     head = f"DEFINE {name} == "
-    if len(predicates) < 2 or len(show(whole, 1000, names=problem.obligation.names)) < _LONG:
+    if len(predicates) < 2 or len(show(whole, 1000, names=problem.obligation.names)) < _LONG_INVARIANT_CHARS:
         return list(steps)
     body = "\n".join(
         " " * (len(head) if n else 0) + "/\\ " + show(p, 80, len(head) + 3, names=problem.obligation.names)

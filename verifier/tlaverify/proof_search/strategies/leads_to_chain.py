@@ -1,4 +1,4 @@
-"""Prove ``P ~> Q`` by a chain of leads-to properties, through state predicates that hold until the next one.
+"""Prove ``P ~> Q`` by a chain of intermediate state predicates, each of which leads to the next.
 
 Each link of the chain is an instance of rule WF1.  Source: L. Lamport, "The Temporal Logic of Actions".
 """
@@ -23,10 +23,10 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     negation,
 )
-from tlaverify.proof_search.problem import Subgoal, closed, numbered
+from tlaverify.proof_search.problem import Subgoal, numbered, with_qed
 from tlaverify.proof_search.prover import OutOfBudget
 from tlaverify.proof_search.strategies.liveness import LeadsTo, fairness, leads_to
-from tlaverify.proof_search.strategies.strengthen import twice
+from tlaverify.proof_search.strategies.strengthen import with_primed
 from tlaverify.proofs.draft import DraftStep, StepsProof
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import unfold_head
@@ -35,14 +35,14 @@ _MAX_CHAIN_LENGTH: Final = 4
 """The largest number of predicates in a chain."""
 _SHARE: Final = 0.2
 """Share of the budget for finding a chain."""
-_TRIED: Final = 10
+_MAX_PREDICATES: Final = 10
 """The largest number of predicates that are tried: first values that actions assign, then negated guards."""
 
 
 def by_leads_to_chain(problem: Subgoal) -> Iterator[StepsProof]:
     """Search for a chain of predicates of the form ``x = c`` (an action assigns c to x) or ``~guard``.
 
-    If no chain starts from P, one for ``~Q ~> Q`` is searched for, which implies the goal.
+    If no chain starts from P, try ``~Q ~> Q``, which implies the goal.
     """
     goal = leads_to(problem)
     if goal is None:
@@ -57,16 +57,16 @@ def by_leads_to_chain(problem: Subgoal) -> Iterator[StepsProof]:
             steps = list(_proof(problem, question, step, chain)) if chain else []
             if steps and all(s.is_proved for s in steps):
                 first = [fair.follows] if fair.follows is not None else []
-                yield closed(*numbered([*first, *steps]))
+                yield with_qed(*numbered([*first, *steps]))
                 return
 
 
 def _find_chain(problem: Subgoal, goal: LeadsTo, step: Term) -> list[Term]:
-    """The chain, last predicate first: fair steps lead from P to it, and from each to an earlier one or Q."""
-    given = (goal.before, *goal.not_yet, *goal.claim.steps, *twice(goal.known))
+    """Build the chain backwards from Q: fair steps lead from each predicate to an earlier entry or to Q."""
+    given = (goal.before, *goal.not_yet, *goal.claim.steps, *with_primed(goal.known))
     definitions = problem.obligation.definitions
     found = dict.fromkeys(_predicates((step, *goal.claim.steps), definitions))
-    pool = list(islice((p for p in found if p not in (goal.before, goal.after)), _TRIED))
+    pool = list(islice((p for p in found if p not in (goal.before, goal.after)), _MAX_PREDICATES))
     never = problem.hold((goal.before, *goal.known), [negation(p) for p in pool])
     pool = [p for p, out in zip(pool, never, strict=True) if not out]
     chain: list[Term] = []
@@ -90,9 +90,10 @@ def _next_in(*predicates: Term) -> Term:
 
 
 def _proof(problem: Subgoal, goal: LeadsTo, step: Apply, chain: Sequence[Term]) -> Iterator[DraftStep]:
-    """The premises of WF1 for each link: steps keep the predicate or lead on, and a fair step leads on."""
+    """Write the WF1 premises of each link: steps preserve the predicate or advance, and a fair step advances.
+    """
     before, after = goal.before, goal.after
-    known = (*goal.not_yet, *twice(goal.known))
+    known = (*goal.not_yet, *with_primed(goal.known))
     always = (before, *goal.claim.steps)
     fair = (before, step) if builtin("[]_", *step.args) in goal.claim.steps else (*always, step)
     if goal.not_yet:

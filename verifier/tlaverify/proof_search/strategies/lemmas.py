@@ -18,14 +18,14 @@ from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_
 from tlaverify.proof_search.constructions import material_of, space_of
 from tlaverify.proof_search.facts import relevant, symbols_in
 from tlaverify.proof_search.lemma import HornClause, lemma_of
-from tlaverify.proof_search.problem import Subgoal, closed
+from tlaverify.proof_search.problem import Subgoal, with_qed
 from tlaverify.proof_search.shapes import head_unfolded
 from tlaverify.proofs.draft import ByProof, DraftStep, StepsProof
 from tlaverify.semantics.levels import level_of
 
-_PREMISES: Final = 4
-_TRIES: Final = 200
-_PRIMED: Final = 4
+_MAX_PREMISES: Final = 4
+_MAX_MATCH_ATTEMPTS: Final = 200
+_MAX_PRIMED_THEOREMS: Final = 4
 _SHARE: Final = 0.05
 """Share of the budget for finding theorems about the next state that prove the goal."""
 
@@ -44,7 +44,7 @@ def lemmas(problem: Subgoal) -> Iterator[StepsProof]:
                 assert lemma is not None
                 values = match(conclusion, goal, lemma.variables, {})
                 if values is not None:
-                    yield from _named(problem, lemma, values)
+                    yield from _define_witness(problem, lemma, values)
 
 
 def by_premises(problem: Subgoal) -> Iterator[StepsProof]:
@@ -56,10 +56,10 @@ def by_premises(problem: Subgoal) -> Iterator[StepsProof]:
             continue
         missing = [p for p in lemma.premises if p not in problem.known] if goal in lemma.conclusions else []
         if missing and all(level_of(p, problem.obligation.definitions) is Level.CONSTANT for p in missing):
-            yield closed(*(problem.step(n, premise) for n, premise in enumerate(missing, 1)))
+            yield with_qed(*(problem.step(n, premise) for n, premise in enumerate(missing, 1)))
 
 
-def _named(problem: Subgoal, lemma: HornClause, values: dict[Symbol, Term]) -> Iterator[StepsProof]:
+def _define_witness(problem: Subgoal, lemma: HornClause, values: dict[Symbol, Term]) -> Iterator[StepsProof]:
     """Define a value for a variable of the lemma that neither the goal nor the known facts determine."""
     definitions = problem.obligation.definitions
     for premise in lemma.premises:
@@ -70,18 +70,20 @@ def _named(problem: Subgoal, lemma: HornClause, values: dict[Symbol, Term]) -> I
             continue
         others = lemma.variables - {subject.op}
         parts = [p for p in lemma.premises if subject.op not in p.free and not p.free.isdisjoint(others)]
-        for found in islice(covers(parts, problem.known, others, values, iter(range(_TRIES))), 1):
+        for found in islice(
+            covers(parts, problem.known, others, values, iter(range(_MAX_MATCH_ATTEMPTS))), 1
+        ):
             space = space_of(substitute(domain, found), definitions)
             if space is None:
                 continue
-            made = list(dict.fromkeys(material_of(problem.obligation).members(space)))[: 2 * _PREMISES]
+            made = list(dict.fromkeys(material_of(problem.obligation).members(space)))[: 2 * _MAX_PREMISES]
             queries = [substitute(premise, {**found, subject.op: value}) for value in made]
             value = next((v for v, ok in zip(made, problem.follow(queries), strict=True) if ok), None)
             if value is not None:
                 name = problem.free("h" if space.to is not None else "D")
                 own = ref(Symbol(name, Kind.CONSTANT, scope="draft"))
                 statement = substitute(premise, {**found, subject.op: own})
-                yield closed(problem.define(name, value), problem.step(1, statement))
+                yield with_qed(problem.define(name, value), problem.step(1, statement))
 
 
 def in_next_state(problem: Subgoal) -> Iterator[StepsProof]:
@@ -95,7 +97,7 @@ def in_next_state(problem: Subgoal) -> Iterator[StepsProof]:
     ]
     primed = {
         Hypothesis(builtin("'", f.hypothesis.statement), f"<0>{f.name}"): f
-        for f in relevant(facts, symbols_in((obligation.goal,)), _PRIMED)
+        for f in relevant(facts, symbols_in((obligation.goal,)), _MAX_PRIMED_THEOREMS)
         if isinstance(f.hypothesis.statement, Term)
     }
     found = problem.suffices(obligation, tuple(primed), _SHARE) if primed else None
@@ -103,6 +105,6 @@ def in_next_state(problem: Subgoal) -> Iterator[StepsProof]:
         return
     used = [primed[h] for h in found.facts if h in primed]
     if used:
-        yield closed(*(
+        yield with_qed(*(
             DraftStep(str(n), f"{f.name}'", ByProof((f.name, "PTL"))) for n, f in enumerate(used, 1)
         ))

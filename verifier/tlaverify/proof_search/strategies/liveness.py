@@ -28,10 +28,10 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.obligations.temporal.distribute import unbounded
-from tlaverify.proof_search.problem import Subgoal, closed, numbered
+from tlaverify.proof_search.problem import Subgoal, numbered, with_qed
 from tlaverify.proof_search.shapes import TemporalGoal, claim_of, implication, terms_assumed
 from tlaverify.proof_search.strategies.invariance import known_invariants
-from tlaverify.proof_search.strategies.strengthen import twice
+from tlaverify.proof_search.strategies.strengthen import with_primed
 from tlaverify.proofs.draft import DraftStep, StepsProof
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import unfold_head
@@ -75,34 +75,34 @@ def liveness(problem: Subgoal) -> Iterator[StepsProof]:
     claim = liveness_claim(problem)
     if claim is None:
         return
-    every = _outside(unfold_head(claim.other[0], problem.obligation.definitions))
+    every = _lift_quantifier(unfold_head(claim.other[0], problem.obligation.definitions))
     if isinstance(every, Bind) and every.binder is Binder.FORALL:
-        yield closed(problem.step("", of_one(problem, claim, every), keyword="SUFFICES"))
+        yield with_qed(problem.step("", skolemised(problem, claim, every), keyword="SUFFICES"))
         return
     goal = leads_to(problem)
     if goal is not None:
         yield from _by_fairness(problem, goal)
-    stays = ends_of(claim.other[0], "[]")
+    stays = leads_to_operands(claim.other[0], "[]")
     if goal is None and stays is not None and _are_states(problem, stays):
         before, after = stays
         known = invariants_at(problem, claim)
-        steps = [problem.implied((before, *claim.steps), twice(known), builtin("'", before))]
+        steps = [problem.implied((before, *claim.steps), with_primed(known), builtin("'", before))]
         if before != after:
             steps.append(problem.implied((before,), known, after))
-        yield closed(*numbered(steps))
+        yield with_qed(*numbered(steps))
 
 
 def leads_to(problem: Subgoal) -> LeadsTo | None:
-    """The goal as a leads-to between state predicates; None if it neither is one nor follows from one."""
+    """Convert the goal to a leads-to between state predicates that implies it; None if there is none."""
     claim = liveness_claim(problem)
-    ends = None if claim is None else ends_of(claim.other[0], "<>")
+    ends = None if claim is None else leads_to_operands(claim.other[0], "<>")
     if claim is None or ends is None or not _are_states(problem, ends):
         return None
     return LeadsTo(claim, invariants_at(problem, claim), *ends)
 
 
 def liveness_claim(problem: Subgoal) -> TemporalGoal | None:
-    """The goal taken apart, if it is one property of a specification and no invariant."""
+    """Decompose the goal if it claims a single property of a specification, other than an invariant."""
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is not Level.TEMPORAL:
         return None
@@ -111,7 +111,8 @@ def liveness_claim(problem: Subgoal) -> TemporalGoal | None:
 
 
 def invariants_at(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
-    """The state predicates that always hold, by theorems, steps or assumption; else the inferred types."""
+    """Return the invariants stated by theorems, steps or assumptions; if there are none, the inferred types.
+    """
     definitions = problem.obligation.definitions
     boxed = (t.args[0] for t in claim.given if is_builtin(t, "[]"))
     given = (t for t in boxed if level_of(t, definitions) <= Level.STATE)
@@ -133,12 +134,12 @@ def _by_fairness(problem: Subgoal, goal: LeadsTo) -> Iterator[StepsProof]:
     now = builtin("'", after)
     not_yet = goal.not_yet
     stays = problem.implied(
-        (before, *claim.steps), (*not_yet, *twice(known)), builtin("\\/", builtin("'", before), now)
+        (before, *claim.steps), (*not_yet, *with_primed(known)), builtin("\\/", builtin("'", before), now)
     )
     for fair in fairness(problem, claim) if stays.is_proved else ():
         subscript, action = fair.formula.args
         step = builtin("<<>>_", action, subscript)
-        taken = problem.implied((before, *claim.steps, step), (*not_yet, *twice(known)), now)
+        taken = problem.implied((before, *claim.steps, step), (*not_yet, *with_primed(known)), now)
         if taken.is_proved:
             strong = is_builtin(fair.formula, "SF_")
             again = _recurrent(problem, claim) if strong else ()
@@ -148,10 +149,10 @@ def _by_fairness(problem: Subgoal, goal: LeadsTo) -> Iterator[StepsProof]:
                 later = builtin("<>", builtin("ENABLED", step))
                 enabled = problem.step("", implication((*claim.assumed, stay), later))
             first = [fair.follows] if fair.follows is not None else []
-            yield closed(*numbered([*first, *([stays] if not_yet else []), taken, enabled]))
+            yield with_qed(*numbered([*first, *([stays] if not_yet else []), taken, enabled]))
 
 
-def of_one(problem: Subgoal, claim: TemporalGoal, every: Bind) -> Sequent:
+def skolemised(problem: Subgoal, claim: TemporalGoal, every: Bind) -> Sequent:
     """The body of a universally quantified conclusion, with new constants for its variables."""
     new, body = open_bind(
         every, lambda s: Symbol(problem.free(s.name.split("$")[0]), Kind.CONSTANT, scope="draft")
@@ -159,8 +160,8 @@ def of_one(problem: Subgoal, claim: TemporalGoal, every: Bind) -> Sequent:
     return Sequent(tuple(New(b.symbol, b.domain) for b in new), implication(claim.assumed, body))
 
 
-def _outside(term: Term) -> Term:
-    """``\\A i : [](i \\in S => P)`` for ``[](\\A i \\in S : P)``; other terms stay as they are."""
+def _lift_quantifier(term: Term) -> Term:
+    r"""Rewrite ``[](\A i \in S : P)`` to ``\A i : [](i \in S => P)``. Other terms are unchanged."""
     inner = term.args[0] if is_builtin(term, "[]") else None
     if not isinstance(inner, Bind) or inner.binder is not Binder.FORALL:
         return term
@@ -177,13 +178,13 @@ def _recurrent(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
         if fact.level is Level.TEMPORAL and isinstance(statement, Term):
             other = claim_of(statement, (), definitions)
             found += other.other if set(claim.given).issuperset(other.given) else ()
-    ends = (ends_of(t, "<>") for t in found if is_builtin(t, "[]"))
+    ends = (leads_to_operands(t, "<>") for t in found if is_builtin(t, "[]"))
     recurrent = (e[1] for e in ends if e is not None and e[0] == negation(e[1]))
     return tuple(t for t in recurrent if level_of(t, definitions) <= Level.STATE)
 
 
 def fairness(problem: Subgoal, claim: TemporalGoal) -> Iterator[Fair]:
-    """The fairness assumptions; those for all processes are instantiated with each constant of the proof."""
+    """Collect the fairness assumptions. Quantified assumptions are instantiated with each proof constant."""
     definitions = problem.obligation.definitions
     own = (s for s in problem.obligation.declared if "!" in s.scope and not s.arity)
     constants = [s for s in own if s.kind is Kind.CONSTANT]
@@ -212,7 +213,7 @@ def _is_fair(term: Term) -> bool:
     return is_builtin_of(term, ("WF_", "SF_"))
 
 
-def ends_of(goal: Term, later: str) -> tuple[Term, Term] | None:
+def leads_to_operands(goal: Term, later: str) -> tuple[Term, Term] | None:
     """P and Q if the goal is ``[](P => <>Q)`` or, for ``later = "[]"``, ``[](P => []Q)``.
 
     ``<>Q`` and ``[]<>Q`` count as ``~Q ~> Q``, from which they follow.
@@ -225,7 +226,7 @@ def ends_of(goal: Term, later: str) -> tuple[Term, Term] | None:
         return negation(goal.args[0]), goal.args[0]
     inner = goal.args[0] if is_builtin(goal, "[]") else None
     if is_builtin(inner, "<>"):
-        return ends_of(inner, later)
+        return leads_to_operands(inner, later)
     if is_builtin(inner, "=>"):
         before, then = inner.args
         while is_builtin(then, "=>"):

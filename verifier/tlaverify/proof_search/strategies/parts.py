@@ -7,15 +7,15 @@ from collections.abc import Iterator
 from tlaverify.kernel.binders import map_body
 from tlaverify.kernel.term import Apply, Bind, Binder, Level, builtin, is_builtin
 from tlaverify.proof_search.divide import is_divisible
-from tlaverify.proof_search.problem import Subgoal, closed
-from tlaverify.proof_search.shapes import claim_of, head_unfolded, implication, peeled, terms_assumed
+from tlaverify.proof_search.problem import Subgoal, with_qed
+from tlaverify.proof_search.shapes import claim_of, goal_as_sequent, head_unfolded, implication, terms_assumed
 from tlaverify.proofs.draft import StepsProof
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.unfold import unfold_head
 
 
 def conjuncts_of_step(problem: Subgoal) -> Iterator[StepsProof]:
-    """``parts`` for a conjunction about the next state: it comes before all that adds facts to the goal."""
+    """Apply ``parts`` to a primed conjunction. This strategy runs before those that add facts."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
     if level_of(goal, definitions) is Level.ACTION and is_divisible(problem.obligation):
         yield from parts(problem)
@@ -28,7 +28,7 @@ def properties(problem: Subgoal) -> Iterator[StepsProof]:
         claim = claim_of(obligation.goal, terms_assumed(obligation), definitions)
         if not claim.always and len(claim.other) > 1:
             goals = (implication(claim.assumed, later) for later in claim.other)
-            yield closed(*(problem.step(n, goal) for n, goal in enumerate(goals, 1)))
+            yield with_qed(*(problem.step(n, goal) for n, goal in enumerate(goals, 1)))
 
 
 def parts(problem: Subgoal) -> Iterator[StepsProof]:
@@ -40,9 +40,9 @@ def parts(problem: Subgoal) -> Iterator[StepsProof]:
     goal, definitions = obligation.goal, obligation.definitions
     if level_of(goal, definitions) is Level.TEMPORAL:
         return
-    sequent = peeled(goal, definitions, problem.taken)
+    sequent = goal_as_sequent(goal, definitions, problem.taken)
     if sequent.context:
-        yield closed(problem.step("", sequent, keyword="SUFFICES"))
+        yield with_qed(problem.step("", sequent, keyword="SUFFICES"))
         return
     shown = head_unfolded(goal, definitions)
     if not isinstance(shown, Apply):
@@ -52,8 +52,8 @@ def parts(problem: Subgoal) -> Iterator[StepsProof]:
         part, whole = unfold_head(shown.args[0], definitions), shown.args[1]
         if isinstance(part, Bind) and part.binder is Binder.MAP:
             each = map_body(part, lambda value: builtin("\\in", value, whole), Binder.FORALL)
-            element = peeled(each, definitions, problem.taken)
-            yield closed(problem.step("", element, keyword="SUFFICES"))
+            element = goal_as_sequent(each, definitions, problem.taken)
+            yield with_qed(problem.step("", element, keyword="SUFFICES"))
             return
         if is_builtin(part, "\\cup"):
             goals = tuple(builtin("\\subseteq", one, whole) for one in part.args)
@@ -61,4 +61,4 @@ def parts(problem: Subgoal) -> Iterator[StepsProof]:
         a, b = shown.args
         goals = (builtin("=>", a, b), builtin("=>", b, a))
     if len(goals) > 1:
-        yield closed(*(problem.step(n, g) for n, g in enumerate(goals, 1)))
+        yield with_qed(*(problem.step(n, g) for n, g in enumerate(goals, 1)))

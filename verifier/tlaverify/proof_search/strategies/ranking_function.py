@@ -24,12 +24,12 @@ from tlaverify.kernel.term import (
     negation,
     ref,
 )
-from tlaverify.proof_search.problem import Subgoal, closed, numbered
+from tlaverify.proof_search.problem import Subgoal, numbered, with_qed
 from tlaverify.proof_search.ranking.ranking import Ranking
 from tlaverify.proof_search.shapes import implication
 from tlaverify.proof_search.strategies.induction import every_number
 from tlaverify.proof_search.strategies.liveness import Fair, LeadsTo, fairness, leads_to
-from tlaverify.proof_search.strategies.strengthen import twice
+from tlaverify.proof_search.strategies.strengthen import with_primed
 from tlaverify.proofs.draft import ByProof, DraftStep, StepsProof
 from tlaverify.systems.unfold import unfold_head
 
@@ -63,7 +63,7 @@ def _ranking_functions(problem: Subgoal, known: tuple[Term, ...]) -> Iterator[Ra
 
 def _decreases(problem: Subgoal, goal: LeadsTo, fair: Fair, ranking: Ranking) -> bool:
     """Whether the fair action is provably enabled and decreases the rank, and no step raises it."""
-    step, offered = builtin("<<>>_", *reversed(fair.formula.args)), (*goal.not_yet, *twice(goal.known))
+    step, offered = builtin("<<>>_", *reversed(fair.formula.args)), (*goal.not_yet, *with_primed(goal.known))
 
     def next_rank(relation: str) -> Term:
         stays = conjunction(
@@ -102,14 +102,14 @@ def proof_by_rank(problem: Subgoal, goal: LeadsTo, ranking: Ranking) -> StepsPro
     nearer = disjunction((conjunction((goal.before, below(n))), goal.after))
     following = Sequent((New(number, builtin("Nat")),), builtin("=>", holds(n), holds(more)))
     at = f"<{problem.level}>"
-    return closed(*numbered([
+    return with_qed(*numbered([
         problem.step("", implication(goal.claim.assumed, builtin("[]", conjunction(known)))),
         problem.define(rank.name, ranking.value),
         problem.define(f"{claim.name}({number.name})", leads(n, goal.after)),
         DraftStep("", f"HIDE DEF {claim.name}"),
         problem.step("", implication((*known, goal.before, *goal.not_yet), within)),
         problem.step("", holds(Num(0)), ByProof((f"{at}1", f"{at}2", "PTL"), (claim.name,))),
-        problem.step("", following, closed(problem.step(1, leads(more, nearer)))),
+        problem.step("", following, with_qed(problem.step(1, leads(more, nearer)))),
         problem.step("", every_number(number, holds), ByProof((f"{at}3", f"{at}4", "NatInduction"))),
         problem.step("", builtin("\\in", top, builtin("Nat"))),
         problem.step("", holds(top), ByProof((f"{at}5", f"{at}6"))),

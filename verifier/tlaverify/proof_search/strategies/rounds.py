@@ -28,7 +28,7 @@ def in_rounds(problem: Subgoal) -> Iterator[StepsProof]:
         return
     mentioned = symbols_in(builtin("/\\", goal.before, goal.after))
     if any(s.kind is Kind.DEFINED and s not in problem.theorem.context.definitions for s in mentioned):
-        return  # instances know nothing of a proof's own definitions, such as the rank
+        return  # finite instances cannot evaluate a proof's local definitions, such as the rank
     system = problem.inferred.system
     if system is None:
         return

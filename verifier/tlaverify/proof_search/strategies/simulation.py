@@ -12,7 +12,7 @@ from typing import Final
 
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin
-from tlaverify.proof_search.problem import Subgoal, closed
+from tlaverify.proof_search.problem import Subgoal, with_qed
 from tlaverify.proof_search.shapes import assumed_action, terms_assumed
 from tlaverify.proofs.draft import StepsProof
 from tlaverify.systems.actions import actions_of, disjuncts
@@ -20,24 +20,25 @@ from tlaverify.systems.system import Action
 
 _MAX_ACTIONS: Final = 8
 """The largest number of actions of High, with values for their parameters, that are tried."""
-_GLANCE: Final = 0.001
-_LOOK: Final = 0.02
-"""Shares of the budget for trying one action of High: in the first pass and in the thorough one."""
+_QUICK_SHARE: Final = 0.001
+_THOROUGH_SHARE: Final = 0.02
+"""Share of the budget for trying one action of High in the thorough pass."""
 
 
-def namesake(problem: Subgoal) -> Iterator[StepsProof]:
-    """For the goal ``[High]_w`` under an assumed action: try the action of High with the same name."""
-    yield from _simulated(problem, {0}, _LOOK)
+def same_name_simulation(problem: Subgoal) -> Iterator[StepsProof]:
+    """Prove ``[High]_w`` under an assumed action by trying the action of High with the same name."""
+    yield from _simulated(problem, {0}, _THOROUGH_SHARE)
 
 
 def simulation(problem: Subgoal) -> Iterator[StepsProof]:
-    """For the goal ``[High]_w`` if High has no such action: try "no change", then all actions of High."""
-    yield from _simulated(problem, {1, 2}, _GLANCE)
+    """Prove ``[High]_w`` when High has no action of the same name: try stuttering, then each action of High.
+    """
+    yield from _simulated(problem, {1, 2}, _QUICK_SHARE)
 
 
 def thorough_simulation(problem: Subgoal) -> Iterator[StepsProof]:
     """Like ``simulation``, with a larger budget for each action."""
-    yield from _simulated(problem, {1, 2}, _LOOK)
+    yield from _simulated(problem, {1, 2}, _THOROUGH_SHARE)
 
 
 def _simulated(problem: Subgoal, ranks: Set[int], share: float) -> Iterator[StepsProof]:
@@ -57,7 +58,7 @@ def _simulated(problem: Subgoal, ranks: Set[int], share: float) -> Iterator[Step
     for step in steps:
         found = problem.suffices(replace(problem.obligation, goal=step), share=share)
         if found is not None:
-            yield closed(problem.step(1, step, problem.by(found)))
+            yield with_qed(problem.step(1, step, problem.by(found)))
             return
 
 
@@ -71,11 +72,11 @@ def _candidates(
     obligation = problem.obligation
     steps = (t.args[0] for t in terms_assumed(obligation) if is_builtin(t, "[]_"))
     module = problem.theorem.module
-    own = {_short(a.name) for t in steps for a in actions_of(module, t, obligation.place)}
+    own = {_unqualified(a.name) for t in steps for a in actions_of(module, t, obligation.place)}
 
     def rank(action: Action) -> int:
-        short = _short(action.name)
-        return 0 if short == _short(name) else 1 if short not in own else 2
+        short = _unqualified(action.name)
+        return 0 if short == _unqualified(name) else 1 if short not in own else 2
 
     actions = disjuncts(relation, obligation.definitions, obligation.place)
     for action in sorted((a for a in actions if rank(a) in ranks), key=rank):
@@ -84,6 +85,6 @@ def _candidates(
             yield substitute(action.formula, dict(zip(variables, chosen, strict=True)))
 
 
-def _short(name: str) -> str:
+def _unqualified(name: str) -> str:
     """The name without the prefix of an instance: ``Send`` for ``High!Send``."""
     return name.rpartition("!")[2]

@@ -23,14 +23,14 @@ from tlaverify.kernel.term import (
     conjunction,
     ref,
 )
-from tlaverify.proof_search.problem import Subgoal, closed
+from tlaverify.proof_search.problem import Subgoal, with_qed
 from tlaverify.proof_search.shapes import head_unfolded
 from tlaverify.proofs.draft import ByProof, StepsProof
 from tlaverify.semantics.levels import level_of
 
 
 def smallest(problem: Subgoal) -> Iterator[StepsProof]:
-    """For an existential goal over a set of natural numbers that is not empty."""
+    """Prove an existential goal over a non-empty set of natural numbers."""
     obligation = problem.obligation
     if level_of(obligation.goal, obligation.definitions) is not Level.CONSTANT:
         return
@@ -57,4 +57,4 @@ def smallest(problem: Subgoal) -> Iterator[StepsProof]:
     least = problem.step(
         2, some(conjunction((Apply(predicate, (ref(m),)), none))), ByProof((f"<{problem.level}>1", rule.name))
     )
-    yield closed(define, first, least)
+    yield with_qed(define, first, least)

@@ -10,16 +10,16 @@ from collections.abc import Iterator
 
 from tlaverify.kernel.term import Level, Term, conjunction, is_builtin
 from tlaverify.proof_search.lemma import lemma_of
-from tlaverify.proof_search.problem import Subgoal, closed, numbered
+from tlaverify.proof_search.problem import Subgoal, numbered, with_qed
 from tlaverify.proof_search.shapes import TemporalGoal, claim_of, terms_assumed
 from tlaverify.proof_search.strategies.invariance import known_invariants
-from tlaverify.proof_search.strategies.strengthen import twice
+from tlaverify.proof_search.strategies.strengthen import with_primed
 from tlaverify.proofs.draft import StepsProof
 from tlaverify.semantics.levels import level_of
 
 
 def by_step_lemma(problem: Subgoal) -> Iterator[StepsProof]:
-    """Try each such predicate that implies the goal, those of the last theorems first."""
+    """Try each preserved predicate that implies the goal, starting from the last theorem."""
     obligation, definitions = problem.obligation, problem.obligation.definitions
     if level_of(obligation.goal, definitions) is not Level.TEMPORAL:
         return
@@ -31,14 +31,18 @@ def by_step_lemma(problem: Subgoal) -> Iterator[StepsProof]:
         if invariant == goal or not problem.hold((invariant, *known), [goal], quickly=True)[0]:
             continue
         first = problem.implied(claim.initially(definitions), known, invariant)
-        yield closed(*numbered([first, problem.implied((invariant,), known, goal)]))
+        yield with_qed(*numbered([first, problem.implied((invariant,), known, goal)]))
 
 
 def _preserved(problem: Subgoal, claim: TemporalGoal, known: tuple[Term, ...]) -> Iterator[Term]:
-    """The predicates that theorems say are preserved, if the invariants ``known`` hold."""
+    """Find the predicates that a theorem proves to be preserved, given the invariants ``known``."""
     for fact in reversed(problem.facts):
         lemma = lemma_of(fact.hypothesis.statement) if fact.level is Level.ACTION else None
         if lemma is not None and not lemma.variables and not {*lemma.premises}.isdisjoint(claim.steps):
             after = [c.args[0] for c in lemma.conclusions if is_builtin(c, "'")]
-            if after and {*lemma.premises} <= {*after, *claim.steps, *twice(known)} and {*after} - {*known}:
+            if (
+                after
+                and {*lemma.premises} <= {*after, *claim.steps, *with_primed(known)}
+                and {*after} - {*known}
+            ):
                 yield conjunction(after)

@@ -20,13 +20,13 @@ from tlaverify.systems.houdini import houdini
 from tlaverify.systems.unfold import all_conjuncts, unfold_head
 
 _MAX_PREDICATES: Final = 12
-"""The largest number of predicates that are tried; the last defined are taken, as they use the others."""
+"""Maximum number of predicates to try. The latest definitions are preferred, as they use earlier ones."""
 
-_WITH_THEOREMS: Final = 0.05
+_THEOREM_QUERY_SHARE: Final = 0.05
 """Share of the budget for each query that needs a theorem of the module."""
 
 
-def twice(predicates: Sequence[Term]) -> tuple[Term, ...]:
+def with_primed(predicates: Sequence[Term]) -> tuple[Term, ...]:
     """The predicates and their primed versions: invariants hold before and after a step."""
     return (*predicates, *(builtin("'", p) for p in predicates))
 
@@ -50,7 +50,9 @@ def inductive_predicates(
 
     def failing(kept: list[Term]) -> set[Term]:
         after = {p: builtin("'", p) for p in kept}
-        return set(kept).difference(_holding(problem, (*kept, *claim.steps, *twice(known)), after, quickly))
+        return set(kept).difference(
+            _holding(problem, (*kept, *claim.steps, *with_primed(known)), after, quickly)
+        )
 
     return houdini(_holding(problem, (*initially, *known), {p: p for p in left}, quickly), failing)
 
@@ -62,7 +64,7 @@ def _holding(
     at_once = problem.hold(given, tuple(goals.values()), quickly)
     return [
         p for (p, goal), ok in zip(goals.items(), at_once, strict=True)
-        if ok or (_has_theorems(problem, p) and problem.follows(given, goal, _WITH_THEOREMS))
+        if ok or (_has_theorems(problem, p) and problem.follows(given, goal, _THEOREM_QUERY_SHARE))
     ]
 
 
@@ -79,10 +81,10 @@ def closed_under_steps(
     inductive: Sequence[Term],
     wanted: Sequence[Term],
 ) -> tuple[Term, ...]:
-    """``wanted`` and those of the ``inductive`` predicates that are needed to preserve them."""
+    """Return ``wanted`` together with the ``inductive`` predicates that are needed to preserve it."""
     out = [*wanted]
     for predicate in out:  # the loop appends to the list
-        offered = (*(p for p in inductive if p != predicate), *twice(known))
+        offered = (*(p for p in inductive if p != predicate), *with_primed(known))
         needed = problem.needed((predicate, *claim.steps), offered, builtin("'", predicate))
         if needed is None:
             return tuple(inductive)

@@ -15,25 +15,25 @@ from tlaverify.kernel.binders import instantiate
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin
 from tlaverify.proof_search.lemma import HornClause, lemma_of
-from tlaverify.proof_search.problem import Subgoal, closed
+from tlaverify.proof_search.problem import Subgoal, with_qed
 from tlaverify.proof_search.shapes import existential
 from tlaverify.proofs.draft import StepsProof
 from tlaverify.semantics.levels import level_of
 
-_TRIED: Final = 6
+_MAX_WITNESSES: Final = 6
 """The largest number of witnesses that are tried."""
 
 
 def witnesses(problem: Subgoal) -> Iterator[StepsProof]:
-    """Try the elements that theorems name in the domain of the goal, those of the last theorems first."""
+    """Try as witnesses the terms that theorems place in the goal's domain, starting from the last theorem."""
     goal, definitions = problem.obligation.goal, problem.obligation.definitions
     shown = existential(goal, definitions) if level_of(goal, definitions) is not Level.TEMPORAL else None
     if shown is None or (domain := shown.bounds[0].domain) is None:
         return
-    for witness in islice(dict.fromkeys(_elements(problem, domain)), _TRIED):
+    for witness in islice(dict.fromkeys(_elements(problem, domain)), _MAX_WITNESSES):
         holds = instantiate(shown, (witness,))
         if all(problem.follow([holds])):
-            yield closed(problem.step(1, builtin("\\in", witness, domain)), problem.step(2, holds))
+            yield with_qed(problem.step(1, builtin("\\in", witness, domain)), problem.step(2, holds))
             return
 
 
@@ -45,7 +45,9 @@ def _elements(problem: Subgoal, domain: Term) -> Iterator[Term]:
                 continue
             if (values := match(said.args[1], domain, lemma.variables, {})) is not None:
                 unknown = sorted(element.free - values.keys(), key=lambda s: s.name)
-                for chosen in islice(permutations(_constants(problem, lemma, unknown), len(unknown)), _TRIED):
+                for chosen in islice(
+                    permutations(_constants(problem, lemma, unknown), len(unknown)), _MAX_WITNESSES
+                ):
                     yield substitute(element, {**values, **dict(zip(unknown, chosen, strict=True))})
 
 
@@ -54,7 +56,7 @@ def _is_defined(term: Term) -> bool:
 
 
 def _constants(problem: Subgoal, lemma: HornClause, unknown: list[Symbol]) -> list[Term]:
-    """The terms that are known to be in a set of the kind that the lemma demands of these variables."""
+    """Find the terms that are known to lie in the domains that the lemma requires for ``unknown``."""
     demands = (p.args[1] for p in lemma.premises if is_builtin(p, "\\in") and p.args[0].free & {*unknown})
     kinds = {t.op for t in demands if isinstance(t, Apply)}
     members = (t.args for t in problem.known if is_builtin(t, "\\in"))

@@ -30,7 +30,7 @@ from tlaverify.evaluate.values import (
 )
 from tlaverify.evaluate.work import Work
 from tlaverify.states.compile.alike import MAX_SET_SIZE, member, rules, same
-from tlaverify.states.compile.described import Image, Selection, SubsetsOfSize
+from tlaverify.states.compile.described import ImageWithMembership, Selection, SubsetsOfSize
 from tlaverify.states.compile.exact import sure
 from tlaverify.states.compile.library import library
 from tlaverify.states.compile.membership import kind_inside, plain
@@ -247,7 +247,7 @@ def runtime(order: Order, reach: Reach) -> dict[str, Any]:
         "interval": _interval, "union": _union, "each": each, "items": items, "choose": choose, "fail": _fail,
         "case": _case, "no_case": _no_case, "no_truth": _no_truth, "Boolean": Boolean,
         "Powerset": Powerset, "FunctionSet": FunctionSet, "Product": Product, "RecordSet": RecordSet,
-        "Sequences": Sequences, "BigUnion": BigUnion, "Selection": Selection, "Image": Image,
+        "Sequences": Sequences, "BigUnion": BigUnion, "Selection": Selection, "Image": ImageWithMembership,
         "SubsetsOfSize": SubsetsOfSize,
         "sure": sure, "infinite": _infinite, "telling": _telling, "numbers": numbers, "plain": plain,
         "reached": reached, "possible": possible,

@@ -64,7 +64,7 @@ class SubsetsOfSize(Powerset):
         return map(frozenset, combinations(elements, self._count) if self._count >= 0 else ())
 
 
-class Image(parts.Image):
+class ImageWithMembership(parts.Image):
     r"""{e : x \in S, y \in T}; ``member`` tests whether a value is an element."""
 
     __slots__ = ("_exact", "_member")
