@@ -134,7 +134,7 @@ def look(file: Path, name: str, arguments: argparse.Namespace) -> dict[str, Any]
     from tlaverify.proofs.draft import lines
     from tlaverify.proofs.elaborate import obligations_of_draft
     from tlaverify.schedule.options import Options
-    from tlaverify.schedule.run import asked
+    from tlaverify.schedule.run import run_or_raise
     from tlaverify.schedule.worker_pool import WorkerPool
     from tlaverify.semantics.load import load_module
 
@@ -145,7 +145,7 @@ def look(file: Path, name: str, arguments: argparse.Namespace) -> dict[str, Any]
     with WorkerPool(options) as pool:
         attempt = find_proof(theorem, BudgetedProver(options, pool, arguments.budget))
         made = obligations_of_draft(theorem, attempt.draft)
-        found = not attempt.open(theorem.id) and all(r.proved for r in asked(made, options, pool=pool))
+        found = not attempt.open(theorem.id) and all(r.proved for r in run_or_raise(made, options, pool=pool))
     used = [resource.getrusage(who) for who in (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN)]
     return {
         "found": found, "kind": kind(theorem.context.goal, theorem.context.definitions),

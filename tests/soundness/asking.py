@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import cache
 
 from tlaverify.kernel.verdict import Outcome
-from tlaverify.schedule.cache import keepable
+from tlaverify.schedule.cache import is_cacheable
 from tlaverify.schedule.sqlite_cache import SqliteCache
 from tlaverify.solvers.driver import load_driver
 from tlaverify.solvers.engine import Engine, make_engine
@@ -29,6 +29,6 @@ def answer(
     found = kept.get(key)
     if found is None:
         found = engine(solver).ask(request)
-        if keepable(found):
+        if is_cacheable(found):
             kept.put(key, found)
     return found

@@ -19,7 +19,7 @@ from tlaverify.encodings.stating import Hint
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Answer, Outcome, Proved, Query, Unknown, Verdict, prove
 from tlaverify.schedule.portfolio import load_portfolio
-from tlaverify.schedule.run import at_once
+from tlaverify.schedule.run import immediate_verdict
 from tlaverify.solvers.request import Request
 
 pytestmark = pytest.mark.slow
@@ -58,7 +58,7 @@ def test_no_hint_proves_what_is_false() -> None:
     chance, foreign = random.Random(28), everything(next(o for t in checked() for o in t.obligations))
     outcomes: dict[str, Verdict] = {}
     for obligation in (o for t in checked() for o in t.obligations):
-        outcomes[obligation.id] = at_once(obligation) or Unknown("no hint")
+        outcomes[obligation.id] = immediate_verdict(obligation) or Unknown("no hint")
         if isinstance(outcomes[obligation.id], Unknown):
             try:
                 tried = [*hints(obligation, foreign, chance)]

@@ -42,7 +42,7 @@ from tlaverify.kernel.verdict import (
 from tlaverify.obligations.generate import TheoremObligations, obligations_of
 from tlaverify.obligations.temporal import decide_temporal
 from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import at_once
+from tlaverify.schedule.run import immediate_verdict
 from tlaverify.schedule.sqlite_cache import SqliteCache
 from tlaverify.semantics.load import load_module
 
@@ -91,7 +91,7 @@ def verdicts(
     """By solver and obligation.  Each obligation is encoded once for all solvers."""
     out: dict[str, dict[str, Verdict]] = {solver: {} for solver in budgets}
     for obligation in (o for t in found for o in t.obligations):
-        known = at_once(obligation)
+        known = immediate_verdict(obligation)
         queries: tuple[Query, ...] = ()
         try:
             queries = () if known else encode(obligation, strategy)

@@ -10,7 +10,7 @@ import pytest
 from tlaverify.proof_search.insert import insert_proof
 from tlaverify.proofs.draft import ByProof
 from tlaverify.session.folders import Folders
-from tlaverify.session.module_files import demand_own, edited, replace_file, write_own
+from tlaverify.session.module_files import edited, replace_file, require_generated, write_generated
 from tlaverify.session.project import open_project
 from tlaverify.session.usage import UsageProblem
 
@@ -109,13 +109,13 @@ def test_a_file_that_was_changed_is_left_alone(tmp_path: Path) -> None:
     with pytest.raises(UsageProblem, match="changed in the meantime"):
         replace_file(path, b"old", b"new")
     with pytest.raises(UsageProblem, match="not written by verify"):
-        write_own(path, "new")
+        write_generated(path, "new")
     assert path.read_bytes() == b"mine" and [*tmp_path.iterdir()] == [path]
     link = tmp_path / "Link.tla"
     link.symlink_to(path)
     replace_file(link, b"mine", b"new")
     assert link.is_symlink() and path.read_bytes() == b"new"
-    demand_own(tmp_path / "None.tla")
+    require_generated(tmp_path / "None.tla")
 
 
 def test_what_was_typed_while_a_proof_was_looked_for_stays(tmp_path: Path) -> None:

@@ -16,7 +16,7 @@ from tlaverify.encodings.encode import encode
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.obligations import distributed
 from tlaverify.obligations.generate import generate
-from tlaverify.schedule.wire import KEPT, Receiver, Sender
+from tlaverify.schedule.wire import MAX_SCOPES, Receiver, Sender
 from tlaverify.semantics.load import load_module
 
 THEOREMS = 40
@@ -102,8 +102,8 @@ def test_few_scopes_are_kept(obligations: list[Obligation]) -> None:
         got = receiver.unpack(parcel)
         assert got.definitions == dict(obligation.definitions) and got.visible == obligation.visible
         assert [q.text for q in encode(got, "typed-def")] == [q.text for q in encode(obligation, "typed-def")]
-    assert len({id(o.definitions) for o in obligations}) == THEOREMS > KEPT
-    assert len(receiver._scopes) <= KEPT and len(sender._scopes) <= KEPT
+    assert len({id(o.definitions) for o in obligations}) == THEOREMS > MAX_SCOPES
+    assert len(receiver._scopes) <= MAX_SCOPES and len(sender._scopes) <= MAX_SCOPES
     assert len(distributed._scopes) <= distributed._SCOPES
     names = {symbol for o in obligations for symbol in o.definitions}
     assert len(receiver._entries) == len(names)  # each definition was sent once

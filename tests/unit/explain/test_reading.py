@@ -6,7 +6,7 @@ import pytest
 
 from tlaverify.evaluate.values import Model, function
 from tlaverify.explain.counterexample.finite_search import find_counterexample
-from tlaverify.explain.counterexample.names import shortly_named
+from tlaverify.explain.counterexample.names import with_short_names
 from tlaverify.explain.counterexample.reading import Reading, read_counterexample
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.json_object import counterexample_object
@@ -51,7 +51,7 @@ def readings(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Reading]:
         for obligation in theorem.obligations:
             found = find_counterexample(obligation)
             assert found is not None, theorem.name
-            out[theorem.name] = read_counterexample(obligation, shortly_named(obligation, found))
+            out[theorem.name] = read_counterexample(obligation, with_short_names(obligation, found))
     return out
 
 

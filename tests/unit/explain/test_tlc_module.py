@@ -13,7 +13,7 @@ from tlaverify.encodings.finite.scope import SearchBounds
 from tlaverify.evaluate.evaluate import Interpretation, evaluate, truth
 from tlaverify.evaluate.values import Model, Undefined, Value
 from tlaverify.explain.counterexample.finite_search import Counterexample, find_counterexample
-from tlaverify.explain.counterexample.names import shortly_named
+from tlaverify.explain.counterexample.names import with_short_names
 from tlaverify.explain.counterexample.reading import read_counterexample
 from tlaverify.explain.render.tlc import tlc_module
 from tlaverify.kernel.rewrite import conjuncts
@@ -119,13 +119,13 @@ def shop(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Obligation]:
 def test_the_module_shows_the_same(name: str, shop: dict[str, Obligation], tmp_path: Path) -> None:
     found = find_counterexample(shop[name], [SearchBounds(2, 4), SearchBounds(2, 3), SearchBounds(2, 2)])
     assert found is not None
-    check(shop[name], shortly_named(shop[name], found), tmp_path)
+    check(shop[name], with_short_names(shop[name], found), tmp_path)
 
 
 def test_what_the_module_says(shop: dict[str, Obligation], tmp_path: Path) -> None:
     found = find_counterexample(shop["Owned"])
     assert found is not None
-    text = check(shop["Owned"], shortly_named(shop["Owned"], found), tmp_path)
+    text = check(shop["Owned"], with_short_names(shop["Owned"], found), tmp_path)
     # a value of CHOOSE for which TLC would have to look everywhere is a model value of that name
     assert "CONSTANTS p1, p2, other, None\n" in text
     assert "CHOOSE" not in text
@@ -198,4 +198,4 @@ def test_paxos(mutant: str, tmp_path: Path) -> None:
             for obligation in theorem.obligations:
                 found = find_counterexample(obligation)
                 assert found is not None
-                check(obligation, shortly_named(obligation, found), tmp_path)
+                check(obligation, with_short_names(obligation, found), tmp_path)

@@ -19,7 +19,7 @@ from tlaverify.proof_search.strategies.simulation import same_name_simulation, s
 from tlaverify.proofs.draft import DraftStep, OpenLeaf, StepsProof, lines
 from tlaverify.proofs.elaborate import obligations_of_draft
 from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import asked
+from tlaverify.schedule.run import run_or_raise
 from tlaverify.schedule.sqlite_cache import SqliteCache
 from tlaverify.schedule.worker_pool import WorkerPool
 from tlaverify.semantics.load import load_module
@@ -118,7 +118,7 @@ def found(path: Path, name: str, answers: SqliteCache) -> tuple[str, bool]:
     with WorkerPool(options) as pool:
         attempt = find_proof(theorem, BudgetedProver(options, pool, BUDGET, answers))
         made = obligations_of_draft(theorem, attempt.draft)
-        proved = all(r.proved for r in asked(made, options, answers, pool))
+        proved = all(r.proved for r in run_or_raise(made, options, answers, pool))
     assert proved == (not attempt.open(theorem.id))
     return "\n".join(lines(attempt.draft)), proved
 

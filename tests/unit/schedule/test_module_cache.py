@@ -30,7 +30,7 @@ from tlaverify.kernel.verdict import (
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.schedule.module_cache import ModuleCache
 from tlaverify.schedule.options import Options
-from tlaverify.schedule.record import ModuleRecord, lasting, pack, unpack
+from tlaverify.schedule.record import ModuleRecord, is_reproducible, pack, unpack
 from tlaverify.schedule.result import Attempt, Result
 from tlaverify.schedule.sqlite_cache import SqliteCache
 from tlaverify.semantics.load import load_module
@@ -142,10 +142,10 @@ def test_what_does_not_last_is_not_kept(proof: Proved) -> None:
         result(Refuted(("x = 1",)), attempt(GIVEN_UP)),
     ]
     for one in short:
-        assert not lasting(one)
+        assert not is_reproducible(one)
         with pytest.raises(ValueError, match="other results"):
             pack(record(result(proof), one), KEY)
-    assert lasting(result(proof, attempt(timeout), attempt(UNSAT)))
+    assert is_reproducible(result(proof, attempt(timeout), attempt(UNSAT)))
 
 
 @pytest.mark.parametrize(

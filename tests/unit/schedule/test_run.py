@@ -16,7 +16,7 @@ from tlaverify.kernel.sequent import Definition, Hypothesis, Obligation
 from tlaverify.kernel.term import Kind, Num, Str, Symbol, Term, builtin
 from tlaverify.kernel.verdict import Answer, Error, Omitted, Proved, Unknown
 from tlaverify.schedule.options import Options
-from tlaverify.schedule.record import lasting
+from tlaverify.schedule.record import is_reproducible
 from tlaverify.schedule.result import Result
 from tlaverify.schedule.run import run
 
@@ -65,7 +65,7 @@ def test_no_verdict_depends_on_the_words_of_a_reason(
 
     def essence(result: Result) -> object:
         answers = [(a.cause, a.outcome and (a.outcome.answer, a.outcome.cause)) for a in result.attempts]
-        return type(result.verdict), lasting(result), answers
+        return type(result.verdict), is_reproducible(result), answers
 
     assert [essence(r) for r in usual] == [essence(r) for r in other]
 

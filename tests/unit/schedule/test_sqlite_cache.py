@@ -16,7 +16,7 @@ from hypothesis import strategies as st
 
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Answer, Cause, Outcome
-from tlaverify.schedule.cache import keepable
+from tlaverify.schedule.cache import is_cacheable
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.run import run
 from tlaverify.schedule.sqlite_cache import FORMAT, SqliteCache
@@ -246,15 +246,15 @@ def test_a_run_with_a_cache(
     assert [type(r.verdict) for r in first.results] == [type(r.verdict) for r in second.results]
     assert not any(a.cached for r in first.results for a in r.attempts)
     asked = [a for r in second.results for a in r.attempts if a.outcome is not None]
-    assert all(a.cached == (a.outcome is not None and keepable(a.outcome)) for a in asked)
+    assert all(a.cached == (a.outcome is not None and is_cacheable(a.outcome)) for a in asked)
     assert sum(a.cached for a in asked) == 4
     other = run(obligations[:1], options(seed=1), cache=cache)
     assert not any(a.cached for a in other.results[0].attempts)
 
 
 def test_what_is_not_kept() -> None:
-    assert keepable(UNSAT)
+    assert is_cacheable(UNSAT)
     for cause in Cause:
         lasts = cause in (Cause.BUDGET, Cause.INCOMPLETE)
-        assert keepable(Outcome(Answer.UNKNOWN, "z3", "5", cause=cause)) is lasts
-        assert not keepable(Outcome(Answer.ERROR, "z3", "5", cause=cause))
+        assert is_cacheable(Outcome(Answer.UNKNOWN, "z3", "5", cause=cause)) is lasts
+        assert not is_cacheable(Outcome(Answer.ERROR, "z3", "5", cause=cause))

@@ -14,7 +14,7 @@ import pytest
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.result import Result
-from tlaverify.schedule.run import asked, run
+from tlaverify.schedule.run import run, run_or_raise
 from tlaverify.schedule.worker_pool import WorkerPool
 
 Make = Callable[..., Obligation]
@@ -98,14 +98,14 @@ def test_what_more_depends_on_is_not_answered_by_ctrl_c(obligation: Make, option
     goals = [obligation("smt: (assert false)", f"o{n}") for n in range(3)]
     with WorkerPool(options(jobs=1)) as pool:
         assert run(goals, options(jobs=1), stop, pool=pool).interrupted
-        assert all(r.proved for r in asked(goals, options(jobs=1), pool=pool))
+        assert all(r.proved for r in run_or_raise(goals, options(jobs=1), pool=pool))
 
         class Interrupting(list[Obligation]):
             def __getitem__(self, index: object) -> Obligation:  # type: ignore[override]
                 raise KeyboardInterrupt
 
         with pytest.raises(KeyboardInterrupt):
-            asked(Interrupting(goals), options(jobs=1), pool=pool)
+            run_or_raise(Interrupting(goals), options(jobs=1), pool=pool)
 
 
 def test_nobody_stays_at_work_for_a_run_that_was_stopped(obligation: Make, options: Settings) -> None:

@@ -8,7 +8,7 @@ from tlaverify.kernel.verdict import Answer, Unknown
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.schedule.options import Options
 from tlaverify.semantics.load import load_module
-from tlaverify.session.grounds import ask_quickly, find_grounds
+from tlaverify.session.grounds import ask_quickly, check_consistency
 
 MODULE = r"""---- MODULE Endless ----
 CONSTANTS S, R(_, _)
@@ -25,7 +25,7 @@ def test_a_model_of_a_few_instances_is_no_model_of_the_context(tmp_path: Path) -
     (result,) = ask_quickly(contexts, Options(jobs=1), None).values()
     assert any(a.name == "horizon" and a.outcome and a.outcome.answer is Answer.SAT for a in result.attempts)
     assert isinstance(result.verdict, Unknown) and "counterexample" not in result.verdict.reason
-    (grounds,) = find_grounds(contexts, Options(jobs=1), None, {}).values()
+    (grounds,) = check_consistency(contexts, Options(jobs=1), None, {}).values()
     assert "budget" in grounds.cut_short
 
 
@@ -47,5 +47,5 @@ def test_a_model_of_the_numeric_part_is_no_model_of_the_context(tmp_path: Path) 
     (result,) = ask_quickly(contexts, Options(jobs=1), None).values()
     satisfied = [a.encoding for a in result.attempts if a.outcome and a.outcome.answer is Answer.SAT]
     assert any(encoding.startswith("numeric") for encoding in satisfied)
-    (grounds,) = find_grounds(contexts, Options(jobs=1), None, {}).values()
+    (grounds,) = check_consistency(contexts, Options(jobs=1), None, {}).values()
     assert "budget" in grounds.cut_short

@@ -12,7 +12,7 @@ import pytest
 from tlaverify.kernel.verdict import Answer
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.worker_pool import WorkerPool
-from tlaverify.solvers.dialogue import Dialogue, LocalContext, Open, Refused
+from tlaverify.solvers.dialogue import IncrementalSolver, LocalContext, Open, Refused
 
 BUDGET = 100_000
 OPTIONS = {"smt.auto_config": False, "smt.mbqi": False}
@@ -30,45 +30,45 @@ def where(request: pytest.FixtureRequest, pool: WorkerPool) -> Open:
 
 
 def test_what_is_told_stays_and_what_is_pushed_goes(where: Open) -> None:
-    dialogue = Dialogue(BUDGET, options=OPTIONS, where=where)
-    dialogue.tell("(declare-const x Int)(declare-const p Bool)(assert (=> p (< x 3)))")
+    dialogue = IncrementalSolver(BUDGET, options=OPTIONS, where=where)
+    dialogue.add("(declare-const x Int)(declare-const p Bool)(assert (=> p (< x 3)))")
     assert dialogue.ask() is Answer.SAT
     dialogue.push()
-    dialogue.tell("(assert (< 5 x))")
+    dialogue.add("(assert (< 5 x))")
     assert dialogue.ask(["p"]) is Answer.UNSAT
     assert dialogue.ask(["(not p)"]) is Answer.SAT
     dialogue.pop()
     assert dialogue.ask(["p"]) is Answer.SAT
     assert dialogue.true_among(["p"]) == {"p"}
-    dialogue.tell("(assert (= x (- 7)))")
+    dialogue.add("(assert (= x (- 7)))")
     assert dialogue.ask() is Answer.SAT
     assert dialogue.values(["x", "(< x 3)"]) == [["-", "7"], "true"]
 
 
 def test_text_that_is_not_accepted_is_told(where: Open) -> None:
-    dialogue = Dialogue(BUDGET, where=where)
+    dialogue = IncrementalSolver(BUDGET, where=where)
     with pytest.raises(Refused):
-        dialogue.tell("(declare-const x Int)(assert (< y 3))")
+        dialogue.add("(declare-const x Int)(assert (< y 3))")
     assert dialogue.ask() is Answer.SAT
 
 
 def test_contexts_know_nothing_of_one_another(where: Open) -> None:
-    one, other = Dialogue(BUDGET, where=where), Dialogue(BUDGET, "QF_FD", where=where)
-    one.tell("(declare-const x Int)(assert (< x x))")
-    other.tell("(declare-const x Bool)(assert x)")
+    one, other = IncrementalSolver(BUDGET, where=where), IncrementalSolver(BUDGET, "QF_FD", where=where)
+    one.add("(declare-const x Int)(assert (< x x))")
+    other.add("(declare-const x Bool)(assert x)")
     assert (one.ask(), other.ask()) == (Answer.UNSAT, Answer.SAT)
 
 
 def test_a_crash_ends_its_contexts_and_no_others(pool: WorkerPool) -> None:
-    dialogue = Dialogue(BUDGET, where=pool.open_context)
-    dialogue.tell("(assert false)")
+    dialogue = IncrementalSolver(BUDGET, where=pool.open_context)
+    dialogue.add("(assert false)")
     for child in multiprocessing.active_children():
         child.kill()
         child.join()
     for _ in range(2):
         with pytest.raises(Refused):
             dialogue.ask()  # never "sat", as of a context that has been told nothing
-    assert Dialogue(BUDGET, where=pool.open_context).ask() is Answer.SAT
+    assert IncrementalSolver(BUDGET, where=pool.open_context).ask() is Answer.SAT
 
 
 INTERRUPTED = """
@@ -82,7 +82,7 @@ text += [f"(assert (or {' '.join(row)}))" for row in holes]
 pairs = [(one, other) for i, one in enumerate(holes) for other in holes[:i]]
 text += [f"(assert (not (and {p} {q})))" for one, other in pairs for p, q in zip(one, other)]
 dialogue = Dialogue(2_000_000_000, "QF_FD")
-dialogue.tell("\\n".join(text))
+dialogue.add("\\n".join(text))
 threading.Timer(0.1, os.kill, (os.getpid(), signal.SIGINT)).start()
 try:
     print(dialogue.ask(), flush=True)

@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from tlaverify.kernel.verdict import Answer, Cause, Outcome
 from tlaverify.solvers.driver import Driver, DriverError, driver_names, load_driver, read_driver
 from tlaverify.solvers.engine import Engine, make_engine
-from tlaverify.solvers.request import Request, request_key, unfit
+from tlaverify.solvers.request import Request, request_key, why_invalid
 
 FAKE = Path(__file__).with_name("fake_solver.py")
 
@@ -265,7 +265,7 @@ def test_request_key_covers_what_decides_the_answer() -> None:
 
 
 def test_names_that_merely_begin_like_commands_are_fit() -> None:
-    assert not unfit("(declare-fun exit_code () Int)(assert (= (+ exit_code (pop_ 1)) (getter 2)))")
+    assert not why_invalid("(declare-fun exit_code () Int)(assert (= (+ exit_code (pop_ 1)) (getter 2)))")
 
 
 def _declared(sort: str) -> list[str]:

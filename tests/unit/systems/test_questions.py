@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from tlaverify.kernel.term import Term, ref
 from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import asked
+from tlaverify.schedule.run import run_or_raise
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.systems.read import read_system
 from tlaverify.systems.verification_conditions import induction
@@ -30,7 +30,7 @@ def _verdicts(module: ModuleInfo, name: str, *given: str) -> dict[str, bool]:
         return ref(next(s for s in module.definitions if s.name == name))
 
     obligations = induction(read_system(module), named(name), [named(g) for g in given])
-    results = asked(obligations, Options(jobs=1, budget=0.2))
+    results = run_or_raise(obligations, Options(jobs=1, budget=0.2))
     return {o.step.rpartition("!")[2]: r.proved for o, r in zip(obligations, results, strict=True)}
 
 

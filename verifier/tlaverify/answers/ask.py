@@ -27,7 +27,7 @@ from tlaverify.kernel.term import Term, builtin
 from tlaverify.modelcheck.results import Violation
 from tlaverify.proofs.draft import Draft
 from tlaverify.session.certificate import Conjecture, certify_module
-from tlaverify.session.grounds import nothing_satisfies
+from tlaverify.session.grounds import possibly_vacuous
 from tlaverify.session.prove import Prover
 from tlaverify.session.workspace import Workspace
 from tlaverify.states.constants.modelled import Modelled
@@ -123,7 +123,7 @@ class Asker:
     def doubts(self, attempt: ProofAttempt) -> list[Diagnostic]:
         """A warning if no constants are known that satisfy the proof's assumptions."""
         unmet = attempt.outcome.unmet if isinstance(attempt.outcome, Synthesised) else ()
-        return [nothing_satisfies(None, unmet)] if unmet else []
+        return [possibly_vacuous(None, unmet)] if unmet else []
 
     def _certified(self, formula: Term, problem: Problem, outcome: Inference) -> ProofAttempt:
         """Turn the outcome into a ProofAttempt.  Only this method may report an invariant as proved."""

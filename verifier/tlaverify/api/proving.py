@@ -21,14 +21,14 @@ from tlaverify.proofs.draft import OpenLeaf, level_below, lines
 from tlaverify.proofs.elaborate import obligations_of_draft
 from tlaverify.schedule.cache import Cache
 from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import asked
+from tlaverify.schedule.run import run_or_raise
 from tlaverify.schedule.worker_pool import WorkerPool
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.program import TheoremUnit
 from tlaverify.session.certificate import Conjecture, certify
-from tlaverify.session.contexts import grounds_of_proof
+from tlaverify.session.contexts import consistency_of_proof
 from tlaverify.session.project import Project, SelectedModule, SelectedTheorem
-from tlaverify.session.standing import Standing
+from tlaverify.session.standing import FactChecker
 from tlaverify.session.usage import UsageProblem
 
 BUDGET_S: Final = 60.0
@@ -113,7 +113,7 @@ def prove_project(
     write  whether to write confirmed proofs into the files.
     """
     options = replace(options, fail_fast=False)
-    standing = Standing(project, options, pool)
+    standing = FactChecker(project, options, pool)
     for module in project.modules:
         for theorem, step in _theorems(module):
             prover = BudgetedProver(options, pool, BUDGET_S * options.budget, cache)
@@ -124,7 +124,7 @@ def prove_project(
             if write and found.confirmed:
                 why = insert_proof(
                     module, found.theorem, found.step, found.attempt.draft, found.extends,
-                    lambda made: all(r.proved for r in asked(made, options, pool=pool)),
+                    lambda made: all(r.proved for r in run_or_raise(made, options, pool=pool)),
                 )
                 found = replace(found, written=not why, not_written=why)
             yield found
@@ -149,7 +149,7 @@ class ProofRequest:
     step: str
     options: Options
     pool: WorkerPool
-    standing: Standing
+    standing: FactChecker
     prover: BudgetedProver
     on_step: Callable[[str], None] = lambda _: None
 
@@ -184,10 +184,10 @@ class ProofRequest:
             attempt = find_proof(theorem, self.prover, depth, refuted, step, self.on_step)
             whole = not attempt.interrupted and not attempt.open(step)
             made = obligations_of_draft(theorem, attempt.draft, step) if whole else ()
-            results = asked(made, self.options, pool=self.pool) if made else ()
+            results = run_or_raise(made, self.options, pool=self.pool) if made else ()
             if not made or not all(r.proved for r in results):
                 return conditional or FoundProof(theorem, step, attempt, False, diagnostics=absurd)
-            found, said = grounds_of_proof(
+            found, said = consistency_of_proof(
                 theorem.module, theorem.unit, made, results, self.options, self.pool
             )
             diagnostics = () if said is None else (said,)

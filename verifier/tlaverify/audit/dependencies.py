@@ -1,4 +1,4 @@
-"""What each theorem depends on, with the chain of theorems that leads there.
+"""Compute the dependencies of each theorem, each with the chain of citations that leads to it.
 
 Theorems are added after everything that their proofs can cite: in the order of the text, and a module after
 those that it extends or instantiates.  A theorem that was not added yet counts as not checked.  So no theorem
@@ -181,7 +181,7 @@ class DependencyGraph:
 
 
 def _own(theorem: _Theorem) -> Iterator[Dependency]:
-    """What the theorem's own steps leave open, and "ptl" if the temporal procedure proved one of them."""
+    """The dependencies of the theorem's own steps, including "ptl" if the temporal procedure was used."""
     outline = theorem.outline
     chain = (outline.id,)
     for result in theorem.results:

@@ -14,7 +14,7 @@ from importlib import resources
 
 @cache
 def proved_theorems() -> Mapping[str, tuple[str, ...]]:
-    """For each proved theorem, ``Module!Theorem``, the theorems of the library that its proof cites."""
+    """Map each proved theorem, ``Module!Theorem``, to the library theorems that its proof cites."""
     text = resources.files("tlaverify.library").joinpath("proved.json").read_text(encoding="utf-8")
     return {str(name): tuple(map(str, cited)) for name, cited in json.loads(text).items()}
 

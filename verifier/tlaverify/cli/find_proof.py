@@ -58,7 +58,7 @@ def verify_find(selectors: Sequence[str], flags: FindFlags) -> int:
         finally:
             console.status()
     if outcomes is not None:
-        outcomes.settle()
+        outcomes.checkpoint()
     found = sum(s.proved for s in sought)
     console.text(f"{found} of {len(sought)} theorems proved")
     if console.machine:

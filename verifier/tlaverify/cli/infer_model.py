@@ -24,7 +24,7 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.term import Apply, Term
 from tlaverify.modelcheck.results import CheckKind, Status
 from tlaverify.report.checks import CheckRow, CheckTable
-from tlaverify.session.module_files import write_own
+from tlaverify.session.module_files import write_generated
 from tlaverify.session.prove import Prover
 from tlaverify.session.workspace import Workspace
 
@@ -174,7 +174,7 @@ def _write(report: InferReport, flags: InferFlags, console: Console) -> str | No
     if (text := next(proofs, None)) is None:
         console.text(f"{flags.write} is not written, because the property is not proved")
         return None
-    write_own(flags.write, text)
+    write_generated(flags.write, text)
     console.text(f"written to {flags.write}")
     return str(flags.write)
 

@@ -72,7 +72,7 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
                 if needed.unused:
                     console.lines(_lines(documents[-1]))
     if caches is not None:
-        caches.outcomes.settle()
+        caches.outcomes.checkpoint()
     for name in failed:
         console.text(f"{name}: not proved, left as it is")
     console.diagnostics(absurd.values())

@@ -78,7 +78,7 @@ def prove(
         if readers and not (run.interrupted or project.unreadable or project.unmatched):
             hints += [f"hint: {command}" for command in without_theorems(project.modules)]
     if caches is not None:
-        caches.outcomes.settle()
+        caches.outcomes.checkpoint()
     _conclude(run, transcript, settings, console, hints)
     keep_record(transcript, settings, console)
     for name, file in wanted:
@@ -146,7 +146,7 @@ def run_project(
         with WorkerPool(options, None if caches is None else caches.outcomes) as own:
             run = run_project(project, settings, console, started, caches, own)
         if caches is not None:
-            caches.outcomes.settle()
+            caches.outcomes.checkpoint()
         return run
     shown = _Shown(settings, console, many(project.modules))
     return check_project(project, options, pool, shown, caches, settings.confirm, started).run

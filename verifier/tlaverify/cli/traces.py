@@ -7,7 +7,7 @@ import re
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from tlaverify.session.module_files import demand_own, write_own
+from tlaverify.session.module_files import require_generated, write_generated
 
 if TYPE_CHECKING:
     from tlaverify.cli.console import Console
@@ -30,7 +30,7 @@ def check_module_file(path: Path | None, flag: str) -> None:
     if path.suffix != ".tla" or not _MODULE_NAME.match(path.stem):
         raise UsageProblem(f"{flag} {path}: no name for a module's file", "name it Counterexample.tla")
     for file in (path, path.with_suffix(".cfg")) if flag == "--tla" else (path,):
-        demand_own(file)
+        require_generated(file)
 
 
 def write_trace(
@@ -50,7 +50,7 @@ def write_module(path: Path, module: TlcModule, console: Console) -> None:
     """Write a module for TLC with its configuration.  Raises UsageProblem if this would replace another
     file."""
     for file, text in ((path, module.module), (path.with_suffix(".cfg"), module.configuration)):
-        write_own(file, text)
+        write_generated(file, text)
     if module.warning:
         console.text(f"warning: {path}: {module.warning}")
 

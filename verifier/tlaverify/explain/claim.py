@@ -17,7 +17,7 @@ from tlaverify.evaluate.reach import Reach
 from tlaverify.evaluate.values import Value
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.explain.render.text import WIDTH
-from tlaverify.explain.render.trace_text import doubtful_headline, trace_lines, trace_object
+from tlaverify.explain.render.trace_text import conditional_headline, trace_lines, trace_object
 from tlaverify.explain.traces.inductive import read_invariant
 from tlaverify.explain.traces.trace import LIMIT, TraceSearch, find_trace, search_instance
 from tlaverify.kernel.diagnostic import DiagnosticError
@@ -54,10 +54,10 @@ class ClaimSearch:
         if self.search.trace is not None:
             return ["", *trace_lines(self.search.trace, width)]
         if self.search.doubtful is not None:
-            return ["", *textwrap.wrap(doubtful_headline(self.search.doubtful), width)]
-        return ["", *textwrap.wrap(said, width)] if (said := self._said()) else []
+            return ["", *textwrap.wrap(conditional_headline(self.search.doubtful), width)]
+        return ["", *textwrap.wrap(said, width)] if (said := self._summary()) else []
 
-    def _said(self) -> str:
+    def _summary(self) -> str:
         states = self.search.reached
         goal = show(self.claim.invariant, names=NamesAt(self.claim.theorem.before))
         if states is None:
@@ -94,7 +94,7 @@ def search_claim(
     module: ModuleInfo, theorem: TheoremUnit, found: Counterexample | None = None, limit: int = LIMIT,
     sizes: Sequence[int] = SIZES,
 ) -> ClaimSearch | None:
-    """List the states of small instances, and evaluate the theorem's invariant in them.
+    """Explore small instances and evaluate the theorem's invariant in every state.
 
     The first instance has the counterexample's constants, the second those of the TLC configuration beside
     the module. The others have sets of the given sizes.
@@ -145,8 +145,8 @@ def _configured(system: TransitionSystem) -> Sequence[Instance]:
 
 
 def _is_reached(found: Counterexample, instance: Instance, search: TraceSearch) -> bool | None:
-    """Whether a reachable state agrees with the counterexample's first state; None if not all states were
-    listed."""
+    """Whether a reachable state matches the counterexample's first state; None if the search was incomplete.
+    """
     reached = search.reached
     if reached is None:
         return None

@@ -21,7 +21,7 @@ def wrapped(text: str, width: int, indent: int = 4, further: int = 0) -> list[st
 
 
 def wrapped_formula(text: str, width: int) -> list[str]:
-    """The same for the lines of a formula, which keep their own indentation."""
+    """Like ``wrapped``, but each line of the formula keeps its own indentation."""
     out = []
     for line in text.split("\n"):
         out += wrapped(line.strip(), width, 7 + len(line) - len(line.lstrip()), 4)

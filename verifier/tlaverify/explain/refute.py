@@ -1,4 +1,4 @@
-"""The quick search for a counterexample, which the workers make for each unproved obligation."""
+"""The quick counterexample search that workers run for each unproved obligation."""
 
 from __future__ import annotations
 
@@ -7,20 +7,20 @@ from typing import Final
 
 from tlaverify.encodings.finite.scope import SearchBounds
 from tlaverify.explain.counterexample.finite_search import Counterexample, find_counterexample
-from tlaverify.explain.counterexample.names import shortly_named
+from tlaverify.explain.counterexample.names import with_short_names
 from tlaverify.explain.counterexample.reading import Reading, read_counterexample
-from tlaverify.explain.render.text import broken, short_lines
+from tlaverify.explain.render.text import short_lines, violation_text
 from tlaverify.kernel.sequent import Obligation
 
-_STEPS: Final = 60_000
-_CANDIDATES: Final = 3
+_MAX_STEPS: Final = 60_000
+_MAX_MODEL_SCOPES: Final = 3
 QUICK: Final = (
-    SearchBounds(2, 2, steps=_STEPS),
-    SearchBounds(2, 2, loose=True, steps=_STEPS),
-    SearchBounds(2, 2, descending=True, steps=_STEPS),
-    SearchBounds(0, 2, steps=_STEPS),
-    SearchBounds(2, 3, steps=_STEPS),
-    SearchBounds(3, 2, steps=_STEPS),
+    SearchBounds(2, 2, steps=_MAX_STEPS),
+    SearchBounds(2, 2, loose=True, steps=_MAX_STEPS),
+    SearchBounds(2, 2, descending=True, steps=_MAX_STEPS),
+    SearchBounds(0, 2, steps=_MAX_STEPS),
+    SearchBounds(2, 3, steps=_MAX_STEPS),
+    SearchBounds(3, 2, steps=_MAX_STEPS),
 )
 
 
@@ -40,7 +40,7 @@ class Refutation:
     @property
     def breaks(self) -> str:
         """A short phrase such as ``Note(w2) breaks Fenced``; empty if no false formula has a name."""
-        return broken(self.reading)
+        return violation_text(self.reading)
 
     def lines(self, width: int) -> list[str]:
         """The short explanation, in lines of at most ``width`` columns."""
@@ -49,8 +49,8 @@ class Refutation:
 
 def refute(obligation: Obligation) -> Refutation | None:
     """A counterexample in the smallest scopes, or in scopes derived from a few models; or None."""
-    found = find_counterexample(obligation, QUICK, budget=4_000_000, candidates=_CANDIDATES)
+    found = find_counterexample(obligation, QUICK, budget=4_000_000, candidates=_MAX_MODEL_SCOPES)
     if found is None:
         return None
-    found = shortly_named(obligation, found)
+    found = with_short_names(obligation, found)
     return Refutation(found, read_counterexample(obligation, found))

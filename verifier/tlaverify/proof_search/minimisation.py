@@ -6,7 +6,12 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Final
 
-from tlaverify.explain.citations.missing import Addition, definitions_around, fewest, with_additions
+from tlaverify.explain.citations.missing import (
+    Addition,
+    definitions_around,
+    minimal_additions,
+    with_additions,
+)
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, Obligation
@@ -122,5 +127,5 @@ def _without_unused_definitions(bare: Obligation, selection: Sequence[Addition])
 
 
 def _fewest(bare: Obligation, pool: list[Addition], proved: _WithinBudget) -> list[Addition]:
-    kept = fewest(bare, pool, proved)
+    kept = minimal_additions(bare, pool, proved)
     return [] if len(kept) == 1 and proved([bare])[0] else kept

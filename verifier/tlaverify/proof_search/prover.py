@@ -15,7 +15,7 @@ from tlaverify.schedule.cache import Cache
 from tlaverify.schedule.options import REFUTER, Options
 from tlaverify.schedule.portfolio import probing
 from tlaverify.schedule.result import Result
-from tlaverify.schedule.run import asked
+from tlaverify.schedule.run import run_or_raise
 from tlaverify.schedule.worker_pool import WorkerPool
 
 _QUERY_OVERHEAD_SECONDS: Final = 0.02
@@ -127,7 +127,7 @@ class BudgetedProver:
         )
         keys = [(obligation_digest(o), effort, refuter) for o in obligations]
         new = {key: o for key, o in zip(keys, obligations, strict=True) if key not in self._asked}
-        results = asked([*new.values()], options, self._cache, self._pool) if new else ()
+        results = run_or_raise([*new.values()], options, self._cache, self._pool) if new else ()
         self._asked.update(zip(new, results, strict=True))
         self.spent += _QUERY_OVERHEAD_SECONDS * max(len(new), _CACHED_COST_FRACTION) + sum(
             r.work for r in results

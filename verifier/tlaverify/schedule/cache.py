@@ -30,22 +30,23 @@ class Cache(Protocol):
         """Store a hint (``schedule.hints``) under ``key``."""
 
 
-def keepable(outcome: Outcome) -> bool:
-    """Whether the solver would repeat the outcome.  False after errors, timeouts and memory limits."""
+def is_cacheable(outcome: Outcome) -> bool:
+    """Whether the outcome is reproducible. False after errors, timeouts and memory limits."""
     if outcome.answer is Answer.UNKNOWN:
         return outcome.cause in (Cause.BUDGET, Cause.INCOMPLETE)
     return outcome.answer in (Answer.UNSAT, Answer.SAT)
 
 
-def credible(kept: Outcome, solver: str, version: str, timeout: float | None) -> bool:
+def is_reusable(kept: Outcome, solver: str, version: str, timeout: float | None) -> bool:
     """Whether a cached outcome can replace a new call of ``solver``.
 
-    It must be ``keepable``, come from the same solver and version, and have taken no longer than this run's
+    It must be ``is_cacheable``, come from the same solver and version, and have taken no longer than this
+    run's
     safety timeout (wall seconds).  The timeout is not part of the key, but a run without a cache would have
     to meet it.
     """
     return (
-        keepable(kept)
+        is_cacheable(kept)
         and version != "unknown"
         and (kept.solver, kept.version) == (solver, version)
         and (timeout is None or kept.seconds <= timeout)
@@ -57,6 +58,6 @@ def disagreement(kept: Outcome, asked: Outcome) -> str:
 
     A timeout, a memory limit or a crash contradicts nothing.
     """
-    if not keepable(asked) or kept.answer is asked.answer:
+    if not is_cacheable(asked) or kept.answer is asked.answer:
         return ""
     return f"{DISAGREES}: it holds {kept.answer.value}, {asked.solver} says {asked.answer.value}"

@@ -24,11 +24,11 @@ from tlaverify.schedule.tools import Plan
 from tlaverify.solvers.pool import Death, WorkerJob
 
 _CONNECT: Final = 15.0
-_PATIENCE: Final = 60.0
+_CLUSTER_TIMEOUT_S: Final = 60.0
 """Seconds to wait for the scheduler, and for a new worker when none is left."""
 
-_LOOK: Final = 0.5
-_IN_FLIGHT: Final = 2
+_POLL_INTERVAL_S: Final = 0.5
+_TASKS_PER_THREAD: Final = 2
 """Tasks queued for each thread of the cluster, so that no thread is idle."""
 
 _MAX_REFUSALS: Final = 3
@@ -110,7 +110,7 @@ class ClusterPool:
             yield from self._wait()
 
     def _capacity(self) -> int:
-        return max(1, _IN_FLIGHT * sum(int(w["nthreads"]) for w in self._workers().values()))
+        return max(1, _TASKS_PER_THREAD * sum(int(w["nthreads"]) for w in self._workers().values()))
 
     def _workers(self) -> dict[str, Any]:
         workers: dict[str, Any] = self._client.scheduler_info(n_workers=-1)["workers"]
@@ -141,7 +141,7 @@ class ClusterPool:
         if unwanted:
             return
         try:
-            future = self._done.get(timeout=_LOOK)
+            future = self._done.get(timeout=_POLL_INTERVAL_S)
         except queue.Empty:
             yield from self._give_up_lost()
             return
@@ -149,10 +149,10 @@ class ClusterPool:
         if flight is None:
             return
         self._bereft = None
-        if self._over(flight):
+        if self._report_outcome(flight):
             yield flight.job
 
-    def _over(self, flight: _Flight) -> bool:
+    def _report_outcome(self, flight: _Flight) -> bool:
         """Report the outcome to the job.  Returns whether the job has ended."""
         job, future = flight.job, flight.future
         if future.status != "finished":
@@ -176,7 +176,9 @@ class ClusterPool:
         return not self._send(job, flight.refusals + 1, fit)
 
     def _give_up_lost(self) -> Iterator[WorkerJob]:
-        """End the jobs in flight if the scheduler or all workers have been gone for ``_PATIENCE`` seconds."""
+        """End the jobs in flight if the scheduler or all workers have been gone for ``_CLUSTER_TIMEOUT_S``
+        seconds.
+        """
         try:
             alive = self._client.status == "running" and bool(self._workers())
         except Exception:
@@ -186,7 +188,7 @@ class ClusterPool:
             return
         now = time.monotonic()
         self._bereft = now if self._bereft is None else self._bereft
-        if now - self._bereft < _PATIENCE:
+        if now - self._bereft < _CLUSTER_TIMEOUT_S:
             return
         for flight in list(self._flights.values()):
             del self._flights[flight.future.key]

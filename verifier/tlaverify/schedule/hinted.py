@@ -1,7 +1,7 @@
 """Prove an obligation with its hint, and learn the hint from a proof (``schedule.hints``).
 
 The queries with a hint share solver contexts, so whether they are answered may depend on earlier queries.
-One without an answer is asked again in a fresh context, which costs far less than the query without the hint.
+An unanswered query is asked again in a fresh context, which costs far less than the query without the hint.
 If that fails, too, no verdict, budget or report mentions it, and the ordinary passes follow.
 """
 
@@ -17,7 +17,7 @@ from tlaverify.encodings.stating import Digests, Hint, used
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Answer, NotApplicable, Outcome, Proved, Query, Verdict, text_digest
-from tlaverify.schedule.cache import credible
+from tlaverify.schedule.cache import is_reusable
 from tlaverify.schedule.hints import hint_line, pass_line, statement_key
 from tlaverify.schedule.portfolio import Pass
 from tlaverify.schedule.result import Attempt
@@ -34,7 +34,7 @@ _HINT_BUDGET_S: Final = 0.1
 
 @dataclass(frozen=True, slots=True)
 class Hinted:
-    """A proof with a hint, and the CPU seconds for its queries' texts."""
+    """A proof found with a hint, and the CPU seconds spent on encoding its queries."""
 
     proved: Proved
     attempts: tuple[Attempt, ...]
@@ -47,9 +47,10 @@ class Hinting:
     def __init__(
         self, tools: Tools, obligation: Obligation, asking: Callable[[float], None], over: bool = False
     ) -> None:
-        """asking: called before each query, with its budget in nominal seconds.
+        """Prepare to use hints for one obligation.
 
-        over  use no hint and learn none: an earlier worker died of that.
+        asking  called before each query, with its budget in nominal seconds.
+        over    neither use nor learn a hint, because an earlier worker died doing so.
         """
         self._tools: Final = tools
         self._obligation: Final = obligation
@@ -64,7 +65,7 @@ class Hinting:
     def prove(self, step: Pass) -> Hinted | None:
         """Try the hint, if there is one and ``step`` is the first pass that takes hints.
 
-        If it does not help, and learning is worth its cost, a proof is tried that tells what it needs.
+        If it does not help, and learning is worth its cost, try a proof that yields an unsat core.
         """
         if self._over or self._step is not None or step.kind != "smt" or step.encoding != _ENCODING:
             return None
@@ -94,11 +95,11 @@ class Hinting:
         return self._tools.plan.learn and self._step not in (None, step)
 
     def line(self, verdict: Verdict) -> str:
-        """The text for a file of hints; empty if it is not known what the proof needs."""
+        """Return the line for a hint file; empty if the hypotheses that the proof needs are unknown."""
         if self.late is not None:
             return pass_line(statement_key(self._obligation), self.late.name)
         hint = self._hint
-        if hint is not None:  # if there are new hypotheses, the next one should know them
+        if hint is not None:  # the next hint should record any new hypotheses
             old = not self._hypotheses() <= (hint.known or frozenset())
             return "" if old else hint_line(statement_key(self._obligation), hint)
         whole = isinstance(verdict, Proved) and verdict.encoding.startswith(_ENCODING)
@@ -110,7 +111,7 @@ class Hinting:
         return frozenset[str]().union(*hypotheses_of(self._obligation, _ENCODING))
 
     def _proved(self, step: Pass, hint: Hint) -> Hinted | None:
-        """A proof from the hypotheses that the hint names; None if they are not sufficient, or not there."""
+        """Prove the obligation from the hinted hypotheses; None if they are missing or insufficient."""
         started = time.process_time()
         try:
             queries = self._tools.encode_hinted(self._obligation, _ENCODING, hint)
@@ -120,9 +121,9 @@ class Hinting:
         return self._concluded(step, queries, min(step.budget, _HINT_BUDGET_S), seconds)
 
     def _learned(self, step: Pass) -> Hinted | None:
-        """A proof from all hypotheses that tells which of them it needs.
+        """Prove the obligation from all hypotheses, and take the unsat core as the new hint.
 
-        They are the new hint.  One for a file is tried first, because it must be sufficient.
+        A hint for a file is tested first, because it must be sufficient.
         """
         started = time.process_time()
         try:
@@ -172,13 +173,13 @@ class Hinting:
         return Hinted(proved, tuple(attempts), encode_seconds) if isinstance(proved, Proved) else None
 
     def _outcome(self, step: Pass, request: Request) -> tuple[Outcome, bool]:
-        """The outcome, and whether it comes from the cache, which keeps only ``unsat`` of these queries."""
+        """Return the outcome and whether it was cached. Only ``unsat`` is cached for hinted queries."""
         plan, engine = self._tools.plan, self._tools.engine(step.solver)
         if plan.cache is None:
             return engine.ask(request), False
         key = f"{HINT} {request_key(request, plan.drivers[step.solver], engine.version)}"
         kept = plan.cache.get(key)
-        if kept is not None and credible(kept, step.solver, engine.version, plan.timeout):
+        if kept is not None and is_reusable(kept, step.solver, engine.version, plan.timeout):
             return kept, True
         outcome = engine.ask(request)
         if outcome.answer is Answer.UNSAT:

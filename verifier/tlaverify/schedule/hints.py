@@ -12,7 +12,8 @@ that files of two branches can be merged line by line.
 
 If only a late pass of the portfolio proves an obligation, its line names that pass instead: ``KEY @split``.
 
-The cache has the same for what is in no file.  Learning what a proof needs takes a little more time than the
+The cache stores the hints that are not in a file.  Learning what a proof needs takes a little more time than
+the
 proof alone.  It pays only if the obligation is proved again later, under other definitions.  So this is done
 when its definitions have changed for the second time since the hint, or since the first proof.
 """
@@ -39,8 +40,8 @@ _KNOWN: Final = re.compile(r"= ([\w-]+)")
 _NOTHING: Final = "."
 _WHOLE: Final = "?"
 _CHANGED: Final = "?"
-"""At the end of a hint in the cache: one for each proof by whole queries since, under other definitions."""
-_LONGEST: Final = 20_000_000
+"""Appended to a cached hint once for each later unhinted proof under changed definitions."""
+_MAX_FILE_BYTES: Final = 20_000_000
 """The largest file that is read, in bytes."""
 
 
@@ -52,7 +53,7 @@ class _File(NamedTuple):
 
 
 class Hints:
-    """The hints in a cache and in the files of some folders.  What cannot be read counts as missing.
+    """The hints in a cache and in the hint files of some folders. Unreadable hints count as missing.
 
     Files are read when they are first needed, and again when they have changed.
     """
@@ -81,7 +82,7 @@ class Hints:
             self.cache.put_hint(statement_key(obligation), _written(hint))
 
     def keep_whole(self, obligation: Obligation) -> None:
-        """Note in the cache that the obligation, under these definitions, was proved by whole queries."""
+        """Record in the cache that unhinted queries proved the obligation under these definitions."""
         if self.cache is not None and not self.whole(obligation):
             self.cache.put_hint(form_digest(obligation), _WHOLE)
             if not self.worth_learning(obligation):
@@ -89,11 +90,11 @@ class Hints:
                 self.cache.put_hint(key, self._kept(key) + _CHANGED)
 
     def whole(self, obligation: Obligation) -> bool:
-        """Whether the cache has the answers to the whole queries, so that no hint is needed."""
+        """Whether the cache has the answers to the unhinted queries, so that no hint is needed."""
         return self.cache is not None and self._kept(form_digest(obligation)) == _WHOLE
 
     def worth_learning(self, obligation: Obligation) -> bool:
-        """Whether the obligation was proved by whole queries before, under two other definitions."""
+        """Whether unhinted queries proved the obligation under two earlier versions of its definitions."""
         return self._kept(statement_key(obligation)).endswith(2 * _CHANGED)
 
     def _kept(self, key: str) -> str:
@@ -109,7 +110,7 @@ class Hints:
             state = status.st_mtime_ns, status.st_size
             known = self._read.get(file)
             if known is None or known[0] != state:
-                small = status.st_size <= _LONGEST
+                small = status.st_size <= _MAX_FILE_BYTES
                 text = file.read_text(encoding="utf-8", errors="replace") if small else ""
                 known = self._read[file] = state, _File(parse_hints(text), _passes(text))
         except (OSError, ValueError):
@@ -160,7 +161,7 @@ def _digests(text: str) -> Digests:
 
 
 def render_hints(lines: Iterable[str]) -> str:
-    """A file for the obligations with these lines.  It has their known hypotheses in common."""
+    """Render a hint file from the lines of its obligations. Their known hypotheses are merged."""
     text = "\n".join(lines)
     hints = parse_hints(text)
     known = frozenset[str]().union(*(hint.known or () for hint in hints.values()))

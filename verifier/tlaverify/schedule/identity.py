@@ -1,4 +1,4 @@
-"""What determines a run's results besides the texts of the modules: this program, the solvers, the options.
+"""Identify the inputs of a run other than the modules: this program, the solvers and the options.
 
 All of it is computed without loading a solver or a parser.  An identity that cannot be determined is empty;
 the caller must then not use it as a cache key.
@@ -29,7 +29,9 @@ PACKAGES: Final = {
 }
 """The packages on which verdicts depend: import name -> distribution name."""
 
-INDIFFERENT: Final = frozenset({"jobs", "fail_fast", "recheck", "cluster", "hints", "hint_files", "learn"})
+VERDICT_NEUTRAL: Final = frozenset(
+    {"jobs", "fail_fast", "recheck", "cluster", "hints", "hint_files", "learn"}
+)
 """Options that cannot change the verdict of an obligation whose run was not cut short.  All others can."""
 
 _LIBRARIES: Final = tuple(importlib.machinery.EXTENSION_SUFFIXES) + (".so", ".dylib", ".dll")
@@ -144,7 +146,7 @@ def options_identity(options: Options) -> str:
     if not all(versions):
         return ""
     chosen = [
-        (f.name, repr(getattr(options, f.name))) for f in fields(options) if f.name not in INDIFFERENT
+        (f.name, repr(getattr(options, f.name))) for f in fields(options) if f.name not in VERDICT_NEUTRAL
     ]
     parts = [chosen, _portfolio(portfolio), [repr(d) for d in drivers.values()], versions]
     return hashlib.sha256(json.dumps(parts).encode()).hexdigest()

@@ -24,7 +24,7 @@ from tlaverify.schedule.identity import options_identity, program_identity
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.record import (
     ModuleRecord,
-    lasting,
+    is_reproducible,
     pack,
     pack_attempts,
     pack_parts,
@@ -83,7 +83,8 @@ class ModuleCache:
     def keep(
         self, path: Path, roots: Sequence[Path], states: Mapping[Path, str], record: ModuleRecord
     ) -> None:
-        """Store ``record``, unless it has a result that may differ in another run (``record.lasting``).
+        """Store ``record``, unless it has a result that may differ in another run
+        (``record.is_reproducible``).
 
         states: the states of the files when they were read.
         """
@@ -111,7 +112,7 @@ class ModuleCache:
             return None
 
     def keep_advice(self, question: Sequence[str], state: str, lines: Sequence[str]) -> None:
-        """Store what a run suggested for its unknown steps.  ``question`` identifies what it selected."""
+        """Store a run's suggestions for its unknown steps. ``question`` identifies the run's selection."""
         self._cache.put_document(f"advice {_hash([*question])}", json.dumps([state, [*lines]]))
 
     def state(self, paths: Iterable[Path]) -> str:
@@ -290,7 +291,7 @@ def _plain_verdict(obligation: Obligation, result: Result, key: str) -> object:
             return seal(proved, key)
         case Refuted():
             return {"refuted": _statement(obligation)}
-        case Unknown() as unknown if lasting(result):
+        case Unknown() as unknown if is_reproducible(result):
             details = [
                 unknown.reason, unknown.budget, unknown.seconds, pack_attempts(result.attempts),
                 pack_parts(result.parts),

@@ -68,7 +68,8 @@ def _pool_for(settings: bytes) -> Pool:
         waiting = _IDLE.get(mine)
         if waiting:
             return waiting.pop()
-    # A Dask worker under a nanny is a daemon, which may not have children.  Ours end with their parent.
+    # A Dask worker under a nanny is a daemon, which may not have children.  Our workers exit with their
+    # parent.
     multiprocessing.current_process()._config.pop("daemon", None)  # type: ignore[attr-defined]
     plan = cast(Plan, pickle.loads(settings))
     return Pool(RUNNER, plan, 1, plan.memory)

@@ -1,4 +1,4 @@
-"""Which part of an unproved step fails: which actions of the next-state relation, which conjuncts.
+"""Localise a failure to actions of the next-state relation and to conjuncts of the goal.
 
     Inv /\\ Next => Inv'   with Next == Pick \\/ Drop
     gives   Inv /\\ Pick => Inv'   and   Inv /\\ Drop => Inv'
@@ -21,7 +21,7 @@ from tlaverify.systems.unfold import unfold_head
 
 _MAX_CASES: Final = 16
 """The largest number of cases that are tried."""
-_LONGEST: Final = 40
+_MAX_NAME_CHARS: Final = 40
 _STUTTERING: Final = "stuttering"
 
 
@@ -162,4 +162,4 @@ def _name(term: Term, name: str = "") -> str:
     if isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
         return name or term.op.name
     text = " ".join(show(term).split())
-    return text if len(text) <= _LONGEST else f"{text[: _LONGEST - 3]}..."
+    return text if len(text) <= _MAX_NAME_CHARS else f"{text[: _MAX_NAME_CHARS - 3]}..."

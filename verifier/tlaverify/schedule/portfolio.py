@@ -34,7 +34,7 @@ _PASS_KEYS = frozenset({"name", "kind", "encoding", "solver", "options", "budget
 
 
 class PortfolioError(ValueError):
-    """A portfolio is missing, unreadable or makes no sense."""
+    """A portfolio is missing, unreadable or invalid."""
 
 
 @dataclass(frozen=True, slots=True)

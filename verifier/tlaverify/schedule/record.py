@@ -1,6 +1,7 @@
 """The results of a whole module as JSON, for the upper level of the cache.
 
-Only results that another run would reach, too, are stored (``lasting``).  A verdict ``proved`` is written by
+Only results that another run would reach, too, are stored (``is_reproducible``).  A verdict ``proved`` is
+written by
 ``kernel.verdict.seal`` and read by ``restore`` only.  A text that is not exactly what was written raises
 ValueError; the module is then read and proved again.
 """
@@ -28,7 +29,7 @@ from tlaverify.kernel.verdict import (
     seal,
 )
 from tlaverify.obligations.step_outline import StepOutline
-from tlaverify.schedule.cache import keepable
+from tlaverify.schedule.cache import is_cacheable
 from tlaverify.schedule.result import Attempt, Parts, Result
 from tlaverify.schedule.sqlite_cache import pack_outcome, unpack_outcome
 
@@ -53,10 +54,10 @@ class ModuleRecord:
     files: tuple[str, ...] = ()
 
 
-def lasting(result: Result) -> bool:
-    """Whether another run would reach this result: no timeout, no crash, no defect of this program.
+def is_reproducible(result: Result) -> bool:
+    """Whether the result is reproducible: no timeout, no crash, and no defect of this program.
 
-    A refuted obligation does not last: each run searches and checks its counterexample again.
+    A refutation is never stored, because each run finds and checks its counterexample again.
     """
     match result.verdict:
         case Proved() | Omitted():
@@ -73,19 +74,20 @@ def _lasts(attempt: Attempt) -> bool:
         return attempt.cause is Cause.INAPPLICABLE
     if outcome.solver == "ptl":
         return outcome.answer is not Answer.ERROR and outcome.cause not in (Cause.MEMORY, Cause.TIMEOUT)
-    return keepable(outcome)
+    return is_cacheable(outcome)
 
 
 def pack(record: ModuleRecord, key: str) -> str:
-    """``record`` as text.  key: as in ``kernel.verdict.seal``.  Raises ValueError if not ``lasting``."""
-    if not all(lasting(r) for results in record.results.values() for r in results):
+    """``record`` as text.  key: as in ``kernel.verdict.seal``.  Raises ValueError if not ``is_reproducible``.
+    """
+    if not all(is_reproducible(r) for results in record.results.values() for r in results):
         raise ValueError("another run might give other results")
     cited = {c: n for n, c in enumerate(
         dict.fromkeys(c for results in record.results.values() for r in results for c in r.rests_on)
     )}  # fmt: skip
 
     def plain(value: object) -> list[Any]:
-        """Convert a value that JSON does not have.  Called for one part at a time, to save memory."""
+        """Convert a value that JSON cannot represent. Called for one part at a time, to save memory."""
         match value:
             case Result():
                 return _result(value, cited, key)
@@ -135,7 +137,7 @@ def _digest(body: str, key: str) -> str:
 
 
 def _result(result: Result, cited: Mapping[Cited, int], key: str) -> list[Any]:
-    """cited: all facts that the results use, with their numbers."""
+    """Serialise a result. ``cited`` numbers all facts that the results use."""
     attempts = pack_attempts(result.attempts)
     return [
         result.id, result.step, result.kind, _place(result.place), _verdict(result, key), attempts,

@@ -79,19 +79,19 @@ def run(
                 lent.close()
     for index, obligation in enumerate(obligations):
         if outcomes[index] is None:
-            verdict = at_once(obligation) if not interrupted else None
+            verdict = immediate_verdict(obligation) if not interrupted else None
             outcomes[index] = result_for(obligation, verdict or Unknown(reason))
     kept = tuple(r for r in outcomes if r is not None)
     return RunResult(kept, interrupted, stopped, clock(), restarts)
 
 
-def asked(
+def run_or_raise(
     obligations: Sequence[Obligation],
     options: Options,
     cache: Cache | None = None,
     pool: WorkerPool | None = None,
 ) -> tuple[Result, ...]:
-    """The results of ``run``.  Unlike ``run``, it raises KeyboardInterrupt after Ctrl-C.
+    """Return the results of ``run``, but raise KeyboardInterrupt after Ctrl-C.
 
     For callers that draw conclusions from the results: an interrupted run says nothing about the obligations.
     """
@@ -101,8 +101,8 @@ def asked(
     return outcome.results
 
 
-def at_once(obligation: Obligation) -> Verdict | None:
-    """The verdict if it needs no worker; else None."""
+def immediate_verdict(obligation: Obligation) -> Verdict | None:
+    """Return the verdict if it needs no worker, otherwise None."""
     if obligation.refused:
         return Error(obligation.refused, reported=True)
     if obligation.omitted:
@@ -140,7 +140,7 @@ def _results(
 
     def jobs() -> Iterator[WorkerJob]:
         for number, goal in enumerate(goals):
-            verdict = at_once(goal.obligation)
+            verdict = immediate_verdict(goal.obligation)
             if verdict is None:
                 yield ObligationJob(number, goal, sender, clock, plan)
             else:

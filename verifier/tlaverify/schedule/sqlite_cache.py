@@ -28,10 +28,10 @@ FORMAT: Final = 1
 _APPLICATION: Final = 0x544C4156  # "TLAV", where file(1) looks for it
 _BUSY_SECONDS: Final = 5.0
 _MAX_ROWS: Final = {"outcome": 300_000, "document": 2_000, "hint": 100_000}
-_MAX_TROUBLES: Final = 20
-_LEAST_BYTES: Final = 512
-_TRIES: Final = 10
-_PAUSE: Final = 0.05
+_MAX_FAILURES: Final = 20
+_MIN_FILE_BYTES: Final = 512
+_MAX_TRIES: Final = 10
+_RETRY_PAUSE_S: Final = 0.05
 
 _SCHEMA: Final = """
 CREATE TABLE IF NOT EXISTS outcome (key TEXT PRIMARY KEY, value TEXT NOT NULL, digest TEXT NOT NULL);
@@ -86,7 +86,7 @@ class SqliteCache:
                 self._connection.close()
             self._connection = None
 
-    def settle(self) -> None:
+    def checkpoint(self) -> None:
         """Merge SQLite's write-ahead log into the database after the workers have ended.
 
         SQLite does that when the last connection is closed, but workers that are killed close nothing.
@@ -125,7 +125,7 @@ class SqliteCache:
                 return None
             row = connection.execute(f"SELECT value, digest FROM {table} WHERE key = ?", (key,)).fetchone()
         except (sqlite3.Error, OSError, UnicodeError) as problem:
-            self._trouble(problem)
+            self._record_failure(problem)
             return None
         if row is None or not isinstance(row[0], str) or row[1] != _digest(table, key, row[0]):
             return None
@@ -138,19 +138,19 @@ class SqliteCache:
                 row = (key, value, _digest(table, key, value))
                 connection.execute(f"INSERT OR REPLACE INTO {table} VALUES (?, ?, ?)", row)
         except (sqlite3.Error, OSError, UnicodeError) as problem:
-            self._trouble(problem)
+            self._record_failure(problem)
 
-    def _trouble(self, problem: Exception) -> None:
+    def _record_failure(self, problem: Exception) -> None:
         self._troubles += 1
         if self._troubles == 1:
             self.warnings.append(f"cache: {problem}")
         if isinstance(problem, sqlite3.DatabaseError) and not isinstance(problem, sqlite3.OperationalError):
-            self._troubles = _MAX_TROUBLES  # damaged: the next run's open() starts a new generation
-        if self._troubles >= _MAX_TROUBLES:
+            self._troubles = _MAX_FAILURES  # damaged: the next run's open() starts a new generation
+        if self._troubles >= _MAX_FAILURES:
             self.close()
 
     def _opened(self) -> sqlite3.Connection | None:
-        if self._connection is None and self._troubles < _MAX_TROUBLES:
+        if self._connection is None and self._troubles < _MAX_FAILURES:
             self._connect(thorough=False)
         return self._connection
 
@@ -159,7 +159,7 @@ class SqliteCache:
             self.folder.mkdir(parents=True, exist_ok=True)
             newest = max(self._generations(), default=0) or 1
         except OSError as problem:
-            self._troubles = _MAX_TROUBLES
+            self._troubles = _MAX_FAILURES
             self.warnings.append(f"cache: not used: {problem}")
             return
         for generation in (newest, newest + 1):
@@ -170,12 +170,12 @@ class SqliteCache:
                 if thorough or generation == newest:
                     self.warnings.append(f"cache: {path.name} is {problem}: starting afresh")
             except (sqlite3.Error, OSError) as problem:
-                self._troubles = _MAX_TROUBLES
+                self._troubles = _MAX_FAILURES
                 self.warnings.append(f"cache: not used: {problem}")
                 return
             else:
                 return
-        self._troubles = _MAX_TROUBLES
+        self._troubles = _MAX_FAILURES
 
     def _path(self, generation: int) -> Path:
         return self.folder / f"outcomes-{generation}.sqlite"
@@ -195,7 +195,7 @@ class SqliteCache:
                 if newest is not None and newest > most:
                     connection.execute(f"DELETE FROM {table} WHERE rowid <= ?", (newest - most,))
         except (sqlite3.Error, UnicodeError) as problem:
-            self._trouble(problem)
+            self._record_failure(problem)
 
 
 def pack_outcome(outcome: Outcome) -> list[Any]:
@@ -220,19 +220,19 @@ class _Unusable(Exception):
 
 def _connect_with_retry(path: Path, thorough: bool) -> sqlite3.Connection:
     """Call ``_connect``, and retry if others are creating the same database: SQLite does not always wait."""
-    for _ in range(_TRIES - 1):
+    for _ in range(_MAX_TRIES - 1):
         try:
             return _connect(path, thorough)
         except sqlite3.OperationalError as problem:
             if problem.sqlite_errorcode & 0xFF not in (sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED):
                 raise
-            time.sleep(_PAUSE)
+            time.sleep(_RETRY_PAUSE_S)
     return _connect(path, thorough)
 
 
 def _connect(path: Path, thorough: bool) -> sqlite3.Connection:
     """Open or create a database.  Raises _Unusable if it is damaged or has another format."""
-    if path.exists() and 0 < path.stat().st_size < _LEAST_BYTES:
+    if path.exists() and 0 < path.stat().st_size < _MIN_FILE_BYTES:
         raise _Unusable("damaged")  # SQLite takes a file this short for a new database
     connection = sqlite3.connect(path, timeout=_BUSY_SECONDS, isolation_level=None)
     try:

@@ -33,28 +33,28 @@ from tlaverify.kernel.verdict import (
 )
 from tlaverify.kernel.work import OutOfWork
 from tlaverify.obligations.ptl import Exhausted, Satisfiable
-from tlaverify.schedule.cache import credible, disagreement, keepable
+from tlaverify.schedule.cache import disagreement, is_cacheable, is_reusable
 from tlaverify.schedule.hinted import HINT, Hinted, Hinting
 from tlaverify.schedule.portfolio import Pass
 from tlaverify.schedule.result import Attempt, Parts
 from tlaverify.schedule.tools import Plan, Tools
 from tlaverify.schedule.wire import PackedObligation, Receiver
-from tlaverify.schedule.words import only_now, summary, taken_for_fairness
+from tlaverify.schedule.words import current_state_note, instance_fairness_note, summary
 from tlaverify.solvers.driver import Driver, OptionValue
 from tlaverify.solvers.remote import ContextRequest, Contexts
 from tlaverify.solvers.request import Request, reason_text, request_key
 from tlaverify.solvers.worker import Progress
 
-LEAST_GUARD: Final = 60.0
-ENCODER_GUARD: Final = 300.0
+MIN_TIMEOUT_S: Final = 60.0
+ENCODER_TIMEOUT_S: Final = 300.0
 """Wall seconds of silence after which a query or the encoder counts as hanging."""
 
 _SLACK: Final = 30.0
-_LEAST_BUDGET: Final = 0.05
-_WORTH_SKIPPING: Final = 0.05
-"""If failed passes took so many nominal seconds, a hint names the pass that succeeds."""
+_MIN_BUDGET: Final = 0.05
+_LATE_PASS_SECONDS: Final = 0.05
+"""If the failed passes took at least this many nominal seconds, a hint records the successful pass."""
 
-_WRITTEN: Final = 2_000_000
+_CHARS_PER_SECOND: Final = 2_000_000
 """Characters of query text that count as one nominal second, for the encoder and the solver's parser."""
 
 
@@ -96,11 +96,11 @@ class Report:
     hint: str = ""
 
 
-def guard_seconds(budget: float, timeout: float | None) -> float:
+def hang_timeout(budget: float, timeout: float | None) -> float:
     """The wall seconds after which a query of ``budget`` nominal seconds is killed on any machine."""
     if timeout is not None:
         return timeout + min(_SLACK, timeout)
-    return max(LEAST_GUARD, 30.0 * budget)
+    return max(MIN_TIMEOUT_S, 30.0 * budget)
 
 
 def cost(attempt: Attempt, driver: Driver) -> float:
@@ -113,7 +113,7 @@ def cost(attempt: Attempt, driver: Driver) -> float:
 
 
 def make_runner(plan: Plan) -> Callable[[object, Progress], object]:
-    """The message handler of one worker process, for Tasks and for lines of a dialogue."""
+    """Create a worker's message handler, which accepts Tasks and requests for Z3 contexts."""
     receiver = Receiver()
     tools = Tools(plan)
     contexts = Contexts()
@@ -210,12 +210,12 @@ class PortfolioRun:
         """Try the hint for the obligation, before the first pass that takes hints."""
         found = self.hinting.prove(step)
         if found is None and (late := self.hinting.late_pass(step)) is not None:
-            found = self._alone(late)
+            found = self._run_isolated(late)
         if found is None:
             return None
         self.attempts.extend(found.attempts)
         self.encode_seconds += found.encode_seconds
-        self.spent = self.tools.plan.portfolio.total  # what a proof without the hint takes is not known
+        self.spent = self.tools.plan.portfolio.total  # the cost of a proof without the hint is unknown
         return found.proved
 
     def _learn_pass(self, step: Pass, verdict: Verdict) -> None:
@@ -224,10 +224,10 @@ class PortfolioRun:
             return
         drivers = self.tools.plan.drivers
         others = (a for a in self.attempts if a.name != step.name and a.solver in drivers)
-        if sum(cost(a, drivers[a.solver]) for a in others) >= _WORTH_SKIPPING:
-            self._alone(step)
+        if sum(cost(a, drivers[a.solver]) for a in others) >= _LATE_PASS_SECONDS:
+            self._run_isolated(step)
 
-    def _alone(self, step: Pass) -> Hinted | None:
+    def _run_isolated(self, step: Pass) -> Hinted | None:
         """Run one pass with a budget of its own.  If it fails, no verdict, budget or report mentions it."""
 
         def progress(_: object, seconds: float) -> None:
@@ -240,7 +240,7 @@ class PortfolioRun:
         return Hinted(verdict, tuple(run.attempts), run.encode_seconds)
 
     def _asking(self, seconds: float) -> None:
-        self.progress(Started(Attempt(HINT, HINT)), guard_seconds(seconds, self.tools.plan.timeout))
+        self.progress(Started(Attempt(HINT, HINT)), hang_timeout(seconds, self.tools.plan.timeout))
 
     def _refuted(self) -> Refuted | None:
         """Search for a counterexample, at most once; not if a defect of this program must be reported."""
@@ -259,14 +259,14 @@ class PortfolioRun:
         if not (cited or self.obligation.level is Level.TEMPORAL) or self._died(step, "ptl"):
             return None
         attempt = Attempt(step.name, "ptl", "ptl")
-        self.progress(Started(attempt), ENCODER_GUARD)
+        self.progress(Started(attempt), ENCODER_TIMEOUT_S)
         started = time.perf_counter()
         wrong = ""
         try:
             result = self.tools.function(self.tools.plan.decider)(self.obligation)
             seconds = time.perf_counter() - started
             proved = prove_temporal(result, seconds) if isinstance(result, ClosedTableau) else None
-            wrong = taken_for_fairness(self.obligation) if isinstance(result, Satisfiable) else ""
+            wrong = instance_fairness_note(self.obligation) if isinstance(result, Satisfiable) else ""
             cause, note = (Cause.NONE, wrong) if proved or wrong else _failure_of(result, self.obligation)
         except Exception as problem:
             (cause, note), proved = _encoder_failure(problem), None
@@ -302,8 +302,8 @@ class PortfolioRun:
         """Give one query to the pass's solver."""
         left = self.tools.plan.portfolio.total - self.spent - self.written
         if not self.spent:  # the first query is run, whatever its length
-            left = max(left, min(step.budget, _LEAST_BUDGET))
-        if left < min(step.budget, _LEAST_BUDGET):  # a pass with a small budget of its own still runs
+            left = max(left, min(step.budget, _MIN_BUDGET))
+        if left < min(step.budget, _MIN_BUDGET):  # a pass with a small budget of its own still runs
             return None
         seconds = min(step.budget, left)
         units = self.tools.plan.drivers[step.solver].units(seconds)
@@ -311,7 +311,7 @@ class PortfolioRun:
         if before is not None and (before == 0 or before >= units):
             return None
         attempt = Attempt(step.name, query.encoding, step.solver, query.part, query.parts, units, mark)
-        self.progress(Started(attempt), guard_seconds(seconds, self.tools.plan.timeout))
+        self.progress(Started(attempt), hang_timeout(seconds, self.tools.plan.timeout))
         outcome, kept = self._outcome(step, query, units)
         note = disagreement(kept, outcome) if kept is not None and kept is not outcome else ""
         cause = Cause.DISAGREES if note else Cause.NONE
@@ -334,12 +334,12 @@ class PortfolioRun:
         if plan.cache is not None:
             key = request_key(request, plan.drivers[step.solver], engine.version)
             kept = plan.cache.get(key)
-            if kept is not None and not credible(kept, step.solver, engine.version, plan.timeout):
+            if kept is not None and not is_reusable(kept, step.solver, engine.version, plan.timeout):
                 kept = None
             if kept is not None and not random.random() < plan.recheck:
                 return kept, kept
         outcome = engine.ask(request)
-        if plan.cache is not None and keepable(outcome):
+        if plan.cache is not None and is_cacheable(outcome):
             plan.cache.put(key, outcome)
         return outcome, kept
 
@@ -348,7 +348,7 @@ class PortfolioRun:
         if made is not None:
             return made
         attempt = Attempt(step.name, step.encoding)
-        self.progress(Started(attempt), ENCODER_GUARD)
+        self.progress(Started(attempt), ENCODER_TIMEOUT_S)
         started = time.process_time()
         try:
             if self.written > self.tools.plan.portfolio.total / 2:
@@ -356,11 +356,11 @@ class PortfolioRun:
             queries = self.tools.encode(self.obligation, step.encoding)
             none = _Encoded((), f"{_INTERNAL}: no query was made", Cause.DEFECT)
             made = _Encoded(queries) if queries else none
-            self.written += sum(len(query.text) for query in queries) / _WRITTEN
+            self.written += sum(len(query.text) for query in queries) / _CHARS_PER_SECOND
         except Exception as problem:
             cause, note = _encoder_failure(problem)
             made = _Encoded((), note, cause)
-            self.wasted += problem.written / _WRITTEN if isinstance(problem, NotApplicable) else 0
+            self.wasted += problem.written / _CHARS_PER_SECOND if isinstance(problem, NotApplicable) else 0
         self.encode_seconds += time.process_time() - started
         self.made[step.encoding] = made
         if made.note:
@@ -369,7 +369,7 @@ class PortfolioRun:
 
     def _finish(self, attempt: Attempt) -> None:
         self.attempts.append(attempt)
-        self.progress(Finished(attempt), ENCODER_GUARD)
+        self.progress(Finished(attempt), ENCODER_TIMEOUT_S)
 
     def _count(self, attempt: Attempt) -> None:
         """Charge the attempt's work, in nominal seconds, to the obligation's total."""
@@ -413,7 +413,7 @@ class PortfolioRun:
         name = self.tools.plan.refuter
         if not name or any(a.name == _REFUTER for a in self.prior):
             return None
-        self.progress(Started(Attempt(_REFUTER, "finite")), ENCODER_GUARD)
+        self.progress(Started(Attempt(_REFUTER, "finite")), ENCODER_TIMEOUT_S)
         try:
             return self.tools.function(name)(self.obligation)
         except Exception:
@@ -459,17 +459,17 @@ _PARTS: Final = "parts"
 
 
 def _failure_of(result: object, obligation: Obligation) -> tuple[Cause, str]:
-    """The cause and the words for a result of the temporal decision procedure that is no closed tableau."""
+    """Return the cause and message for a failure of the temporal decision procedure."""
     match result:
         case Satisfiable():
-            return Cause.NONE, f"not valid in propositional temporal logic{only_now(obligation)}"
+            return Cause.NONE, f"not valid in propositional temporal logic{current_state_note(obligation)}"
         case Exhausted():
             return Cause.BUDGET, reason_text(Cause.BUDGET)
     return Cause.INAPPLICABLE, "not applicable"
 
 
 def _encoder_failure(problem: Exception) -> tuple[Cause, str]:
-    """The cause and the words for an encoder's exception: a defect, unless it refused or ran out of work."""
+    """Return the cause and message for an encoder exception. Only refusals and work limits are expected."""
     text = str(problem).splitlines()[0] if str(problem) else ""
     if isinstance(problem, NotApplicable | OutOfWork):
         return Cause.INAPPLICABLE, f"not applicable: {text}"

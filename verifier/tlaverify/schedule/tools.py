@@ -50,7 +50,7 @@ def plan_of(options: Options, cache: Cache | None = None) -> Plan:
     portfolio = select(load_portfolio(options.portfolio), options)
     drivers, parts = drivers_of(portfolio), None
     if options.parts:
-        probe = probing(replace(options, budget=options.budget * _EFFORT))
+        probe = probing(replace(options, budget=options.budget * _PART_SHARE))
         parts = select(load_portfolio(probe.portfolio), probe)
         drivers |= drivers_of(parts)
     return Plan(
@@ -60,7 +60,7 @@ def plan_of(options: Options, cache: Cache | None = None) -> Plan:
     )
 
 
-_EFFORT: Final = 0.25
+_PART_SHARE: Final = 0.25
 """The share of a probe's budget for each part of an unproved obligation."""
 
 
@@ -102,7 +102,7 @@ class Tools:
         return tuple(cast("tuple[Query, ...]", self.function(self.plan.encoder)(obligation, strategy)))
 
     def encode_hinted(self, obligation: Obligation, strategy: str, hint: Hint) -> tuple[Query, ...]:
-        """The same, with only those hypotheses that ``hint`` names."""
+        """Like ``encode``, but use only the hypotheses that ``hint`` names."""
         return tuple(cast("tuple[Query, ...]", self.function(self.plan.encoder)(obligation, strategy, hint)))
 
     def conclude(self, answered: Sequence[tuple[Query, Outcome]], budget: str) -> Verdict | None:

@@ -22,7 +22,7 @@ from tlaverify.kernel.sequent import Definition, Obligation
 from tlaverify.kernel.term import Symbol
 from tlaverify.semantics.table import Table
 
-KEPT: Final = 8
+MAX_SCOPES: Final = 8
 """The number of scopes that a worker keeps; this bounds its memory."""
 
 
@@ -108,13 +108,13 @@ class Sender:
         fresh: tuple[tuple[Symbol, Definition], ...] = ()
         dropped = -1
         if scope not in sent.scopes:
-            # Include what was new to other workers meanwhile, because the numbers must agree.
+            # Include the definitions sent to other workers in the meantime, because the numbering must agree.
             fresh = tuple(self._entries[sent.entries:])
             sent.entries = len(self._entries)
             has = frozenset[int]().union(*sent.scopes.values())
             layers = tuple((x.number, None if x.number in has else x.members) for x in entry.layers)
             sent.scopes[scope] = frozenset(x.number for x in entry.layers)
-            if len(sent.scopes) > KEPT:
+            if len(sent.scopes) > MAX_SCOPES:
                 dropped = sent.scopes.popitem(last=False)[0]
         bare, visible, others = _split(obligation, entry.layers)
         return PackedObligation(bare, restart, fresh, scope, layers, dropped, visible, others)
@@ -141,7 +141,7 @@ class Sender:
             self._number(), definitions, tuple(old_layers.get(id(x)) or self._layer(x) for x in layers)
         )
         self._scopes[id(definitions)] = made
-        if len(self._scopes) > KEPT:
+        if len(self._scopes) > MAX_SCOPES:
             self._scopes.popitem(last=False)
         return made
 

@@ -1,4 +1,4 @@
-"""The reasons of unknown verdicts, in words."""
+"""Messages that explain unknown verdicts."""
 
 from __future__ import annotations
 
@@ -51,13 +51,14 @@ def ended(attempt: Attempt, how: str, detail: str) -> Attempt:
     return replace(attempt, outcome=Outcome(answer, attempt.solver, "unknown", words, cause=cause))
 
 
-_STEPS: Final = 2_000
+_MAX_TABLEAU_STEPS: Final = 2_000
 """Notes of the temporal decision procedure; each attempt adds what is missing."""
 
 
-def only_now(obligation: Obligation) -> str:
-    """``; it would be if <1>2 held at all times``, for usable facts that hold in the present state only."""
-    names = [h.name or "an assumption" for h in facts_of_the_present(obligation, _STEPS)]
+def current_state_note(obligation: Obligation) -> str:
+    """Return a note like ``; it would be if <1>2 held at all times`` for facts about the current state only.
+    """
+    names = [h.name or "an assumption" for h in facts_of_the_present(obligation, _MAX_TABLEAU_STEPS)]
     if not names:
         return ""
     return (
@@ -66,8 +67,8 @@ def only_now(obligation: Obligation) -> str:
     )
 
 
-def taken_for_fairness(obligation: Obligation) -> str:
-    """The explanation if a temporal step uses ``WF_v(A)`` where an instance needs another fairness; or ""."""
+def instance_fairness_note(obligation: Obligation) -> str:
+    """Explain a temporal step that uses ``WF_v(A)`` where an INSTANCE needs its own fairness; else ""."""
     found = mistaken_fairness(obligation)
     if not found:
         return ""

@@ -23,7 +23,7 @@ _SHARED: Final = (
     "tlaverify.semantics.load",
 )
 
-_AHEAD: Final = 8
+_MAX_PRESTARTED: Final = 8
 """The largest number of workers to start before the number of obligations is known."""
 
 
@@ -84,7 +84,7 @@ class WorkerPool:
             self._workers = pool = self._local_pool()
             for name in _SHARED:
                 import_module(name)
-            pool.start(_AHEAD)
+            pool.start(_MAX_PRESTARTED)
 
     def close(self) -> None:
         """End the workers, even those that are busy."""

@@ -13,7 +13,7 @@ RUNNER: Final = "tlaverify.schedule.task:make_runner"
 
 
 class Workers(Protocol):
-    """Something that runs jobs: processes on this machine (``solvers.pool.Pool``) or a cluster."""
+    """A pool that runs jobs: processes on this machine (``solvers.pool.Pool``) or a cluster."""
 
     restarts: int
 

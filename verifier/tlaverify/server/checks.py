@@ -16,7 +16,7 @@ from tlaverify.server.fixes import with_citations
 from tlaverify.server.reading import ReadText, whole_module
 from tlaverify.session.project import Project
 from tlaverify.session.prove import Cancellation, Prover
-from tlaverify.session.standing import Standing
+from tlaverify.session.standing import FactChecker
 
 _MAX_HINTS: Final = 3
 """If more obligations fail, the reason is hardly a single missing citation."""
@@ -51,7 +51,7 @@ def hints_for(
     if not failed or len(failed) > _MAX_HINTS:
         return {}
     quick = probing(prover.options)
-    standing = Standing(Project((whole_module(reading.snapshot, roots),)), prover.options, prover.pool)
+    standing = FactChecker(Project((whole_module(reading.snapshot, roots),)), prover.options, prover.pool)
     hints = first_hints([o for _, o in failed], lambda tries: prover.proved(tries, quick), standing)
     found = {digest: hints[o.id] for digest, o in failed if o.id in hints}
     contexts = {theorem.id: theorem.context for theorem in reading.snapshot.theorems.values()}

@@ -10,7 +10,7 @@ from tlaverify.schedule.module_cache import ModuleCache
 from tlaverify.schedule.result import Result
 from tlaverify.schedule.sqlite_cache import SqliteCache
 from tlaverify.session.caching import Caches
-from tlaverify.session.contexts import known_contradictions, with_grounds
+from tlaverify.session.contexts import known_contradictions, with_consistency
 from tlaverify.session.project import SelectedModule
 from tlaverify.session.prove import Prover
 from tlaverify.session.snapshot import Snapshot
@@ -38,7 +38,7 @@ def find_contradictions(
     caches = None
     if isinstance(prover.cache, SqliteCache):
         caches = Caches(prover.cache, ModuleCache(prover.cache, prover.options))
-    (module,) = with_grounds([module], results, prover.options, prover.pool, caches)
+    (module,) = with_consistency([module], results, prover.options, prover.pool, caches)
     return _by_digests(snapshot, module.contradictions)
 
 

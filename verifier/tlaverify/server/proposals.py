@@ -21,11 +21,11 @@ from tlaverify.proofs.write import node_of, with_proof
 from tlaverify.schedule.job import Goal
 from tlaverify.semantics.program import TheoremUnit
 from tlaverify.server.state import ModuleState
-from tlaverify.session.contexts import grounds_of_proof
+from tlaverify.session.contexts import consistency_of_proof
 from tlaverify.session.project import Project, SelectedModule
 from tlaverify.session.prove import Cancellation, Prover
 from tlaverify.session.shorter_proofs import ShorterProofs
-from tlaverify.session.standing import Standing
+from tlaverify.session.standing import FactChecker
 
 
 class NothingFound(Exception):
@@ -69,7 +69,7 @@ def found_proof(state: ModuleState, theorem: ProofContext, step: str, depth: int
             state.path, theorem.module.name, (), theorem.module, snapshot.program, outlines=snapshot.outline,
             snapshot=snapshot, roots=snapshot.roots,
         )
-        standing = Standing(Project((module,)), prover.options, prover.pool)
+        standing = FactChecker(Project((module,)), prover.options, prover.pool)
         request = ProofRequest(module, step, prover.options, prover.pool, standing, _searcher(prover))
         try:
             found = request.run(theorem, depth)
@@ -129,7 +129,7 @@ def _prove_leaves(prover: Prover, theorem: ProofContext, step: str, draft: Draft
     if not all(result.proved for result in results):
         return False
     assert isinstance(theorem.unit, TheoremUnit)
-    grounds, _ = grounds_of_proof(theorem.module, theorem.unit, own, results, prover.options, prover.pool)
+    grounds, _ = consistency_of_proof(theorem.module, theorem.unit, own, results, prover.options, prover.pool)
     if grounds.contradictory:
         names = " and ".join(dict.fromkeys(h.name or "an assumption" for h in grounds.contradictory))
         raise NothingFound(f"only a proof from a contradiction was found: {names} cannot hold together")

@@ -21,7 +21,7 @@ from tlaverify.server.renamed import Renamed, renamed
 from tlaverify.session.cited import add_cited
 from tlaverify.session.contexts import known_contradictions
 from tlaverify.session.project import Project, SelectedModule, SelectedTheorem
-from tlaverify.session.run import after_cited
+from tlaverify.session.run import in_dependency_order
 from tlaverify.session.snapshot import Snapshot
 from tlaverify.session.workspace import Workspace
 
@@ -157,8 +157,10 @@ class ModuleReader:
         project = Project((whole_module(snapshot, roots),), workspace=lambda: self._workspace)
         with self._memory() as memory:
             if memory is None:
-                return tuple(after_cited(add_cited(project, verdicts=lambda path, obligations: {}).cited))
-            cited = after_cited(add_cited(project, verdicts=memory.verdicts).cited)
+                return tuple(
+                    in_dependency_order(add_cited(project, verdicts=lambda path, obligations: {}).cited)
+                )
+            cited = in_dependency_order(add_cited(project, verdicts=memory.verdicts).cited)
             return tuple(replace(m, contradictions=known_contradictions(m, memory)) for m in cited)
 
 

@@ -14,7 +14,7 @@ from tlaverify.kernel.sequent import Cited, Obligation
 from tlaverify.kernel.verdict import Omitted, Proved
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.schedule.result import Result, result_for
-from tlaverify.schedule.run import at_once
+from tlaverify.schedule.run import immediate_verdict
 from tlaverify.server.renamed import Renamed
 from tlaverify.session.project import SelectedModule, SelectedTheorem
 from tlaverify.session.snapshot import Snapshot, TheoremSnapshot
@@ -244,7 +244,7 @@ def _judged(obligation: Obligation, digest: str, found: Result | None) -> Result
     """The result with the obligation's present dependencies, or the result of an obligation that needs no
     solver."""
     if found is None:
-        verdict = at_once(obligation)
+        verdict = immediate_verdict(obligation)
         return None if verdict is None else result_for(obligation, verdict)
     if isinstance(found.verdict, Proved) and (found.id, found.verdict.digest) != (obligation.id, digest):
         return result_for(obligation, found.verdict)  # this reports an error

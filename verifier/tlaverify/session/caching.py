@@ -14,7 +14,7 @@ from tlaverify.kernel.verdict import Cause, Unknown, word
 from tlaverify.schedule.cache import DISAGREES
 from tlaverify.schedule.module_cache import ModuleCache
 from tlaverify.schedule.options import Options
-from tlaverify.schedule.record import ModuleRecord, lasting
+from tlaverify.schedule.record import ModuleRecord, is_reproducible
 from tlaverify.schedule.result import Result
 from tlaverify.schedule.sqlite_cache import SqliteCache
 from tlaverify.session.project import SelectedModule
@@ -46,9 +46,9 @@ class Caches:
     modules: ModuleCache
 
     def find(self, path: Path, roots: Sequence[Path]) -> ModuleRecord | None:
-        """The record of a module that need not be read.
+        """Return the cached record of a module, so that the module need not be parsed.
 
-        None if the record has an unknown verdict: hints for it are computed from the module's obligations.
+        Returns None if the record has an unknown verdict, because suggestions need the module's obligations.
         """
         record = self.modules.find(path, roots)
         if record is None:
@@ -160,7 +160,7 @@ def _proved_again(
 
 
 def _differs(kept: Result, now: Result | None) -> bool:
-    return now is None or (lasting(now) and word(now.verdict) != word(kept.verdict))
+    return now is None or (is_reproducible(now) and word(now.verdict) != word(kept.verdict))
 
 
 def _contradiction(kept: Result, now: Result | None, caches: Caches) -> Diagnostic:

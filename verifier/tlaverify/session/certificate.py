@@ -26,7 +26,7 @@ from tlaverify.semantics.printing import called, show
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.semantics.unfold import without_let
 from tlaverify.session.project import Project, SelectedModule
-from tlaverify.session.standing import Standing
+from tlaverify.session.standing import FactChecker
 from tlaverify.systems.unfold import all_conjuncts, unfold_head
 
 if TYPE_CHECKING:
@@ -70,7 +70,7 @@ class Certificate:
 
 def certify(
     asked: Conjecture, module: ModuleInfo, statement: Term | Sequent, obligations: Sequence[Obligation],
-    standing: Standing, selected: SelectedModule,
+    standing: FactChecker, selected: SelectedModule,
 ) -> Certificate:
     """Check a theorem of ``module`` whose ``obligations`` are all proved.
 
@@ -94,7 +94,7 @@ def certify_module(
         proof.path, module.name, (), module, proof.program, outlines=proof.outline, snapshot=proof,
         roots=proof.roots,
     )
-    standing = Standing(Project((selected,)), prover.options, prover.pool)
+    standing = FactChecker(Project((selected,)), prover.options, prover.pool)
     for theorem in proof.theorems.values():  # their citations are among those of ``obligations``
         standing.learn(selected, theorem.id, "" if theorem.obligations else "omitted")
     return certify(asked, module, module.theorems[-1].statement, obligations, standing, selected)

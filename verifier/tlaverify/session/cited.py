@@ -30,7 +30,7 @@ Verdicts = Callable[[Path, "Sequence[Obligation]"], "Mapping[str, Verdict]"]
 
 
 def add_cited(project: Project, find: Find | None = None, verdicts: Verdicts | None = None) -> Project:
-    """The project, extended by the theorems on which the selected ones depend, directly or not.
+    """Extend the project with the theorems that the selected theorems depend on, directly or indirectly.
 
     find      as for ``open_project``.
     verdicts  if given, the added theorems are not proved now: they have only the verdicts that this returns.
@@ -89,7 +89,7 @@ class _Citations:
         )
 
     def _clashes(self, user: SelectedModule, path: str) -> Iterator[Diagnostic]:
-        """An error if the module in ``path``, with its own roots, finds other modules than ``user`` does."""
+        """Report an error if the module in ``path`` resolves a module name differently from ``user``."""
         module = self._modules.get(path)
         if module is None or module.roots == user.roots:
             return
@@ -146,9 +146,9 @@ def _remembered(
 ) -> SelectedTheorem:
     """The theorem with its known verdicts, and those that need no solver."""
     from tlaverify.schedule.result import result_for
-    from tlaverify.schedule.run import at_once
+    from tlaverify.schedule.run import immediate_verdict
 
-    verdicts = {o.id: at_once(o) or known.get(o.id) for o in obligations}
+    verdicts = {o.id: immediate_verdict(o) or known.get(o.id) for o in obligations}
     results = tuple(result_for(o, v) for o in obligations if (v := verdicts[o.id]) is not None)
     left_out = tuple(o.step for o in obligations if verdicts[o.id] is None)
     return SelectedTheorem(outline, (), left_out, results)
@@ -161,7 +161,7 @@ def _theorems_cited(theorem: SelectedTheorem) -> Iterator[Cited]:
 
 
 def with_cited(asked: Project, selectors: Sequence[str], folders: Folders) -> Project:
-    """The project, extended by the whole modules that contain or can be cited by the selected theorems."""
+    """Extend the project with every module that contains a selected theorem or can be cited by one."""
     files: dict[Path, str] = {}
     for module in asked.modules:
         if module.info is None or module.program is None:

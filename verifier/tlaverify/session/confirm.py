@@ -92,7 +92,7 @@ def confirm(
             solved.append(proof)
 
     def again(chosen: Sequence[_Proof], **changes: tuple[str, ...]) -> None:
-        from tlaverify.schedule.run import asked
+        from tlaverify.schedule.run import run_or_raise
 
         if not chosen:
             return
@@ -101,7 +101,7 @@ def confirm(
             hints=False,
         )
         try:
-            results = asked([p.obligation for p in chosen], replace(under, **changes), cache, pool)  # type: ignore[arg-type]
+            results = run_or_raise([p.obligation for p in chosen], replace(under, **changes), cache, pool)  # type: ignore[arg-type]
         except ValueError as problem:  # the portfolio has no pass for these solvers or encodings
             for proof in chosen:
                 proof.failed = proof.failed or str(problem)

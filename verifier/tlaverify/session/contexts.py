@@ -11,13 +11,13 @@ from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.session.grounds import (
     CONTRADICTORY,
     UNDECIDED,
-    Grounds,
+    Consistency,
     ask_quickly,
-    called,
+    check_consistency,
     contradiction,
     contradictory_core,
-    find_grounds,
-    nothing_satisfies,
+    fact_label,
+    possibly_vacuous,
     search_depth,
 )
 
@@ -33,10 +33,10 @@ if TYPE_CHECKING:
 
 CODES: Final = (CONTRADICTORY, UNDECIDED, "idle-action")
 """The codes of the diagnostics that a run adds to the verdicts."""
-_MEMORY: Final = "grounds"
+_CACHE_KIND: Final = "grounds"
 
 
-def with_grounds(
+def with_consistency(
     batch: Sequence[SelectedModule], results: Sequence[Result], options: Options, pool: WorkerPool | None,
     caches: Caches | None = None,
 ) -> list[SelectedModule]:
@@ -59,37 +59,41 @@ def with_grounds(
             for t in module.known if t.outline.id in contexts
         }
         depths = {name: search_depth(most, options) for name, most in hardest.items()}
-        grounds = _remembered(module, [*contexts.values()], memory, depths)
-        asked = [c for c in contexts.values() if c.id not in grounds]
-        computed = find_grounds(asked, options, pool, hardest)
+        consistency = _cached_results(module, [*contexts.values()], memory, depths)
+        asked = [c for c in contexts.values() if c.id not in consistency]
+        computed = check_consistency(asked, options, pool, hardest)
         if memory is not None and asked:
             lasting = [c for c in asked if not computed[c.id].cut_short]
-            stored = [(c, [*_plain(c, computed[c.id]), depths[c.id]]) for c in lasting]
-            memory.remember(_MEMORY, module.path, stored)
-        grounds |= computed
-        problems = (_diagnostic(c, grounds[c.id]) for c in contexts.values())
+            stored = [(c, [*_fact_indices(c, computed[c.id]), depths[c.id]]) for c in lasting]
+            memory.remember(_CACHE_KIND, module.path, stored)
+        consistency |= computed
+        problems = (_diagnostic(c, consistency[c.id]) for c in contexts.values())
         diagnostics = dict.fromkeys(d for d in problems if d is not None)
         absurd = {
-            name: _cited(c, grounds[c.id]) for name, c in contexts.items() if grounds[c.id].contradictory
+            name: _cited(c, consistency[c.id])
+            for name, c in contexts.items()
+            if consistency[c.id].contradictory
         }
         out.append(replace(module, warnings=(*module.warnings, *diagnostics), contradictions=absurd))
     return out
 
 
 def known_contradictions(module: SelectedModule, memory: ModuleCache) -> dict[str, tuple[Cited, ...]]:
-    """The stored results of ``with_grounds``, as in the module's ``contradictions``.  No solver is called."""
+    """The stored results of ``with_consistency``, as in the module's ``contradictions``.  No solver is
+    called.
+    """
     contexts = dict(_contexts(module))
-    grounds = _remembered(module, [*contexts.values()], memory, {})
+    consistency = _cached_results(module, [*contexts.values()], memory, {})
     return {
-        name: _cited(c, grounds[c.id]) for name, c in contexts.items()
-        if c.id in grounds and grounds[c.id].contradictory
+        name: _cited(c, consistency[c.id]) for name, c in contexts.items()
+        if c.id in consistency and consistency[c.id].contradictory
     }
 
 
-def grounds_of_proof(
+def consistency_of_proof(
     info: ModuleInfo, theorem: TheoremUnit, obligations: Sequence[Obligation], results: Sequence[Result],
     options: Options, pool: WorkerPool | None,
-) -> tuple[Grounds, Diagnostic | None]:
+) -> tuple[Consistency, Diagnostic | None]:
     """Check the assumptions of one completely proved proof; the diagnostic reports a problem.
 
     obligations  the proof's obligations; ``results`` are their results.
@@ -98,58 +102,60 @@ def grounds_of_proof(
 
     context = context_of_theorem(theorem, f"{info.name}!{theorem.id}", obligations, _assumed(info))
     if context is None:
-        return Grounds(), None
+        return Consistency(), None
     work = {context.id: max((r.work for r in results), default=0.0)}
-    grounds = find_grounds([context], options, pool, work)[context.id]
-    return grounds, _diagnostic(context, grounds)
+    consistency = check_consistency([context], options, pool, work)[context.id]
+    return consistency, _diagnostic(context, consistency)
 
 
-def _remembered(
+def _cached_results(
     module: SelectedModule, contexts: Sequence[Obligation], memory: ModuleCache | None,
     depths: Mapping[str, float],
-) -> dict[str, Grounds]:
-    """The stored results of an earlier run for these contexts, by id.
+) -> dict[str, Consistency]:
+    """Look up the cached results for these contexts, by id.
 
     depths  the ``search_depth`` that each context needs.  An undecided result of a shorter search is ignored.
     """
     if memory is None or not contexts:
         return {}
     out = {}
-    for context, stored in zip(contexts, memory.recall(_MEMORY, module.path, contexts), strict=True):
+    for context, stored in zip(contexts, memory.recall(_CACHE_KIND, module.path, contexts), strict=True):
         match stored:
-            case [[*core], [*unmet], float(depth)] if not unmet or depth >= depths.get(context.id, 0.0):
+            case [[*core], [*undecided], float(depth)] if not undecided or depth >= depths.get(
+                context.id, 0.0
+            ):
                 facts = tuple(enumerate(context.hypotheses))
-                absurd, open_ = (tuple(h for n, h in facts if n in chosen) for chosen in (core, unmet))
-                out[context.id] = Grounds(absurd, open_)
+                absurd, open_ = (tuple(h for n, h in facts if n in chosen) for chosen in (core, undecided))
+                out[context.id] = Consistency(absurd, open_)
     return out
 
 
-def _plain(context: Obligation, grounds: Grounds) -> list[list[int]]:
-    """The facts as indices into the context's hypotheses, for the cache."""
+def _fact_indices(context: Obligation, consistency: Consistency) -> list[list[int]]:
+    """Encode the facts as indices into the context's hypotheses, for the cache."""
     return [
         [n for n, h in enumerate(context.hypotheses) if h in facts]
-        for facts in (grounds.contradictory, grounds.unmet)
+        for facts in (consistency.contradictory, consistency.undecided)
     ]
 
 
-def _cited(context: Obligation, grounds: Grounds) -> tuple[Cited, ...]:
+def _cited(context: Obligation, consistency: Consistency) -> tuple[Cited, ...]:
     """The contradictory facts, as reports name them."""
     from tlaverify.kernel.sequent import Cited
 
     known = {r.name: r for r in context.rests_on}
     theorem = context.id.removesuffix("/context")
     return tuple(
-        known.get(h.name) or Cited(called(h), "assume", theorem, h.place or context.place)
-        for h in grounds.contradictory
+        known.get(h.name) or Cited(fact_label(h), "assume", theorem, h.place or context.place)
+        for h in consistency.contradictory
     )
 
 
 def contradictory_steps(
     module: SelectedModule, obligations: Sequence[Obligation], options: Options, pool: WorkerPool | None
 ) -> dict[str, Diagnostic]:
-    """The obligations whose facts, without the assumptions of the argument, are contradictory.
+    """Find the obligations whose facts are contradictory even without local assumptions such as a CASE.
 
-    Returns the diagnostics that name these facts, by the ids of the obligations.
+    Returns a diagnostic that names these facts, keyed by obligation id.
     """
     from tlaverify.explain.vacuity.contradiction import context_of_step
 
@@ -170,17 +176,17 @@ def contradictory_steps(
 def proves_anything(
     module: SelectedModule, obligation: Obligation, options: Options, pool: WorkerPool | None
 ) -> bool:
-    """Whether the obligation's facts, without the assumptions of the argument, prove every goal of its form.
+    """Whether the obligation's facts, without local assumptions, would prove any goal of the same form.
 
-    They do if they are contradictory, or if they imply that the goal's subject does not exist.
+    They would if they are contradictory, or if they imply that the goal quantifies over nothing.
     """
-    from tlaverify.explain.vacuity.contradiction import context_of_step, of_anything
+    from tlaverify.explain.vacuity.contradiction import context_of_step, with_false_body
 
     found = _theorems(module).get("!".join(obligation.step.split("!")[:2]))
     context = None if found is None else context_of_step(found[1], obligation)
     if context is None:
         return False
-    other = replace(context, id=f"{context.id}/anything", goal=of_anything(obligation.goal))
+    other = replace(context, id=f"{context.id}/anything", goal=with_false_body(obligation.goal))
     results = ask_quickly([context, other], options, pool)
     return any(result.proved for result in results.values())
 
@@ -220,16 +226,16 @@ def _obligations(module: SelectedModule, theorem: SelectedTheorem) -> Sequence[O
     return module.snapshot.obligations(theorem.outline.id)
 
 
-def _diagnostic(context: Obligation, grounds: Grounds) -> Diagnostic | None:
+def _diagnostic(context: Obligation, consistency: Consistency) -> Diagnostic | None:
     name = context.id.removesuffix("/context").partition("!")[2]
     place = Annotation(context.place)
-    if grounds.contradictory:
-        return contradiction(name, place, grounds.contradictory)
-    if grounds.unmet:
-        return replace(nothing_satisfies(place, grounds.unmet), severity="note")
-    if grounds.cut_short:
+    if consistency.contradictory:
+        return contradiction(name, place, consistency.contradictory)
+    if consistency.undecided:
+        return replace(possibly_vacuous(place, consistency.undecided), severity="note")
+    if consistency.cut_short:
         return Diagnostic(
             UNDECIDED, f"it is not known whether the assumptions of {name} contradict one another",
-            (place,), severity="note", notes=(f"the search was cut short: {grounds.cut_short}",),
+            (place,), severity="note", notes=(f"the search was cut short: {consistency.cut_short}",),
         )
     return None

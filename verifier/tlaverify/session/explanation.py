@@ -8,10 +8,10 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.schedule.options import REFUTER
-from tlaverify.schedule.run import asked
-from tlaverify.session.standing import Standing
+from tlaverify.schedule.run import run_or_raise
+from tlaverify.session.standing import FactChecker
 
-if TYPE_CHECKING:  # most of it is needed only if something fails
+if TYPE_CHECKING:  # most of these imports are needed only after a failure
     from tlaverify.explain.citations.missing import Missing
     from tlaverify.explain.citations.stuttering import Stuttering
     from tlaverify.explain.claim import ClaimSearch
@@ -66,10 +66,10 @@ class Explainer:
         chosen = self._project.obligations
         if not chosen:
             return ()
-        return asked(chosen, replace(self._options, refuter=REFUTER, parts=True), pool=self._pool)
+        return run_or_raise(chosen, replace(self._options, refuter=REFUTER, parts=True), pool=self._pool)
 
     def quickly(self, obligation: Obligation, result: Result) -> Missing | None:
-        """A single citation that makes an unknown obligation provable, if one of the nearest does."""
+        """Find one of the most relevant citations that makes an unknown obligation provable, if any does."""
         from tlaverify.explain.citations.missing import first_hints
         from tlaverify.kernel.verdict import Unknown
 
@@ -80,7 +80,7 @@ class Explainer:
     def refuted(self, obligation: Obligation, result: Result) -> Explanation:
         """The explanation with a counterexample, if there is one."""
         from tlaverify.explain.counterexample.finite_search import find_counterexample
-        from tlaverify.explain.counterexample.names import shortly_named
+        from tlaverify.explain.counterexample.names import with_short_names
         from tlaverify.explain.counterexample.reading import read_counterexample
         from tlaverify.explain.refute import Refutation
         from tlaverify.kernel.verdict import Refuted
@@ -91,13 +91,13 @@ class Explainer:
         counterexample = find_counterexample(obligation, where=self._pool.open_context)
         if counterexample is None:
             return Explanation(obligation, result)
-        counterexample = shortly_named(obligation, counterexample)
+        counterexample = with_short_names(obligation, counterexample)
         reading = read_counterexample(obligation, counterexample)
         return Explanation(obligation, result, counterexample, reading)
 
     def advised(self, one: Explanation) -> Explanation:
-        """Add everything else to the explanation.  This takes longer than finding a counterexample."""
-        one = self._conditioned(one)
+        """Complete the explanation with the analyses that are slower than the counterexample search."""
+        one = self._with_citations_or_condition(one)
         claim = self.claim(one.obligation, one.counterexample)
         if claim is not None:
             self._claimed.append(claim.claim.theorem)
@@ -148,13 +148,13 @@ class Explainer:
         """Whether quick queries prove the obligations."""
         from tlaverify.schedule.portfolio import probing
 
-        return [r.proved for r in asked(obligations, probing(self._options), pool=self._pool)]
+        return [r.proved for r in run_or_raise(obligations, probing(self._options), pool=self._pool)]
 
     @cached_property
-    def _standing(self) -> Standing:
-        return Standing(self._project, self._options, self._pool)
+    def _standing(self) -> FactChecker:
+        return FactChecker(self._project, self._options, self._pool)
 
-    def _conditioned(self, one: Explanation) -> Explanation:
+    def _with_citations_or_condition(self, one: Explanation) -> Explanation:
         """Add the missing citations; if there are none, the condition under which the obligation fails."""
         from tlaverify.explain.citations.missing import may_be_missing, missing_citations
         from tlaverify.explain.citations.stuttering import left_out_stuttering
@@ -162,7 +162,7 @@ class Explainer:
 
         def proved_at_length(obligations: Sequence[Obligation]) -> list[bool]:
             options = replace(self._options, fail_fast=False)
-            return [r.proved for r in asked(obligations, options, pool=self._pool)]
+            return [r.proved for r in run_or_raise(obligations, options, pool=self._pool)]
 
         obligation, counterexample, proved = one.obligation, one.counterexample, self._proved
         if one.missing is None and may_be_missing(obligation, counterexample):

@@ -146,7 +146,7 @@ def _real(path: Path) -> Path:
 def _fits(name: str, selector: IdSelector) -> bool:
     if not selector.pattern:
         return name == selector.module
-    # "*" crosses "!", so a pattern without one may start in any module.
+    # "*" also matches "!", so a pattern without "!" may match in any module.
     pattern = selector.module if "!" in selector.text else f"{selector.module}*"
     return fnmatchcase(name, pattern.replace("[", "[[]"))
 

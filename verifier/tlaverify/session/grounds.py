@@ -2,7 +2,7 @@
 
 Contradictory assumptions prove everything, so a theorem proved from them does not count as proved.  First, a
 quick search tries to derive FALSE.  If it finds nothing, the assumptions of the modules are checked
-separately: constants that satisfy them settle the question.  Otherwise, a second search for a contradiction
+separately: constants that satisfy them prove them consistent.  Otherwise, a second search for a contradiction
 uses as much work as the proof did.
 """
 
@@ -24,32 +24,32 @@ if TYPE_CHECKING:
 CONTRADICTORY: Final = "contradictory"
 UNDECIDED: Final = "undecided-context"
 
-_LEAST: Final = 0.1
+_MIN_SHARE: Final = 0.1
 """The smallest share of the portfolio's budget for the search for contradictory assumptions."""
 _MAX_TRIED: Final = 24
 """The largest number of facts that are minimised by leaving out one at a time."""
 
 
 @dataclass(frozen=True, slots=True)
-class Grounds:
+class Consistency:
     """The result of checking the assumptions of a proof.
 
     contradictory  a small contradictory subset of them; empty if no contradiction was proved.
-    unmet          assumptions of modules for which neither satisfying constants nor a contradiction were
+    undecided      assumptions of modules for which neither satisfying constants nor a contradiction were
                    found.
     cut_short      why the search for a contradiction ended early; empty if it was complete.
     """
 
     contradictory: tuple[Hypothesis, ...] = ()
-    unmet: tuple[Hypothesis, ...] = ()
+    undecided: tuple[Hypothesis, ...] = ()
     cut_short: str = ""
 
 
-def find_grounds(
+def check_consistency(
     contexts: Sequence[Obligation], options: Options, pool: WorkerPool | None, work: Mapping[str, float],
     alone: Callable[[Obligation], Obligation | None] | None = None,
-) -> dict[str, Grounds]:
-    """Check each context, an obligation ``facts |- FALSE`` (``contradiction``); the grounds by its id.
+) -> dict[str, Consistency]:
+    """Check each context (an obligation ``facts |- FALSE``) for consistency. Returns the results by id.
 
     work   by the same ids, the nominal seconds of the proof's hardest step; 0 if not known.
     alone  reduces a context to the assumptions of modules; by default ``contradiction.assumptions_of``.
@@ -58,37 +58,39 @@ def find_grounds(
     """
     from tlaverify.explain.vacuity.contradiction import assumptions_of
 
-    out: dict[str, Grounds] = {}
+    out: dict[str, Consistency] = {}
     assumed: dict[str, Obligation] = {}
     share: dict[str, float] = {}
     results = ask_quickly(contexts, options, pool)
     for context in contexts:
         if results[context.id].proved:
-            out[context.id] = Grounds(contradictory_core(context, options, pool))
+            out[context.id] = Consistency(contradictory_core(context, options, pool))
             continue
-        out[context.id] = Grounds(cut_short=_cut_short(results[context.id]))
+        out[context.id] = Consistency(cut_short=_cut_short(results[context.id]))
         own = (alone or assumptions_of)(context)
         if own is not None:
             assumed[context.id] = own
-            share[own.id] = max(share.get(own.id, _LEAST), search_depth(work.get(context.id, 0.0), options))
-    own_results = _thorough({o.id: o for o in assumed.values()}, share, options, pool)
+            share[own.id] = max(
+                share.get(own.id, _MIN_SHARE), search_depth(work.get(context.id, 0.0), options)
+            )
+    own_results = _full_search({o.id: o for o in assumed.values()}, share, options, pool)
     cores = {name: contradictory_core(o, options, pool, share[name]) for name, o in {
         o.id: o for o in assumed.values() if own_results[o.id].proved
     }.items()}  # fmt: skip
     for name, own in assumed.items():
         if own.id in cores:
-            out[name] = Grounds(cores[own.id])
+            out[name] = Consistency(cores[own.id])
         elif not own_results[own.id].attempts:  # the search was cancelled
-            out[name] = Grounds(cut_short="it was stopped")
+            out[name] = Consistency(cut_short="it was stopped")
         elif not _has_model(own_results[own.id]):
-            out[name] = replace(out[name], unmet=own.hypotheses)
+            out[name] = replace(out[name], undecided=own.hypotheses)
     return out
 
 
 def contradiction(what: str, place: Annotation, facts: Sequence[Hypothesis]) -> Diagnostic:
-    """The error for contradictory assumptions of ``what``; ``place`` is the place of ``what``."""
+    """Build the error for contradictory assumptions of ``what``, located at ``place``."""
     marks = [Annotation(h.place, "assumed here") for h in facts if h.place not in (None, place.place)]
-    names = " and ".join(dict.fromkeys(map(called, facts)))
+    names = " and ".join(dict.fromkeys(map(fact_label, facts)))
     return Diagnostic(
         CONTRADICTORY, f"the assumptions of {what} contradict one another, so they prove anything",
         (place, *marks), notes=(f"{names} {_cannot(len(facts))}",),
@@ -96,10 +98,10 @@ def contradiction(what: str, place: Annotation, facts: Sequence[Hypothesis]) -> 
     )
 
 
-def nothing_satisfies(place: Annotation | None, facts: Sequence[Hypothesis]) -> Diagnostic:
-    """The warning if neither constants that satisfy the assumptions nor a contradiction were found."""
+def possibly_vacuous(place: Annotation | None, facts: Sequence[Hypothesis]) -> Diagnostic:
+    """Build the warning for assumptions that were shown neither satisfiable nor contradictory."""
     marks = [Annotation(h.place, "assumed here") for h in facts if h.place is not None]
-    names = " and ".join(dict.fromkeys(map(called, facts)))
+    names = " and ".join(dict.fromkeys(map(fact_label, facts)))
     return Diagnostic(
         UNDECIDED, f"no constants were found for which {names} hold{'s' * (len(facts) == 1)}",
         tuple(marks) or (() if place is None else (place,)), severity="warning",
@@ -107,7 +109,7 @@ def nothing_satisfies(place: Annotation | None, facts: Sequence[Hypothesis]) -> 
     )
 
 
-def called(fact: Hypothesis) -> str:
+def fact_label(fact: Hypothesis) -> str:
     """The fact's name, or its formula on one line."""
     from tlaverify.kernel.term import Term
     from tlaverify.semantics.printing import show
@@ -125,22 +127,22 @@ def ask_quickly(
     contexts: Sequence[Obligation], options: Options, pool: WorkerPool | None
 ) -> dict[str, Result]:
     """Try to derive FALSE from each context with a small budget.  Returns the results by id."""
-    from tlaverify.explain.vacuity.contradiction import ABSURD
+    from tlaverify.explain.vacuity.contradiction import CONTRADICTION_OPTIONS
     from tlaverify.schedule.portfolio import probing
-    from tlaverify.schedule.run import asked
+    from tlaverify.schedule.run import run_or_raise
 
     if not contexts:
         return {}
     solvers = probing(options).solvers
-    quick = replace(ABSURD, memory=options.memory, solvers=solvers, seed=options.seed)
-    return {r.id: r for r in asked(contexts, quick, pool=pool)}
+    quick = replace(CONTRADICTION_OPTIONS, memory=options.memory, solvers=solvers, seed=options.seed)
+    return {r.id: r for r in run_or_raise(contexts, quick, pool=pool)}
 
 
-def _thorough(
+def _full_search(
     contexts: Mapping[str, Obligation], share: Mapping[str, float], options: Options, pool: WorkerPool | None
 ) -> dict[str, Result]:
     """Search for a proof of FALSE and for a model, with a share of the whole budget.  The results by id."""
-    from tlaverify.schedule.run import asked
+    from tlaverify.schedule.run import run_or_raise
 
     out: dict[str, Result] = {}
     for part in sorted({share[name] for name in contexts}):
@@ -148,7 +150,7 @@ def _thorough(
             options, refuter=REFUTER, parts=False, fail_fast=False, recheck=0.0, budget=options.budget * part
         )
         group = [o for n, o in contexts.items() if share[n] == part]
-        out |= {r.id: r for r in asked(group, limited, pool=pool)}
+        out |= {r.id: r for r in run_or_raise(group, limited, pool=pool)}
     return out
 
 
@@ -160,7 +162,7 @@ def search_depth(work: float, options: Options) -> float:
     from tlaverify.schedule.portfolio import load_portfolio
 
     whole = load_portfolio(options.portfolio).total * options.budget
-    return next((step for step in (_LEAST, 0.3) if work <= step * whole), 1.0)
+    return next((step for step in (_MIN_SHARE, 0.3) if work <= step * whole), 1.0)
 
 
 def contradictory_core(
@@ -175,7 +177,7 @@ def contradictory_core(
         smaller = replace(context, id=f"{context.id}/{len(facts)}", hypotheses=tuple(facts))
         if not share:
             return ask_quickly([smaller], options, pool)[smaller.id].proved
-        return _thorough({smaller.id: smaller}, {smaller.id: share}, options, pool)[smaller.id].proved
+        return _full_search({smaller.id: smaller}, {smaller.id: share}, options, pool)[smaller.id].proved
 
     left = list(context.hypotheses)
     if len(left) > _MAX_TRIED:
@@ -200,7 +202,7 @@ def _cut_short(result: Result) -> str:
     outcomes = [a.outcome for a in result.attempts if a.outcome is not None and not a.weakened]
     if any(o.answer is Answer.SAT for o in outcomes):  # the context has a model
         return ""
-    # an open tableau is the end of the temporal decision procedure
+    # an open tableau is a final answer of the temporal decision procedure
     ended = [o for o in outcomes if o.cause is (Cause.NONE if o.solver == "ptl" else Cause.INCOMPLETE)]
     reasons = dict.fromkeys(o.reason for o in outcomes if o not in ended)
     return "; ".join(reasons) or ("" if ended else "no encoding applies")

@@ -17,13 +17,13 @@ if TYPE_CHECKING:
     from tlaverify.session.project import Project, SelectedModule
     from tlaverify.session.results import Run
 
-_TRIES: Final = "tries"
+_MAX_TRIES: Final = "tries"
 _MAX_FAILED_STEPS: Final = 3
-"""If more steps than these fail, a single forgotten citation is probably not the reason."""
+"""If more steps than this fail, a single forgotten citation is probably not the cause."""
 _MAX_OWN: Final = 12
-_TRIES_OF_OWN: Final = 2
-_STATES: Final = 1_000
-"""The number of states to list when searching for a false invariant after a normal run."""
+_MAX_OWN_TRIES: Final = 2
+_MAX_STATES: Final = 1_000
+"""The number of states to explore when looking for an invariant violation after a normal run."""
 
 
 def hint_lines(
@@ -46,25 +46,25 @@ def hint_lines(
     from tlaverify.explain.citations.missing import first_hints
     from tlaverify.explain.citations.stuttering import left_out_stuttering
     from tlaverify.schedule.portfolio import probing
-    from tlaverify.schedule.run import asked as ask
+    from tlaverify.schedule.run import run_or_raise as ask
     from tlaverify.session.recursion import unused_equations
-    from tlaverify.session.standing import Standing
+    from tlaverify.session.standing import FactChecker
 
     probe = probing(options)
 
     memory, path = None if caches is None else caches.modules, Path(asked[0].place.path)
 
     def proved(tries: Sequence[Obligation]) -> list[bool]:
-        known = [None for _ in tries] if memory is None else memory.recall(_TRIES, path, tries)
+        known = [None for _ in tries] if memory is None else memory.recall(_MAX_TRIES, path, tries)
         new = [o for o, before in zip(tries, known, strict=True) if before is None]
         answers = [r.proved for r in ask(new, probe, pool=pool)] if new else []
         if memory is not None and new:
-            memory.remember(_TRIES, path, zip(new, answers, strict=True))
+            memory.remember(_MAX_TRIES, path, zip(new, answers, strict=True))
         rest = iter(answers)
         return [next(rest) if before is None else bool(before) for before in known]
 
-    judge = Standing(project, options, pool)
-    found = first_hints(asked, proved, judge) if few else first_hints(asked, proved, judge, _TRIES_OF_OWN)
+    judge = FactChecker(project, options, pool)
+    found = first_hints(asked, proved, judge) if few else first_hints(asked, proved, judge, _MAX_OWN_TRIES)
     left = [o for o in asked if o.id not in found] if few else []
     steps = [(o, left_out_stuttering(o, proved)) for o in left]
     unused = unused_equations([o for o, stuttering in steps if stuttering is None], proved)
@@ -91,7 +91,7 @@ def trace_hints(run: Run, modules: Sequence[SelectedModule]) -> list[str]:
     out = []
     for theorem, info in list(found.items())[:_MAX_FAILED_STEPS]:
         try:
-            claimed = search_claim(info, theorem, None, _STATES, (2,))
+            claimed = search_claim(info, theorem, None, _MAX_STATES, (2,))
         except Exception:  # a defect here must not hide the run's results
             continue
         if claimed is not None and claimed.search.trace is not None:

@@ -1,4 +1,4 @@
-"""Find out what proofs need, for the hints that make them faster next time (``schedule.hints``)."""
+"""Record which hypotheses proofs use, as hints that speed up later runs (``schedule.hints``)."""
 
 from __future__ import annotations
 
@@ -21,10 +21,10 @@ def learn_hints(
     have no hint are omitted.
     Raises KeyboardInterrupt.
     """
-    from tlaverify.schedule.run import asked
+    from tlaverify.schedule.run import run_or_raise
 
     proved = {r.id: r.hint for r in results if r.proved}
     unknown = [o for o in obligations if proved.get(o.id) == ""]
     learning = replace(options, learn=True, refuter="", parts=False, fail_fast=False, recheck=0.0)
-    learned = {r.id: r.hint for r in asked(unknown, learning)} if unknown else {}
+    learned = {r.id: r.hint for r in run_or_raise(unknown, learning)} if unknown else {}
     return {name: line for name, line in (proved | learned).items() if line}

@@ -53,12 +53,12 @@ def replace_file(path: Path, before: bytes, after: bytes) -> None:
     try:
         if real.read_bytes() != before:
             raise UsageProblem(f"{path} was changed in the meantime: nothing was written", "run it again")
-        _put(real, after, real.stat().st_mode & 0o7777)
+        _write_atomically(real, after, real.stat().st_mode & 0o7777)
     except OSError as problem:
         raise UsageProblem(f"cannot write {path}: {problem.strerror}", "make it writable") from None
 
 
-def demand_own(path: Path) -> None:
+def require_generated(path: Path) -> None:
     """Raise UsageProblem if the file exists and was written or changed by somebody else."""
     try:
         data = path.read_bytes()
@@ -72,20 +72,20 @@ def demand_own(path: Path) -> None:
         raise UsageProblem(f"{path} {what}: it is not replaced", "name another file, or move that one away")
 
 
-def write_own(path: Path, text: str) -> None:
+def write_generated(path: Path, text: str) -> None:
     """Write a generated module or configuration.  A later call may replace it.
 
     Raises UsageProblem.
     """
-    demand_own(path)
+    require_generated(path)
     try:
         mode = path.stat().st_mode & 0o7777 if path.exists() else None
-        _put(Path(os.path.realpath(path)), f"{text}{_MARK}{_digest(text)}\n".encode(), mode)
+        _write_atomically(Path(os.path.realpath(path)), f"{text}{_MARK}{_digest(text)}\n".encode(), mode)
     except OSError as problem:
         raise UsageProblem(f"cannot write {path}: {problem.strerror}", "name another file") from None
 
 
-def _put(path: Path, data: bytes, mode: int | None) -> None:
+def _write_atomically(path: Path, data: bytes, mode: int | None) -> None:
     """Write all data, or leave the file unchanged.  mode: permissions; None for the default of new files."""
     handle, name = tempfile.mkstemp(prefix=f".{path.name}.", dir=path.parent)
     try:

@@ -110,8 +110,8 @@ _DEFECTS: Final = ("internal", "cache", "solvers-disagree")
 """Codes of errors that are defects of this program, of a cache or of a solver."""
 
 
-def _opened_once() -> Callable[[], Workspace]:
-    """A function that returns the same workspace each time, which it creates when first called."""
+def _lazy_workspace() -> Callable[[], Workspace]:
+    """Return a function that creates a workspace on its first call and reuses it afterwards."""
 
     def create() -> Workspace:
         from tlaverify.session.workspace import Workspace
@@ -137,7 +137,7 @@ class Project:
     diagnostics: tuple[Diagnostic, ...] = ()
     unmatched: tuple[str, ...] = ()
     cited: tuple[SelectedModule, ...] = ()
-    workspace: Callable[[], Workspace] = field(default_factory=_opened_once)
+    workspace: Callable[[], Workspace] = field(default_factory=_lazy_workspace)
 
     @property
     def internal(self) -> bool:
@@ -228,7 +228,7 @@ class _Opener:
     ) -> None:
         self.used: set[str] = set()
         self.diagnostics = list(diagnostics)
-        self.workspace = _opened_once()
+        self.workspace = _lazy_workspace()
         self._test, self._find = test, find
 
     def open(self, file: ModuleFile) -> SelectedModule:

@@ -14,7 +14,7 @@ from tlaverify.obligations.prepare import prepare
 def unused_equations(
     obligations: Sequence[Obligation], proved: Callable[[Sequence[Obligation]], Sequence[bool]]
 ) -> list[str]:
-    """A note for each recursive definition that the unproved obligations may expand without effect.
+    """Return a note for each expandable recursive definition whose equation the encoder could not use.
 
     proved  tells which obligations are proved.  It is used to check that the recursion terminates.
     """

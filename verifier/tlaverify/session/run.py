@@ -16,7 +16,7 @@ from tlaverify.schedule.options import Options
 from tlaverify.schedule.result import Result, WorkerSpan, result_for
 from tlaverify.schedule.worker_pool import WorkerPool
 from tlaverify.session.caching import Caches, disagreements, recheck_modules
-from tlaverify.session.contexts import CODES, with_grounds
+from tlaverify.session.contexts import CODES, with_consistency
 from tlaverify.session.idle import with_idle_actions
 from tlaverify.session.project import Project, SelectedModule
 from tlaverify.session.results import ModuleRun, Run, TheoremRun
@@ -70,7 +70,7 @@ def run_project(
     dependency_graph = DependencyGraph()
     diagnostics = list(project.diagnostics)
     halted = ""
-    for batch in _batches(after_cited([*project.cited, *project.modules])):
+    for batch in _batches(in_dependency_order([*project.cited, *project.modules])):
         results = [r for m in batch for t in m.known for r in t.results]
         with observer.watch(batch) as show:
             for result in results:
@@ -79,7 +79,7 @@ def run_project(
                 halted = STOPPED
             before = time.perf_counter() - started
             found, halted = _run(batch, options, show, caches, pool, halted)
-        results += (_later(r, before) for r in found)
+        results += (_shifted(r, before) for r in found)
         lies: list[Diagnostic] = []
         if caches is not None:
             lies += disagreements(results, caches)
@@ -90,7 +90,7 @@ def run_project(
             observer.warn(lies)
         if not halted:
             try:
-                batch = with_idle_actions(with_grounds(batch, results, options, pool, caches))
+                batch = with_idle_actions(with_consistency(batch, results, options, pool, caches))
             except KeyboardInterrupt:
                 halted = INTERRUPTED
             new = [d for m in batch for d in m.warnings if d.code in CODES and m.record is None]
@@ -131,7 +131,7 @@ def _run(
         return [], ""
     from tlaverify.schedule.run import run as run_obligations
 
-    cached = _kept(batch, options, caches)
+    cached = _cached_results(batch, options, caches)
     for result in cached.values():
         show(result)
     outcomes, expected = None, {}
@@ -146,7 +146,7 @@ def _run(
     return [found[o.id] for o in obligations], halted
 
 
-def _kept(
+def _cached_results(
     batch: Sequence[SelectedModule], options: Options, caches: Caches | None
 ) -> dict[str, Result]:
     """The cached results, by id.  After an edit, most of a module's obligations are unchanged.
@@ -160,7 +160,7 @@ def _kept(
     return results
 
 
-def _later(result: Result, seconds: float) -> Result:
+def _shifted(result: Result, seconds: float) -> Result:
     """The result with its span shifted by ``seconds``, to be relative to an earlier start."""
     span = result.span
     if span is None:
@@ -183,7 +183,7 @@ def _with_results(
     return ModuleRun(module.name, str(module.path), tuple(theorems), readable=module.readable)
 
 
-def after_cited(modules: Sequence[SelectedModule]) -> list[SelectedModule]:
+def in_dependency_order(modules: Sequence[SelectedModule]) -> list[SelectedModule]:
     """The modules, each after those that it extends or instantiates, otherwise in the given order."""
     by_file = {os.path.realpath(m.path): m for m in modules}
     out: dict[str, SelectedModule] = {}

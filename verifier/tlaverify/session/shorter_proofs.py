@@ -1,4 +1,4 @@
-"""Find citations that proofs do not need: the workers answer the questions of ``citations.needed``."""
+"""Provide the provers that ``citations.needed`` uses to find unneeded citations."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.schedule.cache import Cache
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.result import Result
-from tlaverify.schedule.run import asked
+from tlaverify.schedule.run import run_or_raise
 from tlaverify.schedule.worker_pool import WorkerPool
 
 _SHARE: Final = 0.1
@@ -28,12 +28,12 @@ class ShorterProofs:
 
     def thorough(self, obligations: Sequence[Obligation]) -> list[bool]:
         """Whether each is proved with the whole budget."""
-        results = asked(obligations, self._options, self._cache, self._pool) if obligations else ()
+        results = run_or_raise(obligations, self._options, self._cache, self._pool) if obligations else ()
         self._passes.update((r.id, _pass(r, self._options.solvers)) for r in results if r.proved)
         return [r.proved for r in results]
 
     def quick(self, obligations: Sequence[Obligation]) -> list[bool]:
-        """Whether each is proved by the solver and encoding that proved it with all its citations."""
+        """Whether each obligation is proved by the solver and encoding that proved its original version."""
         proved: dict[int, bool] = {}
         using = [self._passes.get(o.id, ("", "")) for o in obligations]
         for solver, encoding in sorted(set(using)):
@@ -41,7 +41,7 @@ class ShorterProofs:
             if solver:
                 narrowed = replace(narrowed, solvers=(solver,), encodings=(encoding,))
             here = [i for i, u in enumerate(using) if u == (solver, encoding)]
-            results = asked([obligations[i] for i in here], narrowed, self._cache, self._pool)
+            results = run_or_raise([obligations[i] for i in here], narrowed, self._cache, self._pool)
             proved.update((i, r.proved) for i, r in zip(here, results, strict=True))
         return [proved[i] for i in range(len(obligations))]
 

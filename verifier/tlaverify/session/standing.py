@@ -1,4 +1,4 @@
-"""Check whether a fact may be suggested to a step: it must hold, and must not contradict the step's facts."""
+"""Check whether a fact may be suggested: it must be proved and consistent with the step's facts."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ class _Stated:
     obligations: tuple[Obligation, ...]
 
 
-class Standing:
+class FactChecker:
     """Checks facts that a step could cite, by proving them."""
 
     def __init__(self, project: Project, options: Options, pool: WorkerPool) -> None:
@@ -38,7 +38,7 @@ class Standing:
         self._known: Final[dict[tuple[str, str], str]] = {}
 
     def __call__(self, obligation: Obligation, added: Sequence[Hypothesis]) -> dict[Hypothesis, str]:
-        """The problems of the facts ``added`` to the obligation.  Facts without a problem are left out.
+        """Return the problem of each fact in ``added``. Facts without a problem are omitted.
 
         A problem is "contradictory", "refuted", "unknown", "omitted" or "error".
         """
@@ -64,7 +64,8 @@ class Standing:
         return {c: state for c, state in states.items() if state}
 
     def learn(self, module: SelectedModule, theorem: str, state: str) -> None:
-        """Record a new proof of a theorem; state: that of an unproved dependency of the proof, or ""."""
+        """Record a new proof of a theorem. ``state`` is the state of an unproved dependency, or "" if none.
+        """
         self._known[str(module.path), theorem] = state
 
     def _state(self, module: SelectedModule, obligation: Obligation, fact: Hypothesis) -> str:

@@ -1,6 +1,6 @@
-"""All commands that the program suggests as a next step, each with what it does.
+"""The commands that the program suggests as next steps, each with a description.
 
-Every suggestion is made here, and ``tests/unit/cli/test_suggestions.py`` types each one as it stands.
+All suggestions are built here, and ``tests/unit/cli/test_suggestions.py`` runs each one verbatim.
 """
 
 from __future__ import annotations
@@ -14,17 +14,17 @@ __all__ = [
 
 
 def explain_in_full(obligation: str) -> str:
-    """For a refuted obligation whose counterexample is shown in short."""
+    """Suggest how to see the full counterexample of a refuted obligation."""
     return f"verify explain {_quoted(obligation)} shows it in full"
 
 
 def explain_failure(obligation: str) -> str:
-    """For an obligation that is neither proved nor refuted."""
+    """Suggest how to investigate an obligation that is neither proved nor refuted."""
     return f"verify explain {_quoted(obligation)} looks for a larger counterexample and for missing facts"
 
 
 def check_fact(fact: str, checked: bool) -> str:
-    """For a fact that a proved theorem depends on.
+    """Suggest checking a fact that a proved theorem depends on.
 
     checked  whether it was checked and failed; otherwise its state is not known yet.
     """
@@ -32,23 +32,23 @@ def check_fact(fact: str, checked: bool) -> str:
 
 
 def find_proof(step: str) -> str:
-    """For a theorem or step whose proof is omitted."""
+    """Suggest a proof search for a theorem or step whose proof is omitted."""
     return f"verify prove {_quoted(step)} looks for a proof"
 
 
 def find_smaller_steps(theorem: str) -> str:
-    """For a theorem with a step that no advice on citations helps."""
+    """Suggest a proof search for a theorem whose failing step no extra citation fixes."""
     return f"{find_proof(theorem)} by smaller steps"
 
 
 def infer_lemmas(module: str, predicate: str) -> str:
-    """For an invariant that is not inductive; ``module`` is the path of its file."""
+    """Suggest inferring lemmas for a non-inductive invariant. ``module`` is the path of its file."""
     command = shlex.join(["verify", "infer", module, "--property", predicate])
     return f"{command} searches for lemmas that make {predicate} inductive"
 
 
 def infer_property(module: str, predicate: str = "") -> str:
-    """For a specification without theorems; ``module`` is the path of its file.
+    """Suggest inferring a proof for a specification without theorems. ``module`` is the path of its file.
 
     predicate  the property; empty if the module's TLC configuration names some.
     """
@@ -58,12 +58,12 @@ def infer_property(module: str, predicate: str = "") -> str:
 
 
 def new_module() -> str:
-    """For a folder without modules."""
+    """Suggest creating a module in a folder that has none."""
     return "verify new Tickets writes a small module to begin with"
 
 
 def write_ledgers() -> str:
-    """For a repository with theorems and without ledgers."""
+    """Suggest writing ledgers in a repository that has theorems but no ledgers."""
     return "verify ledger update writes them; --ledgers DIR or the setting ledgers says where"
 
 

@@ -15,13 +15,13 @@ def unchanged_theorems(before: Program, now: Program) -> frozenset[str]:
     Everything that they could use is unchanged: other modules, earlier definitions and statements, and their
     own lines.  Changes in other proofs do not matter.
     """
-    if _others(before) != _others(now):
+    if _imported_modules(before) != _imported_modules(now):
         return frozenset()
     return frozenset(_unchanged(before.main, now.main))
 
 
-def _others(program: Program) -> dict[str, ModuleInfo]:
-    """All modules except the main one; two are equal only if they come from the same reading."""
+def _imported_modules(program: Program) -> dict[str, ModuleInfo]:
+    """All modules except the main module. Two entries are equal only if they come from the same parse."""
     return {name: info for name, info in program.modules.items() if info is not program.main}
 
 
@@ -35,7 +35,7 @@ def _unchanged(before: ModuleInfo, now: ModuleInfo) -> Iterator[str]:
         here = slice(unit.span.line - 1, unit.span.end_line)
         if was.span == unit.span and old_lines[here] == new_lines[here] and was == unit:
             yield from named.get(id(unit), ())
-        elif was.span.line != unit.span.line or _stated(was) != _stated(unit):
+        elif was.span.line != unit.span.line or _interface(was) != _interface(unit):
             return
 
 
@@ -48,6 +48,6 @@ def _theorems(module: ModuleInfo) -> Iterator[tuple[ast.Unit, tuple[str, ...]]]:
             yield unit.module.node, tuple(name for _, names in _theorems(unit.module) for name in names)
 
 
-def _stated(unit: ast.Unit) -> ast.Unit:
+def _interface(unit: ast.Unit) -> ast.Unit:
     """The part of a unit that other theorems can use: for a theorem, everything except its proof."""
     return replace(unit, proof=None) if isinstance(unit, ast.Theorem) else unit

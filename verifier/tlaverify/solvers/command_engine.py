@@ -13,7 +13,7 @@ from typing import IO
 from tlaverify.kernel.verdict import Answer, Cause, Outcome, text_digest
 from tlaverify.solvers.driver import Driver
 from tlaverify.solvers.memory import limit_address_space, resident
-from tlaverify.solvers.request import Request, error, option_text, refused, unfit, unknown
+from tlaverify.solvers.request import Request, error, option_text, refused, unknown, why_invalid
 
 _MAX_OUTPUT_BYTES = 1 << 20
 """The number of bytes of a solver's output that are kept."""
@@ -50,7 +50,7 @@ class CommandEngine:
 
     def ask(self, request: Request) -> Outcome:
         """The outcome of one query.  It never raises because of what the program does."""
-        problem = unfit(request.text)
+        problem = why_invalid(request.text)
         if problem:
             return refused(self._driver, self.version, problem)
         version = self.version

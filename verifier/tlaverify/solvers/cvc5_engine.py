@@ -7,7 +7,15 @@ from typing import Any
 
 from tlaverify.kernel.verdict import Answer, Cause, Outcome, text_digest
 from tlaverify.solvers.driver import Driver
-from tlaverify.solvers.request import Request, names_of, option_text, reason_text, refused, unfit, unknown
+from tlaverify.solvers.request import (
+    Request,
+    names_of,
+    option_text,
+    reason_text,
+    refused,
+    unknown,
+    why_invalid,
+)
 
 _ALLOWED = frozenset({
     "set-logic", "set-option", "set-info", "assert", "declare-const", "declare-fun", "declare-sort",
@@ -36,7 +44,7 @@ class Cvc5Engine:
 
     def ask(self, request: Request) -> Outcome:
         """The outcome of one query.  It never raises because of what cvc5 does."""
-        problem = unfit(request.text)
+        problem = why_invalid(request.text)
         if problem:
             return refused(self._driver, self.version, problem)
         started = time.perf_counter()
@@ -72,15 +80,15 @@ class Cvc5Engine:
         model = ""
         core: tuple[str, ...] = ()
         if answer is Answer.SAT and request.model:
-            model = self._say(solver, parser, "(get-model)")
+            model = self._execute(solver, parser, "(get-model)")
         elif answer is Answer.UNSAT and request.core:
-            core = names_of(self._say(solver, parser, "(get-unsat-core)"))
+            core = names_of(self._execute(solver, parser, "(get-unsat-core)"))
         return Outcome(
             answer, self._driver.name, self.version, reason, resources, seconds, model, core,
             text_digest(request.text), cause,
         )
 
-    def _say(self, solver: object, parser: Any, command: str) -> str:
+    def _execute(self, solver: object, parser: Any, command: str) -> str:
         parser.setStringInput(self._cvc5.InputLanguage.SMT_LIB_2_6, command, "command")
         return str(parser.nextCommand().invoke(solver, parser.getSymbolManager()))
 

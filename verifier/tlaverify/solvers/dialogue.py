@@ -21,7 +21,7 @@ from tlaverify.solvers.request import option_text
 from tlaverify.solvers.sexpr import Sexpr, read
 from tlaverify.solvers.z3_library import Refused, Z3Context, load_library
 
-__all__ = ["Dialogue", "LocalContext", "Open", "Refused", "SolverContext"]
+__all__ = ["IncrementalSolver", "LocalContext", "Open", "Refused", "SolverContext"]
 
 _ANSWERS: Final = {"sat": Answer.SAT, "unsat": Answer.UNSAT}
 _INTERRUPTED: Final = "interrupted from keyboard"
@@ -32,7 +32,7 @@ class SolverContext(Protocol):
     """A Z3 context.  It is closed when nothing refers to it any more."""
 
     def execute(self, text: str) -> str:
-        """What Z3 prints after reading ``text``.  Raises Refused at an error or after a crash."""
+        """Execute the SMT-LIB ``text`` and return Z3's output. Raises Refused after an error or a crash."""
 
 
 Open = Callable[[], SolverContext]
@@ -56,7 +56,7 @@ class LocalContext:
         return self._library.run(lambda: self._context.execute(text))
 
 
-class Dialogue:
+class IncrementalSolver:
     """An incremental session with one context.
 
     budget   resource units for each question (``units_per_second`` of a driver converts them to seconds).
@@ -73,9 +73,9 @@ class Dialogue:
     ) -> None:
         self._context: Final = where()
         lines = [f"(set-option :{name} {option_text(value)})" for name, value in (options or {}).items()]
-        self.tell("\n".join([*lines, f"(set-option :rlimit {budget})", f"(set-logic {logic})"]))
+        self.add("\n".join([*lines, f"(set-option :rlimit {budget})", f"(set-logic {logic})"]))
 
-    def tell(self, text: str) -> None:
+    def add(self, text: str) -> None:
         """Add declarations and assertions; they stay until the next ``pop``."""
         output = self._context.execute(text)
         if output.strip():  # Z3 skips what it cannot parse, and continues
@@ -83,11 +83,11 @@ class Dialogue:
 
     def push(self) -> None:
         """Open a scope for declarations and assertions."""
-        self.tell("(push)")
+        self.add("(push)")
 
     def pop(self) -> None:
         """Remove everything that was added since the last ``push``."""
-        self.tell("(pop)")
+        self.add("(pop)")
 
     def ask(self, assumed: Iterable[str] = ()) -> Answer:
         """Whether the assertions are satisfiable together with the literals ``assumed``.
@@ -102,7 +102,7 @@ class Dialogue:
         return answer
 
     def true_among(self, names: Sequence[str]) -> frozenset[str]:
-        """Those of the Boolean constants ``names`` that are true in the last model."""
+        """Return the Boolean constants in ``names`` that are true in the last model."""
         output = self._context.execute(f"(get-value ({' '.join(names)}))") if names else ""
         return frozenset(_TRUE.findall(output))
 

@@ -47,7 +47,7 @@ _KEYS = frozenset({
 
 
 class DriverError(ValueError):
-    """A driver description is missing, unreadable or makes no sense."""
+    """A driver description is missing, unreadable or invalid."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -25,12 +25,12 @@ from tlaverify.kernel.verdict import Cause
 from tlaverify.solvers.memory import resident
 from tlaverify.solvers.worker import Done, Event, Failed, serve
 
-START_GUARD: Final = 120.0
-"""Wall seconds that a worker may take for its first reaction after its start or after a message."""
+START_TIMEOUT_S: Final = 120.0
+"""Timeout in wall seconds for a worker's first response after it starts or receives a message."""
 
 _STARTING: Final = threading.Lock()
 
-_LOOK: Final = 0.25
+_POLL_INTERVAL_S: Final = 0.25
 """Seconds between two checks of memory and deadlines."""
 
 _MAX_WARM_WORKER_WAIT_S: Final = 0.03
@@ -86,7 +86,8 @@ class _Worker:
         context: Any = multiprocessing.get_context(_start_method())
         forked = context.get_start_method() == "fork"
         if context.get_start_method() == "forkserver":
-            context.set_forkserver_preload([factory.partition(":")[0]])  # no effect once the server runs
+            # this has no effect once the fork server is running
+            context.set_forkserver_preload([factory.partition(":")[0]])
         ours, theirs = context.Pipe()
         self.number: Final = number
         self.connection: Final[Connection] = ours
@@ -106,7 +107,7 @@ class _Worker:
         packed = job.message(self.number)
         self.job = job
         self.given = time.monotonic()
-        self.deadline = self.given + START_GUARD
+        self.deadline = self.given + START_TIMEOUT_S
         self.connection.send_bytes(packed)
 
     def kill(self) -> None:
@@ -115,7 +116,7 @@ class _Worker:
         self.process.join()
         self.connection.close()
 
-    def how_it_ended(self) -> str:
+    def exit_reason(self) -> str:
         self.process.join(5)
         code = self.process.exitcode
         if code is None:
@@ -223,7 +224,7 @@ class Pool:
         again: deque[WorkerJob] = deque()
         exhausted = False
         while True:
-            patience = _LOOK
+            patience = _POLL_INTERVAL_S
             while (worker := self._idle()) is not None or len(self._workers) < self._jobs:
                 if not exhausted and self._should_wait(worker):
                     patience = _MAX_WARM_WORKER_WAIT_S
@@ -247,7 +248,7 @@ class Pool:
         try:
             worker.give(job)
         except OSError:
-            return self._remove(worker, Death.CRASH, worker.how_it_ended(), again)
+            return self._remove(worker, Death.CRASH, worker.exit_reason(), again)
         except Exception as problem:  # the job cannot be pickled
             worker.job = None
             job.failed(f"{type(problem).__name__}: {problem}", "")
@@ -295,7 +296,7 @@ class Pool:
                 self._remove(worker, Death.CANCELLED, "was stopped", again)
                 yield job
         now = time.monotonic()
-        if now < self._looked + _LOOK:
+        if now < self._looked + _POLL_INTERVAL_S:
             return
         self._looked = now
         for worker in busy.values():
@@ -318,7 +319,7 @@ class Pool:
         try:
             received = worker.connection.recv()
         except Exception:  # the pipe broke, or its data is not a message
-            return None if self._remove(worker, Death.CRASH, worker.how_it_ended(), again) else job
+            return None if self._remove(worker, Death.CRASH, worker.exit_reason(), again) else job
         if isinstance(received, Event):
             worker.deadline = time.monotonic() + received.guard
             job.progressed(received.event)

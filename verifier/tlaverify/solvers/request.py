@@ -40,7 +40,7 @@ class Request:
 
 
 def request_key(request: Request, driver: Driver, version: str) -> str:
-    """The cache key of a request.  Two requests share it only if a solver must answer both alike.
+    """Compute the cache key of a request. Equal keys imply that the solver gives the same answer.
 
     It covers the text, the driver with its version and options, seed, budget and memory limit.  It does not
     cover the timeout, because outcomes that a timeout ended are not cached.  Nor does it cover the encoding:
@@ -63,8 +63,8 @@ FORBIDDEN = re.compile(
 _NAME = re.compile(r"\|[^|]*\||[^\s()|]+")
 
 
-def unfit(text: str) -> str:
-    """The reason why ``text`` cannot be a query; "" if it can.
+def why_invalid(text: str) -> str:
+    """Return the reason why ``text`` is not a valid query, or "" if it is valid.
 
     A NUL character would end the text early for a solver written in C.  The commands of FORBIDDEN could
     change the question that the solver answers.
@@ -122,6 +122,6 @@ def error(
 
 
 def refused(driver: Driver, version: str, output: str, seconds: float = 0.0) -> Outcome:
-    """The ``error`` for a script that the solver, or ``unfit``, rejected."""
+    """The ``error`` for a script that the solver, or ``why_invalid``, rejected."""
     reason = f"refused the query: {output.strip() or 'no output'}"
     return error(driver, version, reason, seconds, Cause.REFUSED)

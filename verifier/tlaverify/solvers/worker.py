@@ -29,13 +29,13 @@ from tlaverify.solvers.memory import limit_address_space, resident
 Progress = Callable[[object, float], None]
 Handler = Callable[[object, Progress], object]
 
-_STACK = 64 << 20
+_STACK_BYTES = 64 << 20
 """Bytes of stack: terms are deep, and solvers recurse over them."""
 
-_RESERVED = 128
+_THREAD_RESERVE_MIB = 128
 """MiB of address space for another thread: its stack and its malloc arena."""
 
-_RECURSION = 50_000
+_RECURSION_LIMIT = 50_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,9 +62,11 @@ class Failed:
     trace: str
 
 
-_GARBAGE: Final = 100_000
-"""The number of new objects that trigger a garbage collection.  A query consists of many objects without
-cycles; frequent collections would take longer than making them."""
+_GC_THRESHOLD: Final = 100_000
+"""Allocations between garbage collections.
+
+A query consists of many acyclic objects, so frequent collections would cost more than building it.
+"""
 
 
 def resolve(name: str) -> Callable[..., object]:
@@ -90,8 +92,8 @@ def serve(
         signal.signal(signal.SIGINT, signal.SIG_IGN)  # the parent handles Ctrl-C
     _silence()
     _die_with_parent()
-    sys.setrecursionlimit(_RECURSION)
-    threading.stack_size(_STACK)
+    sys.setrecursionlimit(_RECURSION_LIMIT)
+    threading.stack_size(_STACK_BYTES)
     thread = threading.Thread(target=_loop, args=(connection, factory, settings, memory))
     thread.start()
     thread.join()
@@ -128,10 +130,10 @@ def _loop(connection: Connection, factory: str, settings: bytes, memory: int) ->
         handler = resolve(factory)(pickle.loads(settings))  # type: ignore[assignment]
     except Exception as problem:
         failure = _failed(problem)
-    gc.freeze()  # and no collection before it: that would copy the memory pages shared with the parent
+    gc.freeze()  # no collection first: it would copy the memory pages shared with the parent
     gc.disable()
     if memory:
-        limit_address_space(os.getpid(), memory + _RESERVED)  # room for a solver's own thread
+        limit_address_space(os.getpid(), memory + _THREAD_RESERVE_MIB)  # room for a solver's own thread
     while True:
         try:
             packed = connection.recv_bytes()
@@ -154,7 +156,7 @@ def _loop(connection: Connection, factory: str, settings: bytes, memory: int) ->
         if isinstance(answer, Done) and answer.retire:
             return
         del answer
-        if gc.get_count()[0] > _GARBAGE:
+        if gc.get_count()[0] > _GC_THRESHOLD:
             gc.collect()
 
 

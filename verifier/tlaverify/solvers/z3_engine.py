@@ -9,18 +9,26 @@ from typing import Final
 
 from tlaverify.kernel.verdict import Answer, Cause, Outcome, text_digest
 from tlaverify.solvers.driver import Driver
-from tlaverify.solvers.request import Request, names_of, option_text, reason_text, refused, unfit, unknown
+from tlaverify.solvers.request import (
+    Request,
+    names_of,
+    option_text,
+    reason_text,
+    refused,
+    unknown,
+    why_invalid,
+)
 from tlaverify.solvers.z3_library import Refused, Z3Context, load_library
 
 _RLIMIT = re.compile(r"\(:rlimit\s+(\d+)\)")
-_SHARING: Final = 10
+_QUERIES_PER_CONTEXT: Final = 10
 """The number of queries that share a context: with more, the context grows, and the queries get slower."""
 _LOGIC: Final = "(set-logic ALL)"
 _REASON = re.compile(r'\(:reason-unknown\s+"(.*)"\)', re.DOTALL)
 
 
 @dataclass(slots=True)
-class _Shared:
+class _SharedContext:
     """A context shared by queries: their settings, the number of queries left, and the resources used."""
 
     context: Z3Context
@@ -41,7 +49,7 @@ class Z3Engine:
         """Raises ImportError if Z3 is not installed."""
         self._library = load_library(driver.library)
         self._driver = driver
-        self._shared: _Shared | None = None
+        self._shared: _SharedContext | None = None
 
     @property
     def version(self) -> str:
@@ -49,7 +57,7 @@ class Z3Engine:
 
     def ask(self, request: Request) -> Outcome:
         """The outcome of one query.  It never raises because of what Z3 does."""
-        problem = unfit(request.text)
+        problem = why_invalid(request.text)
         if problem:
             return refused(self._driver, self.version, problem)
         return self._library.run(lambda: self._outcome(request))
@@ -63,7 +71,7 @@ class Z3Engine:
         context: Z3Context | None = None
         try:
             context = self._library.open()
-            context.tell(self._prefix(request))
+            context.execute_silently(self._prefix(request))
             return self._ask(context, request, started, request.text)
         except Refused as problem_:
             return self._refusal(str(problem_), time.perf_counter() - started)
@@ -79,13 +87,13 @@ class Z3Engine:
             if shared is None or shared.settings != settings or shared.left == 0:
                 self._end_sharing()
                 self._library.forget_options(request.memory)
-                shared = self._shared = _Shared(self._library.open(), settings, _SHARING)
-                shared.context.tell(f"{self._prefix(request)}\n{_LOGIC}")
+                shared = self._shared = _SharedContext(self._library.open(), settings, _QUERIES_PER_CONTEXT)
+                shared.context.execute_silently(f"{self._prefix(request)}\n{_LOGIC}")
             shared.left -= 1
-            shared.context.tell("(push)")
+            shared.context.execute_silently("(push)")
             outcome = self._ask(shared.context, request, started, request.text.removeprefix(_LOGIC))
             if outcome.answer is Answer.UNSAT:
-                shared.context.tell("(pop)")
+                shared.context.execute_silently("(pop)")
             else:  # an interrupted search may leave traces
                 self._end_sharing()
             used, shared.used = shared.used, outcome.resources
@@ -100,7 +108,7 @@ class Z3Engine:
             self._shared = None
 
     def _ask(self, context: Z3Context, request: Request, started: float, text: str) -> Outcome:
-        context.tell(text)
+        context.execute_silently(text)
         output = context.execute("(check-sat)").strip()
         seconds = time.perf_counter() - started
         answer = self._driver.answer(output)

@@ -68,7 +68,9 @@ class Z3Library:
         return self._thread.submit(work).result()
 
     def later(self, work: Callable[[], object]) -> None:
-        """Schedule ``work`` in the library's thread.  It is dropped if the process ends before."""
+        """Schedule ``work`` in the library's thread without waiting. It is dropped if the process exits
+        first.
+        """
         with suppress(RuntimeError):
             self._thread.submit(work)
 
@@ -108,8 +110,10 @@ class Z3Context:
             raise Refused(_text(self._call["Z3_get_error_msg"](self._context, code)) or output)
         return output
 
-    def tell(self, text: str) -> None:
-        """Have Z3 read ``text``.  Raises Refused if Z3 prints anything: it may have skipped an assertion."""
+    def execute_silently(self, text: str) -> None:
+        """Execute commands that should print nothing. Raises Refused on output: Z3 may have skipped an
+        assertion.
+        """
         output = self.execute(text)
         if output.strip():
             raise Refused(output)

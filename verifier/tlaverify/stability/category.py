@@ -20,7 +20,7 @@ STABLE: Final = 0.95
 
 SIGNIFICANCE: Final = 0.05
 
-ENOUGH: Final = 52
+MIN_MUTANTS: Final = 52
 """With fewer mutants, not even a success rate of 100 % is significantly above STABLE.  The paper uses 60."""
 
 
@@ -58,7 +58,7 @@ def inferred(counts: Iterable[tuple[int, int]]) -> Category:
     >>> inferred([(60, 60), (60, 60)]), inferred([(60, 60), (40, 60)]), inferred([(10, 10)])
     (<Category.STABLE: 'stable'>, <Category.UNSTABLE: 'unstable'>, <Category.INCONCLUSIVE: 'inconclusive'>)
     """
-    each = {_one(solved, tried) for solved, tried in counts if tried >= ENOUGH}
+    each = {_one(solved, tried) for solved, tried in counts if tried >= MIN_MUTANTS}
     categories = each - {Category.INCONCLUSIVE}
     if not categories:
         return Category.INCONCLUSIVE

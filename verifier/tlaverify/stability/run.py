@@ -12,7 +12,7 @@ from tlaverify.kernel.verdict import Error, Omitted, Unknown, Verdict
 from tlaverify.schedule.job import MAX_DEATHS
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.result import Attempt
-from tlaverify.schedule.run import at_once
+from tlaverify.schedule.run import immediate_verdict
 from tlaverify.schedule.task import Finished, Report, Started
 from tlaverify.schedule.tools import Plan, plan_of
 from tlaverify.schedule.wire import Sender, pickled
@@ -93,7 +93,7 @@ def try_variants(
     rounds = [(plan, tuple(variants))]
     for version, library in others.items():
         rounds.append((_with_library(plan, library), (Variant(Mutation.VERSION, version=version),)))
-    tried = [ObligationTrials(o, settled=at_once(o)) for o in obligations]
+    tried = [ObligationTrials(o, settled=immediate_verdict(o)) for o in obligations]
     interrupted = False
     try:
         for index, trials in _trials(tried, rounds, options):

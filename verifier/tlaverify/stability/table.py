@@ -101,7 +101,7 @@ def table_lines(rows: Sequence[Figures], solver: str) -> Iterator[str]:
 def summary_lines(
     rows: Sequence[Figures], settled: int, variants: Sequence[Variant], solver: str
 ) -> Iterator[str]:
-    """The lines below the table.  settled: the number of obligations that needed no solver."""
+    """The summary lines below the table. ``settled`` counts the obligations that needed no solver."""
     yield f"{len(variants)} variants of each: {_variants(variants)}"
     counts = Counter(f.category for f in rows)
     parts = [f"{counts[c]} {c.value}" for c in Category if counts[c] or c is not Category.INCONCLUSIVE]

@@ -17,7 +17,7 @@ from tlaverify.encodings.encode import NotApplicable
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Answer, Error, Outcome, Proved, Query, Unknown, Verdict
 from tlaverify.schedule.result import Attempt
-from tlaverify.schedule.task import ENCODER_GUARD, PortfolioRun, Report
+from tlaverify.schedule.task import ENCODER_TIMEOUT_S, PortfolioRun, Report
 from tlaverify.schedule.tools import Plan, Tools
 from tlaverify.schedule.wire import PackedObligation, Receiver
 from tlaverify.solvers.worker import Progress
@@ -109,7 +109,7 @@ def make_trier(plan: Plan) -> Callable[[object, Progress], object]:
         for variant in task.variants:
             tools = _MutantTools(plan, variant, queries)
             trial = trial_of(variant, PortfolioRun(tools, obligation, prior, progress).run())
-            progress(Over(trial), ENCODER_GUARD)
+            progress(Over(trial), ENCODER_TIMEOUT_S)
             prior = ()
             if trial.needed_no_solver:
                 break

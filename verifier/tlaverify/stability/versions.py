@@ -19,7 +19,7 @@ import pathlib, z3
 print(z3.get_version_string())
 print(pathlib.Path(z3.__file__).parent.parent)
 """
-_PATIENCE: Final = 600
+_PIP_TIMEOUT_S: Final = 600
 """The timeout for pip in seconds."""
 
 
@@ -39,7 +39,7 @@ class Z3Version:
     library: str
 
 
-def install_z3(wanted: str, folder: Path, tell: Callable[[str], None] | None = None) -> Z3Version:
+def install_z3(wanted: str, folder: Path, announce: Callable[[str], None] | None = None) -> Z3Version:
     """Install the newest z3-solver of version ``wanted`` (``4.13`` means any 4.13.x) below ``folder``.
 
     An existing installation is used as it is.  Otherwise pip installs the package for this Python, with the
@@ -54,8 +54,8 @@ def install_z3(wanted: str, folder: Path, tell: Callable[[str], None] | None = N
     installed = _probed(home)
     if isinstance(installed, Z3Version):
         return installed
-    if tell is not None:
-        tell(f"pip installs z3-solver {wanted} into {home}")
+    if announce is not None:
+        announce(f"pip installs z3-solver {wanted} into {home}")
     try:
         folder.mkdir(parents=True, exist_ok=True)
         with tempfile.TemporaryDirectory(dir=folder, prefix="new-") as place:
@@ -106,7 +106,12 @@ def _run(words: list[str]) -> subprocess.CompletedProcess[str]:
     own = {k: v for k, v in os.environ.items() if k not in ("PYTHONPATH", "PYTHONHOME", "Z3_LIBRARY_PATH")}
     try:
         return subprocess.run(
-            words, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=_PATIENCE, check=False,
+            words,
+            stdin=subprocess.DEVNULL,
+            capture_output=True,
+            text=True,
+            timeout=_PIP_TIMEOUT_S,
+            check=False,
             env=own,
         )
     except (OSError, subprocess.SubprocessError) as problem:

@@ -1,6 +1,6 @@
-"""Whether an instance is an instance of the specification.
+"""Check that an instance satisfies the specification's assumptions.
 
-It is one if its ASSUMEs hold and the configuration replaces no definition.
+It does if its ASSUMEs hold and the configuration replaces no definition.
 """
 
 from __future__ import annotations
@@ -17,12 +17,11 @@ from tlaverify.states.problems import NotExplored
 from tlaverify.systems.read import restrictions
 from tlaverify.systems.system import TransitionSystem
 
-_STEPS: Final = 300_000
+_MAX_STEPS: Final = 300_000
 
 
 def continuations(system: TransitionSystem) -> list[str]:
-    """The conditions under which a finite sequence of steps satisfies the other conjuncts of the
-    specification."""
+    """Describe when a finite behaviour also satisfies the specification's remaining conjuncts."""
     return [f"the behaviour satisfies {show(formula, 1_000)}" for formula in restrictions(system)]
 
 
@@ -43,7 +42,9 @@ def conditions(instance: Instance) -> tuple[str, ...]:
         statement, name = fact.hypothesis.statement, fact.hypothesis.name
         if not isinstance(statement, Term):
             continue
-        found = truth(statement, Interpretation(instance.constants, definitions=definitions, steps=_STEPS))
+        found = truth(
+            statement, Interpretation(instance.constants, definitions=definitions, steps=_MAX_STEPS)
+        )
         if found is True:
             continue
         used = {t.op: None for t in Facts(definitions).all_of(statement) if isinstance(t, Apply)}

@@ -9,18 +9,17 @@ from tlaverify.evaluate.values import FiniteFunction, Function, Value, pairs
 from tlaverify.kernel.term import Symbol
 from tlaverify.states.explore import State
 
-_SMALL: Final = 10
-_WIDEST: Final = 1_000_000
+_SMALL_NUMERAL_LIMIT: Final = 10
+_UNLIMITED_WIDTH: Final = 1_000_000
 
 
 class StateBounds:
-    """Accepts the states whose integers are all in ``numbers`` and whose sequences have at most
-    ``longest`` elements.
+    """A state constraint: all integers are in ``numbers``, and sequences have at most ``longest`` elements.
 
-    width  the largest number of components of tuples that are no sequences.
+    width  the maximum length of a tuple that is not used as a sequence.
     """
 
-    def __init__(self, numbers: tuple[int, ...], longest: int, width: int = _WIDEST) -> None:
+    def __init__(self, numbers: tuple[int, ...], longest: int, width: int = _UNLIMITED_WIDTH) -> None:
         self.numbers: Final = numbers
         self.longest: Final = longest
         self._longest: Final = max(longest, width)
@@ -30,7 +29,7 @@ class StateBounds:
     @staticmethod
     def of(
         count: int, constants: Mapping[Symbol, Value], least: int = 0, written: Iterable[int] = (),
-        longest: int = 0, width: int = _WIDEST,
+        longest: int = 0, width: int = _UNLIMITED_WIDTH,
     ) -> StateBounds:
         """Bounds with ``count`` natural numbers, or more if the constants contain larger ones.
 
@@ -38,13 +37,13 @@ class StateBounds:
         written  the numbers in the specification.  They are allowed, and small ones extend the range.
         """
         most = max((n for v in constants.values() for n in numbers_in(v)), default=0)
-        most = max((most, *(n for n in written if n < _SMALL)))
+        most = max((most, *(n for n in written if n < _SMALL_NUMERAL_LIMIT)))
         near = range(least, max(count, most + 1))
         return StateBounds((*near, *sorted(n for n in written if n >= near.stop)), longest or count, width)
 
     @property
     def wider(self) -> tuple[int, ...]:
-        """The numbers that the variables of formulas range over: those in states, and one more.
+        """The range of quantified numbers: the numbers allowed in states, plus one more.
 
         The additional number exposes formulas that hold for all others only because of the bounds.
         """

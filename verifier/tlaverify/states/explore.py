@@ -11,8 +11,8 @@ from tlaverify.states.problems import OutOfSteps
 if TYPE_CHECKING:
     from tlaverify.states.instance import Instance
 
-STEPS: Final = 200
-"""The number of iterations that the search may take per state of its limit."""
+STEPS_PER_STATE: Final = 200
+"""The iteration budget of a search, per state of its state limit."""
 
 State: TypeAlias = tuple[Any, ...]
 """The values of a system's variables, in their order."""
@@ -57,7 +57,7 @@ def explore(
 
     The search also stops after about ``STEPS * limit`` iterations.  Raises NotExplored.
     """
-    instance.allow(STEPS * (limit + 100))
+    instance.allow(STEPS_PER_STATE * (limit + 100))
     seen: dict[State, None] = {}
     states: list[State] = []
     parents: list[int] = []

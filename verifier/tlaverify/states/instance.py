@@ -23,7 +23,7 @@ from tlaverify.states.compile.expressions import TermCompiler
 from tlaverify.states.compile.facts import Reads
 from tlaverify.states.compile.source import GeneratedCode
 from tlaverify.states.compile.successors import write_generator
-from tlaverify.states.compile.views import Here, Var
+from tlaverify.states.compile.views import CodeScope, Var
 from tlaverify.states.explore import Reached, State, explore
 from tlaverify.states.problems import AssertionFailed, Fault, NotExplored
 from tlaverify.systems.system import Action, TransitionSystem
@@ -32,8 +32,7 @@ _FAILURES = (
     Unlisted, KeyError, IndexError, TypeError, ValueError, AttributeError, ArithmeticError, RecursionError,
     MemoryError, NameError,
 )
-"""The exceptions of generated code if a term has no value in TLA+, or if a definition cannot be
-translated."""
+"""Exceptions that generated code raises for an undefined value or an untranslatable definition."""
 
 
 class Instance:
@@ -87,12 +86,11 @@ class Instance:
 
     @property
     def relied(self) -> tuple[str, ...]:
-        """What values may depend on although only TLC says it, as conditions in words."""
+        """Describe in words the TLC-specific behaviours that computed values may depend on."""
         return tuple(self._writer.facts.relied)
 
     def strict(self) -> Instance:
-        """The instance in which operators mean what TLA+ says and no more; itself if nothing depends on
-        that."""
+        """Return the instance with pure TLA+ semantics; ``self`` if no TLC-specific behaviour is used."""
         if not self._writer.facts.relied:
             return self
         return Instance(self.system, self.constants, self.replaced, self.reach, self.names)
@@ -246,7 +244,7 @@ class Instance:
     def members(self, term: Term, params: Sequence[Symbol] = ()) -> Callable[..., Sequence[Value]]:
         """Like ``function``, but for a set: the result has its elements in order, those of an infinite set
         within ``reach``."""
-        def write(term: Term, here: Here) -> str:
+        def write(term: Term, here: CodeScope) -> str:
             return f"reached({self._writer.raw(term, here)})"
 
         found: Callable[..., Sequence[Value]] = self._function(term, params, write)
@@ -261,7 +259,7 @@ class Instance:
             head = ", ".join([*states, *(v.text for v in bound.values())])
             name, here = w.fresh("f"), w.whole_step(bound)
             found = w.define(name, f"def {name}({head}):\n return {write(term, here)}\n")
-            question = w.sure(term, here, "infinite()", truth=write == w.truth)
+            question = w.with_fallback(term, here, "infinite()", truth=write == w.truth)
             self._questions[found] = w.define(f"{name}q", f"def {name}q({head}):\n return {question}\n")
             return found
 

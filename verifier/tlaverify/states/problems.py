@@ -14,7 +14,7 @@ class OutOfSteps(Exception):
 
 
 class Fault(Enum):
-    """An error of the specification at which TLC stops, too."""
+    """An error in the specification that would also stop TLC."""
 
     ASSERTION = "assertion"
     NO_VALUE = "no value"

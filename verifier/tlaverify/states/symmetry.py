@@ -24,7 +24,7 @@ Classes: TypeAlias = list[list[Value]]
 
 
 def symmetric_values(instance: Instance, goal: Term) -> Classes:
-    """The model values that no constant tells apart; none if a CHOOSE may prefer one of them."""
+    """Group the model values that no constant distinguishes. Empty if a CHOOSE may break the symmetry."""
     system = instance.system
     terms = (t for whole in reached([system.next, goal], system.definitions) for t in subterms(whole))
     if any(isinstance(t, Bind) and t.binder is Binder.CHOOSE and t.bounds[0].domain for t in terms):
@@ -46,7 +46,7 @@ def symmetric_values(instance: Instance, goal: Term) -> Classes:
 def representatives(
     instance: Instance, action: Action, classes: Classes
 ) -> list[tuple[Term, dict[Symbol, Value]]]:
-    """Cases of the action, each with values of its free variables.  Each step is symmetric to one of them."""
+    """Return one case of the action, with values for its free variables, for each symmetry orbit."""
     rows: list[tuple[dict[Symbol, Value], Classes]] = [({}, classes)]
     left = list(action.parameters)
     for bound in action.parameters if classes else ():

@@ -9,10 +9,10 @@ from typing import Final
 from tlaverify.states.explore import Reached, State
 from tlaverify.states.instance import Instance
 
-_LONGEST: Final = 60
-_SHORT: Final = 12
-_WASTED: Final = 12
-"""Of so many successors that a walk computes, one is kept even if the walk does not go there."""
+_LONG_WALK_STEPS: Final = 60
+_SHORT_WALK_STEPS: Final = 12
+_UNVISITED_STRIDE: Final = 12
+"""A walk also keeps one in this many of the successors that it computes but does not visit."""
 
 
 def random_walk(state: State, length: int, step: Callable[[State], State | None]) -> Iterator[State]:
@@ -24,8 +24,7 @@ def random_walk(state: State, length: int, step: Callable[[State], State | None]
 
 
 def walks(instance: Instance, reached: Reached, limit: int, keep: Callable[[State], bool]) -> list[State]:
-    """A quarter of the states ``reached``, and states on random walks.  The result is the same in each
-    run."""
+    """Sample states: an even selection from ``reached``, plus states on random walks with a fixed seed."""
     choose = random.Random(1)
     initial = [s for s, parent in zip(reached.states, reached.parents, strict=True) if parent < 0]
     stride = max(1, 4 * len(reached.states) // limit)
@@ -37,11 +36,11 @@ def walks(instance: Instance, reached: Reached, limit: int, keep: Callable[[Stat
         if (after := known.get(state)) is None:
             every = list(instance.successors(state))
             after = known[state] = [s for s in dict.fromkeys(every) if s != state and keep(s)]
-            seen.update(dict.fromkeys(choose.sample(after, min(len(after), len(every) // _WASTED))))
+            seen.update(dict.fromkeys(choose.sample(after, min(len(after), len(every) // _UNVISITED_STRIDE))))
         return choose.choice(after) if after else None
 
     for _ in range(limit // 8):
-        list(random_walk(choose.choice(initial), _LONGEST, step))
+        list(random_walk(choose.choice(initial), _LONG_WALK_STEPS, step))
         if len(seen) >= limit:
             break
     return list(seen)
@@ -50,7 +49,7 @@ def walks(instance: Instance, reached: Reached, limit: int, keep: Callable[[Stat
 def spread(
     instance: Instance, limit: int, keep: Callable[[State], bool], start: Sequence[State] = ()
 ) -> list[State]:
-    """States on short random walks, each from a state of an earlier one.
+    """Sample states by short random walks, each starting from a state that is already known.
 
     Each step takes a random action, so that rare actions are not lost among frequent ones.
 
@@ -71,7 +70,7 @@ def spread(
         return choose.choice(choose.choice(known[state])) if known[state] else None
 
     for _ in range(limit):
-        for state in random_walk(choose.choice(order), _SHORT, step):
+        for state in random_walk(choose.choice(order), _SHORT_WALK_STEPS, step):
             if state not in seen:
                 seen.add(state)
                 order.append(state)

@@ -11,8 +11,7 @@ from tlaverify.systems.system import TransitionSystem
 
 
 def numerals_in(system: TransitionSystem, texts: Iterable[Term]) -> list[Num]:
-    """The numbers in the texts, except those that are only added, subtracted, or select a component of a
-    tuple."""
+    """Collect the numerals in the texts, except those used only as summands or tuple indices."""
     found: dict[Num, None] = {}
     for text in texts:
         bodies = [system.definitions[s].body for s in symbols_in(text, system.definitions) if s in

@@ -120,8 +120,8 @@ def read_claim(module: ModuleInfo, theorem: TheoremUnit) -> Claim | None:
     if sides is None:
         return None
     invariants = []
-    for part in conjuncts(_through(module, sides[1])):
-        inner = _through(module, part)
+    for part in conjuncts(_unfolded(module, sides[1])):
+        inner = _unfolded(module, part)
         if not is_builtin(inner, "[]") or level_of(inner.args[0], module.definitions) > Level.STATE:
             return None
         invariants.append(inner.args[0])
@@ -144,8 +144,8 @@ def implication(statement: Term | Sequent) -> tuple[Term, Term] | None:
     return None
 
 
-def _through(module: ModuleInfo, term: Term) -> Apply:
-    """The term with names at its top expanded."""
+def _unfolded(module: ModuleInfo, term: Term) -> Apply:
+    """Expand the definitions at the top of the term."""
     expanded = unfold_head(term, module.definitions)
     return expanded if isinstance(expanded, Apply) else builtin("TRUE")
 
@@ -213,13 +213,13 @@ def _sort(module: ModuleInfo, term: Term, parts: _Parts, place: Place) -> None:
     if _is_liveness(module, term):
         parts.fairness.append(term)
         return
-    inner = _through(module, term)
+    inner = _unfolded(module, term)
     if is_builtin(inner, "/\\"):
         for part in inner.args:
             _sort(module, part, parts, place)
         return
     if is_builtin(inner, "[]"):
-        step = _through(module, inner.args[0])
+        step = _unfolded(module, inner.args[0])
         if is_builtin(step, "[]_"):
             parts.steps.append((step.args[0], step.args[1]))
             return
@@ -235,10 +235,10 @@ def restrictions(system: TransitionSystem) -> tuple[Term, ...]:
     return tuple(f for f in system.fairness if not _is_liveness(system.module, f))
 
 
-def _is_about_limit(module: ModuleInfo, term: Term) -> bool:
-    """Whether the formula is ``[]<>F`` or ``<>[]F``, whose truth depends on no finite prefix."""
-    outer = _through(module, term)
-    inner = _through(module, outer.args[0]) if is_builtin_of(outer, ("[]", "<>")) else outer
+def _is_prefix_independent(module: ModuleInfo, term: Term) -> bool:
+    """Whether the formula is ``[]<>F`` or ``<>[]F``, whose truth does not depend on any finite prefix."""
+    outer = _unfolded(module, term)
+    inner = _unfolded(module, outer.args[0]) if is_builtin_of(outer, ("[]", "<>")) else outer
     return {outer.op.name, inner.op.name} == {"[]", "<>"}
 
 
@@ -246,7 +246,7 @@ def _is_liveness(module: ModuleInfo, term: Term) -> bool:
     """Whether the formula is a liveness property, which rules out no finite prefix of a behaviour."""
     inner = unfold_head(term, module.definitions)
     if is_builtin(inner, "~"):
-        return _is_about_limit(module, inner.args[0])
+        return _is_prefix_independent(module, inner.args[0])
     if isinstance(inner, Bind) and inner.binder in (Binder.FORALL, Binder.EXISTS):
         return _is_liveness(module, inner.body)
     if not isinstance(inner, Apply) or inner.op.kind is not Kind.BUILTIN:

@@ -28,7 +28,7 @@ def induction(
     """
     steps = (consecution(system, a, invariant, given, visible) for a in system.actions)
     stutter = stuttering_consecution(system, invariant, given, visible)
-    return _with_own_ids((initiation(system, invariant, visible), *steps, stutter))
+    return _with_unique_ids((initiation(system, invariant, visible), *steps, stutter))
 
 
 def initiation(
@@ -84,7 +84,7 @@ def _obligation(
     )  # fmt: skip
 
 
-def _with_own_ids(obligations: Iterable[Obligation]) -> tuple[Obligation, ...]:
+def _with_unique_ids(obligations: Iterable[Obligation]) -> tuple[Obligation, ...]:
     """Number the ids of actions that have the same name."""
     seen: Counter[str] = Counter()
     out = []

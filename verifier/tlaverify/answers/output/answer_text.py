@@ -7,7 +7,7 @@ from collections.abc import Iterator, MutableSet
 
 from tlaverify.answers.answer import CheckAnswer
 from tlaverify.explain.layout import Layout
-from tlaverify.explain.render.trace_text import fields_of, way_lines
+from tlaverify.explain.render.trace_text import fields_of, path_lines
 from tlaverify.kernel.term import Term
 from tlaverify.modelcheck.results import CheckKind, Violation
 from tlaverify.semantics.naming import NamesAt
@@ -26,7 +26,7 @@ def violation_lines(answer: CheckAnswer, width: int) -> Iterator[str]:
     trace = violation.trace
     given = f"if {' and '.join(trace.given)}: " if trace.given else ""
     yield from textwrap.wrap(given + _headline(answer, violation), width)
-    yield from way_lines(trace, "initial state", width)
+    yield from path_lines(trace, "initial state", width)
     yield from _cause(violation, width)
     if finding.coverage.model:
         yield ""

@@ -9,7 +9,7 @@ from typing import Final
 
 from tlaverify.answers.output.missing import missing_assumptions
 from tlaverify.explain.refute import Refutation
-from tlaverify.explain.render.trace_text import way_lines
+from tlaverify.explain.render.trace_text import path_lines
 from tlaverify.infer.certify.plan import Conjunct
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
@@ -18,7 +18,7 @@ from tlaverify.infer.problem.problem import Problem
 from tlaverify.kernel.term import Term, builtin, is_builtin
 from tlaverify.kernel.verdict import Cause, Refuted, Unknown
 from tlaverify.semantics.printing import show
-from tlaverify.session.grounds import called
+from tlaverify.session.grounds import fact_label
 from tlaverify.systems.unfold import unfold_head
 
 _MAX_SHOWN: Final = 12
@@ -59,7 +59,7 @@ def false_lines(name: str, outcome: Falsified, command: str, width: int) -> Iter
         where += ", where " + show(builtin("\\in", *missing.args))
     given = f"if {' and '.join(outcome.trace.given)}: " if outcome.trace.given else ""
     yield from textwrap.wrap(f"{given}{name} is false in a reachable state, {where}", width)
-    yield from way_lines(outcome.trace, "initial state", width)
+    yield from path_lines(outcome.trace, "initial state", width)
     if outcome.missing_assumptions:
         yield ""
         known = instantiated(outcome.trace.instance.system.module)
@@ -101,7 +101,7 @@ def _stuck(problem: Problem, stuck: Inconclusive, command: str, width: int) -> I
     yield from textwrap.wrap(
         f"{why}; {found} in this state, and the next step makes {broken} false:", width
     )
-    yield from way_lines(stuck.open.way, "state", width)
+    yield from path_lines(stuck.open.way, "state", width)
     yield ""
     yield from textwrap.wrap(stuck.open.apart.words(), width)
     if stuck.spent:
@@ -146,7 +146,7 @@ def _found(
         said = f"{names[None]} is proved for constants of every size, {lemmas} ({steps} obligations)"
         if found.unmet:
             holds = "holds" if len(found.unmet) == 1 else "hold"
-            unmet = " and ".join(map(called, found.unmet))
+            unmet = " and ".join(map(fact_label, found.unmet))
             said += f", if there are any for which {unmet} {holds}: none were found"
         yield from textwrap.wrap(said, width)
         return

@@ -26,13 +26,13 @@ Prover = Callable[[Sequence[Obligation]], Sequence[bool]]
 """Whether each obligation is proved, in the order given."""
 
 Judge = Callable[[Obligation, Sequence[Hypothesis]], Mapping[Hypothesis, str]]
-"""Reports problems with facts that were added to an obligation, such as "refuted" or "omitted"."""
+"""Returns the status, such as "refuted" or "omitted", of each added fact that has a problem."""
 
-_NEVER: Final = ("refuted", "contradictory")
-_ROUNDS: Final = 4
+_EXCLUDED_STATUSES: Final = ("refuted", "contradictory")
+_MAX_ROUNDS: Final = 4
 
 QUICK: Final = Options(portfolio="probe")
-"""The options for one query.  Most additions that help are found at once, and most others fail at once."""
+"""Options for one query. A helpful citation usually succeeds at once, and most others fail at once."""
 
 _MAX_CANDIDATES: Final = 60
 _CHUNK: Final = 12
@@ -59,8 +59,7 @@ class Missing:
         return words
 
     def advice(self, step: str = "it") -> str:
-        """The suggestion as a sentence: ``it is proved with this cited too, add: Left (but Left is
-        omitted)``.
+        """Word the suggestion: ``it is proved with this cited too, add: Left (but Left is omitted)``.
 
         For a step's own assumptions: ``the assumptions of <1>a are not used: cite <1>a``.
         """
@@ -68,13 +67,13 @@ class Missing:
             alone = self.facts == self.own and not self.definitions
             more = "" if alone else f"; {step} is proved with these cited too: {self.text()}"
             where = "" if step == "it" else f"{step}: "
-            return f"{where}{said_unused(self.own)}{more}"
+            return f"{where}{unused_assumptions_message(self.own)}{more}"
         these = "this" if len(self.facts) + len(self.definitions) == 1 else "these"
         but = ", ".join(f"{name} is {state}" for name, state in self.unproved)
         return f"{step} is proved with {these} cited too, add: {self.text()}{f' (but {but})' if but else ''}"
 
 
-def said_unused(names: Iterable[str]) -> str:
+def unused_assumptions_message(names: Iterable[str]) -> str:
     """The sentence ``the assumptions of <1>a are not used: cite <1>a``."""
     steps = list(dict.fromkeys(names))
     return f"the assumptions of {' and '.join(steps)} are not used: cite {', '.join(steps)}"
@@ -89,23 +88,23 @@ def missing_citations(obligation: Obligation, proved: Prover, judge: Judge | Non
 
     judge  if given, facts that it calls refuted or contradictory are excluded, and the search continues.
     """
-    for _ in range(_ROUNDS):
+    for _ in range(_MAX_ROUNDS):
         near, far, reached = definitions_around(with_additions(obligation, obligation.unused_assumptions))
         facts = _facts(obligation, reached)
         pool: list[Addition] = [*near, *facts[: _MAX_CANDIDATES - len(near)], *far]
-        found = _single(obligation, pool[:_MAX_CANDIDATES], proved) or _several(
+        found = _first_sufficient(obligation, pool[:_MAX_CANDIDATES], proved) or _sufficient_set(
             obligation, near, far, facts, proved
         )
         if found is None:
             return None
-        amiss = _amiss(obligation, found, judge)
-        if not _never(amiss):
-            return _named(found, amiss, obligation)
-        obligation = _without(obligation, _never(amiss))
+        problems = _problems_of(obligation, found, judge)
+        if not _excluded(problems):
+            return _named(found, problems, obligation)
+        obligation = _without(obligation, _excluded(problems))
     return None
 
 
-def _amiss(
+def _problems_of(
     obligation: Obligation, found: Sequence[Addition], judge: Judge | None
 ) -> Mapping[Hypothesis, str]:
     own = obligation.unused_assumptions  # these need no proof, and may contradict each other
@@ -113,8 +112,8 @@ def _amiss(
     return judge(with_additions(obligation, found), facts) if judge is not None and facts else {}
 
 
-def _never(amiss: Mapping[Hypothesis, str]) -> frozenset[Hypothesis]:
-    return frozenset(fact for fact, state in amiss.items() if state in _NEVER)
+def _excluded(problems: Mapping[Hypothesis, str]) -> frozenset[Hypothesis]:
+    return frozenset(fact for fact, state in problems.items() if state in _EXCLUDED_STATUSES)
 
 
 def _without(obligation: Obligation, facts: frozenset[Hypothesis]) -> Obligation:
@@ -129,7 +128,7 @@ def _without(obligation: Obligation, facts: frozenset[Hypothesis]) -> Obligation
 def may_be_missing(obligation: Obligation, found: Counterexample | None) -> bool:
     """Whether an uncited fact may exclude the counterexample.
 
-    A definition cannot, because all of them are expanded in it.
+    An uncited definition cannot, because the counterexample search expands all definitions.
     """
     if found is None:
         return True
@@ -143,7 +142,7 @@ def may_be_missing(obligation: Obligation, found: Counterexample | None) -> bool
 def first_hints(
     obligations: Sequence[Obligation], proved: Prover, judge: Judge | None = None, most: int = _CHUNK
 ) -> dict[str, Missing]:
-    """For each obligation, by id, the first candidate with which it is proved.
+    """Map each obligation's id to the first candidate citation that proves it.
 
     ``proved`` is called once for all candidates.  A candidate with a step's own assumptions and definitions
     is minimised by further calls.
@@ -158,44 +157,49 @@ def first_hints(
         few = _CHUNK // 2
         facts = _facts(obligation, reached)[: _CHUNK - min(few, len(near))]
         others = _by_name([*near[:few], *(f for f in facts if f not in own)])
-        tries += [(obligation, lot) for lot in [*_lots_of_own(obligation, own), *others][:most]]
+        tries += [(obligation, lot) for lot in [*_own_assumption_groups(obligation, own), *others][:most]]
     out: dict[str, Missing] = {}
     answers = proved([with_additions(o, lot) for o, lot in tries]) if tries else ()
     for (obligation, lot), ok in zip(tries, answers, strict=True):
         if ok and obligation.id not in out:
-            enough = fewest(obligation, lot, proved) if any(isinstance(a, Symbol) for a in lot[1:]) else lot
-            amiss = _amiss(obligation, enough, judge)
-            if not _never(amiss):
-                out[obligation.id] = _named(enough, amiss, obligation)
+            enough = (
+                minimal_additions(obligation, lot, proved)
+                if any(isinstance(a, Symbol) for a in lot[1:])
+                else lot
+            )
+            problems = _problems_of(obligation, enough, judge)
+            if not _excluded(problems):
+                out[obligation.id] = _named(enough, problems, obligation)
     return out
 
 
-def _lots_of_own(obligation: Obligation, own: list[Addition]) -> list[list[Addition]]:
-    """The unused assumptions of each enclosing step, all of them together, and these with the definitions
-    they mention."""
+def _own_assumption_groups(obligation: Obligation, own: list[Addition]) -> list[list[Addition]]:
+    """Group the step's uncited assumptions: by enclosing step, all together, and with their definitions."""
     if not own:
         return []
-    lots = _by_name(own)
+    groups = _by_name(own)
     opened = definitions_around(with_additions(obligation, own))[0]
-    return [*lots, *([own] if len(lots) > 1 else []), *([[*own, *opened]] if opened else [])]
+    return [*groups, *([own] if len(groups) > 1 else []), *([[*own, *opened]] if opened else [])]
 
 
 def _named(
-    found: Sequence[Addition], amiss: Mapping[Hypothesis, str], obligation: Obligation
+    found: Sequence[Addition], problems: Mapping[Hypothesis, str], obligation: Obligation
 ) -> Missing:
     return Missing(
         tuple(dict.fromkeys(a.name for a in found if isinstance(a, Hypothesis))),
         tuple(called(a, obligation.names) for a in found if isinstance(a, Symbol)),
-        tuple(dict.fromkeys((fact.name, state) for fact, state in amiss.items())),
+        tuple(dict.fromkeys((fact.name, state) for fact, state in problems.items())),
         tuple(dict.fromkeys(h.name for h in obligation.unused_assumptions if h in found)),
     )
 
 
-def _single(obligation: Obligation, pool: Sequence[Addition], proved: Prover) -> list[Addition] | None:
+def _first_sufficient(
+    obligation: Obligation, pool: Sequence[Addition], proved: Prover
+) -> list[Addition] | None:
     """The first addition that suffices alone; a few are tried at a time."""
-    lots = _by_name(pool)
-    for start in range(0, len(lots), _CHUNK):
-        some = lots[start : start + _CHUNK]
+    groups = _by_name(pool)
+    for start in range(0, len(groups), _CHUNK):
+        some = groups[start : start + _CHUNK]
         for lot, ok in zip(some, proved([with_additions(obligation, lot) for lot in some]), strict=True):
             if ok:
                 return lot
@@ -204,29 +208,30 @@ def _single(obligation: Obligation, pool: Sequence[Addition], proved: Prover) ->
 
 def _by_name(pool: Iterable[Addition]) -> list[list[Addition]]:
     """The additions that are cited together: a definition, or all facts with the same name."""
-    lots: dict[Addition | str, list[Addition]] = {}
+    groups: dict[Addition | str, list[Addition]] = {}
     for addition in pool:
-        lots.setdefault(addition.name if isinstance(addition, Hypothesis) else addition, []).append(addition)
-    return list(lots.values())
+        groups.setdefault(addition.name if isinstance(addition, Hypothesis) else addition, []).append(
+            addition
+        )
+    return list(groups.values())
 
 
-def _several(
+def _sufficient_set(
     obligation: Obligation, near: Sequence[Symbol], far: Sequence[Symbol], facts: Sequence[Hypothesis],
     proved: Prover,
 ) -> list[Addition] | None:
-    """Additions that suffice together: the first successful one of a few large sets, without what is not
-    needed."""
-    lots: list[list[Addition]] = [
+    """Find additions that suffice together: try a few large sets, and minimise the first that succeeds."""
+    groups: list[list[Addition]] = [
         [*near], [*facts], [*near, *facts], [*near, *far], [*near, *far, *facts]
     ]
-    lots = [lot for i, lot in enumerate(lots) if len(lot) > 1 and lot not in lots[:i]]
-    for lot, enough in zip(lots, proved([with_additions(obligation, lot) for lot in lots]), strict=True):
+    groups = [lot for i, lot in enumerate(groups) if len(lot) > 1 and lot not in groups[:i]]
+    for lot, enough in zip(groups, proved([with_additions(obligation, lot) for lot in groups]), strict=True):
         if enough:
-            return fewest(obligation, lot, proved)
+            return minimal_additions(obligation, lot, proved)
     return None
 
 
-def fewest(obligation: Obligation, pool: list[Addition], proved: Prover) -> list[Addition]:
+def minimal_additions(obligation: Obligation, pool: list[Addition], proved: Prover) -> list[Addition]:
     """Remove additions that are not needed: first halves of the set, then quarters, and so on."""
     kept, size = pool, len(pool) // 2
     while size:
@@ -277,9 +282,9 @@ def _facts(obligation: Obligation, reached: set[Symbol]) -> list[Hypothesis]:
 
 
 def definitions_around(obligation: Obligation) -> tuple[list[Symbol], list[Symbol], set[Symbol]]:
-    """The invisible definitions with a name here, and all symbols that the obligation uses.
+    """Return two lists of unexpanded definitions that can be named here, and all symbols in use.
 
-    The first list has the definitions that the obligation mentions, the second those that these mention.
+    The obligation mentions the definitions in the first list; their bodies mention those in the second.
     """
     near: dict[Symbol, None] = {}
     far: dict[Symbol, None] = {}

@@ -104,7 +104,7 @@ def all_citations(module: ModuleInfo) -> list[Needed]:
 
 
 def _without(needed: Needed, number: int) -> Needed | None:
-    """Remove one citation; None if it is removed already.  The numbers begin with the last definition."""
+    """Remove citation ``number``, counting from the last definition; None if it is already removed."""
     defs, facts = len(needed.node.defs), len(needed.node.facts)
     if number < defs:
         index = defs - 1 - number

@@ -23,7 +23,7 @@ from tlaverify.semantics.printing import show
 
 @dataclass(frozen=True, slots=True)
 class Stuttering:
-    """Cited facts that speak of ``action`` where they should speak of ``square``, that is ``[action]_v``."""
+    """Cited facts that are about ``action`` but should be about ``square``, that is, ``[action]_v``."""
 
     facts: tuple[str, ...]
     action: str
@@ -41,9 +41,9 @@ class Stuttering:
 def left_out_stuttering(
     obligation: Obligation, proved: Callable[[Sequence[Obligation]], Sequence[bool]]
 ) -> Stuttering | None:
-    """The facts whose extension to stuttering steps makes the temporal obligation provable, or None.
+    """Find the facts that would prove the temporal obligation if they covered stuttering steps; or None.
 
-    proved  whether each obligation is proved.  What the facts would say of stuttering steps must hold, too.
+    proved  returns whether each obligation is proved. The extended facts must be provable too.
     """
     if obligation.level is not Level.TEMPORAL:
         return None
@@ -72,7 +72,7 @@ def _squares(obligation: Obligation) -> Iterator[Apply]:
 
 
 def _with(fact: Hypothesis, values: Mapping[Term, Term]) -> Hypothesis:
-    """The fact with other formulas in it.  Facts that declare symbols stay as they are."""
+    """Replace subformulas of the fact according to ``values``. Facts that declare symbols are unchanged."""
     formula = _formula(fact.statement)
     return fact if formula is None else replace(fact, statement=replace_terms(formula, values))
 

@@ -38,7 +38,7 @@ _SCOPES: Final = (
 )
 _MAX_ROUNDS: Final = 40
 _MAX_OFFERS: Final = 4
-_LARGEST: Final = 4
+_MAX_CONDITION_SIZE: Final = 4
 _MAX_SETS: Final = 150_000
 
 
@@ -65,8 +65,7 @@ class Condition:
 
     @property
     def exact(self) -> bool:
-        """Whether the goal is false in all cases in which the formula holds.  Else the goal is false only
-        in such cases."""
+        """Whether the formula is sufficient for the failure. Otherwise it is only necessary."""
         return self.theorem.exact
 
 
@@ -86,7 +85,7 @@ def find_condition(
     predicates = predicates_of(case, first)
     learner = _Learner(case, predicates, first, found.scope, where)
     for _ in range(_MAX_OFFERS):
-        offer = learner.offer()
+        offer = learner.propose()
         if offer is None:
             break
         condition = _confirmed(case, *offer, "<=>", prover)
@@ -146,11 +145,11 @@ class _Learner:
         self._rows.append((row, sample.fails))
 
     def reject(self) -> None:
-        """Exclude the predicates of the last offer, because the prover did not confirm it."""
+        """Exclude the predicates of the last candidate, because the prover did not confirm it."""
         self._rejected.add(self._last)
 
-    def offer(self) -> tuple[Term, Term] | None:
-        """A condition that no sample in the scopes contradicts, with its negation."""
+    def propose(self) -> tuple[Term, Term] | None:
+        """Propose a condition that no sample in the scopes contradicts. Returns it with its negation."""
         for _ in range(_MAX_ROUNDS):
             chosen = self._separating()
             if chosen is None:
@@ -164,8 +163,7 @@ class _Learner:
         return None
 
     def _separating(self) -> tuple[Term, ...] | None:
-        """The smallest set of predicates that distinguishes each failing sample from each sample that
-        holds."""
+        """Find the smallest set of predicates that separates the failing samples from the passing samples."""
         bad = [r for r, fails in self._rows if fails]
         good = [r for r, fails in self._rows if not fails]
         pairs = [(b, g) for b in bad for g in good]
@@ -173,7 +171,7 @@ class _Learner:
         useful = [p for p in self._predicates if apart[p]]
         whole = (1 << len(pairs)) - 1
         tried = 0
-        for size in range(1, _LARGEST + 1):
+        for size in range(1, _MAX_CONDITION_SIZE + 1):
             for chosen in combinations(useful, size):
                 tried += 1
                 if tried > _MAX_SETS:
@@ -196,14 +194,14 @@ class _Learner:
             if bad not in ({True}, {False}):
                 continue
             (value,) = bad
-            # a failing sample without the predicate refutes it; a sample that holds without it shows that it
-            # is not trivial
+            # a failing sample without the predicate refutes necessity; a passing sample without the
+            # predicate shows that the predicate is not trivial
             if not self._learn(True, p, not value) and self._learn(False, p, not value):
                 kept[p] = bool(value)
         good = [row for row, fails in self._rows if not fails]
         differences = {p: sum(row[p] is not kept[p] for row in good) for p in self._predicates if p in kept}
         ordered = sorted(differences, key=lambda p: -differences[p])
-        return [(p, _denied(p)) if kept[p] else (_denied(p), p) for p in ordered]
+        return [(p, _negated_literal(p)) if kept[p] else (_negated_literal(p), p) for p in ordered]
 
     def _learn(self, fails: bool, predicate: Term, value: bool) -> bool:
         """Search for a sample with this value of the predicate, and add it; returns whether there is one."""
@@ -276,19 +274,19 @@ def _term(formula: Any, chosen: Sequence[Term]) -> Term:
     products = []
     for cube in _cubes(formula, chosen):
         ordered = sorted(cube, key=lambda literal: chosen.index(literal[0]))
-        literals = [p if true else _denied(p) for p, true in ordered]
+        literals = [p if true else _negated_literal(p) for p, true in ordered]
         products.append(conjunction(literals))
     return disjunction(products)
 
 
-def _denied(predicate: Term) -> Term:
+def _negated_literal(predicate: Term) -> Term:
     if is_builtin(predicate, "<"):
         return builtin("<=", predicate.args[1], predicate.args[0])
     return builtin("~", predicate)
 
 
 def _confirmed(
-    case: FailingCase, formula: Term, negated: Term, said: str, prover: Provers
+    case: FailingCase, formula: Term, negated: Term, relation: str, prover: Provers
 ) -> Condition | None:
     """The condition if the prover confirms it and if it is not merely equivalent to the goal.
 
@@ -296,13 +294,16 @@ def _confirmed(
           the types of the constants alone.
     """
     base = case.obligation
-    kinds = tuple(h for h in base.hypotheses if _says_the_kind(h))
+    kinds = tuple(h for h in base.hypotheses if _is_type_fact(h))
     again = replace(
-        base, id=f"{base.id}/again", hypotheses=kinds, goal=builtin(said, builtin("~", base.goal), formula)
+        base,
+        id=f"{base.id}/again",
+        hypotheses=kinds,
+        goal=builtin(relation, builtin("~", base.goal), formula),
     )
     *exact, only = theorems_of(case, formula)
     again_said, necessary = prover.at_length([again, only.obligation(case)])
-    opened = _all_opened(case)
+    opened = _all_visible(case)
     if again_said:
         return None
     if not necessary and opened is not case:
@@ -316,8 +317,8 @@ def _confirmed(
     return Condition(case, formula, negated, _shortened(theorem, case, prover))
 
 
-def _all_opened(case: FailingCase) -> FailingCase:
-    """The case with all definitions that it uses visible; the same object if they are already."""
+def _all_visible(case: FailingCase) -> FailingCase:
+    """Make every definition that the case uses visible. Returns the same object if nothing changes."""
     base = case.obligation
     seen = {s for whole in reached_in(base) for s in symbols_in(whole)}
     visible = base.visible | {s for s in seen if s.kind is Kind.DEFINED and s in base.definitions}
@@ -338,7 +339,7 @@ def _shortened(theorem: ConditionTheorem, case: FailingCase, prover: Provers) ->
     return replace(theorem, given=tuple(facts))
 
 
-def _says_the_kind(hypothesis: Hypothesis) -> bool:
+def _is_type_fact(hypothesis: Hypothesis) -> bool:
     r"""Whether the hypothesis only gives the type of a constant: ``c \in S``."""
     fact = hypothesis.statement
     if not isinstance(fact, Term) or not is_builtin(fact, "\\in"):

@@ -1,5 +1,4 @@
-r"""The theorem for a condition: under the case's assumptions, the case fails if and only if the condition
-holds.
+r"""State a failure condition as a theorem: the case fails if and only if the condition holds.
 
     ASSUME  NEW a \in Acceptors, Kept, Forget(a)
     PROVE   ~Kept' <=> (\E m \in sent' : a = m.acc /\ m.bal # 0)
@@ -55,8 +54,7 @@ class ConditionTheorem:
         return replace(base, id=name, hypotheses=facts, goal=self.says)
 
     def sequent(self, case: FailingCase) -> Sequent:
-        """The theorem as a sequent, with a NEW declaration for each constant that the module does not
-        declare."""
+        """Return the theorem as a sequent, with NEW for each constant that the module does not declare."""
         facts = list(self.given)
         used = _operators((*facts, self.says))
         local = [s for s in case.obligation.declared if s in used and _is_local(s, case.obligation)]
@@ -71,10 +69,10 @@ class ConditionTheorem:
 
 
 def theorems_of(case: FailingCase, formula: Term) -> tuple[ConditionTheorem, ...]:
-    """The theorems that ``formula`` may give, the strongest first.
+    """Yield candidate theorems for ``formula``, the strongest first.
 
-    The formula is equivalent to the failure of the definition that contains the false part, or of the part
-    itself; or it is necessary for the failure of the part.
+    They state that the formula is equivalent to the failure of the enclosing definition, equivalent to the
+    failure of the false subformula, or necessary for the failure of that subformula.
     """
     part = case.obligation.goal
     given = (*case.given, *case.inside)

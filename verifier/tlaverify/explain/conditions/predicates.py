@@ -90,24 +90,23 @@ def _instances_of(term: Term, values: Sequence[Term], loosely: bool = False) -> 
     free = sorted(term.free, key=lambda s: s.name)
     if len(free) > _MAX_FREE or any(s.arity for s in free):
         return
-    columns = [[v for v in values if _alike(_called(v), s.name)] for s in free]
+    columns = [[v for v in values if _similar_names(_base_name(v), s.name)] for s in free]
     if loosely and not all(columns):
         columns = [list(values) for _ in free]
     for row in islice(product(*columns), _MAX_INSTANCES):
         yield replace_terms(term, dict(zip(map(ref, free), row, strict=True)))
 
 
-def _called(term: Term) -> str:
+def _base_name(term: Term) -> str:
     """The name of a constant or record field, without a numeric suffix."""
     if is_builtin(term, "APPLY"):
         field = term.args[1]
-        return field.value if isinstance(field, Str) else _called(term.args[0])
+        return field.value if isinstance(field, Str) else _base_name(term.args[0])
     return term.op.name.split("_")[0] if isinstance(term, Apply) else ""
 
 
-def _alike(one: str, other: str) -> bool:
-    """Whether one of the names is a prefix of the other, as ``b`` of ``bal``; numbers at the end are
-    ignored."""
+def _similar_names(one: str, other: str) -> bool:
+    """Whether one name is a prefix of the other, like ``b`` and ``bal``, ignoring numeric suffixes."""
     one, other = one.rstrip("0123456789").lower(), other.rstrip("0123456789").lower()
     return bool(one and other) and (one.startswith(other) or other.startswith(one))
 
@@ -133,8 +132,7 @@ def _unprimed(term: Term) -> Term:
 
 
 def predicates_of(case: FailingCase, samples: Sequence[CaseSample]) -> list[Term]:
-    """The predicates that have a truth value in all samples, the shortest first; without subformulas of
-    the goal."""
+    """The predicates defined in all samples, shortest first. Subformulas of the goal are excluded."""
     values = {}
     for t in terms_in_play(case):
         worth = [s.value(t) for s in samples]
@@ -231,7 +229,7 @@ def _memberships(values: Values) -> Iterator[Term]:
     for s in sets:
         yield builtin("=", s, builtin("{}"))
     for a, b in combinations([s for s in sets if not _whole(s)], 2):
-        if _alike(_called(a), _called(b)):
+        if _similar_names(_base_name(a), _base_name(b)):
             yield builtin("=", builtin("\\cap", a, b), builtin("{}"))
 
 
@@ -245,8 +243,7 @@ def _sort(value: Value) -> object:
 
 
 def _instances(case: FailingCase, values: Values) -> Iterator[Term]:
-    """The module's state predicates: first as they occur in the goal and the action, then with other
-    arguments."""
+    """Apply the module's state predicates, first as in the goal and action, then to other arguments."""
     for whole in (case.obligation.goal, *case.steps):
         for t in subterms(_unprimed(whole)):
             if isinstance(t, Apply) and _is_state_predicate(t.op) and not t.free:

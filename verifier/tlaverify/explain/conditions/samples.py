@@ -17,15 +17,14 @@ from tlaverify.explain.counterexample.solve import Solver
 from tlaverify.kernel.term import Term, builtin, ref
 from tlaverify.solvers.dialogue import Open
 
-_TRIES: Final = 6
+_MAX_TRIES: Final = 6
 _MAX_RESOURCE_UNITS: Final = 8_000_000
 """Z3's resource units for all samples in one scope."""
 
 
 @dataclass(frozen=True, slots=True)
 class CaseSample:
-    """An interpretation in which the case's assumptions are TRUE; ``fails`` says whether its goal is
-    FALSE."""
+    """An interpretation that satisfies the case's assumptions. ``fails`` is set if the goal is FALSE."""
 
     meaning: Interpretation
     fails: bool
@@ -73,13 +72,12 @@ class Sampler:
         self._solver = Solver(circuit, asserted, _MAX_RESOURCE_UNITS, where)
 
     def find(self, fails: bool, literals: Sequence[tuple[Term, bool]] = ()) -> CaseSample | None:
-        """A sample in which the case fails or holds, and in which the predicates have the given truth
-        values."""
+        """Find a failing (or passing) sample in which the predicates have the given truth values."""
         if not self.possible or any(p not in self._marks for p, _ in literals):
             return None
         assumed = [self._fails if fails else self._holds]
         assumed += [self._marks[p] if true else -self._marks[p] for p, true in literals]
-        for _ in range(_TRIES):
+        for _ in range(_MAX_TRIES):
             model = self._solver.model(assumed)
             if model is None:
                 return None

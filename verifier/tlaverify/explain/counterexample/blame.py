@@ -16,10 +16,10 @@ from tlaverify.explain.counterexample.misfit import misfit
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Term, is_builtin, is_builtin_of
 
-_DEEPEST: Final = 40
+_MAX_DEPTH: Final = 40
 _MAX_PARTS: Final = 6
 _MAX_ROWS: Final = 50_000
-_FURTHEST: Final = 1_000
+_MAX_MAGNITUDE: Final = 1_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,7 +62,7 @@ class _Trace:
     ) -> Iterator[Blame]:
         """The path from a formula that is FALSE, or TRUE if ``holds`` is set."""
         here = Blame(term, bound_values(self.machine, term, env, frame), primed, holds, conjunct=conjunct)
-        step = None if depth > _DEEPEST else self._below(term, env, frame, primed, holds)
+        step = None if depth > _MAX_DEPTH else self._below(term, env, frame, primed, holds)
         if step is None:
             yield self._last(here, term, env, frame, depth)
             return
@@ -75,8 +75,7 @@ class _Trace:
     def _below(
         self, term: Term, env: Env, frame: Frame, primed: bool, holds: bool
     ) -> tuple[bool, Term, Env, Frame, bool, bool] | None:
-        """The subformula that determines the truth value.  The first component says whether to show the
-        whole formula, too."""
+        """Find the subformula that determines the truth value, with a flag to show the whole formula too."""
         m = self.machine
         if isinstance(term, Bind):
             return self._instance(term, env, frame, primed, holds)
@@ -125,7 +124,7 @@ class _Trace:
         culprit, note = (None, "") if here.holds else self._note(term, env, frame)
         parts = () if isinstance(term, Bind) else tuple(self._parts(term, env, frame))
         each: tuple[tuple[Term, Blame], ...] = ()
-        if is_builtin(term, "\\/") and not here.holds and depth <= _DEEPEST:
+        if is_builtin(term, "\\/") and not here.holds and depth <= _MAX_DEPTH:
             each = tuple(
                 (t, list(self.follow(t, env, frame, here.primed, False, depth + 1))[-1]) for t in term.args
             )
@@ -154,7 +153,7 @@ class _Trace:
             t = todo.pop()
             if not isinstance(t, Apply) or t in seen or is_builtin(t, "ENABLED"):
                 continue
-            if t is not term and self._telling(t):
+            if t is not term and self._is_informative(t):
                 value = self.machine.value(t, env, frame)
                 if not isinstance(value, (Undefined, Boolean)):
                     seen[t] = None
@@ -163,9 +162,8 @@ class _Trace:
             todo.extend(reversed(t.args))
 
     @staticmethod
-    def _telling(t: Apply) -> bool:
-        """Whether the value of the expression is informative, as that of a variable or a function
-        application."""
+    def _is_informative(t: Apply) -> bool:
+        """Whether the expression's value is worth showing, as for a variable or a function application."""
         if t.op.kind is Kind.BUILTIN:
             return t.op.name in ("APPLY", "DOMAIN", "+", "-", "*", "%", "\\div", "'")
         if t.op.kind is Kind.DEFINED:
@@ -190,24 +188,26 @@ def rows(machine: Machine, term: Bind, env: Env, frame: Frame) -> Iterator[Env]:
         elif not isinstance(domain, LazySet):
             columns.append(())
         elif len(term.bounds) == 1:
-            columns.append(chain(_some(domain, machine.work), _further(domain, machine.work)))
+            columns.append(
+                chain(_sample_members(domain, machine.work), _small_integers(domain, machine.work))
+            )
         else:
-            columns.append(tuple(_some(domain, machine.work)))
+            columns.append(tuple(_sample_members(domain, machine.work)))
     symbols = [b.symbol for b in term.bounds]
     found_rows = ((x,) for x in columns[0]) if len(columns) == 1 else product(*columns)
     for row in islice(found_rows, _MAX_ROWS):
         yield {**env, **dict(zip(symbols, row, strict=True))}
 
 
-def _some(domain: LazySet, work: Work) -> Iterator[Value]:
+def _sample_members(domain: LazySet, work: Work) -> Iterator[Value]:
     """Witnesses and samples that are in the set."""
     yield from (x for x in work.witnesses if compare.member(x, domain, work) is True)
     yield from domain.samples(work)
 
 
-def _further(domain: LazySet, work: Work) -> Iterator[Value]:
+def _small_integers(domain: LazySet, work: Work) -> Iterator[Value]:
     """Integers in the set, in the order of their distance from 0."""
-    for n in range(_FURTHEST):
+    for n in range(_MAX_MAGNITUDE):
         yield from (x for x in (n, -n) if compare.member(x, domain, work) is True)
 
 

@@ -16,7 +16,7 @@ from tlaverify.encodings.finite.unsaid import Said, actions_of
 from tlaverify.evaluate.evaluate import SPENT, Interpretation, truth
 from tlaverify.evaluate.values import Undefined, Value, to_text
 from tlaverify.explain.counterexample.models import scopes_of_models
-from tlaverify.explain.counterexample.skolemise import Opened, open_goal
+from tlaverify.explain.counterexample.skolemise import SkolemisedGoal, skolemise_goal
 from tlaverify.explain.counterexample.solve import Solver
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import subterms
@@ -37,13 +37,13 @@ SCOPES: Final = (
 )
 """The scopes that are searched, smallest first."""
 
-_WORK: Final = 600_000
+_MAX_GATES: Final = 600_000
 """The limit on conjunctions in the circuit of one scope, about four seconds of work; the test suite needs
 130,000."""
 _MAX_STEPS: Final = 2_000_000
 """The limit on steps for an obligation's terms, because their number is unbounded; the test suite needs
 2,048."""
-_TRIES: Final = 10
+_MAX_TRIES: Final = 10
 _MAX_ASSUMPTIONS: Final = 12
 _LARGEST_NUMERAL: Final = 24
 
@@ -79,7 +79,7 @@ def find_counterexample(
     budget: int = 20_000_000,
     candidates: int = 6,
     where: Open = LocalContext,
-    work: int = _WORK,
+    work: int = _MAX_GATES,
 ) -> Counterexample | None:
     """A confirmed counterexample with small sets, or None.
 
@@ -162,13 +162,13 @@ class _FiniteSearch:
             if (scope.descending and not chooses) or any(_within(small, scope) for small in too_large):
                 continue
             try:
-                found = self._in_scope(Opened((), (), goal), scope)
+                found = self._in_scope(SkolemisedGoal((), (), goal), scope)
             except _TOO_LARGE:
                 too_large += [] if scope.free else [scope]
                 continue
             if found is not None:
                 return found
-        opened = open_goal(goal, definitions)
+        opened = skolemise_goal(goal, definitions)
         base = free[-1] if free else scopes[0]
         for scope in islice(scopes_of_models(self.obligation, numerals, base, self.where), candidates):
             with suppress(*_TOO_LARGE):
@@ -187,7 +187,7 @@ class _FiniteSearch:
             return ()
         return tuple(replace(scope, free=n) for n in (1, 2))
 
-    def _in_scope(self, opened: Opened, scope: SearchBounds) -> Counterexample | None:
+    def _in_scope(self, opened: SkolemisedGoal, scope: SearchBounds) -> Counterexample | None:
         """Search one scope.  Raises one of ``_TOO_LARGE``."""
         obligation = self.obligation
         stated = (*self.stated, *opened.stated)
@@ -205,8 +205,7 @@ class _FiniteSearch:
             return None
 
         def read(true: frozenset[Lit]) -> tuple[Candidate, Candidate]:
-            """The values with constants for the opened goal, and without these constants but with their
-            values as witnesses."""
+            """Decode a model twice: with the Skolem constants, and with their values as witnesses instead."""
             found = unknowns.read(true)
             numbers = tuple(scope.numbers)
             constants = {s: v for s, v in found.constants.items() if s not in opened.symbols}
@@ -226,12 +225,12 @@ class _FiniteSearch:
             return self._confirms(candidate) and all(truth(t, meaning) is not False for _, t in self.extra)
 
         model = _confirmed_model(unknowns, Solver(unknowns.circuit, asserted, self.budget, self.where), good)
-        return None if model is None else self._settled(read(model)[1], scope)
+        return None if model is None else self._minimised(read(model)[1], scope)
 
     def _confirms(self, candidate: Candidate | Counterexample) -> bool:
         """Whether the evaluator finds the goal FALSE and every hypothesis TRUE.
 
-        Raises OutOfWork if it takes too many steps to evaluate the goal.  For other values it would, too.
+        Raises OutOfWork if it takes too many steps to evaluate the goal.  Other values would take as long.
         """
         meaning = interpretation_of(candidate, self.obligation)
         value = truth(self.obligation.goal, meaning)
@@ -239,8 +238,8 @@ class _FiniteSearch:
             raise OutOfWork("the evaluation of the goal")
         return value is False and all(truth(s, meaning) is True for s in self.stated)
 
-    def _settled(self, candidate: Candidate, scope: SearchBounds) -> Counterexample:
-        """The counterexample, without changes of variables that it does not need."""
+    def _minimised(self, candidate: Candidate, scope: SearchBounds) -> Counterexample:
+        """Build the counterexample, and undo each change of a variable that it does not need."""
         meaning = interpretation_of(candidate, self.obligation)
         found = Counterexample(
             candidate.constants, candidate.tables, candidate.state, candidate.next_state, scope,
@@ -336,9 +335,9 @@ def _assumptions(obligation: Obligation) -> list[tuple[str, Term]]:
 def _confirmed_model(
     unknowns: Unknowns, solver: Solver, good: Callable[[frozenset[Lit]], bool]
 ) -> frozenset[Lit] | None:
-    """A model that the evaluator confirms; it is searched for the smallest sets in the state."""
+    """Find a model that the evaluator confirms, preferring small sets in the state."""
     best: frozenset[Lit] | None = None
-    too_few, enough, tries = -1, 0, _TRIES
+    too_few, enough, tries = -1, 0, _MAX_TRIES
     while tries and (best is None or too_few + 1 < enough):
         middle = (too_few + enough) // 2
         true = solver.model((), [] if best is None else [solver.at_most(middle, unknowns.sizes)])

@@ -1,5 +1,4 @@
-r"""Narrow an obligation to the case that a counterexample violates, with constants for the quantified
-variables.
+r"""Narrow an obligation to the case that a counterexample violates, skolemising its quantifiers.
 
     Inv /\ (\E a \in Acceptors : Phase2b(a)) => (\A m \in sent : P(m))'
 
@@ -189,8 +188,9 @@ class _Opening:
         self, term: Bind, new: list[tuple[Symbol, Term | None]], holds: bool, primed: bool,
         origin: Hypothesis | None,
     ) -> Term | None:
-        """Replace the bound variables by new constants whose values give the body this truth value; None
-        if there are none."""
+        """Skolemise with values that give the body the truth value ``holds``; None if there are no such
+        values.
+        """
         frame = self.frame.following if primed and self.frame.following is not None else self.frame
         found = next(
             (r for r in rows(self.machine, term, {}, frame)

@@ -1,5 +1,4 @@
-"""Detect that an action does not determine the next value of a variable, and that this causes the
-counterexample.
+"""Detect a counterexample caused by an action that leaves a variable's next value unconstrained.
 
     Up == a' = a + 1        "Up says nothing of b' (add UNCHANGED b)"
 
@@ -72,8 +71,7 @@ def forgotten(obligation: Obligation, found: Counterexample, action: str) -> For
 
 
 def _is_whole(obligation: Obligation) -> bool:
-    """Whether the hypotheses contain the whole action, not only facts that other steps have proved about
-    it."""
+    """Whether the hypotheses contain the action itself, rather than only derived facts about it."""
     around = {"", *obligation.step.split("!")[1:]}
     return all(
         h.name in around

@@ -75,8 +75,7 @@ def _values(items: Mapping[Value, Value], fields: Mapping[Value, Value], work: W
 
 
 def _tag(within: Value, value: Value) -> bool:
-    """Whether the field must have a single fixed string as its value.  Another string indicates another
-    kind of record."""
+    """Whether the field is a tag: a single fixed string that identifies a kind of record."""
     return isinstance(value, str) and isinstance(within, frozenset) and len(within) == 1
 
 

@@ -20,26 +20,25 @@ from tlaverify.encodings.names import name_of, symbol_text
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Kind, Symbol
 from tlaverify.kernel.verdict import Answer
-from tlaverify.solvers.dialogue import Dialogue, Open, Refused
+from tlaverify.solvers.dialogue import IncrementalSolver, Open, Refused
 from tlaverify.solvers.sexpr import Sexpr, integer_of, read, written
 
 _SOURCES: Final = (("typed-def", False), ("typed-def", True), ("untyped", False), ("untyped", True))
-"""The encodings, each with and without model-based instantiation, which gives better models at a higher
-cost."""
+"""Pairs of an encoding and a flag for model-based instantiation, which is slower but gives better models."""
 
 _MAX_RESOURCE_UNITS: Final = 200_000
 """Z3's resource units for each query."""
 
 _MAX_PARTS: Final = 8
-_LONGEST_TEXT: Final = 400_000
+_MAX_QUERY_CHARS: Final = 400_000
 """The largest number of characters in a query.  For longer ones, a model takes seconds and is rarely
 found."""
 
 _MAX_TERMS: Final = 4_000
 _MAX_NUMBERS: Final = 12
 _MAX_ELEMENTS: Final = 7
-_LONGEST: Final = 8
-_LISTED: Final = 2
+_MAX_SEQUENCE_LENGTH: Final = 8
+_MIN_SEQUENCE_LENGTH: Final = 2
 _LARGEST_INTERVAL: Final = 64
 
 
@@ -60,9 +59,9 @@ def scopes_of_models(
         except (NotApplicable, RecursionError):
             continue
         for query in queries[:_MAX_PARTS]:
-            if len(query.text) > _LONGEST_TEXT:
+            if len(query.text) > _MAX_QUERY_CHARS:
                 continue
-            found = _reading(query.text, instantiate, where)
+            found = _model_values(query.text, instantiate, where)
             scope = base if found is None else _scope(found, constants, wanted, base)
             if scope not in seen:
                 seen.add(scope)
@@ -70,7 +69,7 @@ def scopes_of_models(
 
 
 @dataclass(slots=True)
-class _Reading:
+class _ModelValues:
     """The values of a query's terms in a model.
 
     numbers   the integers, those of constants first.
@@ -86,7 +85,7 @@ class _Reading:
 
 
 def _scope(
-    found: _Reading, constants: dict[str, Symbol], numerals: list[int], base: SearchBounds
+    found: _ModelValues, constants: dict[str, Symbol], numerals: list[int], base: SearchBounds
 ) -> SearchBounds:
     """``base`` extended by the values in the model; ``base`` itself if it contains them already."""
     usual = set(base.integers())
@@ -95,25 +94,29 @@ def _scope(
     for name, value in found.values.items():
         if name in constants and 1 <= value <= _LARGEST_INTERVAL:
             sizes[constants[name]] = value
-    if not numbers and found.longest <= _LISTED and all(n == base.models for n in sizes.values()):
+    if (
+        not numbers
+        and found.longest <= _MIN_SEQUENCE_LENGTH
+        and all(n == base.models for n in sizes.values())
+    ):
         return base
     return replace(
         base, numbers=tuple(sorted(numbers[:_MAX_NUMBERS])), sizes=tuple(sizes.items()),
-        longest=min(max(found.longest, _LISTED), _LONGEST),
+        longest=min(max(found.longest, _MIN_SEQUENCE_LENGTH), _MAX_SEQUENCE_LENGTH),
     )
 
 
 _LOGIC: Final = "(set-logic ALL)"
 
 
-def _reading(text: str, instantiate: bool, where: Open) -> _Reading | None:
+def _model_values(text: str, instantiate: bool, where: Open) -> _ModelValues | None:
     """The values in a model of the query; None if there is no model within the budget."""
-    dialogue = Dialogue(_MAX_RESOURCE_UNITS, options={
+    solver = IncrementalSolver(_MAX_RESOURCE_UNITS, options={
         "smt.auto_config": False, "smt.mbqi": instantiate, "smt.case_split": 3, "smt.random_seed": 0,
     }, where=where)  # fmt: skip
-    dialogue.push()  # with a pushed scope, Z3 keeps a candidate model even if the answer is "unknown"
-    dialogue.tell(text.replace(_LOGIC, "", 1))
-    if dialogue.ask() is Answer.UNSAT:
+    solver.push()  # with a pushed scope, Z3 keeps a candidate model even if the answer is "unknown"
+    solver.add(text.replace(_LOGIC, "", 1))
+    if solver.ask() is Answer.UNSAT:
         return None
     commands = [c for c in read(text) if isinstance(c, list)]
     sorts = {str(c[1]): c[3] for c in commands if c[0] == "declare-fun"}
@@ -125,10 +128,10 @@ def _reading(text: str, instantiate: bool, where: Open) -> _Reading | None:
     terms = list(ground.found.values())
     elements = [t[1] for t in terms if t[0] == _MEMBER]
     try:
-        values = dialogue.values([*constants, *map(written, (*terms, *elements))])
+        values = solver.values([*constants, *map(written, (*terms, *elements))])
     except Refused:  # there is no model if the budget was used up early
         return None
-    out = _Reading()
+    out = _ModelValues()
     for name, value in zip(constants, values, strict=False):
         number = integer_of(value)
         if number is not None:
@@ -175,7 +178,7 @@ class _Terms:
         return ground
 
 
-def _read(term: list[Sexpr], value: Sexpr, named: Mapping[str, Sexpr], out: _Reading) -> None:
+def _read(term: list[Sexpr], value: Sexpr, named: Mapping[str, Sexpr], out: _ModelValues) -> None:
     """Record the number, length or element that the term denotes."""
     name, number = name_of(str(term[0])), integer_of(value)
     if number is not None:

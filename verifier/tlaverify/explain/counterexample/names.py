@@ -59,7 +59,7 @@ def models_of(found: Counterexample) -> list[Model]:
     return sorted(out, key=lambda m: (len(m.name), m.name))
 
 
-def shortly_named(obligation: Obligation, found: Counterexample) -> Counterexample:
+def with_short_names(obligation: Obligation, found: Counterexample) -> Counterexample:
     """Give the elements of constant sets short names, if the result is still a counterexample.
 
     ``Acceptors1`` becomes ``a1``, or ``acc1`` if ``a1`` is already a name in the obligation, and so on.  The
@@ -83,10 +83,10 @@ def shortly_named(obligation: Obligation, found: Counterexample) -> Counterexamp
         next_state=change(found.next_state),
         witnesses=tuple(renamed(v, names) for v in found.witnesses),
     )
-    return out if _same(obligation, found, out) else found
+    return out if _still_refutes(obligation, found, out) else found
 
 
-def _same(obligation: Obligation, old: Counterexample, new: Counterexample) -> bool:
+def _still_refutes(obligation: Obligation, old: Counterexample, new: Counterexample) -> bool:
     """Whether the renamed values are still a counterexample."""
     first, second = interpretation_of(old, obligation), interpretation_of(new, obligation)
     stated = [h.statement for h in obligation.hypotheses if not isinstance(h.statement, Sequent)]
@@ -133,8 +133,7 @@ def _taken(obligation: Obligation) -> set[str]:
 
 
 def chosen_names(obligation: Obligation, machine: Machine, frame: Frame) -> dict[str, str]:
-    """Names for the reserved values of CHOOSE: each is named after the definition that chooses it, such as
-    ``None``."""
+    """Name each reserved value of CHOOSE after the definition that chooses it, such as ``None``."""
     names: dict[str, str] = {}
     for symbol, definition in obligation.definitions.items():
         body = definition.body

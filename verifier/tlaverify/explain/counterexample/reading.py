@@ -71,8 +71,8 @@ class Reading:
 
     @property
     def lacks_lemmas(self) -> bool:
-        """Whether lemmas may make the invariant inductive, because neither the action nor the proof has a
-        visible mistake."""
+        """Whether the invariant may need more lemmas: neither the action nor the proof has a visible mistake.
+        """
         return self.inductive and self.forgotten is None and not self.unused
 
     def changed(self) -> Values:
@@ -100,7 +100,7 @@ def read_counterexample(obligation: Obligation, found: Counterexample) -> Readin
         _values(((s, v) for s, v in found.constants.items() if s.name in declared), names),
         tuple(_table(found, names)), _values(found.state.items(), names),
         _values(found.next_state.items(), names) if stepwise else (),
-        tuple(_named(_apart(r, declared | set(case)), names) for r in reasons), found.undecided,
+        tuple(_named(_renamed_apart(r, declared | set(case)), names) for r in reasons), found.undecided,
         field_order(obligation), obligation.names, tuple(_violated(reasons)),
         found.unused, forgotten(obligation, found, "" if action is None else action.name),
     )
@@ -166,11 +166,11 @@ def _named_action(action: ActionTaken, names: Mapping[str, str]) -> ActionTaken:
     )
 
 
-def _apart(reason: Blame, declared: set[str]) -> Blame:
+def _renamed_apart(reason: Blame, declared: set[str]) -> Blame:
     """Rename bound variables that have the name of a constant or of an action's variable."""
     clashing = [s for s in reason.term.free if s.name in declared and not s.arity]
     other = {s: placeholder(f"{s.name}_1") for s in clashing}
-    each = tuple((_with_names(t, other), _apart(r, declared)) for t, r in reason.each)
+    each = tuple((_with_names(t, other), _renamed_apart(r, declared)) for t, r in reason.each)
     if not other:
         return replace(reason, each=each)
     new = {s.name: o.name for s, o in other.items()}

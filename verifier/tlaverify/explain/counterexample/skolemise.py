@@ -16,9 +16,8 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, built
 
 
 @dataclass(frozen=True, slots=True)
-class Opened:
-    """An opened goal.  If ``stated`` is TRUE and ``goal`` is FALSE for some values, the original goal is
-    FALSE.
+class SkolemisedGoal:
+    """A skolemised goal. Values that make ``stated`` TRUE and ``goal`` FALSE falsify the original goal.
 
     symbols  the new constants.
     stated   the new hypotheses.
@@ -29,8 +28,8 @@ class Opened:
     goal: Term
 
 
-def open_goal(goal: Term, definitions: Mapping[Symbol, Definition]) -> Opened:
-    """Open universal quantifiers, implications and definitions at the root of the goal."""
+def skolemise_goal(goal: Term, definitions: Mapping[Symbol, Definition]) -> SkolemisedGoal:
+    """Skolemise the goal: strip universal quantifiers, implications and definitions at its root."""
     symbols: list[Symbol] = []
     stated: list[Term] = []
     numbers = count()
@@ -49,7 +48,7 @@ def open_goal(goal: Term, definitions: Mapping[Symbol, Definition]) -> Opened:
         else:
             unfolded = _unfold_head_once(goal, definitions)
             if unfolded is None:
-                return Opened(tuple(symbols), tuple(stated), goal)
+                return SkolemisedGoal(tuple(symbols), tuple(stated), goal)
             goal = unfolded
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 
 from tlaverify.encodings.finite.circuit import Circuit, Lit, name_of
 from tlaverify.kernel.verdict import Answer
-from tlaverify.solvers.dialogue import Dialogue, LocalContext, Open
+from tlaverify.solvers.dialogue import IncrementalSolver, LocalContext, Open
 
 
 class Solver:
@@ -19,7 +19,7 @@ class Solver:
     def __init__(
         self, circuit: Circuit, asserted: Sequence[Lit], budget: int, where: Open = LocalContext
     ) -> None:
-        self._dialogue = Dialogue(budget, "QF_FD", where=where)
+        self._solver = IncrementalSolver(budget, "QF_FD", where=where)
         self._circuit = circuit
         self._written: set[int] = set()
         self._bounds: dict[tuple[int, ...], str] = {}
@@ -27,11 +27,11 @@ class Solver:
 
     def require(self, asserted: Sequence[Lit]) -> None:
         """Require these literals to be true in all further models."""
-        self._dialogue.tell(self._circuit.script(asserted, self._written))
+        self._solver.add(self._circuit.script(asserted, self._written))
 
     def satisfiable(self, assumed: Iterable[Lit], also: Iterable[str] = ()) -> bool:
         """Whether a model is found within the budget in which the literals hold."""
-        return self._dialogue.ask([*dict.fromkeys(map(name_of, assumed)), *also]) is Answer.SAT
+        return self._solver.ask([*dict.fromkeys(map(name_of, assumed)), *also]) is Answer.SAT
 
     def model(self, assumed: Iterable[Lit], also: Iterable[str] = ()) -> frozenset[Lit] | None:
         """The true inputs of a model in which the literals hold; None if none is found within the budget."""
@@ -40,7 +40,7 @@ class Solver:
     def last_model(self) -> frozenset[Lit]:
         """The true inputs of the model that was found last."""
         inputs = self._circuit.inputs
-        true = self._dialogue.true_among(list(map(name_of, inputs)))
+        true = self._solver.true_among(list(map(name_of, inputs)))
         return frozenset(i for i in inputs if name_of(i) in true)
 
     def at_most(self, number: int, counted: Sequence[Lit]) -> str:
@@ -49,7 +49,7 @@ class Solver:
         if bound is None:
             bound = self._bounds[number, *counted] = f"bound{len(self._bounds)}"
             most = f"((_ at-most {number}) {' '.join(map(name_of, counted))})" if counted else "true"
-            self._dialogue.tell(f"(declare-const {bound} Bool)(assert (=> {bound} {most}))")
+            self._solver.add(f"(declare-const {bound} Bool)(assert (=> {bound} {most}))")
         return bound
 
     def minimised(self, model: frozenset[Lit], wanted_false: Sequence[Lit]) -> frozenset[Lit]:
@@ -69,4 +69,4 @@ class Solver:
     def exclude(self, model: frozenset[Lit]) -> None:
         """Rule this model out."""
         clause = [name_of(-i if i in model else i) for i in self._circuit.inputs]
-        self._dialogue.tell(f"(assert (or false {' '.join(clause)}))")
+        self._solver.add(f"(assert (or false {' '.join(clause)}))")

@@ -12,8 +12,8 @@ from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Term, builtin, is_builtin
 
 _MAX_LINES: Final = 4
-_LONGEST_PART: Final = 60
-_LONGEST_UNBROKEN: Final = 40
+_MAX_PART_CHARS: Final = 60
+_MAX_UNBROKEN_CHARS: Final = 40
 _HARD_SPACE: Final = "\N{NO-BREAK SPACE}"
 _MAX_ALTERNATIVES: Final = 4
 
@@ -45,14 +45,14 @@ def why_lines(reasons: Sequence[Blame], layout: Layout, brief: bool = False) -> 
         yield from _formula(part.term, layout)
         yield "    demands"
     yield from _formula(reasons[asserted].term, layout)
-    yield from _but(reasons[asserted + 1 :], last, reasons[asserted], layout)
+    yield from _contradiction_lines(reasons[asserted + 1 :], last, reasons[asserted], layout)
 
 
 def _name(term: Term, layout: Layout) -> str:
     """The name of a defined formula, without arguments if they are long; empty for other formulas."""
     if isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
         text = layout.formula(term)
-        return text if len(text) <= _LONGEST_PART else term.op.name
+        return text if len(text) <= _MAX_PART_CHARS else term.op.name
     return ""
 
 
@@ -85,8 +85,10 @@ def _formula(term: Term, layout: Layout) -> Iterator[str]:
     yield from lines
 
 
-def _but(flipped: Sequence[Blame], last: Blame, asserted: Blame, layout: Layout) -> Iterator[str]:
-    """The lines that contradict the formula."""
+def _contradiction_lines(
+    flipped: Sequence[Blame], last: Blame, asserted: Blame, layout: Layout
+) -> Iterator[str]:
+    """Yield the "but ..." lines, which show the values that contradict the formula."""
     if flipped:
         known = set(asserted.values)
         new = [(n, v) for n, v in _new_values(flipped) if (n, v) not in known]
@@ -124,7 +126,7 @@ def _note(reason: Blame, layout: Layout) -> str:
 def _alternative(term: Term, reason: Blame, known: set[tuple[str, Value]], layout: Layout) -> Iterator[str]:
     """A disjunct and why it is false: ``Before(i, j): number[i] > 0, but number[i] = 0``."""
     both = map(layout.formula, (term, reason.term))
-    texts = dict.fromkeys(t for t in both if len(t) <= _LONGEST_PART)
+    texts = dict.fromkeys(t for t in both if len(t) <= _MAX_PART_CHARS)
     facts = [f for f in (_note(reason, layout) or _facts(reason, layout, set(reason.values)),) if f]
     # state the value of a variable whose name has another meaning in the formula above
     other = {n for n, _ in known} if facts else {n for n, _ in reason.values}
@@ -141,7 +143,7 @@ def _facts(last: Blame, layout: Layout, known: set[tuple[str, Value]]) -> str:
     for term, value in last.parts:
         text = layout.formula(builtin("'", term) if last.primed and _varies(term) else term)
         line = f"{text} = {layout.flat(value)}"
-        if len(line) <= _LONGEST_PART and text != layout.flat(value) and (text, value) not in known:
+        if len(line) <= _MAX_PART_CHARS and text != layout.flat(value) and (text, value) not in known:
             if last.holds and line in whole:
                 continue  # the formula itself states it
             out.append(_unbroken(line))
@@ -157,7 +159,7 @@ def _varies(term: Term) -> bool:
 
 def _unbroken(text: str) -> str:
     """The text with non-breaking spaces, if it is short."""
-    return text.replace(" ", _HARD_SPACE) if len(text) <= _LONGEST_UNBROKEN else text
+    return text.replace(" ", _HARD_SPACE) if len(text) <= _MAX_UNBROKEN_CHARS else text
 
 
 def _wrapped(text: str, layout: Layout, indent: int = 4) -> list[str]:

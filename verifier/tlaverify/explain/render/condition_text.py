@@ -10,7 +10,7 @@ from tlaverify.explain.layout import wrapped, wrapped_formula
 from tlaverify.kernel.term import Apply, Term, is_builtin
 from tlaverify.semantics.printing import ONE_LINE, Writer
 
-_LONGEST_AIM: Final = 40
+_MAX_GOAL_CHARS: Final = 40
 
 NONE_FOUND: Final = "no condition in terms of the module was found that says when it fails"
 
@@ -25,7 +25,7 @@ def condition_lines(condition: Condition | None, width: int) -> list[str]:
     guard = f"the guard of {case.action.op.name}" if isinstance(case.action, Apply) else "the action"
     aim = show(_bare(condition.theorem.about))
     when = "when" if condition.exact else "only when"
-    head = f"{subject} breaks {aim}" if len(aim) <= _LONGEST_AIM else f"{subject} breaks the goal"
+    head = f"{subject} breaks {aim}" if len(aim) <= _MAX_GOAL_CHARS else f"{subject} breaks the goal"
     out = ["", "  when it fails", *wrapped(f"{head}; the prover confirms {when}:", width)]
     out += wrapped_formula(theorem_text(condition.theorem, case, max(30, width - 7)), width)
     return [*out, *wrapped(f"(strengthen {guard}, or the invariant, to exclude it)", width)]

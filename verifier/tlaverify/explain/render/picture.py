@@ -14,14 +14,14 @@ from typing import Final
 from tlaverify.evaluate.values import ORDER, FiniteFunction, Value, domain, pairs, to_text
 from tlaverify.explain.counterexample.action import ActionTaken
 from tlaverify.explain.layout import Layout
-from tlaverify.explain.render.text import called
+from tlaverify.explain.render.text import action_text
 from tlaverify.explain.render.trace_text import (
     ValueNames,
-    doubtful_headline,
+    conditional_headline,
     fields_of,
     loop_phrase,
+    path_lines,
     trace_headline,
-    way_lines,
 )
 from tlaverify.explain.traces.trace import Trace
 from tlaverify.kernel.mentions import variables_in
@@ -94,13 +94,13 @@ def picture_of(trace: Trace) -> Picture:
     painter = _Painter(layout, processes, own, len(own) < len(states[0]), read)
     rows = [painter.row("initial state", None, {}, states[0])]
     for n, (action, before, after) in enumerate(zip(trace.actions, states, states[1:], strict=False), 1):
-        rows.append(painter.row(f"{n}. {called(action)}", action, before, after))
+        rows.append(painter.row(f"{n}. {action_text(action)}", action, before, after))
     last = {name: value for name, value in states[-1].items() if name in read}
     shown = last and len(trace.actions) > 1 and trace.loop is None
     final = painter.row("the values that the property reads", None, {}, last) if shown else None
     goal = show(trace.goal), show(unfold_head(trace.goal, trace.instance.system.definitions), _WIDTH)
-    headline = doubtful_headline(trace) if trace.given else trace_headline(trace)
-    text = way_lines(trace, "initial state", _WIDTH)
+    headline = conditional_headline(trace) if trace.given else trace_headline(trace)
+    text = path_lines(trace, "initial state", _WIDTH)
     verdict = trace.fault or f"{goal[0]} is false"
     verdict += "" if trace.loop is None else f": the behaviour {loop_phrase(trace)}"
     return Picture(headline, goal, painter.headings, tuple(rows), tuple(text[1:]), verdict, final)
@@ -175,12 +175,12 @@ class _Painter:
                     was = pairs(old).get(process) if isinstance(old, FiniteFunction) else None
                     if was != mine:
                         new = _without(mine, was, [m for m, _ in sent])
-                        cells[self._column(process)] += self._said(name, was, new)
+                        cells[self._column(process)] += self._change_text(name, was, new)
             else:
-                cells[0] += self._said(name, old, _without(value, old, [m for m, _ in sent]))
+                cells[0] += self._change_text(name, old, _without(value, old, [m for m, _ in sent]))
         return Row(title, actor, tuple(map(tuple, cells)), tuple(messages))
 
-    def _said(self, name: str, old: Value | None, new: Value) -> Iterator[str]:
+    def _change_text(self, name: str, old: Value | None, new: Value) -> Iterator[str]:
         """The change of one value: ``free - s1``, ``pc = "done"``."""
         if old == new:
             return
@@ -193,15 +193,16 @@ class _Painter:
             before, after = pairs(old), pairs(new)
             for key in ORDER.sorted(domain(new)):
                 index = f".{key}" if _is_record(new) else f"[{self.layout.flat(key)}]"
-                yield from self._said(f"{name}{index}", before[key], after[key])
+                yield from self._change_text(f"{name}{index}", before[key], after[key])
         else:
             yield f"{name} = {self.layout.flat(new)}"
 
     def _sent(self, name: str, old: Value, new: Value, actor: int | None) -> Iterator[tuple[Value, Message]]:
-        """The messages among the new elements of a variable: records and tuples that name a process other
-        than the sender, and all that a process puts into a set or sequence of another one.
+        """Find the messages among a variable's new elements.
 
-        In a variable that the property reads, an element must also name its sender.
+        A message is a record or tuple that names a process other than the sender, or any element that one
+        process adds to another's set or sequence. In a variable that the property reads, a message must also
+        name its sender.
         """
         if name in self.own and isinstance(new, FiniteFunction) and isinstance(old, FiniteFunction):
             for process, mine in pairs(new).items():
@@ -241,7 +242,7 @@ def _added(old: Value, new: Value) -> tuple[Value, ...]:
 
 
 def _without(new: Value, old: Value | None, sent: Sequence[Value]) -> Value:
-    """The value without the messages that are drawn; the old one if nothing else has changed."""
+    """Remove the drawn messages from the new value. Returns the old value if nothing else changed."""
     if not sent or old is None:
         return new
     left = [v for v in _added(old, new) if v not in sent]

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from tlaverify.evaluate.values import ORDER, FiniteFunction, Function, Value, domain, pairs, to_text
-from tlaverify.explain.citations.missing import said_unused
+from tlaverify.explain.citations.missing import unused_assumptions_message
 from tlaverify.explain.counterexample.action import STUTTERING, ActionTaken
 from tlaverify.explain.counterexample.forgotten import Forgotten
 from tlaverify.explain.counterexample.reading import Reading, Values
@@ -16,7 +16,7 @@ from tlaverify.explain.layout import Layout, enumerated, wrapped
 from tlaverify.kernel.term import Apply, Kind
 
 WIDTH: Final = 80
-_LONGEST_NAME: Final = 40
+_MAX_NAME_CHARS: Final = 40
 _MAX_SHORT: Final = 14
 
 
@@ -55,7 +55,7 @@ def short_lines(reading: Reading, width: int = WIDTH) -> list[str]:
 def headline(reading: Reading) -> str:
     """A sentence that summarises the counterexample."""
     if reading.unused:
-        return f"{said_unused(reading.unused)} (without them the goal may be false, as here)"
+        return f"{unused_assumptions_message(reading.unused)} (without them the goal may be false, as here)"
     if reading.forgotten is not None:
         they = "it" if len(reading.forgotten.variables) == 1 else "they"
         return f"{_forgotten(reading, reading.forgotten)}, so {they} may be anything after it"
@@ -66,11 +66,11 @@ def headline(reading: Reading) -> str:
     assumed = _joined(sorted(reading.assumed, key=lambda name: name != goal))
     if assumed == goal:
         wrong = "does not"
-    elif goal and len(goal) <= _LONGEST_NAME:
+    elif goal and len(goal) <= _MAX_NAME_CHARS:
         wrong = f"does not satisfy {goal}"
     else:
         wrong = "makes the goal false"
-    step = "the next one" if reading.action is None else f"{called(reading.action)} leads to one that"
+    step = "the next one" if reading.action is None else f"{action_text(reading.action)} leads to one that"
     return f"not inductive: this state satisfies {assumed}, and {step} {wrong}"
 
 
@@ -79,7 +79,7 @@ def _forgotten(reading: Reading, what: Forgotten) -> str:
     return what.text(reading.action.name if named and reading.action else "the step")
 
 
-def broken(reading: Reading) -> str:
+def violation_text(reading: Reading) -> str:
     """``Note(w2) breaks Fenced``, with the innermost named part of the goal that is false in the next state.
 
     If the goal is about a single state: ``Fenced is false``.  Empty if no false part has a name.
@@ -95,20 +95,20 @@ def broken(reading: Reading) -> str:
         return ""
     if not reading.inductive:
         return f"{reading.layout().formula(named[-1])} is false"
-    step = "the step" if reading.action is None else called(reading.action)
+    step = "the step" if reading.action is None else action_text(reading.action)
     return f"{step} breaks {reading.layout().formula(named[-1])}"
 
 
-def called(action: ActionTaken) -> str:
+def action_text(action: ActionTaken) -> str:
     """The action with its arguments, such as ``Phase2b(a2)``; long arguments are omitted."""
     if action.name == STUTTERING or not action.arguments:
         return action.name
     text = f"{action.name}({', '.join('...' if v is None else to_text(v) for v in action.arguments)})"
-    return text if len(text) <= _LONGEST_NAME else f"{action.name}(...)"
+    return text if len(text) <= _MAX_NAME_CHARS else f"{action.name}(...)"
 
 
 def _joined(names: Sequence[str]) -> str:
-    short = [n for n in names if len(n) <= _LONGEST_NAME]
+    short = [n for n in names if len(n) <= _MAX_NAME_CHARS]
     if not short:
         return "what is assumed"
     if len(short) == 1 or len(names) <= 3:
@@ -133,7 +133,7 @@ def _step(layout: Layout, reading: Reading) -> Iterator[str]:
     telling = [(n, v) for n, v in action.witnesses if constants.get(n) != v]
     if telling:
         yield ""
-        yield f"  {called(action)} with"
+        yield f"  {action_text(action)} with"
         for name, value in telling:
             yield from layout.assigned(f"{name} = ", value, 4)
 

@@ -55,10 +55,10 @@ _RESERVED: Final = frozenset(
     )
 )
 """The names that the extended modules define."""
-_LARGEST: Final = 2**31 - 1
+_MAX_INT: Final = 2**31 - 1
 """TLC's integers have 32 bits."""
 _WIDTH: Final = 78
-_MORE_NUMBERS: Final = 3
+_NUMBER_MARGIN: Final = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -142,8 +142,9 @@ class _Writer:
 
     @staticmethod
     def _value(definition: Definition, machine: Machine, frame: Frame) -> Value | None:
-        r"""The value of a definition such as ``None == CHOOSE v : v \notin S``, for which TLC finds no or
-        another value."""
+        r"""Evaluate a definition like ``None == CHOOSE v : v \notin S``, which TLC rejects or evaluates
+        differently.
+        """
         body = definition.body
         if definition.params or not isinstance(body, Bind) or body.binder is not Binder.CHOOSE:
             return None
@@ -177,8 +178,8 @@ class _Writer:
         lines = [f"---- MODULE {self.name} ----", *self._comment()]
         lines.append("EXTENDS Integers, Sequences, FiniteSets, TLC")
         lines += self._strings()
-        lines += ["", f"{nat} == 0..{high + _MORE_NUMBERS}"]
-        lines += [f"{whole} == {low - _MORE_NUMBERS}..{high + _MORE_NUMBERS}"]
+        lines += ["", f"{nat} == 0..{high + _NUMBER_MARGIN}"]
+        lines += [f"{whole} == {low - _NUMBER_MARGIN}..{high + _NUMBER_MARGIN}"]
         if self.models:
             lines += ["", f"CONSTANTS {', '.join(self.models.values())}"]
         late = self._late()
@@ -203,8 +204,8 @@ class _Writer:
             config += [f"PROPERTY {held}", f"PROPERTY {wanted}"]
         else:
             config += [f"INVARIANT {self.assumed}", f"INVARIANT {self.goal}"]
-        warning = "" if -_LARGEST <= low <= high <= _LARGEST else "TLC cannot read numbers from 2^31 on"
-        text = "\n".join(_once_blank([*lines, "===="])) + "\n"
+        warning = "" if -_MAX_INT <= low <= high <= _MAX_INT else "TLC cannot read numbers from 2^31 on"
+        text = "\n".join(_collapse_blank_lines([*lines, "===="])) + "\n"
         return TlcModule(text, "\n".join(config) + "\n", warning)
 
     def _strings(self) -> Iterator[str]:
@@ -348,7 +349,7 @@ def _model_name(name: str, chosen: Mapping[str, str]) -> str:
 
 
 def _free_name(name: str, known: set[str], taken: set[str]) -> str:
-    """The name, or the name with the first free number if it stands for something else."""
+    """Return ``name``, with the first free numeric suffix if the name is taken."""
     return free_name(name.replace("$", "_"), lambda n: n in known or (n != name and n in taken), "_")
 
 
@@ -411,7 +412,7 @@ def atoms_of(value: Value) -> Iterator[Value]:
         yield value
 
 
-def _once_blank(lines: Sequence[str]) -> Iterator[str]:
+def _collapse_blank_lines(lines: Sequence[str]) -> Iterator[str]:
     """Merge consecutive blank lines."""
     last = "x"
     for line in lines:

@@ -10,7 +10,7 @@ from tlaverify.evaluate.values import Value
 from tlaverify.explain.counterexample.names import fields_in, renamed
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.itf import itf_states
-from tlaverify.explain.render.text import WIDTH, called, changes, section
+from tlaverify.explain.render.text import WIDTH, action_text, changes, section
 from tlaverify.explain.traces.trace import Trace, chosen_values
 from tlaverify.kernel.term import Symbol
 from tlaverify.semantics.load import library_modules
@@ -37,7 +37,7 @@ def loop_phrase(trace: Trace) -> str:
     return f"stutters for ever {f'after step {last}' if last else 'in its initial state'}"
 
 
-def doubtful_headline(trace: Trace) -> str:
+def conditional_headline(trace: Trace) -> str:
     """The summary of a trace that violates the goal only under the conditions ``trace.given``."""
     return f"if {' and '.join(trace.given)}, {trace_headline(trace)}"
 
@@ -48,17 +48,17 @@ def _goal(trace: Trace, width: int) -> str:
 
 def trace_lines(trace: Trace, width: int = WIDTH) -> list[str]:
     """The whole trace: the constants, the first state, and the changes in each further state."""
-    return [*textwrap.wrap(trace_headline(trace), width), *way_lines(trace, "initial state", width)]
+    return [*textwrap.wrap(trace_headline(trace), width), *path_lines(trace, "initial state", width)]
 
 
-def way_lines(trace: Trace, first: str, width: int = WIDTH) -> list[str]:
+def path_lines(trace: Trace, first: str, width: int = WIDTH) -> list[str]:
     """The trace without the summary; ``first`` is the heading of the first state."""
     layout, named = Layout(width, fields_of(trace)), ValueNames(trace)
     out = [*section(layout, "constants", named(trace.instance.constants))]
     out += section(layout, first, named(trace.states[0]))
     pairs = zip(trace.actions, trace.states, trace.states[1:], strict=False)
     for number, (action, before, after) in enumerate(pairs, 1):
-        out += ["", f"  {number}. {called(action)}", *changes(layout, named(before), named(after))]
+        out += ["", f"  {number}. {action_text(action)}", *changes(layout, named(before), named(after))]
     if trace.loop is not None:
         out += ["", f"  the behaviour {loop_phrase(trace)}"]
     return out

@@ -21,7 +21,7 @@ from tlaverify.semantics.naming import NamesAt
 from tlaverify.semantics.printing import ONE_LINE, Writer
 
 _WIDTH: Final = 78
-_MORE_NUMBERS: Final = 3
+_NUMBER_MARGIN: Final = 3
 
 
 def trace_module(trace: Trace, name: str, extended: str = "") -> TlcModule:
@@ -43,7 +43,7 @@ class _Writer:
         self.chosen = chosen_values(trace.instance)
         self.models = {m.name: self.chosen.get(m.name) or self.names.new(m.name) for m in models}
         numbers = [m for v in values for m in atoms_of(v) if isinstance(m, int)]
-        self.largest = max((*numbers, *(trace.instance.reach.numbers or ()), 0)) + _MORE_NUMBERS
+        self.largest = max((*numbers, *(trace.instance.reach.numbers or ()), 0)) + _NUMBER_MARGIN
 
     def write(self) -> TlcModule:
         system, states = self.system, self.trace.states

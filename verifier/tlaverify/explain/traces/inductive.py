@@ -22,7 +22,7 @@ def read_invariant(module: ModuleInfo, theorem: TheoremUnit) -> tuple[Claim, Tra
     claim = read_claim(module, theorem)
     if claim is not None:
         return claim, read_system(module, theorem.id)
-    kept = _kept(theorem.statement)
+    kept = _preserved(theorem.statement)
     if kept is None:
         return None
     try:
@@ -45,7 +45,7 @@ def invariant_to_infer(module: ModuleInfo, theorem: TheoremUnit) -> str:
     return term.op.name if known else ""
 
 
-def _kept(statement: Term | Sequent) -> Term | None:
+def _preserved(statement: Term | Sequent) -> Term | None:
     """The formula P if the statement assumes P and concludes ``P'``."""
     given: list[Term] = []
     if isinstance(statement, Sequent):

@@ -1,6 +1,6 @@
 """Find a shortest behaviour that leads to a state in which a property is false.
 
-It is found by listing the states of small instances (``states/``).  So it is a counterexample to
+It is found by exploring the states of small instances (``states/``).  So it is a counterexample to
 ``Spec => []P`` itself. A counterexample to an inductive step, in contrast, may start in an unreachable state.
 """
 
@@ -22,13 +22,12 @@ from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotExplored
 
 LIMIT: Final = 5_000
-"""The largest number of states listed for each instance."""
+"""Maximum number of states explored per instance."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Trace:
-    """The states of a behaviour from an initial state to one in which ``goal`` is false, and the actions
-    between them.
+    """A behaviour from an initial state to a state that violates ``goal``.
 
     states   the values of the variables.
     actions  the actions; there is one less than states.
@@ -51,13 +50,13 @@ class Trace:
 
 @dataclass(frozen=True, slots=True, eq=False)
 class TraceSearch:
-    """The result of listing an instance's states.
+    """The result of exploring an instance.
 
-    trace     a behaviour that violates the goal; None if the goal holds in all listed states.
+    trace     a behaviour that violates the goal; None if the goal holds in all explored states.
     doubtful  a behaviour that violates the goal under conditions that may not hold; it refutes nothing.
-    reached   the listed states.
-    refused   why the states could not be listed.
-    error     the same as an error with its place.
+    reached   the explored states.
+    refused   why the states could not be explored.
+    error     the same reason as an error with a source location.
     """
 
     instance: Instance | None
@@ -69,7 +68,7 @@ class TraceSearch:
 
     @property
     def complete(self) -> bool:
-        """Whether all states of the instance were listed."""
+        """Whether all reachable states of the instance were explored."""
         return self.reached is not None and self.reached.complete and not self.reached.cut
 
 
@@ -109,7 +108,7 @@ def search_instance(
             action_between(instance, reached.actions[n], states[m], states[n])
             for m, n in pairwise(way)
         )
-        given = (*conditions(instance), *_only_in_tlc(instance, [states[n] for n in way], goal))
+        given = (*conditions(instance), *_tlc_conditions(instance, [states[n] for n in way], goal))
     except NotExplored as error:
         return TraceSearch(instance, refused=error.reason, error=error)
     except RecursionError:
@@ -123,8 +122,8 @@ def search_instance(
     )
 
 
-def _only_in_tlc(instance: Instance, way: Sequence[State], goal: Term) -> tuple[str, ...]:
-    """Conditions for the behaviour if only TLC allows it: TLC takes the first arm of a CASE that applies."""
+def _tlc_conditions(instance: Instance, way: Sequence[State], goal: Term) -> tuple[str, ...]:
+    """The TLC-specific assumptions that the behaviour needs, such as CASE taking its first true arm."""
     strict = instance.strict()
     if strict is instance:
         return ()
@@ -160,8 +159,7 @@ def _values(instance: Instance, state: State) -> dict[Symbol, Value]:
 
 
 def action_between(instance: Instance, number: int, before: State, after: State) -> ActionTaken:
-    """The action with its arguments, such as ``Receive(s2, k1)``, even if quantifiers in the specification
-    bind them."""
+    """Return the action with its arguments, such as ``Receive(s2, k1)``, including quantified arguments."""
     action = instance.system.actions[number]
     found = instance.arguments(action, before, after) or ()
     calls = (p for p in conjuncts(action.formula) if isinstance(p, Apply) and p.op.name == action.name)
@@ -173,8 +171,9 @@ def action_between(instance: Instance, number: int, before: State, after: State)
 
 
 def chosen_values(instance: Instance) -> dict[str, str]:
-    r"""For each value chosen by a definition such as ``None == CHOOSE v : v \notin S``, the definition's
-    name."""
+    r"""Map each value chosen by a definition like ``None == CHOOSE v : v \notin S`` to that definition's
+    name.
+    """
     out: dict[str, str] = {}
     module, library = instance.system.module, library_modules()
     for symbol, definition in module.definitions.items():

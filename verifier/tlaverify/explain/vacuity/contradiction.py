@@ -29,15 +29,14 @@ from tlaverify.schedule.options import Options
 from tlaverify.semantics.program import TheoremUnit
 from tlaverify.syntax import ast
 
-ABSURD: Final = Options(portfolio="probe", budget=0.5)
+CONTRADICTION_OPTIONS: Final = Options(portfolio="probe", budget=0.5)
 """The options for the search for a contradiction."""
 
 
 def context_of_theorem(
     theorem: TheoremUnit, name: str, obligations: Sequence[Obligation], assumed: AbstractSet[str]
 ) -> Obligation | None:
-    """The obligation ``facts |- FALSE`` for everything that the theorem and its proof presuppose; None if
-    that is nothing.
+    """Build the obligation ``facts |- FALSE`` from the assumptions of a theorem and its proof; None if none.
 
     name         the theorem's id.
     obligations  the theorem's obligations.
@@ -64,8 +63,7 @@ def context_of_theorem(
 
 
 def assumptions_of(context: Obligation) -> Obligation | None:
-    """The obligation ``assumptions |- FALSE`` for the modules' ASSUMEs and AXIOMs among the context's facts,
-    if any.
+    """Build ``assumptions |- FALSE`` from the ASSUMEs and AXIOMs among the context's facts, if any.
 
     AXIOMs without constants are left out, because no choice of constants can violate them.  All definitions
     may be expanded.  Contexts with the same assumptions get the same obligation, with the same id.
@@ -73,7 +71,7 @@ def assumptions_of(context: Obligation) -> Obligation | None:
     kinds = {r.name: r.kind for r in context.rests_on if r.kind in ("assume", "axiom")}
     facts = tuple(
         h for h in context.hypotheses
-        if h.name in kinds and (kinds[h.name] == "assume" or _speaks_of_constants(h.statement, context))
+        if h.name in kinds and (kinds[h.name] == "assume" or _mentions_constants(h.statement, context))
     )
     module = context.id.partition("!")[0]
     return context_of_assumptions(context, facts, f"{module}!{'+'.join(h.name for h in facts)}")
@@ -82,8 +80,7 @@ def assumptions_of(context: Obligation) -> Obligation | None:
 def context_of_assumptions(
     around: Obligation, facts: Sequence[Hypothesis], name: str
 ) -> Obligation | None:
-    """The obligation ``facts |- FALSE`` for assumptions of modules, in the scope of the obligation
-    ``around``."""
+    """Build ``facts |- FALSE`` for module assumptions, in the scope of the obligation ``around``."""
     if not facts:
         return None
     alone = replace(
@@ -93,7 +90,7 @@ def context_of_assumptions(
     return _absurd(alone, tuple(facts), name)
 
 
-def _speaks_of_constants(statement: Term | Sequent, context: Obligation) -> bool:
+def _mentions_constants(statement: Term | Sequent, context: Obligation) -> bool:
     """Whether the statement mentions a declared constant, directly or through definitions."""
     seen, todo = set[Symbol](), [statement] if isinstance(statement, Term) else []
     while todo:
@@ -108,7 +105,7 @@ def _speaks_of_constants(statement: Term | Sequent, context: Obligation) -> bool
 
 
 def context_of_step(theorem: TheoremUnit, obligation: Obligation) -> Obligation | None:
-    """The obligation ``facts |- FALSE`` for the usable facts that were not assumed for an argument."""
+    """Build ``facts |- FALSE`` from the usable facts, excluding local assumptions such as a CASE."""
     if obligation.omitted or obligation.refused:
         return None
     limit = _outermost(theorem, obligation)
@@ -119,11 +116,11 @@ def context_of_step(theorem: TheoremUnit, obligation: Obligation) -> Obligation 
     return _absurd(obligation, facts, obligation.id) if facts else None
 
 
-def of_anything(goal: Term) -> Term:
+def with_false_body(goal: Term) -> Term:
     r"""Replace the body of the goal's universal quantifiers by FALSE: ``\A x \in S : P(x)`` becomes
     ``\A x \in S : FALSE``."""
     if isinstance(goal, Bind) and goal.binder is Binder.FORALL:
-        return map_body(goal, of_anything)
+        return map_body(goal, with_false_body)
     return builtin("FALSE")
 
 
@@ -155,8 +152,7 @@ def _start(place: Place) -> tuple[int, int]:
 
 
 def _outermost(theorem: TheoremUnit, obligation: Obligation) -> Place | None:
-    """The place of the outermost assumption that was made for an argument around the obligation; None if
-    there is none."""
+    """The location of the outermost local assumption around the obligation; None if there is none."""
     statement = theorem.statement
     if isinstance(statement, Sequent) and is_builtin(statement.goal, "FALSE"):
         return theorem.place
@@ -165,7 +161,7 @@ def _outermost(theorem: TheoremUnit, obligation: Obligation) -> Place | None:
         if not isinstance(proof, ast.Steps):
             break
         for step, own in zip(proof.steps, step_names(proof.steps), strict=True):
-            if isinstance(step.body, _FOR_WHAT_FOLLOWS) or (own == name and _assumes(step.body)):
+            if isinstance(step.body, _ASSUMING_STEPS) or (own == name and _assumes(step.body)):
                 span = step.span
                 return replace(obligation.place, line=span.line, column=span.column)
             if own == name:
@@ -181,5 +177,5 @@ def _assumes(body: ast.StepBody) -> bool:
     )
 
 
-_FOR_WHAT_FOLLOWS: Final = (ast.Suffices, ast.Have, ast.Take)
+_ASSUMING_STEPS: Final = (ast.Suffices, ast.Have, ast.Take)
 """Steps that make an assumption for the steps after them."""

@@ -27,9 +27,9 @@ from tlaverify.systems.unfold import all_conjuncts
 IDLE: Final = "idle-action"
 
 _FIRST_STATES: Final = 300
-"""The number of states in which nearly all actions of a correct specification have occurred."""
-_MORE: Final = 2_000
-"""The number of states to list if some actions have not occurred."""
+"""Nearly all actions of a correct specification occur within this many states."""
+_MAX_STATES: Final = 2_000
+"""The number of states to explore if some actions have not occurred yet."""
 _WALKS: Final = (30, 100)
 """The number and length of random behaviours, which reach actions that occur later."""
 
@@ -43,11 +43,11 @@ def idle_actions(system: TransitionSystem) -> Iterator[Diagnostic]:
         instance = first = small_instances(system, 2)[0]
         idle, complete = _idle(instance, _FIRST_STATES)
         if idle and not complete:
-            idle, complete = _idle(instance, _MORE)
+            idle, complete = _idle(instance, _MAX_STATES)
         if idle and not complete:
             _walk(instance, idle)
             instance = small_instances(system, 1)[0]
-            alone, complete = _idle(instance, _MORE) if idle else ({}, True)
+            alone, complete = _idle(instance, _MAX_STATES) if idle else ({}, True)
             idle = {n: idle[n] or alone[n] for n in idle.keys() & alone.keys()}
     except (NotExplored, RecursionError):
         return
@@ -89,8 +89,10 @@ def _lacks_choice(instance: Instance, action: Action) -> bool:
 
 
 def _idle(instance: Instance, limit: int) -> tuple[dict[int, bool], bool]:
-    """The actions that change nothing in the first states, with whether each occurs; and whether these are
-    all states."""
+    """Find the actions that change nothing in the first ``limit`` states.
+
+    Returns whether each of them occurs at all, and whether the exploration was complete.
+    """
     reached = instance.explore(limit)
     left = dict.fromkeys(set(range(len(instance.system.actions))) - set(reached.actions), False)
     for state in reached.states:
@@ -107,8 +109,7 @@ def _idle(instance: Instance, limit: int) -> tuple[dict[int, bool], bool]:
 
 
 def _walk(instance: Instance, idle: dict[int, bool]) -> None:
-    """Remove the actions from ``idle`` that change something in random behaviours, which are the same in
-    each run."""
+    """Run random walks with a fixed seed, and remove from ``idle`` each action that changes the state."""
     chance = Random(0)
     count, length = _WALKS
     first = [*dict.fromkeys(islice(instance.initial(), _FIRST_STATES))]

@@ -50,8 +50,8 @@ class AbstractTypes:
     def __init__(self, problem: Problem) -> None:
         self._problem: Final = problem
         self._known: Final = _Unifier(problem)
-        self._known.look_at(builtin("\\in", ref(v), t) for v, t in problem.typing.types.items())
-        self._known.look_at((problem.system.next, problem.searched))
+        self._known.analyse(builtin("\\in", ref(v), t) for v, t in problem.typing.types.items())
+        self._known.analyse((problem.system.next, problem.searched))
 
     def agree(self, formula: Template) -> bool:
         """Whether the formula relates only numbers of the same unit."""

@@ -11,7 +11,7 @@ from tlaverify.kernel.diagnostic import Annotation, DiagnosticError
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.semantics.printing import show
-from tlaverify.session.grounds import contradiction, find_grounds
+from tlaverify.session.grounds import check_consistency, contradiction
 from tlaverify.session.prove import Prover
 from tlaverify.states.assuming import conditions
 from tlaverify.states.constants import small_instances
@@ -37,13 +37,13 @@ def require_consistent(problem: Problem, prover: Prover, work: float = 0.0) -> t
     )
     if question is None:
         return ()
-    found = find_grounds(
+    found = check_consistency(
         [question], prover.options, prover.pool, {question.id: work}, alone=lambda context: context
     )[question.id]
     if found.contradictory:
         place = Annotation(system.place)
         raise DiagnosticError([contradiction(system.name, place, found.contradictory)])
-    return found.unmet
+    return found.undecided
 
 
 def _some_constants_satisfy(system: TransitionSystem) -> bool:

@@ -7,7 +7,7 @@ from typing import Any, Final, NamedTuple
 
 from tlaverify.kernel.term import Num, Term, builtin
 from tlaverify.kernel.verdict import Answer
-from tlaverify.solvers.dialogue import Dialogue
+from tlaverify.solvers.dialogue import IncrementalSolver
 
 _MAX_RESOURCE_UNITS: Final = 1_000_000
 _MAX_COEFFICIENT: Final = 12
@@ -52,13 +52,13 @@ def linear_ranks(
     facts += [f"({'<' if fair else '<='} {rank(b)} {rank(a)})" for a, b, fair in dict.fromkeys(steps)]
     costs = (_sum([f"(abs {name})" for name in row], [_COEFFICIENT_COST] * (len(row) - 1)) for row in rows)
     cost = f"(+ 0 {' '.join(costs)})"
-    dialogue = Dialogue(_MAX_RESOURCE_UNITS)
-    dialogue.tell("".join(f"(declare-const {name} Int)" for row in rows for name in row))
-    dialogue.tell("".join(f"(assert {fact})" for fact in facts))
+    solver = IncrementalSolver(_MAX_RESOURCE_UNITS)
+    solver.add("".join(f"(declare-const {name} Int)" for row in rows for name in row))
+    solver.add("".join(f"(assert {fact})" for fact in facts))
     best = None
-    while dialogue.ask() is Answer.SAT:
-        best = {phase: _values(dialogue, row) for phase, row in names.items()}, _values(dialogue, most)
-        dialogue.tell(f"(assert (< {cost} {_values(dialogue, [cost])[0]}))")
+    while solver.ask() is Answer.SAT:
+        best = {phase: _values(solver, row) for phase, row in names.items()}, _values(solver, most)
+        solver.add(f"(assert (< {cost} {_values(solver, [cost])[0]}))")
     return best
 
 
@@ -80,5 +80,5 @@ def _sum(names: Sequence[str], factors: Sequence[int]) -> str:
     return f"(+ 0 {' '.join(f'(* {n} {name})' for n, name in zip(numerals, names, strict=True))})"
 
 
-def _values(dialogue: Dialogue, terms: Sequence[str]) -> list[int]:
-    return [int(v) if isinstance(v, str) else -int(str(v[1])) for v in dialogue.values(terms)]
+def _values(solver: IncrementalSolver, terms: Sequence[str]) -> list[int]:
+    return [int(v) if isinstance(v, str) else -int(str(v[1])) for v in solver.values(terms)]

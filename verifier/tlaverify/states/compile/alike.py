@@ -1,4 +1,4 @@
-"""Operators whose result depends on which values are equal.
+"""Operators whose result depends on equality of values.
 
 Python's own operators are correct, and fast, for values of one kind.  For values of different kinds, the
 evaluator's rules decide, because TLA+ does not say whether ``1 = "a"``.
@@ -20,12 +20,12 @@ from tlaverify.evaluate.work import Work
 from tlaverify.states.problems import Unspecified
 
 MAX_SET_SIZE: Final = 1 << 20
-"""Larger sets are never listed."""
+"""Larger sets are never enumerated."""
 _ATOMS: Final = (int, str, Boolean, Model)
 
 
 def ask(name: str, *args: Value) -> Any:
-    """The result of the evaluator's rule for the operator.  Raises Undecided if TLA+ does not define it."""
+    """Apply the evaluator's rule for the operator. Raises Undecided if TLA+ leaves the result undefined."""
     found = STRICT[name](args, Work(size=MAX_SET_SIZE))
     if isinstance(found, Undefined):
         literal = next((a for a in args if type(a) is str), None)
@@ -38,7 +38,7 @@ def ask(name: str, *args: Value) -> Any:
 
 
 def _outside_domain(name: str, args: tuple[Value, ...]) -> bool:
-    """Whether the arguments have the right types, and the operator still has no value for them."""
+    """Whether the arguments have the right types but lie outside the operator's domain."""
     if name in ("\\div", "%"):
         return args[1] == 0
     return name in ("Head", "Tail", "SubSeq") and type(args[0]) is tuple
@@ -66,8 +66,8 @@ def member(x: Value, s: Value) -> bool:
 
 
 @lru_cache(256)
-def _found_in(s: LazySet) -> set[Value]:
-    """The values that are known to be elements of ``s``."""
+def _known_members(s: LazySet) -> set[Value]:
+    """A cache of the values already found to be in ``s``."""
     return set()
 
 
@@ -75,7 +75,7 @@ def included(a: Value, b: Value) -> bool:
     r"""``a \subseteq b``.  States share most elements of a set of messages, so each is tested once."""
     if type(a) is not frozenset or not isinstance(b, LazySet):
         return bool(ask("\\subseteq", a, b))
-    found = _found_in(b)
+    found = _known_members(b)
     new = a - found
     if new and not ask("\\subseteq", new, b):
         return False
@@ -84,7 +84,9 @@ def included(a: Value, b: Value) -> bool:
     return True
 
 
-def _quick(operator: Callable[[Any, Any], Any], other_kinds: Callable[..., Any]) -> Callable[..., Any]:
+def _with_fast_path(
+    operator: Callable[[Any, Any], Any], other_kinds: Callable[..., Any]
+) -> Callable[..., Any]:
     def rule(a: Value, b: Value) -> Any:
         kind, other = kind_of(a), kind_of(b)
         alike = kind is not None and (kind is other or common(kind, other) is not None)
@@ -130,8 +132,8 @@ def size(s: frozenset[Value]) -> int:
 
 
 rules: Final[dict[str, Any]] = {
-    "same": same, "member": member, "subset": _quick(le, included),
-    "meet": _quick(and_, partial(ask, "\\cap")), "without": _quick(sub, partial(ask, "\\")),
+    "same": same, "member": member, "subset": _with_fast_path(le, included),
+    "meet": _with_fast_path(and_, partial(ask, "\\cap")), "without": _with_fast_path(sub, partial(ask, "\\")),
     "size": size, "ask": ask,
     "contains": frozenset.__contains__, "sequence": sequence, "indexed": indexed,
     "quotient": quotient, "remainder": remainder,

@@ -15,17 +15,17 @@ from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.states.compile.membership import element_of
 from tlaverify.states.compile.quantified import range_of_numbers
-from tlaverify.states.compile.views import Here, Var
+from tlaverify.states.compile.views import CodeScope, Var
 
 if TYPE_CHECKING:
     from tlaverify.states.compile.expressions import TermCompiler
 
 _MAX_UNCOUNTED_SIZE: Final = 16
-"""For larger sets, the iterations are counted (``computed.steps``)."""
+"""A loop over a larger set charges each iteration to the step budget (``computed.steps``)."""
 
 
-_LISTED_ONCE: Final = 512
-"""Constant sets of up to this size, such as the quorums, are not computed again for each loop."""
+_MAX_CACHED_SIZE: Final = 512
+"""Constant sets up to this size, such as the quorums, are enumerated once and reused by every loop."""
 _CARDINALITY: Final = ("FiniteSets", "Cardinality")
 
 
@@ -41,18 +41,17 @@ class Loop:
 
 
 def loops(
-    w: TermCompiler, term: Bind, here: Here, ordered: bool = False,
+    w: TermCompiler, term: Bind, here: CodeScope, ordered: bool = False,
     ranges: Callable[[str, Term], str] | None = None,
-) -> tuple[list[Loop], Here, Term]:
+) -> tuple[list[Loop], CodeScope, Term]:
     r"""Translate the bound variables to loops.
 
     Returns the loops, the scope inside them, and the rest of the body.
 
-    ordered  whether to take the elements in the order of ``Order``, and only some elements of an infinite
-             set.
-    ranges   gives the text for an infinite set, from the names bound so far (``range_of_numbers``).
+    ordered  iterate in TLC's order of values (``Order``). This also cuts an infinite set to a finite part.
+    ranges   returns the source of the finite range that stands in for Nat or Int (``range_of_numbers``).
 
-    A variable without a domain takes it from a conjunct: ``\E x, y : <<x, y>> \in S /\ P``.
+    An unbounded variable takes its domain from a conjunct: ``\E x, y : <<x, y>> \in S /\ P``.
     """
     out: list[Loop] = []
     names: dict[Symbol, Var] = {}
@@ -84,8 +83,7 @@ def loops(
 
 
 def _guard(binder: Binder, body: Term, symbols: frozenset[Symbol]) -> tuple[Apply, Term] | None:
-    r"""Find the first conjunct that gives a domain to some of the symbols; return it and the rest of the
-    body.
+    r"""Return the first conjunct that bounds some of the symbols, and the rest of the body.
 
     For \A, the conjuncts are those of the antecedent.
     """
@@ -103,13 +101,13 @@ def _guard(binder: Binder, body: Term, symbols: frozenset[Symbol]) -> tuple[Appl
     return None
 
 
-def items(w: TermCompiler, domain: Term, here: Here, ordered: bool) -> tuple[str, Var]:
-    """The text of the iterable for a loop through the set, and what is known of its elements."""
+def items(w: TermCompiler, domain: Term, here: CodeScope, ordered: bool) -> tuple[str, Var]:
+    """Return the source of an iterable over the set, and the static type of its elements."""
     if w.facts.constant(domain):
         found = w.constant(domain)
         if type(found) is frozenset:
             return w.keep(w.names["each"](found)), element_of(found)
-        if isinstance(found, LazySet) and 0 < (found.size() or 0) <= _LISTED_ONCE:
+        if isinstance(found, LazySet) and 0 < (found.size() or 0) <= _MAX_CACHED_SIZE:
             with suppress(Exception):  # the failure is reported where the elements are needed
                 return w.keep(tuple(w.names["each"](found))), element_of(found)
         if found in (INT, NAT):
@@ -121,7 +119,7 @@ def items(w: TermCompiler, domain: Term, here: Here, ordered: bool) -> tuple[str
     return f"{'reached' if ordered else 'items'}({w.raw(domain, here)})", known
 
 
-def quantifier(w: TermCompiler, term: Bind, here: Here) -> str:
+def quantifier(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     r"""Translate a quantifier to ``all(P for x in S)`` or ``any(P for x in S)``.
 
     If S is infinite and P calculates with numbers, only a part of S is searched.  This part can contain a
@@ -137,14 +135,14 @@ def quantifier(w: TermCompiler, term: Bind, here: Here) -> str:
     few = len(through) == 1 and isinstance(w.names.get(through[0].items), tuple)  # a constant set
     count = "" if few and len(w.names[through[0].items]) <= _MAX_UNCOUNTED_SIZE else "step() or "
     text = f"{word}(({count}{w.truth(body, inner)}) {' '.join(map(str, through))})"
-    return f"telling({text}, {word == 'any'})" if partly else text
+    return f"conclusive({text}, {word == 'any'})" if partly else text
 
 
 def _as_action(w: TermCompiler, term: Bind) -> Term | None:
-    r"""An action that is enabled if and only if ``\E x, y : P`` holds: P with primed variables for x and y.
+    r"""Rewrite ``\E x, y : P`` as an action whose enabledness is equivalent: x and y become primed variables.
 
-    INSTANCE turns ENABLED and fairness into this form.  None for other formulas, and if the system has too
-    few variables.
+    This reverses what INSTANCE does to ENABLED and fairness. Returns None for other formulas, or if the
+    system has too few variables.
     """
     unbounded = term.binder is Binder.EXISTS and all(b.domain is None for b in term.bounds)
     if not unbounded or len(term.bounds) > len(w.variables) or w.facts.reads(term).after:
@@ -154,13 +152,15 @@ def _as_action(w: TermCompiler, term: Bind) -> Term | None:
     return instantiate(term, [builtin("'", ref(v)) for v in w.variables[: len(term.bounds)]])
 
 
-def comprehension(w: TermCompiler, term: Bind, here: Here, write: Callable[[Term, Here], str]) -> str:
+def comprehension(
+    w: TermCompiler, term: Bind, here: CodeScope, write: Callable[[Term, CodeScope], str]
+) -> str:
     """``[e for x in S]``."""
     through, inner, body = loops(w, term, here)
     return f"[{write(body, inner)} {' '.join(map(str, through))}]"
 
 
-def bind(w: TermCompiler, term: Bind, here: Here) -> str:
+def bind(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     """Translate a binder other than a quantifier."""
     if term.binder is Binder.MAP:
         if any(b.domain is not None and w.is_infinite(b.domain, here) for b in term.bounds):
@@ -175,7 +175,7 @@ def bind(w: TermCompiler, term: Bind, here: Here) -> str:
     raise w.refuse(term)
 
 
-def _test(w: TermCompiler, term: Bind, here: Here) -> str:
+def _test(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     """``lambda x: P``."""
     domain = term.bounds[0].domain
     constant = domain is not None and w.facts.constant(domain)
@@ -183,19 +183,22 @@ def _test(w: TermCompiler, term: Bind, here: Here) -> str:
     return f"lambda {x.text}: step() or {w.truth(term.body, here.binding({term.bounds[0].symbol: x}))}"
 
 
-def _filter(w: TermCompiler, term: Bind, here: Here) -> str:
+def _filter(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     domain = term.bounds[0].domain
     assert domain is not None
     if w.may_be_raw(domain, here):
-        exact = f", {_exact(w, term, here)}" if w.is_infinite(domain, here) else ""
+        exact = f", {_evaluator_thunk(w, term, here)}" if w.is_infinite(domain, here) else ""
         return f"Selection({_subsets(w, term, here) or w.raw(domain, here)}, {_test(w, term, here)}{exact})"
     through, inner, body = loops(w, term, here)
     return f"frozenset([{through[0].names} {through[0]} if {w.truth(body, inner)}])"
 
 
-def _subsets(w: TermCompiler, term: Bind, here: Here) -> str:
-    r"""The text of SUBSET S in ``{Q \in SUBSET S : Cardinality(Q) = n /\ P}``, which only lists subsets of
-    size n.  Empty for other filters."""
+def _subsets(w: TermCompiler, term: Bind, here: CodeScope) -> str:
+    r"""For ``{Q \in SUBSET S : Cardinality(Q) = n /\ P}``, return source that enumerates only n-element
+    subsets.
+
+    Returns an empty string for other filters.
+    """
     domain, chosen = term.bounds[0].domain, ref(term.bounds[0].symbol)
     if not isinstance(domain, Apply) or not is_builtin(domain, "SUBSET"):
         return ""
@@ -209,47 +212,49 @@ def _subsets(w: TermCompiler, term: Bind, here: Here) -> str:
     return ""
 
 
-def _exact(w: TermCompiler, term: Bind, here: Here) -> str:
-    """A function that computes the explicit set if a domain is infinite."""
-    return f"lambda: {w.sure(term, here, 'infinite()', truth=False)}"
+def _evaluator_thunk(w: TermCompiler, term: Bind, here: CodeScope) -> str:
+    """Return the source of a thunk that asks the evaluator for the set, for use when a domain is infinite."""
+    return f"lambda: {w.with_fallback(term, here, 'infinite()', truth=False)}"
 
 
-def _image(w: TermCompiler, term: Bind, here: Here) -> str:
+def _image(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     """``{e : x \\in S}`` for an infinite S."""
     through, inner, body = loops(w, term, here)
     names = ", ".join(loop.names for loop in through)
     sets = "".join(f"{w.raw(b.domain, here)}, " for b in term.bounds if b.domain is not None)
     element = fresh("element")
     name = w.fresh("x")
-    member = w.sure(builtin("\\in", ref(element), term), here.binding({element: Var(name)}), "infinite()")
+    member = w.with_fallback(
+        builtin("\\in", ref(element), term), here.binding({element: Var(name)}), "infinite()"
+    )
     call = f"lambda {names}: {w.value(body, inner)}"
-    return f"Image(({sets}), {call}, lambda {name}: {member}, {_exact(w, term, here)})"
+    return f"Image(({sets}), {call}, lambda {name}: {member}, {_evaluator_thunk(w, term, here)})"
 
 
-def _choose(w: TermCompiler, term: Bind, here: Here) -> str:
+def _choose(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     domain = term.bounds[0].domain
     if domain is not None:
         return f"choose({w.raw(domain, here)}, {_test(w, term, here)})"
     function = recursive_constructor(term)
     if function is not None:
         name = w.fresh("f")
-        return _computed(w, function, here.binding({term.bounds[0].symbol: Var(name, raw=True)}), name)
+        return _lazy_function(w, function, here.binding({term.bounds[0].symbol: Var(name, raw=True)}), name)
     guard = _guard(Binder.EXISTS, term.body, frozenset((term.bounds[0].symbol,)))
     if guard is not None and guard[0].args[0] == ref(term.bounds[0].symbol):
         return f"choose({w.raw(guard[0].args[1], here)}, {_test(w, term, here)})"
     return f"choose(ATOMS, {_test(w, term, here)})"
 
 
-def _function(w: TermCompiler, term: Bind, here: Here) -> str:
+def _function(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     if any(b.domain is not None and w.may_be_raw(b.domain, here) for b in term.bounds):
-        return _computed(w, term, here, "_")
+        return _lazy_function(w, term, here, "_")
     through, inner, body = loops(w, term, here)
     key = through[0].names if len(through) == 1 else f"({', '.join(t.names for t in through)})"
     return f"function({{{key}: {w.value(body, inner)} {' '.join(map(str, through))}}})"
 
 
-def _computed(w: TermCompiler, term: Bind, here: Here, name: str) -> str:
-    """A function whose values are computed on demand; the text uses ``name`` for recursive calls."""
+def _lazy_function(w: TermCompiler, term: Bind, here: CodeScope, name: str) -> str:
+    """Translate a function whose values are computed on demand. Recursive calls use ``name``."""
     sets = [w.raw(b.domain, here) for b in term.bounds if b.domain is not None]
     names = [w.fresh("x") for _ in term.bounds]
     inner = here.binding({b.symbol: Var(n) for b, n in zip(term.bounds, names, strict=True)})

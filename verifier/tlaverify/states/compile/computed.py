@@ -31,7 +31,7 @@ from tlaverify.evaluate.values import (
 from tlaverify.evaluate.work import Work
 from tlaverify.states.compile.alike import MAX_SET_SIZE, member, rules, same
 from tlaverify.states.compile.described import ImageWithMembership, Selection, SubsetsOfSize
-from tlaverify.states.compile.exact import sure
+from tlaverify.states.compile.exact import or_evaluator
 from tlaverify.states.compile.library import library
 from tlaverify.states.compile.membership import kind_inside, plain
 from tlaverify.states.compile.quantified import numbers
@@ -58,7 +58,7 @@ class Computed(dict[Value, Value]):
         return value
 
 
-class Later:
+class Thunk:
     """An argument that is evaluated at its first use."""
 
     __slots__ = ("_find", "_value")
@@ -74,8 +74,8 @@ class Later:
         return self._value
 
 
-def _whole(value: Any) -> Any:
-    """The value with all elements or arguments listed."""
+def _explicit(value: Any) -> Any:
+    """Expand a lazy set or function into an explicit value."""
     if isinstance(value, LazySet):
         return frozenset(compare.each(value, Work(size=MAX_SET_SIZE)))
     if type(value) is Computed:
@@ -91,9 +91,9 @@ def _apply(f: Any, x: Any) -> Any:
     return f[x]
 
 
-_UPDATED: Final[dict[tuple[int, Value, Value], tuple[Function, Function]]] = {}
-"""Recent results of EXCEPT, with their hashes.  Each keeps the old function, and so its ``id``, alive."""
-_MAX_UPDATED: Final = 4096
+_EXCEPT_CACHE: Final[dict[tuple[int, Value, Value], tuple[Function, Function]]] = {}
+"""Cache of recent EXCEPT results. Each entry keeps the old function alive, so that its ``id`` stays valid."""
+_MAX_EXCEPT_CACHE: Final = 4096
 
 
 def _except(f: Any, x: Any, value: Any) -> Any:
@@ -105,13 +105,13 @@ def _except(f: Any, x: Any, value: Any) -> Any:
     elif x in f:
         if f[x] is value:
             return f
-        known = _UPDATED.get(key := (id(f), x, value))
+        known = _EXCEPT_CACHE.get(key := (id(f), x, value))
         if known is None:
-            if len(_UPDATED) >= _MAX_UPDATED:
-                _UPDATED.clear()
+            if len(_EXCEPT_CACHE) >= _MAX_EXCEPT_CACHE:
+                _EXCEPT_CACHE.clear()
             out = Function(f)
             out[x] = value
-            known = _UPDATED[key] = out, f
+            known = _EXCEPT_CACHE[key] = out, f
         return known[0]
     member(x, _domain(f))  # raises Undecided if TLA+ does not say whether an argument equals x
     return f
@@ -146,8 +146,8 @@ def _union(sets: Iterable[Value]) -> frozenset[Value]:
     return frozenset(out)
 
 
-def _telling(found: bool, decides: bool) -> bool:
-    """The result of searching a part of an infinite set, if this part decides it; else raise Undecided."""
+def _conclusive(found: bool, decides: bool) -> bool:
+    """Return the result of a partial search of an infinite set if it is conclusive; else raise Undecided."""
     return found if found is decides else _infinite()
 
 
@@ -175,8 +175,8 @@ def _case(*parts: Callable[[], Any]) -> Any:
     return first
 
 
-def _no_truth(value: Any) -> bool:
-    """Raise Undecided for a formula whose value is no Boolean."""
+def _not_boolean(value: Any) -> bool:
+    """Raise Undecided for a formula whose value is not a Boolean."""
     raise Undecided(f"{to_text(value)} is neither TRUE nor FALSE")
 
 
@@ -191,7 +191,7 @@ def _no_case() -> Any:
 def steps(count: int | None) -> Callable[[], None]:
     """A function that raises OutOfSteps after ``count`` calls.  Generated code calls it in its loops.
 
-    It is an iterator's ``__next__``, because Python calls nothing else so quickly.
+    The function is an iterator's ``__next__``, the cheapest kind of call in Python.
     """
 
     def spent() -> None:
@@ -216,12 +216,11 @@ def runtime(order: Order, reach: Reach) -> dict[str, Any]:
         return s if type(s) is frozenset else each(s)
 
     def reached(s: Any) -> Iterable[Value]:
-        """Like ``each``, but take only the elements of an infinite set that are within reach."""
+        """Like ``each``, but restrict an infinite set to the elements that ``reach`` allows."""
         return order.sorted(s) if type(s) is frozenset else each(within(s, reach))
 
     def possible(states: Iterator[Any]) -> bool:
-        """Whether there is a state.  Raises Undecided if none is found but infinite sets were searched
-        only in part."""
+        """Whether ``states`` is non-empty. Raises Undecided if it is empty after only a partial search."""
         before, reach.cut = reach.cut, False
         found = any(True for _ in states)
         cut, reach.cut = reach.cut, before
@@ -238,18 +237,51 @@ def runtime(order: Order, reach: Reach) -> dict[str, Any]:
         raise NoValue("CHOOSE has nothing to choose")
 
     return {
-        "TRUE": TRUE, "FALSE": FALSE, "BOOLEANS": frozenset((TRUE, FALSE)), "EMPTY": frozenset(),
+        "TRUE": TRUE,
+        "FALSE": FALSE,
+        "BOOLEANS": frozenset((TRUE, FALSE)),
+        "EMPTY": frozenset(),
         "step": steps(None),
-        "ATOMS": frozenset(RESERVED), "STRINGS": STRING, "NATURALS": NAT, "INTEGERS": INT,
-        "Function": Function, "function": function, "Later": Later, "Computed": Computed,
+        "ATOMS": frozenset(RESERVED),
+        "STRINGS": STRING,
+        "NATURALS": NAT,
+        "INTEGERS": INT,
+        "Function": Function,
+        "function": function,
+        "Thunk": Thunk,
+        "Computed": Computed,
         "recursive": _recursive,
-        "whole": _whole, "apply": _apply, "except_": _except, "update": _update, "domain": _domain,
-        "interval": _interval, "union": _union, "each": each, "items": items, "choose": choose, "fail": _fail,
-        "case": _case, "no_case": _no_case, "no_truth": _no_truth, "Boolean": Boolean,
-        "Powerset": Powerset, "FunctionSet": FunctionSet, "Product": Product, "RecordSet": RecordSet,
-        "Sequences": Sequences, "BigUnion": BigUnion, "Selection": Selection, "Image": ImageWithMembership,
+        "whole": _explicit,
+        "apply": _apply,
+        "except_": _except,
+        "update": _update,
+        "domain": _domain,
+        "interval": _interval,
+        "union": _union,
+        "each": each,
+        "items": items,
+        "choose": choose,
+        "fail": _fail,
+        "case": _case,
+        "no_case": _no_case,
+        "no_truth": _not_boolean,
+        "Boolean": Boolean,
+        "Powerset": Powerset,
+        "FunctionSet": FunctionSet,
+        "Product": Product,
+        "RecordSet": RecordSet,
+        "Sequences": Sequences,
+        "BigUnion": BigUnion,
+        "Selection": Selection,
+        "Image": ImageWithMembership,
         "SubsetsOfSize": SubsetsOfSize,
-        "sure": sure, "infinite": _infinite, "telling": _telling, "numbers": numbers, "plain": plain,
-        "reached": reached, "possible": possible,
-        **library(order), **rules,
+        "or_evaluator": or_evaluator,
+        "infinite": _infinite,
+        "conclusive": _conclusive,
+        "numbers": numbers,
+        "plain": plain,
+        "reached": reached,
+        "possible": possible,
+        **library(order),
+        **rules,
     }

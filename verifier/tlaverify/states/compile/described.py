@@ -21,7 +21,7 @@ Exact = Callable[[], frozenset[Value]]
 
 
 class Selection(parts.Filter):
-    """{x \\in S : P}.  It keeps its elements once all are listed."""
+    r"""The set {x \in S : P}. Its elements are cached after the first complete enumeration."""
 
     __slots__ = ("_exact", "_listed")
 
@@ -46,7 +46,7 @@ class Selection(parts.Filter):
 
 
 class SubsetsOfSize(Powerset):
-    """``SUBSET base``, of which only the sets with ``count`` elements are listed."""
+    """``SUBSET base``, but iteration yields only the subsets with ``count`` elements."""
 
     __slots__ = ("_count",)
 

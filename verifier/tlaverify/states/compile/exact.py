@@ -17,11 +17,11 @@ from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Kind, Symbol, Term, ref
 from tlaverify.states.problems import OutOfSteps
 
-_STEPS: Final = 100_000
+_MAX_STEPS: Final = 100_000
 """The steps that the evaluator may take for one answer."""
-_COST: Final = 200
-"""One answer counts as much as this many iterations."""
-_KEPT: Final = 50_000
+_ITERATIONS_PER_CALL: Final = 200
+"""Each call to the evaluator is charged as this many loop iterations."""
+_MAX_CACHED: Final = 50_000
 
 
 class SymbolValues:
@@ -65,16 +65,16 @@ class ExactTerm:
     ) -> None:
         self._term, self._meaning, self._truth = term, meaning, truth
         self._now, self._after, self._bound = tuple(now), tuple(after), tuple(bound)
-        self._known: dict[tuple[Any, ...], Any] = {}
+        self._cache: dict[tuple[Any, ...], Any] = {}
 
     def __call__(self, *given: tuple[Value, ...]) -> Any:
         """The value of the term.  Raises Undecided if TLA+ does not define it, or if the evaluator cannot
         find it."""
-        if given not in self._known:
-            if len(self._known) >= _KEPT:
-                self._known.clear()
-            self._known[given] = self._ask(*given)
-        found = self._known[given]
+        if given not in self._cache:
+            if len(self._cache) >= _MAX_CACHED:
+                self._cache.clear()
+            self._cache[given] = self._ask(*given)
+        found = self._cache[given]
         if isinstance(found, Undefined):
             raise Undecided(found.reason)
         return found
@@ -86,11 +86,11 @@ class ExactTerm:
             if not self._meaning.answers:
                 raise OutOfSteps
             self._meaning.answers -= 1
-        for _ in range(_COST):
+        for _ in range(_ITERATIONS_PER_CALL):
             self._meaning.count()
         found = evaluate(self._term, Interpretation(
             self._meaning.constants, _values(self._now, now), _values(self._after, after),
-            self._meaning.definitions, steps=_STEPS, bound=_values(self._bound, bound),
+            self._meaning.definitions, steps=_MAX_STEPS, bound=_values(self._bound, bound),
             order=self._meaning.order,
         ))  # fmt: skip
         if self._truth:
@@ -105,7 +105,7 @@ def _values(symbols: tuple[Symbol, ...], values: tuple[Value, ...]) -> dict[Symb
     return dict(zip(symbols, values, strict=True))
 
 
-def sure(find: Callable[[], Any], ask: Callable[[], Any]) -> Any:
+def or_evaluator(find: Callable[[], Any], ask: Callable[[], Any]) -> Any:
     """The result of ``find``; if that raises Undecided, the result of ``ask``."""
     try:
         return find()

@@ -43,22 +43,21 @@ from tlaverify.states.compile.membership import Sets, kind_in
 from tlaverify.states.compile.operators import FORMULAS, value_of
 from tlaverify.states.compile.source import GeneratedCode
 from tlaverify.states.compile.successors import write_generator
-from tlaverify.states.compile.views import Here, StateView, Var, kind_name
+from tlaverify.states.compile.views import CodeScope, StateView, Var, kind_name
 from tlaverify.states.problems import NotExplored
 
-_DEEPEST: Final = 30
-"""The depth from which a term becomes a function of its own.  Python allows at most 200 nested
-parentheses."""
+_MAX_DEPTH: Final = 30
+"""A term nested this deep moves into its own function. Python allows at most 200 nested parentheses."""
 
-_REMEMBERED: Final = 1024
-"""The number of values that are kept of an operator such as ``Quorums(S)``."""
+_MEMO_SIZE: Final = 1024
+"""Size of the memo table of an operator such as ``Quorums(S)``."""
 _RELATIONS: Final = frozenset({"=", "\\in", "\\subseteq", "<", "<=", "ENABLED"})
 
-Write: TypeAlias = Callable[[Term, Here], str]
+Write: TypeAlias = Callable[[Term, CodeScope], str]
 
 
 class TermCompiler:
-    """Translates terms, and adds the functions and constants that the texts use to ``names``.
+    """Translates terms to Python source, and adds the functions and constants it needs to ``names``.
 
     constants  the values of the declared constants that ``definitions`` does not define.
     """
@@ -79,7 +78,7 @@ class TermCompiler:
         self.names = names
         self.source = source
         self.meaning = meaning
-        self.looked: dict[Term, tuple[int, int, bool] | None] = {}  # filled by quantified.py
+        self.measures: dict[Term, tuple[int, int, bool] | None] = {}  # filled by quantified.py
         self.sets = Sets(self.keep)
         self._count = 0
         self._functions: dict[object, str] = {}
@@ -91,7 +90,7 @@ class TermCompiler:
         return f"{prefix}{self._count}"
 
     def keep(self, value: Any) -> str:
-        """The text for a value: a literal, or a new name for it."""
+        """Return Python source for a value: a literal, or a fresh name bound to the value."""
         if type(value) is int or type(value) is str:
             return f"({value})" if type(value) is int and value < 0 else repr(value)
         name = self.fresh("k")
@@ -100,14 +99,14 @@ class TermCompiler:
 
     def define(self, name: str, text: str) -> Any:
         """Execute a definition, and return the object that it binds to ``name``."""
-        exec(self.source.compiled(self.sets.opened(text)), self.names)
+        exec(self.source.compiled(self.sets.with_prologue(text)), self.names)
         return self.names[name]
 
     def refuse(self, term: Term, why: str = "its value cannot be computed") -> NotExplored:
         """The error to raise for a term."""
         return self.source.refused(term, why)
 
-    def truth(self, term: Term, here: Here) -> str:
+    def truth(self, term: Term, here: CodeScope) -> str:
         """An expression for a formula; its value is Python's True or False."""
         if not self.facts.formula(term):
             if self._is_truth(term, here):
@@ -118,8 +117,8 @@ class TermCompiler:
             return f"({text} is TRUE or {text} is not FALSE and no_truth({text}))"
         return self._outlined(term, here) or self._truth(term, here)
 
-    def sure(self, term: Term, here: Here, text: str, truth: bool = True) -> str:
-        """An expression that evaluates ``text``, and asks the evaluator if that meets an infinite set."""
+    def with_fallback(self, term: Term, here: CodeScope, text: str, truth: bool = True) -> str:
+        """Wrap the source ``text`` so that it falls back to the evaluator when it meets an infinite set."""
         closed, unclear, free = term, True, list[Symbol]()
         while unclear:
             free = [s for s in here.bound if s in closed.free]
@@ -139,12 +138,12 @@ class TermCompiler:
         question = self.keep(ExactTerm(closed, self.meaning, now, after, free, truth))
         groups = (now.values(), after.values(), (here.bound[s].code for s in free))
         given = ", ".join(f"({' '.join(f'{code},' for code in group)})" for group in groups)
-        return f"sure(lambda: {text}, lambda: {question}({given}))"
+        return f"or_evaluator(lambda: {text}, lambda: {question}({given}))"
 
-    def _truth(self, term: Term, here: Here) -> str:
+    def _truth(self, term: Term, here: CodeScope) -> str:
         if isinstance(term, Bind):
             text = binders.quantifier(self, term, here)
-            return self.sure(term, here, text) if self.is_endless(term, here) else text
+            return self.with_fallback(term, here, text) if self.needs_infinite_search(term, here) else text
         if isinstance(term, Let):
             return lets.let(self, term, here, self.truth)
         assert isinstance(term, Apply)
@@ -154,12 +153,12 @@ class TermCompiler:
         if rule is None:
             raise self.refuse(term)
         text = rule(self, term.args, here)
-        if term.op.name in _RELATIONS and self.is_endless(term, here):
-            return self.sure(term, here, text)
+        if term.op.name in _RELATIONS and self.needs_infinite_search(term, here):
+            return self.with_fallback(term, here, text)
         return text
 
-    def value(self, term: Term, here: Here) -> str:
-        """An expression for the term's value, with sets and functions listed explicitly."""
+    def value(self, term: Term, here: CodeScope) -> str:
+        """Translate a term to an expression whose sets and functions are explicit, not lazy."""
         if self.facts.formula(term) or self._is_truth(term, here):
             truth = self.truth(term, here)
             return truth.upper() if truth in ("True", "False") else f"(TRUE if {truth} else FALSE)"
@@ -170,7 +169,7 @@ class TermCompiler:
         raw = self.raw(term, here)
         return f"whole({raw})" if self.may_be_raw(term, here) else raw
 
-    def raw(self, term: Term, here: Here) -> str:
+    def raw(self, term: Term, here: CodeScope) -> str:
         """An expression for the term's value, which can be a lazy set or function."""
         if self.facts.formula(term) or self._is_truth(term, here):
             return self.value(term, here)
@@ -180,13 +179,13 @@ class TermCompiler:
                 return known
         return self._outlined(term, here) or self._raw(term, here)
 
-    def _raw(self, term: Term, here: Here) -> str:
+    def _raw(self, term: Term, here: CodeScope) -> str:
         if isinstance(term, Num | Str):
             return self.keep(term.value)
         if isinstance(term, Bind):
             text = binders.bind(self, term, here)
-            asks = term.binder is Binder.CHOOSE and self.is_endless(term, here)
-            return self.sure(term, here, text, truth=False) if asks else text
+            asks = term.binder is Binder.CHOOSE and self.needs_infinite_search(term, here)
+            return self.with_fallback(term, here, text, truth=False) if asks else text
         if isinstance(term, Let):
             return lets.let(self, term, here, self.raw)
         if not isinstance(term, Apply):
@@ -211,10 +210,10 @@ class TermCompiler:
             raise self.refuse(term)
         return native(self, term.args, here)
 
-    def _is_truth(self, term: Term, here: Here) -> bool:
+    def _is_truth(self, term: Term, here: CodeScope) -> bool:
         return isinstance(term, Apply) and term.op.kind is Kind.BOUND and here.bound[term.op].truth
 
-    def may_be_raw(self, term: Term, here: Here) -> bool:
+    def may_be_raw(self, term: Term, here: CodeScope) -> bool:
         """Whether the term's value can be a lazy set or function."""
         if isinstance(term, Apply):
             if term.op.kind is Kind.BOUND:
@@ -223,18 +222,20 @@ class TermCompiler:
                 return False
         return self.facts.lazy(term) or any(here.bound[s].raw for s in term.free if s in here.bound)
 
-    def is_endless(self, term: Term, here: Here) -> bool:
+    def needs_infinite_search(self, term: Term, here: CodeScope) -> bool:
         """Whether finding the term's value can require enumerating an infinite set."""
-        return self.facts.endless(term) or any(here.bound[s].raw for s in term.free if s in here.bound)
+        return self.facts.enumerates_infinite(term) or any(
+            here.bound[s].raw for s in term.free if s in here.bound
+        )
 
-    def is_infinite(self, term: Term, here: Here) -> bool:
+    def is_infinite(self, term: Term, here: CodeScope) -> bool:
         """Whether the term's value can be an infinite set."""
         if is_builtin(term, "..") and self.facts.definition(term) is None:
             return False
         return self.facts.infinite(term) or any(here.bound[s].raw for s in term.free if s in here.bound)
 
-    def kind(self, term: Term, here: Here) -> str:
-        """What is known about the type of the term's value (``Var.kind``)."""
+    def kind(self, term: Term, here: CodeScope) -> str:
+        """The statically known type of the term's value (``Var.kind``)."""
         if self.facts.formula(term) or self._is_truth(term, here):
             return "Boolean"
         if isinstance(term, Apply) and term.op.kind is Kind.BOUND and not term.args:
@@ -247,15 +248,15 @@ class TermCompiler:
         known = self.constant(term) if self.facts.constant(term) else None
         return "" if known is None else kind_name((known,))
 
-    def elements_kind(self, term: Term, here: Here) -> str:
-        """What is known about the type of the set's elements (``Var.kind``); empty for a lazy set."""
+    def elements_kind(self, term: Term, here: CodeScope) -> str:
+        """The statically known type of the set's elements (``Var.kind``); empty for a lazy set."""
         if is_builtin(term, "{}") and self.facts.definition(term) is None:
             kinds = {self.kind(e, here) for e in term.args}
             return kinds.pop() if len(kinds) == 1 else ""
         known = self.constant(term) if self.facts.constant(term) else None
         return kind_name(known) if type(known) is frozenset else ""
 
-    def is_total(self, term: Term, here: Here) -> bool:
+    def is_total(self, term: Term, here: CodeScope) -> bool:
         """Whether the term has a value in every state, so that it can be evaluated before it is needed."""
         return self.facts.total(term) and not any(here.bound[s].later for s in term.free if s in here.bound)
 
@@ -268,7 +269,7 @@ class TermCompiler:
         key = (term, written)
         if key not in self._once:
             self._once[key] = None  # the failure is reported where the value is needed
-            here = Here(StateView({}, "None"))
+            here = CodeScope(StateView({}, "None"))
             try:
                 text = self._raw(term, here)
                 if written and self.may_be_raw(term, here):
@@ -278,11 +279,13 @@ class TermCompiler:
                 return None
         return self._once[key]
 
-    def enabled(self, action: Term, here: Here) -> str:
+    def enabled(self, action: Term, here: CodeScope) -> str:
         """Whether a next state satisfies the action."""
-        return self.satisfiable(action, here) or self.sure(builtin("ENABLED", action), here, "infinite()")
+        return self.satisfiable(action, here) or self.with_fallback(
+            builtin("ENABLED", action), here, "infinite()"
+        )
 
-    def satisfiable(self, action: Term, here: Here) -> str | None:
+    def satisfiable(self, action: Term, here: CodeScope) -> str | None:
         """Like ``enabled``; None if the action tests a primed variable that no conjunct determines."""
         free = {s: v for s, v in here.bound.items() if s in action.free}
         names = {s: v.named(self.fresh("p")) for s, v in free.items()}
@@ -292,7 +295,7 @@ class TermCompiler:
             return None
         return f"possible({name}({', '.join([here.now.text, *(v.text for v in free.values())])}))"
 
-    def composed(self, term: Term, here: Here) -> str:
+    def composed(self, term: Term, here: CodeScope) -> str:
         r"""An expression for the states that ``A \cdot B`` leads to.  Both must determine all variables."""
         assert isinstance(term, Apply)
         free = {s: v for s, v in here.bound.items() if s in term.free}
@@ -303,19 +306,19 @@ class TermCompiler:
         loops = f"for {middle} in {first}({here.now.text}{given}) for {last} in {second}({middle}{given})"
         return f"({last} {loops})"
 
-    def _reference(self, term: Term, here: Here) -> str:
+    def _reference(self, term: Term, here: CodeScope) -> str:
         """A bound variable, or the application of an operator that a LET defines."""
         assert isinstance(term, Apply)
         var = here.bound[term.op]
         if not term.args:
             return var.code
         given = (
-            f"Later(lambda: {self.value(a, here)})" if later else self.value(a, here)
+            f"Thunk(lambda: {self.value(a, here)})" if later else self.value(a, here)
             for a, later in zip(term.args, var.params, strict=True)
         )
         return f"{var.text}({', '.join(given)})"
 
-    def _call(self, term: Apply, here: Here, write: Write) -> str:
+    def _call(self, term: Apply, here: CodeScope, write: Write) -> str:
         """An application of a defined operator."""
         definition = self.facts.definition(term)
         assert definition is not None
@@ -333,7 +336,7 @@ class TermCompiler:
             with self.source.inside(definition.symbol):
                 return write(expand_call(definition, term.args), here)
         given = [
-            self.argument(a, here, definition.recursive or self.facts.certain(p, definition.body))
+            self.argument(a, here, definition.recursive or self.facts.is_strict_in(p, definition.body))
             for p, a in zip(definition.params, term.args, strict=True)
         ]
         reads = self.facts.body_reads(definition)
@@ -345,15 +348,15 @@ class TermCompiler:
         name = self._function(definition, tuple(var for _, var in given), reads.now, reads.after)
         return f"{name}({', '.join([*states, *(text for text, _ in given)])})"
 
-    def argument(self, term: Term, here: Here, needed: bool) -> tuple[str, Var]:
-        """The text of an argument, and the properties of its parameter, still without a name."""
+    def argument(self, term: Term, here: CodeScope, needed: bool) -> tuple[str, Var]:
+        """Return the source of an argument, and an unnamed ``Var`` that describes its parameter."""
         if isinstance(term, Apply) and term.op.kind is Kind.BOUND and not term.args:
             var = here.bound[term.op]
             return var.text, replace(var, text="", let=None)
         text = self.value(term, here)
         if needed or self.is_total(term, here):
             return text, Var("", kind=self.kind(term, here), of=kind_in(self, term, here))
-        return f"Later(lambda: {text})", Var("", later=True)
+        return f"Thunk(lambda: {text})", Var("", later=True)
 
     def _function(
         self, definition: Definition, given: tuple[Var, ...], now: object, after: object
@@ -371,20 +374,19 @@ class TermCompiler:
                     text = self.truth(body, here) if self.facts.formula(body) else self.raw(body, here)
                     self.define(name, f"def {name}({', '.join([*states, *names])}):\n return {text}\n")
                 if not states and not any(v.later or v.raw for v in given) and _lists_subsets(body):
-                    self.names[name] = lru_cache(_REMEMBERED)(self.names[name])
-            except BaseException:  # the name has no function, so the next call must begin again
+                    self.names[name] = lru_cache(_MEMO_SIZE)(self.names[name])
+            except BaseException:  # no function was defined for the name, so the next call must start over
                 del self._functions[key]
                 raise
         return name
 
-    def whole_step(self, bound: Mapping[Symbol, Var]) -> Here:
+    def whole_step(self, bound: Mapping[Symbol, Var]) -> CodeScope:
         """The scope inside a function with the states S and T as parameters."""
-        return Here(StateView.of("S", self.variables), StateView.of("T", self.variables), bound)
+        return CodeScope(StateView.of("S", self.variables), StateView.of("T", self.variables), bound)
 
-    def _outlined(self, term: Term, here: Here) -> str | None:
-        """Move a deeply nested term into a function of its own, and return a call of it; None for other
-        terms."""
-        if self.facts.depth(term) % _DEEPEST:
+    def _outlined(self, term: Term, here: CodeScope) -> str | None:
+        """Move a deeply nested term into its own function and return the call; None for other terms."""
+        if self.facts.depth(term) % _MAX_DEPTH:
             return None
         free = [s for s in here.bound if s in term.free]
         given = [here.bound[s] for s in free]

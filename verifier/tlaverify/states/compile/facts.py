@@ -26,7 +26,7 @@ from tlaverify.kernel.term import (
     is_builtin,
     is_builtin_of,
 )
-from tlaverify.states.compile.lets import must_be_put_in, put_in
+from tlaverify.states.compile.lets import inline, must_inline
 
 _NONE: Final[frozenset[Symbol]] = frozenset()
 _FORMULAS: Final = (Binder.FORALL, Binder.EXISTS)
@@ -64,11 +64,11 @@ def _is_partial(term: Apply) -> bool:
 
 
 class Facts:
-    """Computes properties of terms under given definitions, and remembers them.
+    """Computes and caches static properties of terms under the given definitions.
 
-    in_order  whether operators mean what TLC makes of them where TLA+ leaves it open or differs: CASE takes
-              the first arm that applies.
-    relied    what of this a value may depend on, as conditions in words.
+    in_order  use TLC's semantics where TLA+ is underspecified or differs. For example, CASE takes the first
+              arm that applies.
+    relied    the TLC-specific behaviours that compiled code depends on, each described in words.
     """
 
     def __init__(self, definitions: Mapping[Symbol, Definition], in_order: bool = False) -> None:
@@ -118,8 +118,8 @@ class Facts:
                 return self.reads(expand_call(definition, term.args))
         if isinstance(term, Let):
             first, rest = open_first(term)
-            if not first.recursive and must_be_put_in(first, rest, self.definitions):
-                return self.reads(put_in(first, rest))
+            if not first.recursive and must_inline(first, rest, self.definitions):
+                return self.reads(inline(first, rest))
             return self.reads(first.body) | self.reads(rest)
         out = NOTHING
         for part in children(term):
@@ -160,7 +160,7 @@ class Facts:
         """Whether the term reads ``TLCGet("level")``, the number of states on a path to the current one."""
         found = self._by_level.get(term)
         if found is None:
-            self._by_level[term] = False  # the assumption for recursive occurrences
+            self._by_level[term] = False  # provisional result for recursive occurrences
             definition = self.definition(term)
             asks = isinstance(term, Apply) and term.op.name == "TLCGet" and term.args == (Str("level"),)
             parts = (*children(term), *([definition.body] if definition else []))
@@ -174,7 +174,7 @@ class Facts:
         """
         found = self._random.get(term)
         if found is None:
-            self._random[term] = False  # the assumption for recursive occurrences
+            self._random[term] = False  # provisional result for recursive occurrences
             found = self._random[term] = self.in_order and self._find_random(term)
         return found
 
@@ -206,13 +206,13 @@ class Facts:
         return is_builtin_of(term, PREDICATES)
 
     def exclusive(self, tests: Sequence[Term]) -> bool:
-        """Whether the first test that holds decides: others cannot hold, or CASE takes arms in order."""
-        apart = self._apart(tests)
+        """Whether the first true test decides a CASE: the tests are disjoint, or arms are taken in order."""
+        apart = self._disjoint(tests)
         if self.in_order and not apart:
             self.relied["CASE takes the first of its arms that apply"] = None
         return apart or self.in_order
 
-    def _apart(self, tests: Sequence[Term]) -> bool:
+    def _disjoint(self, tests: Sequence[Term]) -> bool:
         """Whether at most one test can hold, because each compares the same term with a different literal."""
         compared = [
             {p.args[0]: p.args[1] for p in conjuncts(t)
@@ -270,15 +270,15 @@ class Facts:
             return False
         return term.op.name in _INFINITE or (term.op.name in _SETS and any(map(self.infinite, term.args)))
 
-    def endless(self, term: Term) -> bool:
+    def enumerates_infinite(self, term: Term) -> bool:
         """Whether finding the value can require enumerating an infinite set."""
         found = self._endless.get(term)
         if found is None:
-            self._endless[term] = False  # the assumption for recursive occurrences
-            found = self._endless[term] = self._find_endless(term)
+            self._endless[term] = False  # provisional result for recursive occurrences
+            found = self._endless[term] = self._find_infinite_search(term)
         return found
 
-    def _find_endless(self, term: Term) -> bool:
+    def _find_infinite_search(self, term: Term) -> bool:
         if isinstance(term, Bind) and term.binder is not Binder.FILTER and (
             recursive_constructor(term) is None
         ) and any(
@@ -292,8 +292,8 @@ class Facts:
         if is_builtin(term, "ENABLED"):
             return any(map(self.infinite, self.all_of(term)))
         definition = self.definition(term)
-        return any(map(self.endless, children(term))) or (
-            definition is not None and self.endless(definition.body)
+        return any(map(self.enumerates_infinite, children(term))) or (
+            definition is not None and self.enumerates_infinite(definition.body)
         )
 
     def all_of(self, term: Term) -> Iterator[Term]:
@@ -335,15 +335,15 @@ class Facts:
             found = self._total_bodies[definition.symbol] = self.total(definition.body)
         return found
 
-    def certain(self, symbol: Symbol, term: Term) -> bool:
+    def is_strict_in(self, symbol: Symbol, term: Term) -> bool:
         """Whether evaluating the term always requires the value of ``symbol``."""
         if symbol not in term.free:
             return False
         if isinstance(term, Bind):
             domain = term.bounds[0].domain
-            return domain is not None and self.certain(symbol, domain)
+            return domain is not None and self.is_strict_in(symbol, domain)
         if isinstance(term, Let):
-            return self.certain(symbol, term.body)
+            return self.is_strict_in(symbol, term.body)
         if not isinstance(term, Apply):
             return False
         if term.op == symbol:
@@ -351,15 +351,15 @@ class Facts:
         definition = self.definition(term)
         if definition is not None:
             return not definition.recursive and any(
-                self.certain(symbol, a) and self.certain(p, definition.body)
+                self.is_strict_in(symbol, a) and self.is_strict_in(p, definition.body)
                 for p, a in zip(definition.params, term.args, strict=True)
             )
         if is_builtin_of(term, ("/\\", "\\/", "=>", "CASE")):
-            return self.certain(symbol, term.args[0])
+            return self.is_strict_in(symbol, term.args[0])
         if is_builtin(term, "IF"):
             test, *values = term.args
-            return self.certain(symbol, test) or all(self.certain(symbol, v) for v in values)
-        return any(self.certain(symbol, a) for a in term.args)
+            return self.is_strict_in(symbol, test) or all(self.is_strict_in(symbol, v) for v in values)
+        return any(self.is_strict_in(symbol, a) for a in term.args)
 
     def depth(self, term: Term) -> int:
         found = self._depths.get(term)

@@ -10,25 +10,25 @@ from tlaverify.kernel.binders import lambda_, open_first
 from tlaverify.kernel.rewrite import substitute, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Kind, Let, LetDef, Symbol, Term, is_builtin_of
-from tlaverify.states.compile.views import Here, Var
+from tlaverify.states.compile.views import CodeScope, Var
 
 if TYPE_CHECKING:
     from tlaverify.states.compile.expressions import TermCompiler
 
 
-def let(w: TermCompiler, term: Let, here: Here, write: Callable[[Term, Here], str]) -> str:
+def let(w: TermCompiler, term: Let, here: CodeScope, write: Callable[[Term, CodeScope], str]) -> str:
     """Translate ``LET x == e IN b`` to ``(lambda x: b)(e)``.  ``write`` translates b."""
     first, rest = open_first(term)
-    if must_be_put_in(first, rest, w.facts.definitions):
-        return write(put_in(first, rest), here)
+    if must_inline(first, rest, w.facts.definitions):
+        return write(inline(first, rest), here)
     text, var = defined(w, first, rest, here)
     return f"(lambda {var.text}: {write(rest, here.binding({first.symbol: var}))})({text})"
 
 
-def must_be_put_in(d: LetDef, rest: Term, definitions: Mapping[Symbol, Definition]) -> bool:
-    """Whether the definition must be expanded in ``rest``, because values cannot stand for it.
+def must_inline(d: LetDef, rest: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+    """Whether the definition must be inlined in ``rest``, because it cannot be passed by value.
 
-    This is so if a parameter is an operator or is primed, and if the defined symbol itself is primed.
+    This is the case if a parameter is an operator or is primed, or if the defined symbol is primed.
     """
     if any(p.arity for p in d.params):
         return True
@@ -65,13 +65,14 @@ def _primed(term: Term, definitions: Mapping[Symbol, Definition]) -> set[Symbol]
     return found
 
 
-def put_in(d: LetDef, rest: Term) -> Term:
-    """Expand the definition in ``rest``."""
+def inline(d: LetDef, rest: Term) -> Term:
+    """Inline the definition in ``rest``."""
     return substitute(rest, {d.symbol: lambda_(d.params, d.body) if d.params else d.body})
 
 
-def defined(w: TermCompiler, d: LetDef, rest: Term, here: Here) -> tuple[str, Var]:
-    """Translate what a definition defines; returns the text and the variable for it in ``rest``."""
+def defined(w: TermCompiler, d: LetDef, rest: Term, here: CodeScope) -> tuple[str, Var]:
+    """Translate the body of a LET definition. Returns its source and the ``Var`` that ``rest`` uses for it.
+    """
     name = w.fresh("v")
     if d.params:
         return _operator(w, d, name, here)
@@ -80,22 +81,22 @@ def defined(w: TermCompiler, d: LetDef, rest: Term, here: Here) -> tuple[str, Va
     else:
         text = w.raw(d.body, here)
         var = Var(name, raw=w.may_be_raw(d.body, here), kind=w.kind(d.body, here))
-    var = replace(var, let=_around(d, here))
-    if w.facts.certain(d.symbol, rest) or w.is_total(d.body, here):
+    var = replace(var, let=_closure(d, here))
+    if w.facts.is_strict_in(d.symbol, rest) or w.is_total(d.body, here):
         return text, var
-    return f"Later(lambda: {text})", replace(var, later=True)
+    return f"Thunk(lambda: {text})", replace(var, later=True)
 
 
-def _around(d: LetDef, here: Here) -> tuple[LetDef, dict[Symbol, Var]]:
-    """The definition with the variables in whose scope it stands."""
+def _closure(d: LetDef, here: CodeScope) -> tuple[LetDef, dict[Symbol, Var]]:
+    """Pair the definition with the variables of its enclosing scope."""
     own = {d.symbol, *d.params}
     return d, {s: v for s, v in here.bound.items() if s in d.body.free and s not in own}
 
 
-def _operator(w: TermCompiler, d: LetDef, name: str, here: Here) -> tuple[str, Var]:
+def _operator(w: TermCompiler, d: LetDef, name: str, here: CodeScope) -> tuple[str, Var]:
     truth = w.facts.formula(d.body)
-    later = tuple(not d.recursive and not w.facts.certain(p, d.body) for p in d.params)
-    itself = Var(name, truth=truth, params=later, let=_around(d, here))
+    later = tuple(not d.recursive and not w.facts.is_strict_in(p, d.body) for p in d.params)
+    itself = Var(name, truth=truth, params=later, let=_closure(d, here))
     names = [w.fresh("p") for _ in d.params]
     inner = {p: Var(n, later=x) for p, n, x in zip(d.params, names, later, strict=True)}
     if d.recursive:

@@ -1,5 +1,4 @@
-"""Operators of the standard modules that have their own implementation, because their TLA+ definitions are
-slow or not executable.
+"""Native implementations of standard operators whose TLA+ definitions are slow or not executable.
 
 ``NATIVE[module, name]`` gives the text of an application, as the rules in ``operators.py`` do.  ``library``
 has the functions that this text calls.
@@ -26,7 +25,7 @@ from tlaverify.evaluate.values import (
 )
 from tlaverify.kernel.term import Lambda, Str, Term
 from tlaverify.states.compile import graphs
-from tlaverify.states.compile.views import Here, Var
+from tlaverify.states.compile.views import CodeScope, Var
 from tlaverify.states.problems import AssertionFailed
 
 if TYPE_CHECKING:
@@ -35,19 +34,19 @@ if TYPE_CHECKING:
 _MAX_OUTCOMES: Final = 100_000
 """The number of combinations of random elements that are tried for one step."""
 
-Rule: TypeAlias = "Callable[[TermCompiler, tuple[Term, ...], Here], str]"
+Rule: TypeAlias = "Callable[[TermCompiler, tuple[Term, ...], CodeScope], str]"
 
 
 def _calls(name: str) -> Rule:
     """A rule that calls a function of ``library``.  Arguments that are operators become Python functions."""
 
-    def rule(w: TermCompiler, args: tuple[Term, ...], here: Here) -> str:
+    def rule(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
         return f"{name}({', '.join(_argument(w, a, here) for a in args)})"
 
     return rule
 
 
-def _argument(w: TermCompiler, term: Term, here: Here) -> str:
+def _argument(w: TermCompiler, term: Term, here: CodeScope) -> str:
     if not isinstance(term, Lambda):
         return w.value(term, here)
     names = [w.fresh("x") for _ in term.params]
@@ -56,25 +55,25 @@ def _argument(w: TermCompiler, term: Term, here: Here) -> str:
     return f"lambda {', '.join(names)}: {write(term.body, inner)}"
 
 
-def _finite(w: TermCompiler, args: tuple[Term, ...], here: Here) -> str:
+def _finite(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
     return f"is_finite({w.raw(args[0], here)})"
 
 
-def _assert(w: TermCompiler, args: tuple[Term, ...], here: Here) -> str:
+def _assert(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
     return f"(TRUE if {w.truth(args[0], here)} else asserted(lambda: {w.value(args[1], here)}))"
 
 
-def _differs(what: str) -> Rule:
+def _nondeterministic(what: str) -> Rule:
     """A rule for operators whose value differs between runs of TLC."""
 
-    def rule(w: TermCompiler, args: tuple[Term, ...], here: Here) -> str:
+    def rule(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
         return f"fail({what + ' depends on the run of TLC'!r})"
 
     return rule
 
 
-def _tlc_get(w: TermCompiler, args: tuple[Term, ...], here: Here) -> str:
-    other = _differs("TLCGet")(w, args, here)
+def _tlc_get(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
+    other = _nondeterministic("TLCGet")(w, args, here)
     return f"(level or {other})" if args == (Str("level"),) else other
 
 
@@ -84,9 +83,9 @@ NATIVE: Final[dict[tuple[str, str], Rule]] = {
     ("TLC", ":>"): _calls("single"),
     ("TLC", "@@"): _calls("merged"),
     ("TLC", "Assert"): _assert,
-    ("TLC", "JavaTime"): _differs("JavaTime"),
+    ("TLC", "JavaTime"): _nondeterministic("JavaTime"),
     ("TLC", "TLCGet"): _tlc_get,
-    ("TLC", "RandomElement"): _differs("RandomElement"),
+    ("TLC", "RandomElement"): _nondeterministic("RandomElement"),
     ("TLC", "ToString"): _calls("to_string"),
     ("TLC", "Permutations"): _calls("permutations"),
     ("TLC", "SortSeq"): _calls("sort_seq"),
@@ -117,7 +116,7 @@ AS_IN_TLC: Final[dict[tuple[str, str], tuple[Rule, str]]] = {
     ("SequencesExt", "SelectInSubSeq"): (_calls("select_in_part"), _WHOLE_SEQUENCE),
     ("SequencesExt", "SelectLastInSubSeq"): (_calls("select_last_in_part"), _WHOLE_SEQUENCE),
 }
-"""Operators for which TLC computes another value than their definition, and that as a condition in words.
+"""Operators for which TLC deviates from the TLA+ definition, each with a description of the deviation.
 
 ``docs/from-tlc.md`` has the table of these differences, with their sources.
 """
@@ -138,20 +137,20 @@ def _permutations(s: Any) -> frozenset[Value]:
     return frozenset(function(zip(items, p, strict=True)) for p in itertools.permutations(items))
 
 
-def _holds(value: Any) -> bool:
+def _to_bool(value: Any) -> bool:
     """Convert the result of a TLA+ operator, a Python or TLA+ Boolean, to a Python Boolean."""
     return value.value if type(value) is Boolean else bool(value)
 
 
 def _sort_seq(s: Any, before: Callable[[Value, Value], Any]) -> Value:
     def compare(a: Value, b: Value) -> int:
-        return -1 if _holds(before(a, b)) else _holds(before(b, a))
+        return -1 if _to_bool(before(a, b)) else _to_bool(before(b, a))
 
     return tuple(sorted(s, key=functools.cmp_to_key(compare)))
 
 
 def _select_seq(s: Any, test: Callable[[Value], Any]) -> Value:
-    return tuple([e for e in s if _holds(test(e))])
+    return tuple([e for e in s if _to_bool(test(e))])
 
 
 def _extreme(of: Callable[[Iterable[int]], int]) -> Callable[[Any], int]:
@@ -185,7 +184,7 @@ def _fold(op: Callable[[Value, Value], Any], value: Value, elements: Iterable[Va
 
 def _select(s: Any, indices: range, test: Callable[[Value], Any]) -> int:
     """The first of the indices whose element passes the test; 0 if none does."""
-    return next((i for i in indices if _holds(test(pairs(s)[i]))), 0)
+    return next((i for i in indices if _to_bool(test(pairs(s)[i]))), 0)
 
 
 def _asserted(message: Callable[[], Value]) -> None:
@@ -197,7 +196,7 @@ def _asserted(message: Callable[[], Value]) -> None:
 
 
 class Dice:
-    """The values of RandomElement: the middle element, or within ``all_outcomes`` each element in turn."""
+    """Supplies RandomElement values: the middle element, or each element in turn under ``all_outcomes``."""
 
     def __init__(self, order: Order) -> None:
         self._order = order

@@ -23,7 +23,7 @@ from tlaverify.evaluate.values import Function, LazySet, Value
 from tlaverify.kernel.term import Apply, Term, is_builtin
 from tlaverify.kernel.term import Kind as Role
 from tlaverify.states.compile.alike import member
-from tlaverify.states.compile.views import Here, Var, kind_name
+from tlaverify.states.compile.views import CodeScope, Var, kind_name
 
 if TYPE_CHECKING:
     from tlaverify.states.compile.expressions import TermCompiler
@@ -33,7 +33,7 @@ _HEAD: Final = re.compile(r"def .*:\n")
 
 
 def element_of(s: object) -> Var:
-    """What is known of an element of this constant set; the variable still has no name."""
+    """Describe an element of this constant set as an unnamed ``Var``."""
     if type(s) is frozenset:
         lengths = {len(e) if type(e) is tuple else 0 for e in s}
         length = lengths.pop() if len(lengths) == 1 else 0
@@ -62,7 +62,7 @@ def kind_inside(s: Value) -> Kind | None:
     return None
 
 
-def kind_in(w: TermCompiler, term: Term, here: Here) -> Kind | None:
+def kind_in(w: TermCompiler, term: Term, here: CodeScope) -> Kind | None:
     """The kind that the term has in all states (``evaluate.kinds``); None if it is not known."""
     if isinstance(term, Apply) and term.op.kind is Role.BOUND and not term.args:
         return here.bound[term.op].of
@@ -111,8 +111,8 @@ def _recogniser(s: Value) -> Callable[[Any], bool]:
     return lambda _: False
 
 
-class _Doubtful:
-    """A set for which ``in`` asks ``member``, because it may contain values of another kind."""
+class _CheckedSet:
+    """Wraps a set that may hold values of another kind, so that ``in`` calls ``member``."""
 
     def __init__(self, s: Value) -> None:
         self._set = s
@@ -121,16 +121,17 @@ class _Doubtful:
         return member(x, self._set)
 
 
-def plain(s: Value, kind: Kind) -> Value | _Doubtful:
-    """The set itself if Python's ``in`` is right for elements of this kind."""
+def plain(s: Value, kind: Kind) -> Value | _CheckedSet:
+    """Return the set itself if Python's ``in`` is correct for elements of this kind, else a checking wrapper.
+    """
     own = kind_inside(s) if type(s) is frozenset else None
-    return _Doubtful(s) if common(own, kind) is None else s
+    return _CheckedSet(s) if common(own, kind) is None else s
 
 
 class Sets:
-    """The names that stand for a variable's value in membership tests.
+    """Local names for sets in membership tests, so that each set's kind is checked once per call.
 
-    keep  gives the text for a kind.
+    keep  returns Python source for a kind.
     """
 
     def __init__(self, keep: Callable[[Kind], str]) -> None:
@@ -139,15 +140,15 @@ class Sets:
         self._texts: Final[dict[str, str]] = {}
 
     def name(self, code: str, kind: Kind) -> str:
-        """The name for the value of ``code``, in tests whether it has an element of this kind."""
+        """Return the local name for the set ``code``, for membership tests of elements of this kind."""
         found = self._names.get((code, kind))
         if found is None:
             found = self._names[code, kind] = f"plain{len(self._names)}"
             self._texts[found] = f"{found} = plain({code}, {self._keep(kind)})"
         return found
 
-    def opened(self, text: str) -> str:
-        """The definition of a function, with the names that it uses defined at its beginning."""
+    def with_prologue(self, text: str) -> str:
+        """Insert the assignments of the local names that a function uses at the start of its body."""
         used = dict.fromkeys(_NAME.findall(text)) if self._names else ()
         head = _HEAD.match(text) if used else None
         if head is None:

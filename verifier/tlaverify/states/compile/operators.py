@@ -11,17 +11,17 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Num, Str, Term, bui
 from tlaverify.states.compile.binders import comprehension
 from tlaverify.states.compile.membership import kind_in, member_of
 from tlaverify.states.compile.updates import update
-from tlaverify.states.compile.views import SIMPLE, Here
+from tlaverify.states.compile.views import SIMPLE, CodeScope
 from tlaverify.systems.unfold import components
 
 if TYPE_CHECKING:
     from tlaverify.states.compile.expressions import TermCompiler
 
-_SHORT: Final = 40
-"""The largest length of a text that may be repeated in an expression."""
+_MAX_DUPLICATED_CHARS: Final = 40
+"""Maximum length of source text that may be duplicated in an expression."""
 
 Args: TypeAlias = tuple[Term, ...]
-Rule: TypeAlias = "Callable[[TermCompiler, Args, Here], str]"
+Rule: TypeAlias = "Callable[[TermCompiler, Args, CodeScope], str]"
 
 
 def _values(template: str) -> Rule:
@@ -40,9 +40,9 @@ def _all(before: str, after: str = ")") -> Rule:
 
 
 def _numbers(template: str) -> Rule:
-    """A rule for numbers.  A sign before an argument makes Python refuse all other values."""
+    """A rule for arithmetic. A unary sign on each argument makes Python reject non-numbers."""
 
-    def rule(w: TermCompiler, args: Args, here: Here) -> str:
+    def rule(w: TermCompiler, args: Args, here: CodeScope) -> str:
         return template.format(*(
             w.value(a, here) if w.kind(a, here) == "int" else f"+{w.value(a, here)}" for a in args
         ))
@@ -51,17 +51,17 @@ def _numbers(template: str) -> Rule:
 
 
 def _junction(word: str, empty: str) -> Rule:
-    def rule(w: TermCompiler, args: Args, here: Here) -> str:
+    def rule(w: TermCompiler, args: Args, here: CodeScope) -> str:
         return f"({f'{word} '.join(w.truth(a, here) + w.source.mark(a) for a in args)})" if args else empty
 
     return rule
 
 
-def _implies(w: TermCompiler, args: Args, here: Here) -> str:
+def _implies(w: TermCompiler, args: Args, here: CodeScope) -> str:
     return f"(not {w.truth(args[0], here)} or {w.truth(args[1], here)})"
 
 
-def _is_itself(x: Term, tuple_: Term) -> bool:
+def _is_eta_expansion(x: Term, tuple_: Term) -> bool:
     """Whether the second term is ``<<x[1], x[2]>>`` for a bound variable x."""
     return (
         isinstance(x, Apply) and x.op.kind is Kind.BOUND and not x.args and is_builtin(tuple_, "<<>>")
@@ -70,12 +70,12 @@ def _is_itself(x: Term, tuple_: Term) -> bool:
     )
 
 
-def _equal(w: TermCompiler, args: Args, here: Here) -> str:
+def _equal(w: TermCompiler, args: Args, here: CodeScope) -> str:
     if all(w.facts.formula(a) for a in args):
         return f"({w.truth(args[0], here)} == {w.truth(args[1], here)})"
     kinds = [w.kind(a, here) for a in args]
     texts = [w.value(a, here) for a in args]
-    if _is_itself(*args):  # from ``{<<a, b>> \\in S : P}``
+    if _is_eta_expansion(*args):  # from ``{<<a, b>> \\in S : P}``
         length = len(args[1].args)  # type: ignore[attr-defined]
         return f"(type({texts[0]}) is tuple and len({texts[0]}) == {length} or same({texts[0]}, {texts[1]}))"
     if "Model" in kinds or (kinds[0] == kinds[1] and kinds[0] in SIMPLE):
@@ -83,19 +83,19 @@ def _equal(w: TermCompiler, args: Args, here: Here) -> str:
     for kind, text, other in zip(kinds, reversed(texts), texts, strict=True):
         if kind == "int":
             return f"(not {text} - {other})"
-        if kind in SIMPLE and len(text) <= _SHORT:
+        if kind in SIMPLE and len(text) <= _MAX_DUPLICATED_CHARS:
             return f"({text} == {other} or type({text}) is not {kind} and same({text}, {other}))"
     return f"same({texts[0]}, {texts[1]})"
 
 
-def _member(w: TermCompiler, args: Args, here: Here) -> str:
+def _member(w: TermCompiler, args: Args, here: CodeScope) -> str:
     item, s = args
     if is_builtin(s, "..") and w.facts.definition(s) is None:
         low, high = (w.value(a, here) for a in s.args)
         x = w.value(item, here)
         if w.kind(item, here) == "int":
             return f"({x} in range({low}, {high} + 1))"
-        if len(x) <= _SHORT:
+        if len(x) <= _MAX_DUPLICATED_CHARS:
             whole = f"interval({low}, {high})"
             return f"({x} in range({low}, {high} + 1) or type({x}) is not int and member({x}, {whole}))"
     elif w.facts.constant(s):
@@ -107,7 +107,7 @@ def _member(w: TermCompiler, args: Args, here: Here) -> str:
         only = next(iter(types)).__name__ if len(types) == 1 else ""
         if only == "Model" or (only and w.kind(item, here) == only):
             return f"({x} in {w.keep(known)})"
-        if only in ("int", "str") and len(x) <= _SHORT:
+        if only in ("int", "str") and len(x) <= _MAX_DUPLICATED_CHARS:
             found = w.keep(known)
             return f"({x} in {found} or type({x}) is not {only} and member({x}, {found}))"
     code = here.now.codes.get(s.op) if isinstance(s, Apply) and s.op.kind is Kind.VARIABLE else None
@@ -125,7 +125,7 @@ def _member(w: TermCompiler, args: Args, here: Here) -> str:
 def _of_sets(name: str, operator: str) -> Rule:
     """A rule for two sets: Python's operator if their elements are known to be of the same kind."""
 
-    def rule(w: TermCompiler, args: Args, here: Here) -> str:
+    def rule(w: TermCompiler, args: Args, here: CodeScope) -> str:
         a, b = (w.raw(x, here) for x in args)
         kinds = [w.elements_kind(x, here) for x in args]
         plain = "Model" in kinds or (kinds[0] == kinds[1] and kinds[0] in SIMPLE)
@@ -135,29 +135,29 @@ def _of_sets(name: str, operator: str) -> Rule:
     return rule
 
 
-def _truth_if(w: TermCompiler, args: Args, here: Here) -> str:
+def _truth_if(w: TermCompiler, args: Args, here: CodeScope) -> str:
     test, yes, no = (w.truth(a, here) for a in args)
     return f"({yes} if {test} else {no})"
 
 
-def _truth_case(w: TermCompiler, args: Args, here: Here) -> str:
+def _truth_case(w: TermCompiler, args: Args, here: CodeScope) -> str:
     return _cases(w, args, [w.truth(a, here) for a in args])
 
 
-def _unchanged(w: TermCompiler, args: Args, here: Here) -> str:
+def _unchanged(w: TermCompiler, args: Args, here: CodeScope) -> str:
     parts = components(args[0], w.facts.definitions)
     return FORMULAS["/\\"](w, tuple(builtin("=", builtin("'", p), p) for p in parts), here)
 
 
-def _box(w: TermCompiler, args: Args, here: Here) -> str:
+def _box(w: TermCompiler, args: Args, here: CodeScope) -> str:
     return f"({w.truth(args[0], here)} or {_unchanged(w, args[1:], here)})"
 
 
-def _angle(w: TermCompiler, args: Args, here: Here) -> str:
+def _angle(w: TermCompiler, args: Args, here: CodeScope) -> str:
     return f"({w.truth(args[0], here)} and not {_unchanged(w, args[1:], here)})"
 
 
-def _composition(w: TermCompiler, args: Args, here: Here) -> str:
+def _composition(w: TermCompiler, args: Args, here: CodeScope) -> str:
     term = builtin("\\cdot", *args)
     if here.after is None:
         raise w.refuse(term, "there is no next state here")
@@ -198,17 +198,17 @@ def _cases(w: TermCompiler, args: Args, parts: Sequence[str]) -> str:
     return out
 
 
-def _if(w: TermCompiler, args: Args, here: Here) -> str:
+def _if(w: TermCompiler, args: Args, here: CodeScope) -> str:
     return f"({w.raw(args[1], here)} if {w.truth(args[0], here)} else {w.raw(args[2], here)})"
 
 
-def _case(w: TermCompiler, args: Args, here: Here) -> str:
+def _case(w: TermCompiler, args: Args, here: CodeScope) -> str:
     tests = len(args) - len(args) % 2
     parts = [(w.truth if i < tests and i % 2 == 0 else w.raw)(a, here) for i, a in enumerate(args)]
     return _cases(w, args, parts)
 
 
-def _application(w: TermCompiler, args: Args, here: Here) -> str:
+def _application(w: TermCompiler, args: Args, here: CodeScope) -> str:
     f, x = args
     if isinstance(f, Apply) and f.op.kind is Kind.BOUND and not f.args and isinstance(x, Num):
         var = here.bound[f.op]
@@ -219,33 +219,33 @@ def _application(w: TermCompiler, args: Args, here: Here) -> str:
     return f"{function}[{argument}]" if plain else f"apply({function}, {argument})"
 
 
-def _record(w: TermCompiler, args: Args, here: Here) -> str:
+def _record(w: TermCompiler, args: Args, here: CodeScope) -> str:
     pairs = (f"({w.value(f, here)}, {w.value(v, here)})" for f, v in zip(args[::2], args[1::2], strict=True))
     return f"Function(({', '.join(pairs)},))"
 
 
-def _records(w: TermCompiler, args: Args, here: Here) -> str:
+def _records(w: TermCompiler, args: Args, here: CodeScope) -> str:
     pairs = zip(args[::2], args[1::2], strict=True)
     fields = sorted((f.value, w.raw(s, here)) for f, s in pairs if isinstance(f, Str))
     return f"RecordSet(({''.join(f'({f!r}, {s}), ' for f, s in fields)}))"
 
 
-def _cup(w: TermCompiler, args: Args, here: Here) -> str:
+def _cup(w: TermCompiler, args: Args, here: CodeScope) -> str:
     a, b = (w.raw(x, here) for x in args)
     return f"ask('\\\\cup', {a}, {b})" if any(w.may_be_raw(x, here) for x in args) else f"({a} | {b})"
 
 
-def _union(w: TermCompiler, args: Args, here: Here) -> str:
+def _union(w: TermCompiler, args: Args, here: CodeScope) -> str:
     part = args[0]
     if isinstance(part, Bind) and part.binder is Binder.MAP and w.facts.lazy(part.body):
         return f"BigUnion(frozenset({comprehension(w, part, here, w.raw)}))"
     return f"union({w.value(part, here)})"
 
 
-def _prime(w: TermCompiler, args: Args, here: Here) -> str:
+def _prime(w: TermCompiler, args: Args, here: CodeScope) -> str:
     if here.after is None:
         raise w.refuse(builtin("'", args[0]), "there is no next state here")
-    return w.raw(args[0], Here(here.after, None, here.bound))
+    return w.raw(args[0], CodeScope(here.after, None, here.bound))
 
 
 VALUES: Final[dict[str, Rule]] = {
@@ -285,10 +285,10 @@ VALUES: Final[dict[str, Rule]] = {
     "\\o": _values("(indexed({0}) + indexed({1}))"),
     "SubSeq": _values("subseq({0}, {1}, {2})"),
 }
-"""Rules for all other terms that Python can compute faster; the values can be lazy sets."""
+"""Rules for the non-Boolean operators that Python computes faster than the evaluator; results may be lazy."""
 
 
-def value_of(w: TermCompiler, term: Apply, here: Here) -> str:
+def value_of(w: TermCompiler, term: Apply, here: CodeScope) -> str:
     """An application of a built-in operator that is no formula; without a rule, the evaluator computes it."""
     name = term.op.name
     if name in VALUES:

@@ -18,7 +18,7 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Num, Str, Term
 
 if TYPE_CHECKING:
     from tlaverify.states.compile.expressions import TermCompiler
-    from tlaverify.states.compile.views import Here
+    from tlaverify.states.compile.views import CodeScope
 
 _COMPARING: Final = frozenset({
     "TRUE", "FALSE", "BOOLEAN", "Nat", "Int", "STRING", "/\\", "\\/", "~", "=>", "<=>", "=", "\\in",
@@ -30,15 +30,15 @@ _QUANTIFIERS: Final = (Binder.FORALL, Binder.EXISTS)
 _MAX_MAGNITUDE: Final = 2_000
 
 
-def range_of_numbers(w: TermCompiler, term: Bind, here: Here) -> Callable[[str, Term], str] | None:
-    """For a quantifier over Nat or Int: a function that gives the text of the range to try.
+def range_of_numbers(w: TermCompiler, term: Bind, here: CodeScope) -> Callable[[str, Term], str] | None:
+    """Return a function that writes the finite range to try for a quantifier over Nat or Int.
 
-    Its arguments are the text of the names bound between the quantifier and the loop, and the domain.  None
-    if the formula calculates with numbers.
+    The function takes the Python names of the quantifier's earlier variables, and the domain. Returns None if
+    the formula does arithmetic.
     """
     try:
-        deep, most, indexed = _look(w, term)
-    except _NotCompared:
+        depth, most, indexed = _measure(w, term)
+    except _UsesArithmetic:
         return None
     reads = w.facts.reads(term)
     state = [here.now.codes[v] for v in w.variables if v in reads.now]
@@ -49,40 +49,39 @@ def range_of_numbers(w: TermCompiler, term: Bind, here: Here) -> Callable[[str, 
     values = "".join(f", {text}" for text in (*state, *after, *given))
 
     def text(names: str, domain: Term) -> str:
-        least = "0" if _numbers(w, domain) == "Nat" else "None"
-        return f"numbers({least}, {most + 2**deep}, {indexed}{values}{names})"
+        least = "0" if _number_set_name(w, domain) == "Nat" else "None"
+        return f"numbers({least}, {most + 2**depth}, {indexed}{values}{names})"
 
     return text
 
 
-class _NotCompared(Exception):
-    """The formula calculates with numbers."""
+class _UsesArithmetic(Exception):
+    """Raised when the formula does arithmetic instead of only comparing numbers."""
 
 
-def _numbers(w: TermCompiler, term: Term | None) -> str:
+def _number_set_name(w: TermCompiler, term: Term | None) -> str:
     """"Nat" or "Int" if the term is that set, also by definition; else the empty string."""
     while term is not None and (definition := w.facts.definition(term)) is not None and not definition.params:
         term = definition.body
     return term.op.name if isinstance(term, Apply) and term.op.name in ("Nat", "Int") else ""
 
 
-def _look(w: TermCompiler, term: Term) -> tuple[int, int, bool]:
-    """The nesting depth of infinite quantifiers, the largest number in the term, and whether it uses indices
-    of tuples.
+def _measure(w: TermCompiler, term: Term) -> tuple[int, int, bool]:
+    """Return (nesting depth of infinite quantifiers, largest numeral, whether tuple indices are used).
 
     If it uses indices, the lengths of tuples count as numbers in the state.
     """
-    if term not in w.looked:
-        w.looked[term] = None
-        with suppress(_NotCompared):
-            w.looked[term] = _find(w, term)
-    found = w.looked[term]
+    if term not in w.measures:
+        w.measures[term] = None
+        with suppress(_UsesArithmetic):
+            w.measures[term] = _measure_uncached(w, term)
+    found = w.measures[term]
     if found is None:
-        raise _NotCompared
+        raise _UsesArithmetic
     return found
 
 
-def _find(w: TermCompiler, term: Term) -> tuple[int, int, bool]:
+def _measure_uncached(w: TermCompiler, term: Term) -> tuple[int, int, bool]:
     if isinstance(term, Num):
         return 0, term.value, False
     if isinstance(term, Str):
@@ -92,17 +91,19 @@ def _find(w: TermCompiler, term: Term) -> tuple[int, int, bool]:
         if value is not None:
             return 0, max(_sizes(value)), False
     parts = list(_parts(w, term))
-    looked = [_look(w, p) for p in parts]
-    deep, most = (max((x[i] for x in looked), default=0) for i in (0, 1))
-    indexed = any(x[2] for x in looked) or _is_indexed(term)
+    measures = [_measure(w, p) for p in parts]
+    depth, most = (max((x[i] for x in measures), default=0) for i in (0, 1))
+    indexed = any(x[2] for x in measures) or _is_indexed(term)
     if isinstance(term, Apply) and term.op.name in ("<<>>", "\\X"):
         most = max(most, len(parts))
     if isinstance(term, Bind):
         endless = [b for b in term.bounds if b.domain is None or w.facts.infinite(b.domain)]
-        if endless and (term.binder not in _QUANTIFIERS or not all(_numbers(w, b.domain) for b in endless)):
-            raise _NotCompared
-        deep += len(endless)
-    return deep, most, indexed
+        if endless and (
+            term.binder not in _QUANTIFIERS or not all(_number_set_name(w, b.domain) for b in endless)
+        ):
+            raise _UsesArithmetic
+        depth += len(endless)
+    return depth, most, indexed
 
 
 def _parts(w: TermCompiler, term: Term) -> Iterator[Term]:
@@ -113,11 +114,11 @@ def _parts(w: TermCompiler, term: Term) -> Iterator[Term]:
             yield definition.body
         elif term.op.kind is Kind.BUILTIN and term.op.name in _COMPARING:
             if term.op.name in ("=", "\\subseteq") and any(map(w.facts.infinite, term.args)):
-                raise _NotCompared
+                raise _UsesArithmetic
         elif term.op.kind not in (Kind.BOUND, Kind.VARIABLE) or term.args:
-            raise _NotCompared
+            raise _UsesArithmetic
     elif not isinstance(term, Bind) or term.binder is Binder.CHOOSE:
-        raise _NotCompared
+        raise _UsesArithmetic
 
 
 def _is_indexed(term: Term) -> bool:
@@ -127,8 +128,8 @@ def _is_indexed(term: Term) -> bool:
     return isinstance(term, Apply) and term.op.name in ("APPLY", "DOMAIN", "[->]", "EXCEPT")
 
 
-_KNOWN: Final[dict[Value, tuple[int, int]]] = {}
-_KEPT: Final = 100_000
+_SIZE_CACHE: Final[dict[Value, tuple[int, int]]] = {}
+_MAX_CACHED: Final = 100_000
 
 
 def _sizes(value: Value) -> tuple[int, int]:
@@ -137,20 +138,23 @@ def _sizes(value: Value) -> tuple[int, int]:
         return abs(value), 0
     if not isinstance(value, (tuple, frozenset, Function)):
         return 0, 0
-    found = _KNOWN.get(value)
+    found = _SIZE_CACHE.get(value)
     if found is None:
-        if len(_KNOWN) >= _KEPT:
-            _KNOWN.clear()
+        if len(_SIZE_CACHE) >= _MAX_CACHED:
+            _SIZE_CACHE.clear()
         parts = (x for item in value.items() for x in item) if isinstance(value, Function) else value
         inner = [(0, len(value) if isinstance(value, tuple) else 0), *map(_sizes, parts)]
-        found = _KNOWN[value] = max(n for n, _ in inner), max(n for _, n in inner)
+        found = _SIZE_CACHE[value] = max(n for n, _ in inner), max(n for _, n in inner)
     return found
 
 
 def numbers(least: int | None, beyond: int, indexed: bool, *values: Value) -> range:
-    """The numbers that a quantifier tries.
+    """Return the range of numbers that a quantifier tries.
 
-    values  the values of the variables that the formula reads.
+    least    0 for Nat, None for Int.
+    beyond   how far the range extends past the largest number in ``values``.
+    indexed  whether tuple lengths count as numbers.
+    values   the values of the variables that the formula reads.
     """
     sizes = [_sizes(v) for v in values]
     most = beyond + max((max(s) if indexed else s[0] for s in sizes), default=0)

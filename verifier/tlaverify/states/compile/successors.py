@@ -18,17 +18,16 @@ from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.states.compile import binders, lets
 from tlaverify.states.compile.membership import element_of
-from tlaverify.states.compile.views import Here, StateView, Var
+from tlaverify.states.compile.views import CodeScope, StateView, Var
 from tlaverify.states.problems import NotExplored
 from tlaverify.systems.unfold import components
 
 if TYPE_CHECKING:
     from tlaverify.states.compile.expressions import TermCompiler
 
-_SHARED: Final = 25
-"""The conjuncts after a disjunction are repeated for each disjunct if they have at most this many
-subterms."""
-_NESTED: Final = 15
+_MAX_COPIED_TERMS: Final = 25
+"""Conjuncts after a disjunction are copied into each disjunct if they have at most this many subterms."""
+_MAX_NESTING: Final = 15
 """Loops nested deeper are moved to another generator, because Python allows at most 20 nested blocks."""
 
 
@@ -37,8 +36,7 @@ def write_generator(
     bound: Mapping[Symbol, Var] | None = None, whole: bool = True, known: Iterable[Symbol] = (),
     name: str = "",
 ) -> str:
-    """Write a generator of the next states, or the initial states, that satisfy the formula; returns its
-    name.
+    """Write a generator of the next (or initial) states that satisfy the formula, and return its name.
 
     Its arguments are the current state, the variables ``bound``, and the values of the variables ``known``.
 
@@ -55,7 +53,7 @@ def write_generator(
     state = writer.with_values(StateView(dict.fromkeys(w.variables), "None"), known)
     values = [state.codes[v] or "" for v in known]
     writer.line(0, f"def {name}({', '.join(['S', *(v.text for v in given.values()), *values])}):")
-    writer.go((_Item(formula, given, w.source.owner),), state, 1)
+    writer.emit((_Item(formula, given, w.source.owner),), state, 1)
     writer.line(1, "return")
     writer.line(1, "yield")
     w.define(name, "".join(writer.lines))
@@ -71,7 +69,7 @@ class _Item:
     owner: Symbol | None
 
     def part(self, term: Term) -> _Item:
-        """The same for a subterm."""
+        """Return an item for a subterm, in the same scope."""
         return replace(self, term=term)
 
 
@@ -80,8 +78,8 @@ _Todo = tuple[_Item, ...]
 
 @dataclass(slots=True)
 class _Shared:
-    """The conjuncts after a disjunction: they get a generator for each set of variables that have a value
-    there."""
+    """Conjuncts shared by the branches of a disjunction. Each set of assigned variables gets one generator.
+    """
 
     todo: _Todo
     known: frozenset[Symbol]
@@ -104,28 +102,27 @@ class _Writer:
         """The depth at which the innermost generator begins."""
 
     def with_values(self, state: StateView, variables: Iterable[Symbol]) -> StateView:
-        """The state in which these variables, too, have the values of the code's variables for them."""
+        """Return ``state`` with ``variables`` marked as assigned to their Python variables."""
         for v in variables:
             state = state.with_value(v, self._names[v])
         return state
 
     def line(self, depth: int, text: str, term: Term | None = None) -> None:
-        """Add a line of code; ``term`` is what it is about, if anything."""
+        """Add a line of code. ``term`` is the source term for error locations, if any."""
         self.lines.append(" " * depth + text + ("\n" if term is None else self.w.source.mark(term)))
 
-    def _here(self, item: _Item, state: StateView) -> Here:
-        return Here(state, None, item.bound) if self.initial else Here(self._now, state, item.bound)
+    def _here(self, item: _Item, state: StateView) -> CodeScope:
+        return CodeScope(state, None, item.bound) if self.initial else CodeScope(self._now, state, item.bound)
 
     def _missing(self, term: Term, state: StateView) -> frozenset[Symbol]:
-        """The variables without a value yet that the term reads."""
+        """The unassigned variables that the term reads."""
         reads = self.w.facts.reads(term)
         return (reads.now if self.initial else reads.after) - state.known
 
-    def go(self, todo: _Todo, state: StateView, depth: int) -> None:
-        """Write code for the states that satisfy ``todo``; ``state`` has the variables with a value so
-        far."""
-        if depth - self._outlined >= _NESTED:
-            self._apart(todo, state, depth)
+    def emit(self, todo: _Todo, state: StateView, depth: int) -> None:
+        """Write code for the states that satisfy ``todo``. ``state`` holds the variables assigned so far."""
+        if depth - self._outlined >= _MAX_NESTING:
+            self._outline(todo, state, depth)
             return
         if not todo:
             self._end(state, depth)
@@ -140,9 +137,9 @@ class _Writer:
             return
         for i, item in enumerate(todo):
             with self.w.source.inside(item.owner):
-                if self._take(item, todo[:i], todo[i + 1 :], state, depth):
+                if self._emit_assignment(item, todo[:i], todo[i + 1 :], state, depth):
                     return
-        self._stuck(todo, state, depth)
+        self._emit_unassigned(todo, state, depth)
 
     def _end(self, state: StateView, depth: int) -> None:
         open_ones = [v.name for v in self.w.variables if v not in state.known]
@@ -152,7 +149,7 @@ class _Writer:
             return
         self.line(depth, f"yield {state.text if self.w.variables else '()'}")
 
-    def _stuck(self, todo: _Todo, state: StateView, depth: int) -> None:
+    def _emit_unassigned(self, todo: _Todo, state: StateView, depth: int) -> None:
         item = todo[0]
         missing = sorted(v.name for v in self._missing(item.term, state))
         prime = "" if self.initial else "'"
@@ -161,35 +158,34 @@ class _Writer:
             self._refuse(self.w.refuse(item.term, why), depth)
 
     def _refuse(self, error: NotExplored, depth: int) -> None:
-        """Write code that raises the error.  As in TLC, it is none if no step comes this far."""
+        """Write code that raises the error. As in TLC, the error only occurs if a step reaches this point."""
         if not self.whole:
             raise error
         self.line(depth, f"raise {self.w.keep(error)}")
 
-    def _apart(self, todo: _Todo, state: StateView, depth: int) -> None:
+    def _outline(self, todo: _Todo, state: StateView, depth: int) -> None:
         """Move the rest to a generator of its own."""
         name = self.w.fresh("h")
         self.line(depth, f"def {name}():")
         before, self._outlined = self._outlined, depth
-        self.go(todo, state, depth + 1)
+        self.emit(todo, state, depth + 1)
         self._outlined = before
         self.line(depth, f"yield from {name}()")
 
     def _branch(self, ways: Iterable[tuple[str, _Todo]], rest: _Todo, state: StateView, depth: int) -> None:
-        """Write code for alternatives, each with its condition, followed by ``rest``.  A long ``rest`` is
-        shared."""
+        """Write code for guarded alternatives followed by ``rest``. A long ``rest`` is shared."""
         ways = list(ways)
         shared = None
-        size = sum(1 for _ in islice((t for i in rest for t in subterms(i.term)), _SHARED + 1))
+        size = sum(1 for _ in islice((t for i in rest for t in subterms(i.term)), _MAX_COPIED_TERMS + 1))
         known = any(rest == s.todo for s in self._shared)  # an enclosing disjunction shares it already
-        if len(ways) > 1 and size > _SHARED and not known:
+        if len(ways) > 1 and size > _MAX_COPIED_TERMS and not known:
             shared = _Shared(rest, state.known, depth)
             self._shared.append(shared)
         before, self.lines = self.lines, []
         for condition, todo in ways:
             if condition:
                 self.line(depth, condition)
-            self.go((*todo, *rest), state, depth + bool(condition))
+            self.emit((*todo, *rest), state, depth + bool(condition))
         if shared is not None:
             self._shared.remove(shared)
             before += shared.lines
@@ -204,7 +200,7 @@ class _Writer:
             saved, self.lines = self.lines, []
             others, self._shared = self._shared, [s for s in self._shared if s is not shared]
             self.line(shared.depth, f"def {name}({given}):")
-            self.go(shared.todo, state, shared.depth + 1)
+            self.emit(shared.todo, state, shared.depth + 1)
             shared.lines += self.lines
             self.lines, self._shared = saved, others
         self.line(depth, f"yield from {name}({given})")
@@ -217,15 +213,17 @@ class _Writer:
                 text = self.w.truth(item.term, self._here(item, state))
                 self.line(depth, f"{'and ' * bool(i)}{text}", item.term)
         self.line(depth, "):")
-        self.go(rest, state, depth + 1)
+        self.emit(rest, state, depth + 1)
 
-    def _take(self, item: _Item, before: _Todo, after: _Todo, state: StateView, depth: int) -> bool:
-        """Write code for a conjunct that is not a test, and for the rest; False if it needs variables
-        without a value."""
+    def _emit_assignment(
+        self, item: _Item, before: _Todo, after: _Todo, state: StateView, depth: int
+    ) -> bool:
+        """Write code for an assigning conjunct and the rest. Returns False if it reads unassigned variables.
+        """
         term, rest = item.term, (*before, *after)
 
         def go_on(*parts: _Item) -> bool:
-            self.go((*before, *parts, *after), state, depth)
+            self.emit((*before, *parts, *after), state, depth)
             return True
 
         if isinstance(term, Bind):
@@ -269,11 +267,11 @@ class _Writer:
             else:
                 self.line(depth + 1, f"{self._names[v]} = {name}[{i}]")
         self.line(depth + 1, f"if {' and '.join(tests) or True}:", item.term)
-        self.go(rest, self.with_values(state, set(self.w.variables) - state.known), depth + 2)
+        self.emit(rest, self.with_values(state, set(self.w.variables) - state.known), depth + 2)
         return True
 
     def _target(self, term: Term, state: StateView) -> Symbol | None:
-        """The variable that the term consists of, if it has no value yet."""
+        """Return the variable if the term is an unassigned variable."""
         if not self.initial:
             if not is_builtin(term, "'"):
                 return None
@@ -289,13 +287,13 @@ class _Writer:
             if variable is not None and not self._missing(other, state):
                 name = self._names[variable]
                 self.line(depth, f"{name} = {self.w.value(other, self._here(item, state))}", item.term)
-                self.go((*before, *after), state.with_value(variable, name), depth)
+                self.emit((*before, *after), state.with_value(variable, name), depth)
                 return True
         parts, others = self._parts(left), self._parts(right)
         if len(parts) != len(others) or len(parts) < 2:
             return False
         equations = (item.part(builtin("=", a, b)) for a, b in zip(parts, others, strict=True))
-        self.go((*before, *equations, *after), state, depth)
+        self.emit((*before, *equations, *after), state, depth)
         return True
 
     def _parts(self, term: Term) -> list[Term]:
@@ -316,7 +314,7 @@ class _Writer:
         name = self._names[variable]
         self.line(depth, f"for {name} in {through}:", item.term)
         self.line(depth + 1, "step()")
-        self.go(rest, state.with_value(variable, name), depth + 1)
+        self.emit(rest, state.with_value(variable, name), depth + 1)
         return True
 
     def _binder(self, item: _Item, rest: _Todo, state: StateView, depth: int) -> bool:
@@ -330,7 +328,7 @@ class _Writer:
                 self.line(depth, f"{loop}:", term)
                 depth += 1
                 self.line(depth, "step()")
-            self.go((replace(item, term=body, bound=here.bound), *rest), state, depth)
+            self.emit((replace(item, term=body, bound=here.bound), *rest), state, depth)
             return True
         bound = term.bounds[0]
         if term.binder is Binder.FORALL and bound.domain is not None and self.w.facts.constant(bound.domain):
@@ -339,7 +337,7 @@ class _Writer:
             elements = self.w.names["each"](self.w.constant(bound.domain))
             values = (element_of(frozenset((e,))).named(self.w.keep(e)) for e in elements)
             parts = (replace(item, term=inner, bound={**item.bound, variable: v}) for v in values)
-            self.go((*parts, *rest), state, depth)
+            self.emit((*parts, *rest), state, depth)
             return True
         return False
 
@@ -367,16 +365,16 @@ class _Writer:
         first, rest = open_first(term)
         changes = self.w.facts.reads(first.body)
         if not first.recursive and (
-            lets.must_be_put_in(first, rest, self.w.facts.definitions)
+            lets.must_inline(first, rest, self.w.facts.definitions)
             or changes.after
             or (self.initial and changes.now)
         ):
-            self.go((*before, item.part(lets.put_in(first, rest)), *after), state, depth)
+            self.emit((*before, item.part(lets.inline(first, rest)), *after), state, depth)
             return True
         text, var = lets.defined(self.w, first, rest, self._here(item, state))
         self.line(depth, f"{var.text} = {text}", first.body)
         inner = replace(item, term=rest, bound={**item.bound, first.symbol: var})
-        self.go((*before, inner, *after), state, depth)
+        self.emit((*before, inner, *after), state, depth)
         return True
 
     def _unfold_action(self, item: _Item, before: _Todo, after: _Todo, state: StateView, depth: int) -> bool:
@@ -395,21 +393,20 @@ class _Writer:
         else:
             bound: dict[Symbol, Var] = {}
             for p, a in zip(definition.params, term.args, strict=True):
-                text, var = w.argument(a, here, w.facts.certain(p, definition.body))
+                text, var = w.argument(a, here, w.facts.is_strict_in(p, definition.body))
                 if not text.isidentifier():
                     name = w.fresh("p")
                     self.line(depth, f"{name} = {text}", a)
                     text = name
                 bound[p] = var.named(text)
             opened = _Item(definition.body, bound, definition.symbol)
-        self.go((*before, opened, *after), state, depth)
+        self.emit((*before, opened, *after), state, depth)
         return True
 
     def _recursive(
         self, item: _Item, definition: Definition, rest: _Todo, state: StateView, depth: int
     ) -> bool:
-        """Translate the application of an action that is defined by recursion: it has a generator of its own,
-        which calls itself."""
+        """Translate a call of a recursive action to a call of a recursive generator."""
         w, term = self.w, item.term
         assert isinstance(term, Apply)
         if any(self._missing(a, state) for a in term.args):
@@ -431,7 +428,7 @@ class _Writer:
         self.line(depth, f"for {targets}in {name}({', '.join(given)}):", term)
         self.line(depth + 1, "step()")
         for v in w.variables:
-            if v in new:  # another case of the definition may have left it open
+            if v in new:  # another case of the definition may have left the variable unassigned
                 self.line(depth + 1, f"if {self._names[v]} is None: fail('nothing gives {v.name} a value')")
-        self.go(rest, self.with_values(state, (v for v in w.variables if v in new)), depth + 1)
+        self.emit(rest, self.with_values(state, (v for v in w.variables if v in new)), depth + 1)
         return True

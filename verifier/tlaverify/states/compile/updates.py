@@ -12,13 +12,13 @@ from typing import TYPE_CHECKING
 from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.rewrite import map_children
 from tlaverify.kernel.term import Apply, Bind, Lambda, Let, Symbol, Term, builtin, ref
-from tlaverify.states.compile.views import Here, Var
+from tlaverify.states.compile.views import CodeScope, Var
 
 if TYPE_CHECKING:
     from tlaverify.states.compile.expressions import TermCompiler
 
 
-def update(w: TermCompiler, args: tuple[Term, ...], here: Here) -> str:
+def update(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
     """Translate ``EXCEPT(f, x, e)``; if e mentions the old value ``f[x]``, it is computed once."""
     f, x, value = args
     old = builtin("APPLY", f, x)
@@ -33,8 +33,8 @@ def update(w: TermCompiler, args: tuple[Term, ...], here: Here) -> str:
 
 
 def _replaced(term: Term, old: Term, new: Term, done: dict[Term, Term]) -> Term:
-    """Replace ``old`` by ``new`` in ``term``, except under primes and under binders of a variable of
-    ``old``."""
+    """Replace ``old`` by ``new`` in ``term``, except under primes and where a variable of ``old`` is rebound.
+    """
     if term == old:
         return new
     known = done.get(term)

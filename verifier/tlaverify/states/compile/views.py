@@ -25,13 +25,13 @@ class Var:
     """The Python variable for a bound variable.
 
     raw     whether its value can be a lazy set or function.
-    later   whether it must be called to get its value (``computed.Later``).
+    later   whether it must be called to get its value (``computed.Thunk``).
     truth   whether its value is Python's True or False; for an operator, whether its results are.
     kind    ``int``, ``str``, ``Boolean`` or ``Model`` if its value is known to have this type.  ``other`` if
             it is known not to be an integer, so that a function applied to it is no sequence.  Else empty.
     of      the kind that all its possible values have (``evaluate.kinds``), if known.
     length  the number of components, if its value is known to be a tuple with that many; else 0.
-    params  for an operator: for each parameter, whether its argument is passed as a ``Later``.
+    params  for an operator: for each parameter, whether its argument is passed as a ``Thunk``.
     let     for a symbol defined by LET: the definition, and the variables in whose scope it stands.
     """
 
@@ -82,13 +82,13 @@ class StateView:
 
 
 @dataclass(frozen=True, slots=True)
-class Here:
+class CodeScope:
     """The scope of generated code: the current state, the next state or None, and the bound variables."""
 
     now: StateView
     after: StateView | None = None
     bound: Mapping[Symbol, Var] = field(default_factory=dict)
 
-    def binding(self, names: Mapping[Symbol, Var]) -> Here:
+    def binding(self, names: Mapping[Symbol, Var]) -> CodeScope:
         """The scope with more bound variables."""
         return replace(self, bound={**self.bound, **names})

@@ -1,4 +1,4 @@
-r"""What the ASSUMEs say about single constants: ``Mode \in {"fast", "safe"}``, ``Max > 9``."""
+r"""Extract constraints on single constants from the ASSUMEs: ``Mode \in {"fast", "safe"}``, ``Max > 9``."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, is_builtin, re
 from tlaverify.systems.system import TransitionSystem
 from tlaverify.systems.unfold import all_conjuncts
 
-_STEPS: Final = 30_000
+_MAX_STEPS: Final = 30_000
 """The largest number of steps for one evaluation."""
 _MAX_SUBSETS: Final = 10
 """The subsets of larger sets are not tried."""
@@ -63,10 +63,12 @@ class Assumed:
         return None if isinstance(found, Undefined) else tabulate(found)
 
     def _meaning(self, chosen: Constants) -> Interpretation:
-        return Interpretation(dict(chosen), definitions=self._system.definitions, steps=_STEPS)
+        return Interpretation(dict(chosen), definitions=self._system.definitions, steps=_MAX_STEPS)
 
     def among(self, symbol: Symbol, chosen: Constants) -> list[Value] | None:
-        r"""The values that ``c = e`` or ``c \in S`` allows for the constant; None if no ASSUME lists them."""
+        r"""Return the values that an ASSUME ``c = e`` or ``c \in S`` allows for c; None without such an
+        ASSUME.
+        """
         for part, _ in self._parts:
             if not isinstance(part, Apply) or not part.args or ref(symbol) not in part.args[:2]:
                 continue

@@ -38,8 +38,7 @@ class Candidates:
         self.zero = False
 
     def rank(self, symbol: Symbol) -> int:
-        """The order in which constants get values: first sets of elements, then numbers, then what depends
-        on them."""
+        """The order of assignment: carrier sets first, then numbers, then constants that depend on them."""
         example = self._examples.get(symbol)
         if isinstance(example, Model):
             return 0
@@ -60,10 +59,10 @@ class Candidates:
             return self._like(symbol, example, chosen)
         among = self._assumed.among(symbol, chosen)
         if among:
-            return self._turned(symbol, among)
+            return self._rotated(symbol, among)
         return itertools.chain(self._assumed.subsets(symbol, chosen), self._by_use(symbol, chosen))
 
-    def _turned(self, symbol: Symbol, values: Sequence[Value]) -> list[Value]:
+    def _rotated(self, symbol: Symbol, values: Sequence[Value]) -> list[Value]:
         """The values, rotated so that the constant's size determines the first one."""
         numbers = [v for v in values if isinstance(v, int)]
         if len(numbers) == len(values):  # numbers near the wanted size come first
@@ -87,7 +86,7 @@ class Candidates:
 
     def _of_sort(self, symbol: Symbol, sort: Sort, chosen: Constants) -> Iterable[Value]:
         if sort.shape == "Boolean":
-            return self._turned(symbol, (boolean(True), boolean(False)))
+            return self._rotated(symbol, (boolean(True), boolean(False)))
         if sort.shape == "set":
             return self._sets(symbol, sort.parts[0].found, chosen)
         return self._samples(chosen).of(sort)
@@ -95,7 +94,7 @@ class Candidates:
     def _like(self, symbol: Symbol, example: Value, chosen: Constants) -> Iterator[Value]:
         """Values that resemble the one in the TLC configuration, of the wanted size."""
         if isinstance(example, Boolean):
-            yield from self._turned(symbol, (boolean(True), boolean(False)))
+            yield from self._rotated(symbol, (boolean(True), boolean(False)))
         elif isinstance(example, int):
             yield from self._numbers(symbol)
             yield example
@@ -110,7 +109,7 @@ class Candidates:
                 found = self._assumed.value(self._computed[symbol], chosen)
                 if found is not None:
                     yield found
-            yield from self._turned(symbol, [example, *(self._assumed.among(symbol, chosen) or ())])
+            yield from self._rotated(symbol, [example, *(self._assumed.among(symbol, chosen) or ())])
             if not isinstance(example, str):
                 yield from self._by_use(symbol, chosen)
 
@@ -216,8 +215,7 @@ def _by_number(value: Value) -> tuple[str, int]:
 
 
 def _prefixes(constants: Iterable[Symbol]) -> dict[Symbol, str]:
-    """The prefixes for the names of elements: ``a1`` for Acceptors, longer if another constant has the
-    same prefix."""
+    """Choose a prefix for each set's element names: ``a1`` for Acceptors, or longer to avoid a clash."""
     out: dict[Symbol, str] = {}
     for c in constants:
         name = c.name.lower()

@@ -24,15 +24,16 @@ from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotExplored
 from tlaverify.systems.system import TransitionSystem
 
-_CHECKS: Final = 10_000
-_DEAR: Final = 100
-"""The search stops after ``_CHECKS`` values and ASSUMEs.  An undecided ASSUME counts ``_DEAR`` times,
-because the evaluator may have used all its steps for it."""
-_TRIED: Final = 20
-_FIRST: Final = 200
-"""Of the first ``_TRIED`` choices, take the first one for which ``_FIRST`` states can be explored."""
-_CHOSEN: Final[WeakKeyDictionary[TransitionSystem, dict[Hashable, list[Constants]]]] = WeakKeyDictionary()
-"""The constants that were chosen for each system, by the other arguments of ``small_instances``."""
+_MAX_CHECKS: Final = 10_000
+_UNDECIDED_COST: Final = 100
+"""Cost of an undecided ASSUME against ``_MAX_CHECKS``: the evaluator may have used all its steps on it."""
+_MAX_CHOICES: Final = 20
+_PROBE_STATES: Final = 200
+"""A choice of constants is accepted if this many states can be explored without an error."""
+_CHOICE_CACHE: Final[WeakKeyDictionary[TransitionSystem, dict[Hashable, list[Constants]]]] = (
+    WeakKeyDictionary()
+)
+"""Cache of the chosen constants, keyed by system and by the other arguments of ``small_instances``."""
 
 
 def small_instances(
@@ -51,7 +52,7 @@ def small_instances(
     States have ``size`` values from Nat and Int, and sequences of at most this length.  Raises NotExplored if
     no values satisfy the ASSUMEs, or if the states cannot be explored for any of them.
     """
-    known = _CHOSEN.setdefault(system, {})
+    known = _CHOICE_CACHE.setdefault(system, {})
     key = size, tuple((given or {}).items()), tuple((sizes or {}).items())
     if key in known:
         return tuple(_with(with_operators(system), constants, size) for constants in known[key])
@@ -89,10 +90,10 @@ def _instance(chooser: _Chooser, centred: Sequence[Symbol]) -> Instance:
     """
     refused: NotExplored | None = None
     still: Instance | None = None
-    for constants in itertools.islice(chooser.choose(centred), _TRIED):
+    for constants in itertools.islice(chooser.choose(centred), _MAX_CHOICES):
         instance = _with(chooser.system, constants, chooser.size)
         try:
-            if len(instance.explore(_FIRST).states) > 1:
+            if len(instance.explore(_PROBE_STATES).states) > 1:
                 return instance
             still = still or instance
         except NotExplored as error:
@@ -118,7 +119,7 @@ class _Chooser:
         examples = system.examples if isinstance(system, Modelled) and not given else {}
         whole = examples and all(c in examples for c in self._open())
         self._model = {**examples, **self._atoms} if whole else None  # if no smaller constants are found
-        self._left = _CHECKS // 10 if whole else _CHECKS
+        self._left = _MAX_CHECKS // 10 if whole else _MAX_CHECKS
         self._centred: Sequence[Symbol] = ()
         self.families = tuple(c for c in self._open() if self._candidates.base(c) is not None)
 
@@ -157,10 +158,10 @@ class _Chooser:
                 yield from self._search(rest, now)
 
     def _holds(self, new: Symbol, chosen: Constants) -> bool:
-        """Whether no ASSUME about the new constant is false; those about constants without values are
-        skipped."""
+        """Whether no ASSUME about the new constant is false. ASSUMEs about unassigned constants are skipped.
+        """
         for holds in self._assumed.verdicts(new, chosen):
-            self._left -= 1 if holds is not None else _DEAR
+            self._left -= 1 if holds is not None else _UNDECIDED_COST
             if holds is False:
                 return False
         return True
@@ -172,10 +173,10 @@ class _Chooser:
         yield from self._candidates.of(symbol, chosen)
 
     def _family(self, symbol: Symbol, chosen: Constants, base: Value) -> Iterator[Value]:
-        """The largest family that treats all elements of the base alike and that the ASSUMEs allow.
+        """Choose the largest family that is symmetric in the elements of ``base`` and satisfies the ASSUMEs.
 
-        If an ASSUME relates it to another family without a value, the family of all majorities comes first.
-        The largest family could leave only the empty family for the other one.
+        If an ASSUME relates the family to another, unassigned family, try the majorities first: the largest
+        family could force the other to be empty.
         """
         assert isinstance(base, frozenset)
         elements = ORDER.sorted(base)

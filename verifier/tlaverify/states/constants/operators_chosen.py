@@ -11,7 +11,11 @@ from tlaverify.states.constants.modelled import Modelled, with_examples
 from tlaverify.states.constants.sorts import sorts_of
 from tlaverify.systems.system import TransitionSystem
 
-_PLAINEST: Final[dict[str, Term]] = {"Boolean": builtin("TRUE"), "integer": Num(1), "set": builtin("{}")}
+_DEFAULT_BODIES: Final[dict[str, Term]] = {
+    "Boolean": builtin("TRUE"),
+    "integer": Num(1),
+    "set": builtin("{}"),
+}
 
 
 def with_operators(system: TransitionSystem) -> TransitionSystem:
@@ -27,5 +31,5 @@ def with_operators(system: TransitionSystem) -> TransitionSystem:
     made = {}
     for symbol in missing:
         params = tuple(placeholder(f"p{i}") for i in range(1, symbol.arity + 1))
-        made[symbol] = Definition(symbol, params, _PLAINEST.get(sorts.of(symbol).shape, ref(params[0])))
+        made[symbol] = Definition(symbol, params, _DEFAULT_BODIES.get(sorts.of(symbol).shape, ref(params[0])))
     return with_examples(known, operators={**known.operators, **made})

@@ -30,8 +30,8 @@ class Samples:
         return itertools.islice(self._all(sort.found, 3), _MAX_SAMPLES)
 
     def sets_of(self, element: Sort) -> Iterator[Value]:
-        """Sets of values of this sort.  For pairs, the first set has no loops, because most of them are
-        edges of a graph."""
+        """Sample sets of values of this sort. The first set of pairs has no loops, as most are graph edges.
+        """
         items = list(itertools.islice(self._all(element.found, 3), 20))
         yield frozenset(v for v in items if not _repeats(v))
         yield frozenset(items)

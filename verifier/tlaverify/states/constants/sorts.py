@@ -14,7 +14,7 @@ from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Let, Level, Num, Str, Symbol, Term, ref
 from tlaverify.systems.system import TransitionSystem
 
-_STEPS: Final = 200_000
+_MAX_INLINED_TERMS: Final = 200_000
 """After this many terms, each definition is analysed once instead of once for each use."""
 
 
@@ -99,14 +99,14 @@ def sorts_of(system: TransitionSystem) -> Sorts:
     """The sorts that follow from the specification, the ASSUMEs, and the state predicates of the modules."""
     sorts = Sorts(system.definitions)
     assumed = (f.hypothesis.statement for f in system.assumptions)
-    sorts.look_at(s for s in assumed if isinstance(s, Term))
-    sorts.look_at((system.init, system.next))
-    sorts.look_at(ref(s) for s in system.definitions if not s.arity and s.level is Level.STATE)
+    sorts.analyse(s for s in assumed if isinstance(s, Term))
+    sorts.analyse((system.init, system.next))
+    sorts.analyse(ref(s) for s in system.definitions if not s.arity and s.level is Level.STATE)
     return sorts
 
 
 class Sorts:
-    """The sorts of declared symbols, inferred from the terms given to ``look_at``."""
+    """The sorts of declared symbols, inferred from the terms given to ``analyse``."""
 
     def __init__(self, definitions: Mapping[Symbol, Definition]) -> None:
         self._definitions = definitions
@@ -118,7 +118,7 @@ class Sorts:
         """The sort of a constant or variable; for an operator, the sort of its values."""
         return self._symbols.setdefault(symbol, Sort()).found
 
-    def look_at(self, terms: Iterable[Term]) -> None:
+    def analyse(self, terms: Iterable[Term]) -> None:
         """Infer sorts from the terms and from the definitions that they use."""
         for term in terms:
             self._sort(term, {})
@@ -165,7 +165,7 @@ class Sorts:
             return Sort()
         args = [self._operator(a, env) for a in term.args]
         known = self._bodies.get(term.op)
-        if known is None and (not args or definition.recursive or self._steps > _STEPS):
+        if known is None and (not args or definition.recursive or self._steps > _MAX_INLINED_TERMS):
             params = tuple(Sort() for _ in args)
             out = Sort()
             self._bodies[term.op] = known = (params, out)

@@ -1,4 +1,4 @@
-"""How a specification uses its constants, as a hint at their intended values."""
+"""Analyse how a specification uses its constants, to guess their intended values."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.systems.system import TransitionSystem
 
-_KEPT: Final[Mapping[str, tuple[int, ...]]] = {
+_OPAQUE_ARGUMENTS: Final[Mapping[str, tuple[int, ...]]] = {
     "=": (0, 1), "\\in": (0,), "IF": (1, 2), "EXCEPT": (2,), "Append": (1,), ":>": (0, 1),
 }
-"""Operators that only compare or store some of their arguments."""
-_ALL_KEPT: Final = frozenset({"{}", "<<>>", "REC", "CASE"})
+"""For each operator, the positions of the arguments that it only compares or stores."""
+_CONTAINERS: Final = frozenset({"{}", "<<>>", "REC", "CASE"})
 
 
 class Uses:
@@ -28,7 +28,7 @@ class Uses:
             *(d.body for d in self._own.values()),
         ]
         self._parameters: Final[dict[Symbol, frozenset[int]]] = {}
-        self._calculated: Final = frozenset(s for body in self._bodies for s in self._worked_on(body))
+        self._calculated: Final = frozenset(s for body in self._bodies for s in self._typed_uses(body))
 
     def is_argument(self, symbol: Symbol) -> bool:
         """Whether the constant occurs as an argument of a function."""
@@ -50,9 +50,8 @@ class Uses:
         """Whether the constant is only stored and compared with other values."""
         return symbol not in self._calculated
 
-    def _worked_on(self, body: Term) -> Iterator[Symbol]:
-        """The symbols that occur where a value of a certain kind is needed: a number, set, function or
-        formula."""
+    def _typed_uses(self, body: Term) -> Iterator[Symbol]:
+        """The symbols in type-specific positions, where a number, set, function or formula is required."""
         for term in subterms(body):
             found: list[Term] = []
             if isinstance(term, Bind):
@@ -60,22 +59,22 @@ class Uses:
                 if term.binder not in (Binder.FUNCTION, Binder.MAP):
                     found.append(term.body)
             elif isinstance(term, Apply) and term.op.kind is Kind.BUILTIN:
-                if term.op.name not in _ALL_KEPT:
-                    kept = _KEPT.get(term.op.name, ())
+                if term.op.name not in _CONTAINERS:
+                    kept = _OPAQUE_ARGUMENTS.get(term.op.name, ())
                     found = [a for i, a in enumerate(term.args) if i not in kept]
             elif isinstance(term, Apply) and term.op in self._own:
-                places = self._worked_on_parameters(self._own[term.op])
+                places = self._typed_parameters(self._own[term.op])
                 found = [a for i, a in enumerate(term.args) if i in places]
             elif isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
                 found = list(term.args)
             yield from (t.op for t in found if isinstance(t, Apply) and not t.args)
 
-    def _worked_on_parameters(self, definition: Definition) -> frozenset[int]:
-        """The indices of the parameters that occur in such a place."""
+    def _typed_parameters(self, definition: Definition) -> frozenset[int]:
+        """The indices of the parameters that the body uses in a type-specific position."""
         known = self._parameters.get(definition.symbol)
         if known is None:
-            self._parameters[definition.symbol] = frozenset()  # the assumption for recursive occurrences
-            inside = set(self._worked_on(definition.body))
+            self._parameters[definition.symbol] = frozenset()  # provisional result for recursive occurrences
+            inside = set(self._typed_uses(definition.body))
             known = frozenset(i for i, p in enumerate(definition.params) if p in inside)
             self._parameters[definition.symbol] = known
         return known

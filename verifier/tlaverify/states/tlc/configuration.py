@@ -23,13 +23,13 @@ _TOKEN: Final = re.compile(
 _COMMENT: Final = re.compile(r"\(\*|\*\)")
 _OPERATOR: Final = re.compile(r"\\[a-z]+|(?!<-$)[-+*/\\^|&%$#@?<>:.~][-+*/\\^|&%$#@?<>:.~=]*")
 """The symbol of an infix operator, which a configuration can replace: ``++ <- Plus``."""
-_ONE: Final = {
+_SINGLE_NAME_SECTIONS: Final = {
     "SPECIFICATION": "specification", "INIT": "init", "NEXT": "next", "SYMMETRY": "symmetry", "VIEW": "view",
     "ALIAS": "alias", "CHECK_DEADLOCK": "check_deadlock", "_PERIODIC": "periodic",
     "_RL_REWARD": "reward",
 }
 """Sections with a single name."""
-_MANY: Final = {
+_LIST_SECTIONS: Final = {
     "CONSTANT": "constants", "INVARIANT": "invariants", "CONSTRAINT": "constraints",
     "ACTION_CONSTRAINT": "action_constraints", "PROPERTY": "properties",
     "CONSTANTS": "constants", "INVARIANTS": "invariants", "CONSTRAINTS": "constraints",
@@ -59,8 +59,8 @@ class Configuration:
     lines: Mapping[str, int] = field(default_factory=dict)
 
     def named(self, section: str) -> tuple[str, ...]:
-        """The names in a section, such as ``invariants``; the sections are those of ``_ONE`` and
-        ``_MANY``."""
+        """The names in a section such as ``invariants`` (see ``_SINGLE_NAME_SECTIONS``, ``_LIST_SECTIONS``).
+        """
         return self.others.get(section, ())
 
 
@@ -87,7 +87,7 @@ class _Reader:
         self._names: dict[str, None] = {}
 
     def _scanned(self) -> Iterator[_Token]:
-        """The tokens.  Refuses an illegal character, where TLC silently stops reading."""
+        """Tokenise the text. An illegal character is an error here, whereas TLC silently stops reading."""
         at = 0
         while at < len(self._text):
             found = _TOKEN.match(self._text, at)
@@ -134,10 +134,10 @@ class _Reader:
 
     def read(self) -> Configuration:
         while keyword := self._peek():
-            if keyword in _ONE:
-                self._single(_ONE[self._next()], keyword)
-            elif keyword in _MANY:
-                self._several(_MANY[self._next()])
+            if keyword in _SINGLE_NAME_SECTIONS:
+                self._single(_SINGLE_NAME_SECTIONS[self._next()], keyword)
+            elif keyword in _LIST_SECTIONS:
+                self._several(_LIST_SECTIONS[self._next()])
             else:
                 raise self._refuse(f"expected a keyword such as CONSTANTS, found {keyword}")
         return Configuration(
@@ -154,7 +154,9 @@ class _Reader:
 
     def _several(self, section: str) -> None:
         found = self._others.setdefault(section, []) if section != "constants" else []
-        while self._peek() and self._peek() not in _ONE and self._peek() not in _MANY:
+        while (
+            self._peek() and self._peek() not in _SINGLE_NAME_SECTIONS and self._peek() not in _LIST_SECTIONS
+        ):
             if section == "constants":
                 self._constant()
             else:

@@ -36,7 +36,7 @@ def configurations_of(file: Path) -> Iterator[Path]:
 
 
 def configurations_in(folder: Path) -> list[Path]:
-    """The files with a configuration below the folder, without hidden folders and those without a module."""
+    """Find the configurations below the folder. Skip hidden folders and configurations without a module."""
     files = (p for p in sorted(folder.rglob("*")) if p.suffix in (".cfg", ".tla") and p.is_file())
     shown = (p for p in files if not any(part.startswith(".") for part in p.relative_to(folder).parts))
     return [
@@ -45,8 +45,12 @@ def configurations_in(folder: Path) -> list[Path]:
 
 
 def module_for(configuration: Path) -> Path:
-    """The module of a configuration: the one of its name, the one with the longest name that its name begins
-    with, or the only one in its folder.  If there is none, the file of its name, which does not exist."""
+    """Find the module file for a configuration.
+
+    Try in order: the module with the same name, the longest module name that is a prefix of the
+    configuration's name, and the only module in the folder. If all fail, return the same-named path, which
+    does not exist.
+    """
     modules = sorted(configuration.parent.glob("*.tla"), key=lambda m: -len(m.stem))
     named = (m for m in modules if configuration.stem.startswith(m.stem) or len(modules) == 1)
     return next(named, configuration.with_suffix(".tla"))
@@ -83,8 +87,7 @@ def _embedded(file: Path) -> str | None:
 
 
 def _extends(module: Path, name: str, depth: int = 3) -> bool:
-    """Whether the module in the file extends the module ``name``, directly or through modules in the same
-    folder."""
+    """Whether the module extends the module ``name``, directly or through modules in the same folder."""
     found = _EXTENDS.search(_COMMENT.sub(" ", _text(module)))
     names = re.split(r"\s*,\s*", found[1]) if found else []
     others = (module.with_name(f"{n}.tla") for n in names)
