@@ -1,4 +1,4 @@
-"""Dialogues with Z3: what stays, what is taken back, and that a crash harms only its own context."""
+"""Incremental solving with Z3: what stays, what is taken back, and that a crash harms only its own context."""
 
 from __future__ import annotations
 
@@ -73,7 +73,7 @@ def test_a_crash_ends_its_contexts_and_no_others(pool: WorkerPool) -> None:
 
 INTERRUPTED = """
 import os, signal, threading
-from tlaverify.solvers.dialogue import Dialogue
+from tlaverify.solvers.dialogue import IncrementalSolver
 
 pigeons = range(11)
 holes = [[f"p{i}_{j}" for j in range(10)] for i in pigeons]
@@ -81,7 +81,7 @@ text = [f"(declare-const {name} Bool)" for row in holes for name in row]
 text += [f"(assert (or {' '.join(row)}))" for row in holes]
 pairs = [(one, other) for i, one in enumerate(holes) for other in holes[:i]]
 text += [f"(assert (not (and {p} {q})))" for one, other in pairs for p, q in zip(one, other)]
-dialogue = Dialogue(2_000_000_000, "QF_FD")
+dialogue = IncrementalSolver(2_000_000_000, "QF_FD")
 dialogue.add("\\n".join(text))
 threading.Timer(0.1, os.kill, (os.getpid(), signal.SIGINT)).start()
 try:
