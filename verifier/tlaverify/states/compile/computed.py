@@ -58,7 +58,7 @@ class Computed(dict[Value, Value]):
         return value
 
 
-class Thunk:
+class Delayed:
     """An argument that is evaluated at its first use."""
 
     __slots__ = ("_find", "_value")
@@ -248,7 +248,7 @@ def runtime(order: Order, reach: Reach) -> dict[str, Any]:
         "INTEGERS": INT,
         "Function": Function,
         "function": function,
-        "Thunk": Thunk,
+        "Delayed": Delayed,
         "Computed": Computed,
         "recursive": _recursive,
         "whole": _explicit,

@@ -313,7 +313,7 @@ class TermCompiler:
         if not term.args:
             return var.code
         given = (
-            f"Thunk(lambda: {self.value(a, here)})" if later else self.value(a, here)
+            f"Delayed(lambda: {self.value(a, here)})" if later else self.value(a, here)
             for a, later in zip(term.args, var.params, strict=True)
         )
         return f"{var.text}({', '.join(given)})"
@@ -356,7 +356,7 @@ class TermCompiler:
         text = self.value(term, here)
         if needed or self.is_total(term, here):
             return text, Var("", kind=self.kind(term, here), of=kind_in(self, term, here))
-        return f"Thunk(lambda: {text})", Var("", later=True)
+        return f"Delayed(lambda: {text})", Var("", later=True)
 
     def _function(
         self, definition: Definition, given: tuple[Var, ...], now: object, after: object

@@ -84,7 +84,7 @@ def defined(w: TermCompiler, d: LetDef, rest: Term, here: CodeScope) -> tuple[st
     var = replace(var, let=_closure(d, here))
     if w.facts.is_strict_in(d.symbol, rest) or w.is_total(d.body, here):
         return text, var
-    return f"Thunk(lambda: {text})", replace(var, later=True)
+    return f"Delayed(lambda: {text})", replace(var, later=True)
 
 
 def _closure(d: LetDef, here: CodeScope) -> tuple[LetDef, dict[Symbol, Var]]:
