@@ -31,7 +31,7 @@ from random_theorems import Theorems, theorems
 
 from tlaverify.encodings.encode import STRATEGIES, NotApplicable, encode
 from tlaverify.evaluate import binders
-from tlaverify.evaluate.choose import _among, choose
+from tlaverify.evaluate.choose import _choose_bounded, choose
 from tlaverify.evaluate.evaluate import Interpretation, evaluate, truth
 from tlaverify.evaluate.frames import Env, Frame
 from tlaverify.evaluate.machine import _LAZY, Machine
@@ -129,7 +129,7 @@ def everywhere_specified() -> Iterator[None]:
             return lazily(machine, args, env, frame)
         if not arms:
             return machine.value(args[-1], env, frame) if len(args) % 2 else NONE
-        return _among(machine, frozenset(a for a in arms if isinstance(a, PLAIN)), lambda _: True)
+        return _choose_bounded(machine, frozenset(a for a in arms if isinstance(a, PLAIN)), lambda _: True)
 
     def chosen(*where: Any) -> Value | Undefined:
         found = choose(*where)

@@ -25,7 +25,7 @@ from tlaverify.encodings.equations import rewritten
 from tlaverify.encodings.matching import lemma_instances
 from tlaverify.encodings.named import EQUAL_VALUES
 from tlaverify.encodings.sequent import OpenSequent, Splitting, split
-from tlaverify.encodings.witnesses import witness_denials
+from tlaverify.encodings.witnesses import negated_goal_instances
 from tlaverify.evaluate.evaluate import Interpretation, truth
 from tlaverify.kernel.rewrite import with_symbols
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Term, builtin, negation, ref
@@ -71,7 +71,7 @@ def test_what_is_added_follows() -> None:
         lemmas = [f.term for f in lemma_instances(hypotheses, goal)]
         found["instances"] += len(lemmas)
         assert [h for h in lemmas if truth(h, meaning) is False] == [], (hypotheses, goal, meaning)
-        denials = [f.term for f in witness_denials(hypotheses, goal)]
+        denials = [f.term for f in negated_goal_instances(hypotheses, goal)]
         found["denials"] += len(denials)
         assert _closed((*added, changed, *lemmas, *denials)), (hypotheses, goal)
         if said is False:

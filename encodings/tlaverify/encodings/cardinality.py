@@ -34,12 +34,12 @@ from tlaverify.kernel.term import (
 
 _CARDINALITY: Final = Symbol("Cardinality", Kind.DEFINED, 1, scope="FiniteSets")
 _FINITE: Final = Symbol("IsFiniteSet", Kind.DEFINED, 1, scope="FiniteSets")
-_SETS: Final = 8
-"""State facts for at most this many sets, the goal's first.  Compare the first ``_COMPARED`` pairwise."""
-_COMPARED: Final = 5
-_WHOLES: Final = 2
+_MAX_SETS: Final = 8
+"""State facts for at most this many sets, the goal's first.  Compare the first ``_MAX_COMPARED`` pairwise."""
+_MAX_COMPARED: Final = 5
+_MAX_SUPERSETS: Final = 2
 """At most this many further sets, such as ``1 .. N``, are tried as supersets of the compared sets."""
-_CHANGED: Final = 6
+_MAX_CHANGE_FACTS: Final = 6
 """The largest number of facts about sets that may differ by one element."""
 _EMPTY: Final = builtin("{}")
 
@@ -55,33 +55,33 @@ def cardinality_facts(hypotheses: Sequence[Term], goal: Term) -> Iterator[Term]:
     sets: dict[Term, None] = {}
     for s in (*measured, *compared_with, *combined):
         sets |= dict.fromkeys(t for t in (s, *_parts(s)) if not t.free)
-    chosen = list(islice(sets, _SETS))
+    chosen = list(islice(sets, _MAX_SETS))
     few = {n for whole in statements for n in _small_sizes(whole)}
     changed = _changed_by_one(hypotheses)
     for s in chosen:
-        yield _given((finite(s),), _size_of_any(s))
+        yield _implication((finite(s),), _size_of_any(s))
         yield from _size(s)
         yield from _size_of_filter(s, changed)
         if few and s in measured:
             yield from _at_most_one(s)
         if 2 in few and s in measured:
-            yield _two(s)
-    compared = chosen[:_COMPARED]
+            yield _pair_axiom(s)
+    compared = chosen[:_MAX_COMPARED]
     for a, b in permutations(compared, 2):
         if _may_be_part(a, b):
-            yield _part(a, b)
+            yield _subset_axiom(a, b)
     for a, b in combinations(compared, 2):
         for whole in compared:
             if whole not in (a, b) and _may_be_part(a, whole) and _may_be_part(b, whole):
-                yield _disjoint(a, b, whole)
+                yield _disjoint_axiom(a, b, whole)
     for s in chosen:
         if is_builtin(s, "\\cap"):
-            yield from (_overlap(s, whole) for whole in compared if _may_be_part(s, whole))
-    yield from islice(_changed_filters(measured, statements), _CHANGED)
+            yield from (_intersection_axiom(s, whole) for whole in compared if _may_be_part(s, whole))
+    yield from islice(_changed_filters(measured, statements), _MAX_CHANGE_FACTS)
     wholes = dict.fromkeys(t for h in hypotheses for t in _supersets(h) if t not in compared)
-    for whole in islice(wholes, _WHOLES):
+    for whole in islice(wholes, _MAX_SUPERSETS):
         yield from _size_by_form(whole)
-        yield from (_part(s, whole) for s in compared if s in measured)
+        yield from (_subset_axiom(s, whole) for s in compared if s in measured)
 
 
 def _supersets(term: Term) -> Iterator[Term]:
@@ -140,16 +140,18 @@ def _at_most_one(s: Term) -> Iterator[Term]:
     """
     x, y = (fresh(name) for name in "xy")
     same = forall((Bound(x, s), Bound(y, s)), builtin("=", ref(x), ref(y)))
-    yield _given((finite(s),), builtin("<=>", builtin("<=", _count(s), Num(1)), same))
-    yield _given((same,), finite(s))
+    yield _implication((finite(s),), builtin("<=>", builtin("<=", _count(s), Num(1)), same))
+    yield _implication((same,), finite(s))
 
 
-def _two(s: Term) -> Term:
+def _pair_axiom(s: Term) -> Term:
     """A set with two elements is ``{x, y}`` with ``x # y``.  From FS_Singleton, FS_RemoveElement."""
     x, y = (fresh(name) for name in "xy")
-    pair = _both(builtin("~", builtin("=", ref(x), ref(y))), builtin("=", s, builtin("{}", ref(x), ref(y))))
+    pair = _conjoin(
+        builtin("~", builtin("=", ref(x), ref(y))), builtin("=", s, builtin("{}", ref(x), ref(y)))
+    )
     both = exists((Bound(x, s), Bound(y, s)), pair)
-    return _given((finite(s), builtin("=", _count(s), Num(2))), both)
+    return _implication((finite(s), builtin("=", _count(s), Num(2))), both)
 
 
 def _measured(term: Term) -> Iterator[Term]:
@@ -191,28 +193,28 @@ def _count(s: Term) -> Term:
     return Apply(_CARDINALITY, (s,))
 
 
-def _both(*terms: Term) -> Term:
+def _conjoin(*terms: Term) -> Term:
     return conjunction(terms)
 
 
-def _given(premises: tuple[Term, ...], conclusion: Term) -> Term:
-    return builtin("=>", _both(*premises), conclusion)
+def _implication(premises: tuple[Term, ...], conclusion: Term) -> Term:
+    return builtin("=>", _conjoin(*premises), conclusion)
 
 
 def _size_of_any(s: Term) -> Term:
     """Cardinality(s) is a natural number, and 0 only for {}.  From FS_CardinalityType, FS_EmptySet."""
     empty = builtin("<=>", builtin("=", _count(s), Num(0)), builtin("=", s, _EMPTY))
-    return _both(builtin("\\in", _count(s), builtin("Nat")), empty)
+    return _conjoin(builtin("\\in", _count(s), builtin("Nat")), empty)
 
 
-def _part(a: Term, b: Term) -> Term:
+def _subset_axiom(a: Term, b: Term) -> Term:
     """A subset of a finite set is finite and not larger, and if equally large, equal.  From FS_Subset."""
     smaller = builtin("<=", _count(a), _count(b))
     same = builtin("=>", builtin("=", _count(a), _count(b)), builtin("\\subseteq", b, a))
-    return _given((finite(b), builtin("\\subseteq", a, b)), _both(finite(a), smaller, same))
+    return _implication((finite(b), builtin("\\subseteq", a, b)), _conjoin(finite(a), smaller, same))
 
 
-def _disjoint(a: Term, b: Term, whole: Term) -> Term:
+def _disjoint_axiom(a: Term, b: Term, whole: Term) -> Term:
     """For disjoint subsets a, b of a finite set S: ``|a| + |b| <= |S|``, with equality if they cover S.
 
     From FS_MajoritiesIntersect, FS_Union.
@@ -222,14 +224,16 @@ def _disjoint(a: Term, b: Term, whole: Term) -> Term:
     total = builtin("+", _count(a), _count(b))
     all_of_it = builtin("\\subseteq", whole, builtin("\\cup", a, b))
     equal = builtin("=>", all_of_it, builtin("=", total, _count(whole)))
-    return _given((finite(whole), *inside, apart), _both(builtin("<=", total, _count(whole)), equal))
+    return _implication((finite(whole), *inside, apart), _conjoin(builtin("<=", total, _count(whole)), equal))
 
 
-def _overlap(s: Apply, whole: Term) -> Term:
+def _intersection_axiom(s: Apply, whole: Term) -> Term:
     """A lower bound for the size of the intersection of two subsets of a set.  From FS_Union, FS_Subset."""
     inside = tuple(builtin("\\subseteq", a, whole) for a in s.args)
     total = builtin("+", _count(s.args[0]), _count(s.args[1]))
-    return _given((finite(whole), *inside), builtin("<=", total, builtin("+", _count(whole), _count(s))))
+    return _implication(
+        (finite(whole), *inside), builtin("<=", total, builtin("+", _count(whole), _count(s)))
+    )
 
 
 def _may_be_part(a: Term, b: Term) -> bool:
@@ -251,23 +255,24 @@ def _size(s: Term) -> Iterator[Term]:
         a, b = args
         size = builtin("IF", builtin("<=", a, b), builtin("+", builtin("-", b, a), Num(1)), Num(0))
         integers = tuple(builtin("\\in", e, builtin("Int")) for e in args)
-        yield _given(integers, _both(finite(s), builtin("=", _count(s), size)))  # FS_Interval
+        yield _implication(integers, _conjoin(finite(s), builtin("=", _count(s), size)))  # FS_Interval
     elif name in ("\\cup", "\\cap", "\\"):
         yield from _size_of_two(s)
     elif name == "DOMAIN":  # of a sequence
         length = builtin("Len", args[0])
         same = builtin("=", s, builtin("..", Num(1), length))
         known = builtin("\\in", length, builtin("Nat")), same
-        yield _given(known, _both(finite(s), builtin("=", _count(s), length)))  # FS_Interval
+        yield _implication(known, _conjoin(finite(s), builtin("=", _count(s), length)))  # FS_Interval
     elif name == "\\X":
         product = _count(args[0])
         for a in args[1:]:
             product = builtin("*", product, _count(a))
         size = builtin("=", _count(s), product)
-        yield _given(tuple(map(finite, args)), _both(finite(s), size))  # FS_Product
+        yield _implication(tuple(map(finite, args)), _conjoin(finite(s), size))  # FS_Product
     elif name == "SUBSET":
         size = builtin("^", Num(2), _count(args[0]))
-        yield _given((finite(args[0]),), _both(finite(s), builtin("=", _count(s), size)))  # FS_SUBSET
+        # FS_SUBSET
+        yield _implication((finite(args[0]),), _conjoin(finite(s), builtin("=", _count(s), size)))
 
 
 def _size_of_list(elements: tuple[Term, ...]) -> Iterator[Term]:
@@ -280,7 +285,7 @@ def _size_of_list(elements: tuple[Term, ...]) -> Iterator[Term]:
         before = builtin("\\/", *(builtin("=", e, o) for o in elements[:n]))
         size = builtin("+", size, builtin("IF", before, Num(0), Num(1)))
     s = builtin("{}", *elements)
-    yield _both(finite(s), builtin("=", _count(s), size))
+    yield _conjoin(finite(s), builtin("=", _count(s), size))
 
 
 def _size_of_two(s: Apply) -> Iterator[Term]:
@@ -291,7 +296,7 @@ def _size_of_two(s: Apply) -> Iterator[Term]:
     a, b = s.args
     if s.op.name == "\\cap":
         for one in (a, b):
-            yield _given((finite(one),), _both(finite(s), builtin("<=", _count(s), _count(one))))
+            yield _implication((finite(one),), _conjoin(finite(s), builtin("<=", _count(s), _count(one))))
         return
     if is_builtin(b, "{}") and len(b.args) == 1:
         inside = builtin("\\in", b.args[0], a)
@@ -300,18 +305,18 @@ def _size_of_two(s: Apply) -> Iterator[Term]:
             builtin("IF", inside, _count(a), more) if s.op.name == "\\cup"
             else builtin("IF", inside, less, _count(a))
         )
-        yield _given((finite(a),), _both(finite(s), builtin("=", _count(s), size)))
+        yield _implication((finite(a),), _conjoin(finite(s), builtin("=", _count(s), size)))
         return
     common = builtin("\\cap", a, b)
-    inner = _both(finite(common), builtin("\\in", _count(common), builtin("Nat")))
+    inner = _conjoin(finite(common), builtin("\\in", _count(common), builtin("Nat")))
     if s.op.name == "\\":
         size = builtin("-", _count(a), _count(common))
-        yield _given((finite(a),), _both(inner, finite(s), builtin("=", _count(s), size)))
+        yield _implication((finite(a),), _conjoin(inner, finite(s), builtin("=", _count(s), size)))
         return
     size = builtin("-", builtin("+", _count(a), _count(b)), _count(common))
-    yield _given((finite(a), finite(b)), _both(inner, finite(s), builtin("=", _count(s), size)))
+    yield _implication((finite(a), finite(b)), _conjoin(inner, finite(s), builtin("=", _count(s), size)))
     empty = builtin("=>", builtin("=", common, _EMPTY), builtin("=", _count(common), Num(0)))
-    yield _given((finite(a), finite(b)), empty)
+    yield _implication((finite(a), finite(b)), empty)
 
 
 def _changed_filters(measured: Iterable[Term], statements: Sequence[Term]) -> Iterator[Term]:
@@ -324,13 +329,13 @@ def _changed_filters(measured: Iterable[Term], statements: Sequence[Term]) -> It
     if len(filters) < 2:
         return
     parts = (t for whole in statements for t in subterms(whole))
-    places = dict.fromkeys(e for t in parts for e in _places(t) if not e.free)
+    places = dict.fromkeys(e for t in parts for e in _updated_elements(t) if not e.free)
     for a, b in combinations(filters, 2):
         last = dict.fromkeys(t for s in (a, b) for t in _last_of(s.bounds[0].domain))
-        yield from (_differing(a, b, e) for e in (*(last if len(last) > 1 else ()), *places))
+        yield from (_one_element_axiom(a, b, e) for e in (*(last if len(last) > 1 else ()), *places))
 
 
-def _places(t: Term) -> Iterator[Term]:
+def _updated_elements(t: Term) -> Iterator[Term]:
     """The argument i of ``[f EXCEPT ![i] = v]``, and the element e of ``S \\cup {e}`` and ``S \\ {e}``."""
     if is_builtin(t, "EXCEPT"):
         yield t.args[1]
@@ -346,14 +351,14 @@ def _last_of(domain: Term | None) -> Iterator[Term]:
         yield builtin("Len", *domain.args)
 
 
-def _differing(a: Term, b: Term, element: Term) -> Term:
+def _one_element_axiom(a: Term, b: Term, element: Term) -> Term:
     """Relate the sizes of sets equal up to ``element``.  From FS_AddElement, FS_RemoveElement."""
     x = fresh("x")
     alike = builtin("<=>", builtin("\\in", ref(x), a), builtin("\\in", ref(x), b))
     others = builtin("=>", builtin("~", builtin("=", ref(x), element)), alike)
     inside = {s: builtin("IF", builtin("\\in", element, s), Num(1), Num(0)) for s in (a, b)}
     same = builtin("=", builtin("+", _count(a), inside[b]), builtin("+", _count(b), inside[a]))
-    both = _both(builtin("<=>", finite(a), finite(b)), builtin("=>", finite(a), same))
+    both = _conjoin(builtin("<=>", finite(a), finite(b)), builtin("=>", finite(a), same))
     return builtin("=>", forall((Bound(x, None),), others), both)
 
 
@@ -392,7 +397,7 @@ def _size_of_filter(s: Term, changed: Mapping[Term, Apply]) -> Iterator[Term]:
     else:
         counts = builtin("/\\", builtin("~", inside), holds)
         size = builtin("+", _count(others), builtin("IF", counts, Num(1), Num(0)))
-    yield _given((finite(others),), _both(finite(s), builtin("=", _count(s), size)))
+    yield _implication((finite(others),), _conjoin(finite(s), builtin("=", _count(s), size)))
 
 
 def _size_of_comprehension(s: Bind) -> Iterator[Term]:
@@ -403,11 +408,11 @@ def _size_of_comprehension(s: Bind) -> Iterator[Term]:
     domain = s.bounds[0].domain
     if domain is None or len(s.bounds) > 1 or s.binder not in (Binder.FILTER, Binder.MAP):
         return
-    yield _given((finite(domain),), _both(finite(s), builtin("<=", _count(s), _count(domain))))
+    yield _implication((finite(domain),), _conjoin(finite(s), builtin("<=", _count(s), _count(domain))))
     if s.binder is Binder.MAP:
         (bound,), value = open_bind(s)
         other = fresh_like(bound.symbol)
         same = builtin("=", value, instantiate(s, (ref(other),)))
         one = builtin("=>", same, builtin("=", ref(bound.symbol), ref(other)))
         injective = forall((Bound(bound.symbol, domain), Bound(other, domain)), one)
-        yield _given((finite(domain), injective), builtin("=", _count(s), _count(domain)))
+        yield _implication((finite(domain), injective), builtin("=", _count(s), _count(domain)))

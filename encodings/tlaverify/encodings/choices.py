@@ -26,10 +26,10 @@ def choice_facts(hypotheses: Sequence[Term], goal: Term) -> Iterator[Term]:
     """Instances of both axioms for the closed CHOOSE terms in the sequent."""
     choices = closed_choices(hypotheses, goal)
     for c in choices:
-        yield builtin("=>", bind(Binder.EXISTS, *open_bind(c)), _may_be(c, c))
+        yield builtin("=>", bind(Binder.EXISTS, *open_bind(c)), _satisfies_predicate(c, c))
     for a, b in combinations(choices, 2):
         x = fresh_like(a.bounds[0].symbol)
-        same = builtin("<=>", _may_be(a, ref(x)), _may_be(b, ref(x)))
+        same = builtin("<=>", _satisfies_predicate(a, ref(x)), _satisfies_predicate(b, ref(x)))
         yield builtin("=>", forall((Bound(x, None),), same), builtin("=", a, b))
 
 
@@ -40,7 +40,7 @@ def closed_choices(hypotheses: Sequence[Term], goal: Term) -> list[Bind]:
     return list(islice(found, _MAX_CHOOSE_TERMS))
 
 
-def _may_be(choice: Bind, value: Term) -> Term:
+def _satisfies_predicate(choice: Bind, value: Term) -> Term:
     """The formula that says that ``value`` satisfies the predicate of the CHOOSE."""
     (bound,) = choice.bounds
     body = instantiate(choice, (value,))

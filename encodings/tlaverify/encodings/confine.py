@@ -30,7 +30,7 @@ from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term, is_builtin
 Key: TypeAlias = tuple[Symbol, bool]
 """A symbol, and whether it is primed."""
 
-_TOO_MANY: Final = 24
+_MAX_TYPE_COMBINATIONS: Final = 24
 
 
 @dataclass(frozen=True, slots=True)
@@ -222,12 +222,12 @@ def _give_form(
         if v is None:
             continue
         types: tuple[Type, ...] = enc.types(v) if how == "\\in" else (SetT(enc.types(v)),)
-        if types and (best is None or _worth(types) > _worth(best)):
+        if types and (best is None or _precision_score(types) > _precision_score(best)):
             best = types
     if best is None or any(isinstance(t, AnyT) for t in best):
         return
     if len(best) > 1:
-        if symbol.kind is Kind.VARIABLE or len(best) * prod(alternatives.values()) > _TOO_MANY:
+        if symbol.kind is Kind.VARIABLE or len(best) * prod(alternatives.values()) > _MAX_TYPE_COMBINATIONS:
             best = (join(best),)
             if best == (ANY,):
                 return
@@ -236,7 +236,7 @@ def _give_form(
     enc.symbols[step.key] = symbolic(enc, best[choice.get(symbol, 0) if len(best) > 1 else 0], name)
 
 
-def _worth(types: tuple[Type, ...]) -> int:
+def _precision_score(types: tuple[Type, ...]) -> int:
     if any(isinstance(t, AnyT) for t in types):
         return -100
     return -len(types)

@@ -17,7 +17,7 @@ from tlaverify.kernel.term import Bind, Binder, Term, builtin, conjunction, is_b
 _TRUE = builtin("TRUE")
 
 
-class UpToNames(Container[Term]):
+class AlphaSet(Container[Term]):
     """A set of formulas that ignores the names of bound variables (alpha-equivalence) when it is searched."""
 
     def __init__(self, formulas: Set[Term]) -> None:

@@ -190,7 +190,7 @@ _prefixes: Final[dict[FormOptions, SharedPrefix]] = {}
 
 def _work_for(obligation: Obligation) -> _Work:
     if not _latest or _latest[0].obligation is not obligation:
-        if smt.made() > _MAX_EXPRESSIONS:
+        if smt.table_size() > _MAX_EXPRESSIONS:
             while _prefixes:
                 _prefixes.popitem()[1].clear()
             smt.forget()

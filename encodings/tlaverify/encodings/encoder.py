@@ -95,7 +95,7 @@ class Encoder(Vocabulary):
                 table.popitem()
 
     @contextmanager
-    def knowing_nothing(self) -> Iterator[None]:
+    def without_assumptions(self) -> Iterator[None]:
         """Inside the ``with``, assume nothing, and use no values that were made under assumptions."""
         closed, self._closed = self._closed, {}
         try:
@@ -197,7 +197,7 @@ class Encoder(Vocabulary):
     def ite(self, test: Expr, then: Callable[[], Value], other: Callable[[], Value]) -> Value:
         """``IF test THEN then ELSE other``; each branch is encoded under its condition."""
         self.step()
-        test = self.settle(test)
+        test = self.simplify(test)
         if test == TRUE:
             return then()
         if test == FALSE:
@@ -281,8 +281,8 @@ class Encoder(Vocabulary):
         if c.fresh:
             own, value = c.bodies
             at = self.app_u(c.shape, c.x)
-            self._about(c, self.is_fcn_u(c.shape))
-            self._about(c, smt.eq(self.dom_u(c.shape), own))
+            self._assert_for_closure(c, self.is_fcn_u(c.shape))
+            self._assert_for_closure(c, smt.eq(self.dom_u(c.shape), own))
             body = smt.implies(self.in_u(c.x, own), smt.eq(at, value))
             self.axiom(smt.forall((*c.params, c.x), body, ((at,),)))
         return c.term
@@ -322,7 +322,7 @@ class Encoder(Vocabulary):
         """Like ``quantify``, for a single set."""
         parts: list[Expr] = []
         if isinstance(domain, IteVal):
-            test = self.settle(domain.test)
+            test = self.simplify(domain.test)
             for guard, part in ((test, domain.then), (smt.not_(test), domain.other)):
                 if guard != FALSE:
                     with self.assuming(guard):
@@ -341,7 +341,7 @@ class Encoder(Vocabulary):
         def make(t: Type, *, not_integer: bool = False) -> tuple[Expr, tuple[Expr, ...]]:
             with self.deeper():
                 v, bound = self.bound_value(t, hint)
-                guard = TRUE if domain is None else self.settle(self.member(v, domain))
+                guard = TRUE if domain is None else self.simplify(self.member(v, domain))
                 if not_integer:
                     guard = smt.not_(self.call("isint!", (bound[0],), BOOL))
                 if guard == FALSE:

@@ -21,10 +21,10 @@ from tlaverify.kernel.term import Apply, Bind, Kind, Term, builtin, is_builtin
 _MAX_REWRITE_RULES: Final = 32
 """The largest number of rewrite rules made; a rule that others have simplified counts again."""
 
-_LARGEST: Final = 1000
+_MAX_RHS_SIZE: Final = 1000
 """The largest size of a right-hand side: equations that use one another can make terms ever larger."""
 
-_WRITTEN_OUT: Final = frozenset(("<<>>", "REC", "{}", "EXCEPT", ".."))
+_CONSTRUCTORS: Final = frozenset(("<<>>", "REC", "{}", "EXCEPT", ".."))
 
 
 def rewritten(hypotheses: Sequence[Term], goal: Term) -> tuple[list[Fact], Fact]:
@@ -50,14 +50,14 @@ def _oriented(hypotheses: Sequence[Term]) -> list[Fact]:
             continue
         if _rank(new.term.args[0]) < _rank(new.term.args[1]):
             new = rules.symmetric(new)
-        if not _serves(*children(new.term)):
+        if not _is_usable_rule(*children(new.term)):
             continue
         kept = []
         for old in done:
             now = rules.rewrite(old, (new,))
             if not is_builtin(now.term, "=") or now.term.args[0] != next(children(old.term)):
                 todo.append(old)  # the new rule applies to its left side: orient it again
-            elif now is old or _rank(now.term.args[1])[1] <= _LARGEST:
+            elif now is old or _rank(now.term.args[1])[1] <= _MAX_RHS_SIZE:
                 kept.append(now)
         done = [*kept, new]
     return done
@@ -73,14 +73,14 @@ def _rank(t: Term) -> tuple[int, int]:
 
 
 def _kind(t: Term) -> int:
-    if not _compound(t) or isinstance(t, Bind) or (isinstance(t, Apply) and t.op.name in _WRITTEN_OUT):
+    if not _compound(t) or isinstance(t, Bind) or (isinstance(t, Apply) and t.op.name in _CONSTRUCTORS):
         return 0
     return 1 if isinstance(t, Apply) and t.op.kind is Kind.BUILTIN else 2
 
 
-def _serves(left: Term, right: Term) -> bool:
+def _is_usable_rule(left: Term, right: Term) -> bool:
     """Whether ``left = right`` can be used as a rewrite rule."""
-    if not (_compound(left) or _unchanged(left, right)) or _rank(right)[1] > _LARGEST:
+    if not (_compound(left) or _unchanged(left, right)) or _rank(right)[1] > _MAX_RHS_SIZE:
         return False
     return left not in set(subterms(right))
 

@@ -52,7 +52,7 @@ def _mark(enc: Encoder, e: Expr, *, positive: bool) -> Expr:
         return smt.conj(_mark(enc, a, positive=positive) for a in e.args)
     if e.op == "or":
         return smt.disj(_mark(enc, a, positive=positive) for a in e.args)
-    if e.op == "=" and not positive and e.args[0].sort == U and not any(map(_plain, e.args)):
+    if e.op == "=" and not positive and e.args[0].sort == U and not any(map(_is_scalar, e.args)):
         return smt.disj((e, *(smt.not_(smt.app("ext!", pair, BOOL)) for pair in _to_compare(*e.args))))
     return e
 
@@ -62,10 +62,10 @@ def _to_compare(a: Expr, b: Expr) -> Iterator[tuple[Expr, Expr]]:
     yield a, b
     if a.op == b.op and a.kind == b.kind == "app":
         for pair in zip(a.args, b.args, strict=True):
-            if pair[0] != pair[1] and pair[0].sort == U and not any(map(_plain, pair)):
+            if pair[0] != pair[1] and pair[0].sort == U and not any(map(_is_scalar, pair)):
                 yield pair
 
 
-def _plain(e: Expr) -> bool:
+def _is_scalar(e: Expr) -> bool:
     """Whether ``e`` is a number, a string or a Boolean.  Extensionality does not help with these."""
     return e.op in ("i2u!", "true!", "false!") or e.op.startswith('"')

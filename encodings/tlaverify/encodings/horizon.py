@@ -34,7 +34,7 @@ def within_horizon(hypotheses: Sequence[Term]) -> list[Fact]:
             members.setdefault(h.args[1], []).append((h.args[0], rules.assume(h)))
     out: list[Fact] = []
     for fact in map(rules.assume, hypotheses):
-        for part in rules.split(fact) if _claims_existence(fact.term) else (fact,):
+        for part in rules.split(fact) if _needs_skolem_function(fact.term) else (fact,):
             found = list(islice(_instances(part, members), _MAX_INSTANCES + 1))
             out += found if len(found) <= _MAX_INSTANCES else [part]
     return out
@@ -56,7 +56,7 @@ def _instances(fact: Fact, members: Mapping[Term, Sequence[tuple[Term, Fact]]]) 
     """A variable stays bound if no constant is known to be in its domain."""
     term = fact.term
     skipped: list[Term | None] = []
-    while isinstance(term, Bind) and term.binder is Binder.FORALL and _claims_existence(term.body):
+    while isinstance(term, Bind) and term.binder is Binder.FORALL and _needs_skolem_function(term.body):
         for bound in term.bounds:
             if bound.domain is not None and bound.domain in members:
                 for value, membership in members[bound.domain]:
@@ -67,16 +67,16 @@ def _instances(fact: Fact, members: Mapping[Term, Sequence[tuple[Term, Fact]]]) 
     yield fact
 
 
-def _claims_existence(formula: Term, positive: bool = True) -> bool:
+def _needs_skolem_function(formula: Term, positive: bool = True) -> bool:
     """Whether a solver needs a Skolem function to assert the formula, or its negation."""
     if isinstance(formula, Bind) and formula.binder in (Binder.FORALL, Binder.EXISTS):
-        return (formula.binder is Binder.EXISTS) is positive or _claims_existence(formula.body, positive)
+        return (formula.binder is Binder.EXISTS) is positive or _needs_skolem_function(formula.body, positive)
     if is_builtin(formula, "~"):
-        return _claims_existence(formula.args[0], not positive)
+        return _needs_skolem_function(formula.args[0], not positive)
     if is_builtin(formula, "=>"):
         premise, conclusion = formula.args
-        return _claims_existence(premise, not positive) or _claims_existence(conclusion, positive)
+        return _needs_skolem_function(premise, not positive) or _needs_skolem_function(conclusion, positive)
     if is_builtin_of(formula, ("/\\", "\\/")):
-        return any(_claims_existence(part, positive) for part in formula.args)
+        return any(_needs_skolem_function(part, positive) for part in formula.args)
     differs = is_builtin(formula, "=") and any(is_builtin(side, "{}") for side in formula.args)
     return not positive and (differs or is_builtin(formula, "\\subseteq"))

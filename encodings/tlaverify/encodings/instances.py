@@ -24,7 +24,7 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_bu
 
 _FORMS: Final = ("Seq", "[->]", "SUBSET", "\\X")
 _MAX_MATCHES: Final = 4
-_SUBSETS: Final = 6
+_MAX_SUBSETS: Final = 6
 
 
 def instances(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
@@ -61,7 +61,7 @@ def _for_subsets(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
         return []
     parts = (t for whole in (goal, *hypotheses) for t in subterms(whole))
     sets = dict.fromkeys(t for t in parts if not t.free and is_written_out(t) and not _is_function(t))
-    made = (instance(rules.assume(h), {symbol: s}) for h, symbol in over for s in islice(sets, _SUBSETS))
+    made = (instance(rules.assume(h), {symbol: s}) for h, symbol in over for s in islice(sets, _MAX_SUBSETS))
     return new_facts(made, hypotheses)
 
 

@@ -23,8 +23,8 @@ class Knowledge:
     """
 
     def __init__(self) -> None:
-        self._known: dict[Expr, int] = {}
-        self._denied: dict[Expr, int] = {}  # the formulas e for which ``not e`` is known
+        self._true: dict[Expr, int] = {}
+        self._false: dict[Expr, int] = {}  # the formulas e for which ``not e`` is known
         self._bounds = Bounds()
         self._lasting = _Known({}, {}, Bounds())
         self._assumed: list[Expr] = []  # the lasting assumptions, in order
@@ -85,51 +85,51 @@ class Knowledge:
     @contextmanager
     def nothing(self) -> Iterator[None]:
         """Inside the ``with``, assume nothing."""
-        saved = self._known, self._denied, self._bounds
-        self._known, self._denied, self._bounds = {}, {}, Bounds()
+        saved = self._true, self._false, self._bounds
+        self._true, self._false, self._bounds = {}, {}, Bounds()
         try:
             yield
         finally:
-            self._known, self._denied, self._bounds = saved
+            self._true, self._false, self._bounds = saved
 
     @contextmanager
     def at_top(self) -> Iterator[None]:
         """Inside the ``with``, only use the lasting assumptions."""
-        saved = self._known, self._denied, self._bounds
-        self._known, self._denied, self._bounds = self._lasting
+        saved = self._true, self._false, self._bounds
+        self._true, self._false, self._bounds = self._lasting
         try:
             yield
         finally:
-            self._known, self._denied, self._bounds = saved
+            self._true, self._false, self._bounds = saved
 
     def _note(self, e: Expr) -> None:
-        self._known[e] = self._known.get(e, 0) + 1
+        self._true[e] = self._true.get(e, 0) + 1
         if e.op == "not" and e.kind == "op":
-            self._denied[e.args[0]] = self._denied.get(e.args[0], 0) + 1
+            self._false[e.args[0]] = self._false.get(e.args[0], 0) + 1
         if e.compares is not None:
             self._bounds.note(e)
 
     def _forget(self, e: Expr) -> None:
         if e.compares is not None:
             self._bounds.forget(e)
-        _less(self._known, e)
+        _decrement(self._true, e)
         if e.op == "not" and e.kind == "op":
-            _less(self._denied, e.args[0])
+            _decrement(self._false, e.args[0])
 
-    def settle(self, e: Expr) -> Expr:
+    def simplify(self, e: Expr) -> Expr:
         """TRUE or FALSE if the known facts decide ``e`` without a solver, else ``e``, maybe simplified."""
-        if e in self._known:
+        if e in self._true:
             return TRUE
         kind = e.kind
         if kind == "lit":
-            return FALSE if smt.not_(e) in self._known else e
-        if e in self._denied:
+            return FALSE if smt.not_(e) in self._true else e
+        if e in self._false:
             return FALSE
         if kind != "op":
             return e
         self.step()
         op = e.op
-        if op == "not" and e.args[0] in self._known:
+        if op == "not" and e.args[0] in self._true:
             return FALSE
         if e.compares is not None:
             decided = self._bounds.decide(e)
@@ -137,13 +137,13 @@ class Knowledge:
                 return TRUE if decided else FALSE
         if op == "=":
             mirrored = smt.mirrored(e)
-            return TRUE if mirrored in self._known else FALSE if mirrored in self._denied else e
+            return TRUE if mirrored in self._true else FALSE if mirrored in self._false else e
         if op == "and":
-            return smt.conj([self.settle(a) for a in e.args])
+            return smt.conj([self.simplify(a) for a in e.args])
         if op == "or":
-            return smt.disj([self.settle(a) for a in e.args])
+            return smt.disj([self.simplify(a) for a in e.args])
         if op == "not":
-            return smt.not_(self.settle(e.args[0]))
+            return smt.not_(self.simplify(e.args[0]))
         return e
 
 
@@ -171,7 +171,7 @@ class _Assumption:
         self._knowledge.leave(self._parts)
 
 
-def _less(counts: dict[Expr, int], e: Expr) -> None:
+def _decrement(counts: dict[Expr, int], e: Expr) -> None:
     """Decrease the count of ``e``, and remove it at 0."""
     n = counts[e] - 1
     if n:

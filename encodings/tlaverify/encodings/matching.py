@@ -27,10 +27,10 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Symbol, Term, buil
 MAX_INSTANCES: Final = 4
 """The largest number of instances of one lemma per round, and of witnesses for one goal."""
 
-TRIES: Final = 500
+MAX_MATCH_ATTEMPTS: Final = 500
 """The largest number of attempts to match parts of a formula with hypotheses."""
 
-_STEPS: Final = 3
+_MAX_ROUNDS: Final = 3
 """The number of rounds: the premises of the instances from one round are the goals of the next."""
 
 _Values = dict[Symbol, Term]
@@ -88,13 +88,13 @@ def lemma_instances(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
     lemmas = [(part, stages) for part in parts if (stages := list(_stages(part.term)))]
     found: dict[Term, Fact] = {}
     goals, seen = [goal], {goal}
-    for _ in range(_STEPS):
+    for _ in range(_MAX_ROUNDS):
         sought = dict.fromkeys(part for g in goals for part in (g, *conjuncts(g)))
         rewritable = goals
         exist = [open_bind(t) for t in sought if isinstance(t, Bind) and t.binder is Binder.EXISTS]
         goals = []
         for h, stages in lemmas if sought else ():
-            for values in _fitting(stages, sought):
+            for values in _matching_values(stages, sought):
                 partial = instance(h, values)
                 for made in map(rules.compute, (partial, *_completed(partial, hypotheses))):
                     if made.term not in found and made.term not in hypotheses:
@@ -108,7 +108,7 @@ def lemma_instances(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
                         seen.add(changed)
                         goals.append(changed)
             for bounds, body in exist:  # instances for an arbitrary witness of the goal
-                for values in _fitting(stages, list(conjuncts(body))):
+                for values in _matching_values(stages, list(conjuncts(body))):
                     made = rules.generalise(rules.compute(instance(h, values)), bounds)
                     found[made.term] = made
     return list(found.values())
@@ -160,7 +160,9 @@ def _completed(h: Fact, hypotheses: Sequence[Term]) -> list[Fact]:
     parts = [p for p in _conditions(h.term) if not p.free.isdisjoint(every)]
     parts.sort(key=lambda p: -len(p.free & every))
     variables = every & frozenset[Symbol]().union(*(p.free for p in parts))
-    found = covers(parts, hypotheses, variables, {}, iter(range(TRIES))) if variables else iter(())
+    found = (
+        covers(parts, hypotheses, variables, {}, iter(range(MAX_MATCH_ATTEMPTS))) if variables else iter(())
+    )
     return [instance(h, values) for values in islice(found, MAX_INSTANCES)]
 
 
@@ -177,7 +179,7 @@ def _conditions(h: Term) -> Iterator[Term]:
             return
 
 
-def _fitting(stages: Sequence[_Stage], sought: Iterable[Term]) -> list[_Values]:
+def _matching_values(stages: Sequence[_Stage], sought: Iterable[Term]) -> list[_Values]:
     """The values for which a conclusion, or one of its conjuncts, equals one of the terms ``sought``."""
     out: list[_Values] = []
     for variables, conclusion in stages:
@@ -211,7 +213,7 @@ def covers(
             continue
         found = False
         for h in hypotheses:
-            for turned in _turned(h):
+            for turned in _both_orientations(h):
                 more = match(p, turned, variables, values)
                 if more is not None:
                     if next(tries, None) is None:
@@ -222,7 +224,7 @@ def covers(
             return
 
 
-def _turned(t: Term) -> Iterator[Term]:
+def _both_orientations(t: Term) -> Iterator[Term]:
     yield t
     if is_builtin(t, "="):
         yield builtin("=", t.args[1], t.args[0])

@@ -28,7 +28,7 @@ from tlaverify.kernel.dataclass import dataclass
 
 _MAX_MONOMIALS: Final = 60
 _MAX_DEGREE: Final = 12
-_RESOURCES: Final = 200_000
+_MAX_RESOURCE_UNITS: Final = 200_000
 """Z3's rlimit for one confirmation: a few milliseconds."""
 
 _ARITHMETIC: Final = ("+", "-", "*")
@@ -273,7 +273,7 @@ def _equal(before: str, after: str, variables: int) -> bool:
         goal.add(z3.parse_smt2_string(script, ctx=context))
         sums = z3.With(z3.Tactic("simplify", ctx=context), som=True)
         solver = z3.Then(sums, z3.Tactic("smt", ctx=context), ctx=context).solver()
-        solver.set("rlimit", _RESOURCES)
+        solver.set("rlimit", _MAX_RESOURCE_UNITS)
         solver.add(goal)
         return bool(solver.check() == z3.unsat)
     except z3.Z3Exception:

@@ -24,11 +24,11 @@ def power_facts(hypotheses: Sequence[Term], goal: Term) -> Iterator[Term]:
     parts = (t for whole in (goal, *hypotheses) for t in subterms(whole))
     found = dict.fromkeys(t for t in parts if is_builtin(t, "^") and not t.free)
     chosen = list(islice(found, _MAX_POWER_TERMS))
-    for power in dict.fromkeys((*chosen, *map(_before, chosen))):
+    for power in dict.fromkeys((*chosen, *map(_previous_power, chosen))):
         base, exponent = power.args
         zero, one, integer = Num(0), Num(1), builtin("Int")
         known = (builtin("\\in", base, integer), builtin("\\in", exponent, integer))
-        before = _before(power)
+        before = _previous_power(power)
         product = builtin("=", power, builtin("*", base, before))
         first = builtin("=", builtin("^", base, zero), one)
         positive = builtin("/\\", builtin("\\in", power, builtin("Nat")), builtin("<", zero, power))
@@ -38,7 +38,7 @@ def power_facts(hypotheses: Sequence[Term], goal: Term) -> Iterator[Term]:
         yield _given((*known, builtin("<", zero, base), builtin("<=", zero, exponent)), positive)
 
 
-def _before(power: Apply) -> Apply:
+def _previous_power(power: Apply) -> Apply:
     """The previous power: ``x ^ (n - 1)`` for ``x ^ n``."""
     base, exponent = power.args
     return builtin("^", base, computed(builtin("-", exponent, Num(1))))

@@ -10,7 +10,7 @@ from __future__ import annotations
 from tlaverify.encodings.cardinality import cardinality_facts
 from tlaverify.encodings.cases import hypothesis_to_split
 from tlaverify.encodings.choices import choice_facts
-from tlaverify.encodings.discharge import UpToNames, discharge, unknown_conjuncts
+from tlaverify.encodings.discharge import AlphaSet, discharge, unknown_conjuncts
 from tlaverify.encodings.equations import rewritten
 from tlaverify.encodings.extrema import extremum_facts
 from tlaverify.encodings.frame import is_preserved, without_preserved
@@ -20,7 +20,7 @@ from tlaverify.encodings.matching import lemma_instances
 from tlaverify.encodings.named import equate_values
 from tlaverify.encodings.powers import power_facts
 from tlaverify.encodings.unfold import unfolded
-from tlaverify.encodings.witnesses import witness_denials
+from tlaverify.encodings.witnesses import negated_goal_instances
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import bind, instantiate, open_bind
 from tlaverify.kernel.branch import SKOLEM, Branch
@@ -42,11 +42,11 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.obligations.recursion import Unfolding
 
-_LIMIT = 64
-_CASES = 4
+_MAX_SEQUENTS = 64
+_TARGET_CASES = 4
 """Hypotheses are split into cases until there are at least this many sequents for one action."""
 
-_ANYTHING = ref(Symbol("goal", Kind.CONSTANT, 0, scope=SKOLEM))
+_ARBITRARY_GOAL = ref(Symbol("goal", Kind.CONSTANT, 0, scope=SKOLEM))
 """Replaces a goal that equals a hypothesis: a proof for this constant is a proof for every formula."""
 
 
@@ -59,7 +59,7 @@ class OpenSequent:
     constants: tuple[Symbol, ...] = ()
 
 
-_VALID = OpenSequent((_ANYTHING,), _ANYTHING)
+_VALID = OpenSequent((_ARBITRARY_GOAL,), _ARBITRARY_GOAL)
 
 
 @dataclass(frozen=True, slots=True)
@@ -145,7 +145,7 @@ def _elaborate(state: Branch, goal: Term, how: Splitting) -> Term:
         state.add(fact)
     _discharge(state, by_words=True)
     known = state.hypotheses
-    denials = witness_denials(known, goal)
+    denials = negated_goal_instances(known, goal)
     for fact in denials:
         state.add(fact, goal)
     extrema = list(extremum_facts(known, goal))
@@ -154,9 +154,9 @@ def _elaborate(state: Branch, goal: Term, how: Splitting) -> Term:
     for axiom in cardinality_facts((*known, *(f.term for f in denials), *extrema), goal) if how.sizes else ():
         state.assume(axiom)
     _discharge(state)
-    if _contradictory(state) or is_builtin(unknown_conjuncts(goal, UpToNames(state.known)), "TRUE"):
+    if _contradictory(state) or is_builtin(unknown_conjuncts(goal, AlphaSet(state.known)), "TRUE"):
         return builtin("TRUE")
-    return builtin("FALSE") if how.by_case and denials and _says_that_there_is(goal) else goal
+    return builtin("FALSE") if how.by_case and denials and _is_existential(goal) else goal
 
 
 def _rewrite(state: Branch, goal: Term) -> Term:
@@ -178,7 +178,7 @@ def _contradictory(state: Branch) -> bool:
     return any(is_builtin(unknown_conjuncts(t, state.known), "TRUE") for t in denied)
 
 
-def _says_that_there_is(goal: Term) -> bool:
+def _is_existential(goal: Term) -> bool:
     return isinstance(goal, Bind) and goal.binder is Binder.EXISTS
 
 
@@ -206,7 +206,7 @@ def _discharge(state: Branch, *, by_words: bool = False) -> None:
     changed = True
     while changed:
         changed = False
-        known = UpToNames(state.known) if by_words else state.known
+        known = AlphaSet(state.known) if by_words else state.known
         for h in state.hypotheses:
             short = discharge(h, known)
             if short is not h:
@@ -221,7 +221,7 @@ def _introduce(state: Branch, goal: Term) -> Term:
         pointwise = _pointwise(goal)
         if pointwise is not None:
             goal = pointwise
-        if isinstance(goal, Bind) and goal.binder is Binder.FORALL and _small(goal):
+        if isinstance(goal, Bind) and goal.binder is Binder.FORALL and _has_constant_domains(goal):
             goal = state.name_witness(goal)
         elif is_builtin(goal, "=>"):
             state.assume_part(goal.args[0])
@@ -250,7 +250,7 @@ def _pointwise(goal: Term) -> Bind | None:
     return bind(Binder.FORALL, bounds, builtin("=", left, instantiate(b, [ref(x.symbol) for x in bounds])))
 
 
-def _small(goal: Bind) -> bool:
+def _has_constant_domains(goal: Bind) -> bool:
     """Whether to skolemise the goal's variables.  A state-dependent domain would cause case splits."""
     return not any(
         isinstance(t, Apply) and t.op.kind is Kind.VARIABLE
@@ -288,7 +288,7 @@ def _split_actions(state: Branch) -> list[Branch]:
     while todo:
         s = todo.pop(0)
         cut = next((h for h in s.hypotheses if _cases(h)), None)
-        if cut is None or len(done) + len(todo) + _cases(cut) > _LIMIT:
+        if cut is None or len(done) + len(todo) + _cases(cut) > _MAX_SEQUENTS:
             done.append(s)
             continue
         todo = _branches(s, cut, rules.assume(cut)) + todo
@@ -305,7 +305,7 @@ def _branches(state: Branch, cut: Term, either: Fact) -> list[Branch]:
 
 def _split_cases(state: Branch, goal: Term) -> list[Branch]:
     done = [state]
-    while len(done) < _CASES:
+    while len(done) < _TARGET_CASES:
         found = hypothesis_to_split(done[0].hypotheses, goal)
         if found is None:
             break
@@ -320,7 +320,7 @@ def _goals(state: Branch, goal: Term, by_conjunct: bool) -> list[tuple[Branch, T
         out: list[tuple[Branch, Term]] = []
         for a in goal.args:
             out.extend(_goals(state, a, True))
-        return out if len(out) <= _LIMIT else [(state, goal)]
+        return out if len(out) <= _MAX_SEQUENTS else [(state, goal)]
     if is_builtin(goal, "<=>"):
         a, b = goal.args
         return [*_goals(state, builtin("=>", a, b), True), *_goals(state, builtin("=>", b, a), True)]

@@ -80,12 +80,12 @@ class SharedPrefix:
         while choice is not None:
             made, alternatives = self._script(goal, confinement, choice, stating, numeric)
             out.append(made)
-            choice = _following(choice, alternatives)
+            choice = _next_combination(choice, alternatives)
         return out
 
     def clear(self) -> None:
         """Drop all hypotheses.  Their values refer to the encoder, and these cycles would keep the memory."""
-        self._keep(0)
+        self._truncate(0)
 
     def _script(
         self, goal: OpenSequent, confinement: Confinement, choice: Mapping[Symbol, int], stating: Stating,
@@ -99,11 +99,11 @@ class SharedPrefix:
         for n, hypothesis in enumerate(hypotheses):
             steps = confinement.needed(hypothesis, given)
             given.update(s.key for s in steps)
-            contradictory = self._put(n, hypothesis, steps, choice, not stating.named)
+            contradictory = self._set_hypothesis(n, hypothesis, steps, choice, not stating.named)
             if contradictory:  # the hypotheses up to here contradict one another
                 count = n + 1
                 break
-        self._keep(count)
+        self._truncate(count)
         here = self._here()
         try:
             statements = [s.statement for s in self._encoded]
@@ -126,7 +126,7 @@ class SharedPrefix:
     def _last_assertion(self) -> tuple[Expr, ...]:
         return (self._encoded[-1].statement.assertion,) if self._encoded else ()
 
-    def _put(
+    def _set_hypothesis(
         self, n: int, hypothesis: Term, steps: list[FormSource], choice: Mapping[Symbol, int], assumed: bool
     ) -> bool:
         """Make the hypothesis the n-th one; return whether its encoding contradicts those before it.
@@ -143,14 +143,14 @@ class SharedPrefix:
         )
         if n < len(self._encoded) and self._encoded[n].stamp == stamp:
             return self._encoded[n].contradictory
-        self._keep(n)
+        self._truncate(n)
         here = self._here()
         try:
             self._give_forms(steps, choice)
             e = asserted(enc, hypothesis)
-            contradictory = enc.settle(e) == FALSE
+            contradictory = enc.simplify(e) == FALSE
             if contradictory:
-                with enc.knowing_nothing():
+                with enc.without_assumptions():
                     e = asserted(enc, hypothesis)
             if assumed:
                 enc.assume(e)
@@ -170,7 +170,7 @@ class SharedPrefix:
         enc = self._encoder
         negated = smt.not_(enc.formula(goal, {}))
         if negated == FALSE:  # encode it without assumptions, as a contradictory hypothesis
-            with enc.knowing_nothing():
+            with enc.without_assumptions():
                 negated = smt.not_(enc.formula(goal, {}))
         return [mark_extensionality(enc, negated), *compare_arguments(enc)]
 
@@ -183,7 +183,7 @@ class SharedPrefix:
         while len(self._alternatives) > alternatives:
             self._alternatives.popitem()
 
-    def _keep(self, n: int) -> None:
+    def _truncate(self, n: int) -> None:
         """Drop all hypotheses but the first ``n``."""
         if n < len(self._encoded):
             self._turn_back(self._encoded[n].before)
@@ -199,7 +199,9 @@ def _marked(enc: Encoder, hypothesis: Term, e: Expr) -> Expr:
     return mark_extensionality(enc, e) if not e.quantified or is_builtin(hypothesis, "~") else e
 
 
-def _following(choice: Mapping[Symbol, int], alternatives: Mapping[Symbol, int]) -> dict[Symbol, int] | None:
+def _next_combination(
+    choice: Mapping[Symbol, int], alternatives: Mapping[Symbol, int]
+) -> dict[Symbol, int] | None:
     """The next combination of types after ``choice``, or None after the last.
 
     alternatives  the number of possible types of each constant.

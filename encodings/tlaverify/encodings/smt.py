@@ -55,7 +55,7 @@ class Expr:
         pats: tuple[tuple[Expr, ...], ...] = (),
     ) -> Expr:
         key = (kind, op, args, sort, bound, pats)
-        known = _MADE.get(key)
+        known = _INTERNED.get(key)
         if known is not None:
             return known
         self = object.__new__(cls)
@@ -84,7 +84,7 @@ class Expr:
         else:
             self.free = out.difference(bound) if bound else out
         self.compares = _comparison(op, args) if kind == "op" and op in _COMPARING else None
-        _MADE[key] = self
+        _INTERNED[key] = self
         return self
 
     def __repr__(self) -> str:
@@ -118,26 +118,26 @@ def _comparison(op: str, args: tuple[Expr, ...]) -> tuple[Expr, str, int] | None
     return None
 
 
-_MADE: Final[dict[object, Expr]] = {}
+_INTERNED: Final[dict[object, Expr]] = {}
 _EMPTY: Final[frozenset[Expr]] = frozenset()
 
 TRUE: Final = Expr("lit", "true", (), BOOL)
 FALSE: Final = Expr("lit", "false", (), BOOL)
 
 
-def made() -> int:
+def table_size() -> int:
     """The number of expressions in the table."""
-    return len(_MADE)
+    return len(_INTERNED)
 
 
 def forget() -> None:
     """Delete all expressions from the table.  Only call this when no expression is in use."""
-    kept = {key: e for key, e in _MADE.items() if e is TRUE or e is FALSE}
-    for e in _MADE.values():
+    kept = {key: e for key, e in _INTERNED.items() if e is TRUE or e is FALSE}
+    for e in _INTERNED.values():
         if e.kind == "var":
             del e.free  # a variable is in its own ``free``, and that cycle would keep its memory
-    _MADE.clear()
-    _MADE.update(kept)
+    _INTERNED.clear()
+    _INTERNED.update(kept)
 
 
 def var(name: str, sort: str) -> Expr:
@@ -233,7 +233,7 @@ def eq(a: Expr, b: Expr) -> Expr:
 
 def mirrored(equation: Expr) -> Expr | None:
     """``b = a`` for ``a = b``; None if that expression was never made, so that nothing is known of it."""
-    return _MADE.get(("op", "=", equation.args[::-1], BOOL, (), ()))
+    return _INTERNED.get(("op", "=", equation.args[::-1], BOOL, (), ()))
 
 
 def distinct(items: tuple[Expr, ...]) -> Expr:

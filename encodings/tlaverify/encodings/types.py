@@ -83,7 +83,7 @@ class SeqT:
 Type = IntT | BoolT | AnyT | LitT | RecT | TupT | SetT | FunT | SeqT
 
 ANY: Final = AnyT()
-_LIMIT: Final = 8
+_MAX_ALTERNATIVES: Final = 8
 
 
 def flat(t: Type) -> Type:
@@ -169,11 +169,11 @@ def merge(types: Iterable[Type]) -> tuple[Type, ...]:
             out.append(t)
     if any(isinstance(t, AnyT) for t in out):
         return (ANY,)
-    return tuple(out) if len(out) <= 2 * _LIMIT else (join(out),)
+    return tuple(out) if len(out) <= 2 * _MAX_ALTERNATIVES else (join(out),)
 
 
 def combine(choices: list[tuple[Type, ...]]) -> list[tuple[Type, ...]]:
     """The Cartesian product of the alternatives; if it is too large, each list is first joined to a type."""
-    if prod(max(1, len(c)) for c in choices) > _LIMIT:
+    if prod(max(1, len(c)) for c in choices) > _MAX_ALTERNATIVES:
         choices = [(join(c),) if c else () for c in choices]
     return list(product(*choices))

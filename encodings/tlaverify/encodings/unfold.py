@@ -51,7 +51,7 @@ def unfolded(unfolding: Unfolding, hypotheses: Sequence[Term], goal: Term) -> tu
             new = {f.term: f for f in _axiom_instances(axioms, term) if f.term not in found}
             found |= new
             todo.extend(s for s in new if axioms is not type_axioms)
-    found |= {f.term: f for f in islice(_of_pairs(unfolding.axioms, own), _MAX_INSTANCES)}
+    found |= {f.term: f for f in islice(_pair_instances(unfolding.axioms, own), _MAX_INSTANCES)}
     return tuple(found.values())
 
 
@@ -97,7 +97,7 @@ def _instance(axiom: Axiom, values: Mapping[Symbol, Term]) -> Fact:
     return rules.instantiate(rules.assume(axiom.statement), [values[v] for v in axiom.variables])
 
 
-def _of_pairs(axioms: Sequence[Axiom], terms: Iterable[Apply]) -> Iterator[Fact]:
+def _pair_instances(axioms: Sequence[Axiom], terms: Iterable[Apply]) -> Iterator[Fact]:
     """Instantiate the two-pattern axioms with every pair of distinct terms."""
     places = dict.fromkeys(t.args[1] for t in terms if is_builtin(t, "EXCEPT"))
     for axiom in axioms:

@@ -77,7 +77,7 @@ class Vocabulary(Knowledge):
         if u.kind == "op" and u.op == "ite":
             return smt.ite(u.args[0], self.is_int(u.args[1]), self.is_int(u.args[2]))
         self.theories["integers"] = None
-        return self.settle(self.call("isint!", (u,), BOOL))
+        return self.simplify(self.call("isint!", (u,), BOOL))
 
     def u2i(self, u: Expr) -> Expr:
         if u.op == "i2u!":
@@ -188,7 +188,7 @@ class Vocabulary(Knowledge):
             else:
                 some = TRUE if total else smt.exists((c.x,), formula)
                 chosen = smt.replace(formula, {c.x: c.shape})
-                self._about(c, smt.implies(some, chosen))
+                self._assert_for_closure(c, smt.implies(some, chosen))
         return c.term
 
     def _close(self, kind: str, x: Expr, bodies: tuple[Expr, ...]) -> LiftedTerm:
@@ -200,7 +200,7 @@ class Vocabulary(Knowledge):
                 self.formed_terms[c.term] = None
         return c
 
-    def _about(self, c: LiftedTerm, fact: Expr) -> None:
+    def _assert_for_closure(self, c: LiftedTerm, fact: Expr) -> None:
         """Assert a fact about a closure, for all values of its parameters."""
         self.axiom(smt.forall(c.params, fact, ((c.shape,),)) if c.params else fact)
 

@@ -12,7 +12,7 @@ from typing import TypeGuard
 
 from tlaverify.encodings.cases import equal_sets
 from tlaverify.encodings.instances import new_facts
-from tlaverify.encodings.matching import MAX_INSTANCES, TRIES, covers
+from tlaverify.encodings.matching import MAX_INSTANCES, MAX_MATCH_ATTEMPTS, covers
 from tlaverify.kernel import rules
 from tlaverify.kernel.binders import open_bind
 from tlaverify.kernel.rewrite import children, conjuncts
@@ -20,7 +20,7 @@ from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Symbol, Term, builtin, is_builtin
 
 
-def witness_denials(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
+def negated_goal_instances(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
     """Instantiate the negated existential goal with witnesses, found by matching it against the hypotheses.
 
     Negated hypotheses are treated like the goal, because they may come from its disjuncts.
@@ -31,14 +31,14 @@ def witness_denials(hypotheses: Sequence[Term], goal: Term) -> list[Fact]:
         return []
     equal = equal_sets(hypotheses)
     possible = tuple(dict.fromkeys(p for h in hypotheses for p in _possible(h, equal)))
-    return new_facts(made for fact in denied for made in _denials(fact, possible))
+    return new_facts(made for fact in denied for made in _negated_instances(fact, possible))
 
 
 def _exists(term: Term) -> TypeGuard[Bind]:
     return isinstance(term, Bind) and term.binder is Binder.EXISTS
 
 
-def _denials(fact: Fact, possible: Sequence[Term]) -> Iterator[Fact]:
+def _negated_instances(fact: Fact, possible: Sequence[Term]) -> Iterator[Fact]:
     """Instances of ``~\\E x : P`` for values that make conjuncts of P equal to ``possible`` formulas."""
     bounds: list[Bound] = []
     (body,) = children(fact.term)
@@ -57,7 +57,9 @@ def _denials(fact: Fact, possible: Sequence[Term]) -> Iterator[Fact]:
     parts = [p for p in (*conjuncts(body), *guards) if not p.free.isdisjoint(variables)]
     parts.sort(key=lambda p: -len(p.free & variables))
     smallest = _smallest_sets(parts, variables)
-    found = list(islice(covers(parts, possible, variables, {}, iter(range(TRIES))), MAX_INSTANCES))
+    found = list(
+        islice(covers(parts, possible, variables, {}, iter(range(MAX_MATCH_ATTEMPTS))), MAX_INSTANCES)
+    )
     for values in (*found, smallest) if smallest.keys() == variables else found:
         yield rules.deny(fact, [values.get(b.symbol) for b in bounds])
 

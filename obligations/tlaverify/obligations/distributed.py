@@ -21,8 +21,8 @@ from tlaverify.obligations.prime import distribute_prime
 from tlaverify.obligations.replace import symbols_of
 from tlaverify.obligations.temporal.distribute import distribute_modalities
 
-_SCOPES: Final = 8
-_TERMS: Final = 20_000
+_MAX_SCOPES: Final = 8
+_MAX_CACHED_TERMS: Final = 20_000
 
 
 class Distributor:
@@ -55,7 +55,7 @@ class Distributor:
             if self._enabled:
                 out = expand_enabled(out, self._definitions)
             out = distribute_modalities(distribute_prime(expand_actions(out), self._definitions))
-        if len(self._scope.done) >= _TERMS:
+        if len(self._scope.done) >= _MAX_CACHED_TERMS:
             self._scope.done.clear()
         self._scope.done[key] = out
         return out
@@ -64,7 +64,7 @@ class Distributor:
         """Whether nothing in the term, which is a result of ``distribute``, has to be made opaque."""
         known = self._scope.first_order.get(term)
         if known is None:
-            if len(self._scope.first_order) >= _TERMS:
+            if len(self._scope.first_order) >= _MAX_CACHED_TERMS:
                 self._scope.first_order.clear()
             with at_most(MAX_STEPS, WRITE_OUT):
                 known = self._scope.first_order[term] = Opaque(self._definitions).hide(term) is term
@@ -94,7 +94,7 @@ class _Scope:
         """The symbols that the term uses, directly or through definitions."""
         known = self._reached_by.get(term)
         if known is None:
-            if len(self._reached_by) >= _TERMS:
+            if len(self._reached_by) >= _MAX_CACHED_TERMS:
                 self._reached_by.clear()
                 self._symbols.clear()
             own = symbols_of(term, self._symbols)
@@ -125,7 +125,7 @@ def _scope(definitions: Mapping[Symbol, Definition]) -> _Scope:
     found = _scopes.get(key)
     if found is None:
         found = _scopes[key] = _Scope(definitions)
-        if len(_scopes) > _SCOPES:
+        if len(_scopes) > _MAX_SCOPES:
             _scopes.popitem(last=False)
     else:
         _scopes.move_to_end(key)

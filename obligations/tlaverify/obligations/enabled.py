@@ -35,8 +35,8 @@ def expand_enabled(term: Term, definitions: Mapping[Symbol, Definition]) -> Term
     out = map_children(term, lambda t: expand_enabled(t, definitions))
     if not is_builtin(out, "ENABLED"):
         return out
-    action = _written_out(out.args[0], definitions)
-    if not _is_known(action):
+    action = _expanded_action(out.args[0], definitions)
+    if not _primes_only_variables(action):
         return out
     next_values: dict[Term, Term] = {}
     symbols: list[Symbol] = []
@@ -49,7 +49,7 @@ def expand_enabled(term: Term, definitions: Mapping[Symbol, Definition]) -> Term
     return eliminate(symbols, replace_terms(action, next_values))
 
 
-def _written_out(action: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+def _expanded_action(action: Term, definitions: Mapping[Symbol, Definition]) -> Term:
     """The action with definitions expanded until only variables are primed, as far as possible."""
     shown = frozenset(s for s in definitions if s.level is Level.ACTION)
     while True:
@@ -62,7 +62,7 @@ def _written_out(action: Term, definitions: Mapping[Symbol, Definition]) -> Term
         shown |= primed
 
 
-def _is_known(action: Term) -> bool:
+def _primes_only_variables(action: Term) -> bool:
     """Whether the action depends on the next state only through primed variables.
 
     An unexpanded operator of level STATE only depends on the present state and on its arguments.

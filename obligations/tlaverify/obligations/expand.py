@@ -38,11 +38,11 @@ class Expander:
         before, self._done = self._done, {}
         try:
             with at_most(MAX_STEPS, WRITE_OUT):
-                return self._known(term)
+                return self._expand_cached(term)
         finally:
             self._done = before
 
-    def _known(self, term: Term) -> Term:
+    def _expand_cached(self, term: Term) -> Term:
         known = self._done.get(term)
         if known is not None:
             return known
@@ -56,10 +56,10 @@ class Expander:
             if body is not None:
                 if not term.args:
                     return body if body.params else body.body
-                return beta(body, tuple(self._known(a) for a in term.args))
+                return beta(body, tuple(self._expand_cached(a) for a in term.args))
         if isinstance(term, Let):
             return self._expand_let(term)
-        return map_children(term, self._known)
+        return map_children(term, self._expand_cached)
 
     def _body(self, symbol: Symbol) -> Lambda | None:
         """The expanded body of a definition; None if it must not be expanded."""
@@ -79,9 +79,9 @@ class Expander:
         defs, body = open_let(term)
         values: dict[Symbol, Term] = {}
         for n, d in enumerate(defs):
-            value = substitute(self._known(d.body), values)
+            value = substitute(self._expand_cached(d.body), values)
             if d.recursive:  # this LET stays, with all later definitions inside it
-                rest = substitute(self._known(let(defs[n + 1 :], body)), values)
+                rest = substitute(self._expand_cached(let(defs[n + 1 :], body)), values)
                 return let((LetDef(d.symbol, d.params, value, True),), rest)
             values[d.symbol] = lambda_(d.params, value) if d.params else value
-        return substitute(self._known(body), values)
+        return substitute(self._expand_cached(body), values)

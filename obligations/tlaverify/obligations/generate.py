@@ -97,7 +97,7 @@ class ProofContext:
     def context(self) -> Context:
         """The context at the start of the theorem's proof: its assumptions and its goal."""
         assert isinstance(self.unit, TheoremUnit)
-        return _opened(self.module, self.unit, self._state)
+        return _initial_context(self.module, self.unit, self._state)
 
     def prove(self, proof: ast.Proof | None) -> tuple[TheoremObligations, tuple[Diagnostic, ...]]:
         """The result of ``obligations`` if the theorem had the given proof."""
@@ -204,7 +204,7 @@ def _contexts(module: ModuleInfo, state: _State) -> Iterator[ProofContext]:
             yield from _contexts(unit.module, state)
 
 
-def _opened(module: ModuleInfo, unit: TheoremUnit, state: _State) -> Context:
+def _initial_context(module: ModuleInfo, unit: TheoremUnit, state: _State) -> Context:
     statement = unit.statement
     sequent = statement if isinstance(statement, Sequent) else Sequent((), statement)
     context = state.context(unit.inner, sequent.goal)

@@ -122,23 +122,25 @@ class _Preparation:
         ]
         goal = self.distributed(self._obligation.goal)
         for instance, later, variables in instances(schema, goal, facts, self._operators()):
-            values = {symbol: self._again(value) for symbol, value in later.items()}
+            values = {symbol: self._prepare_instance(value) for symbol, value in later.items()}
             elements: list[New | Term] = []
             for e in instance.elements:
                 if not isinstance(e, New):
-                    elements.append(replace_symbols(self._again(e), values))
+                    elements.append(replace_symbols(self._prepare_instance(e), values))
                     continue
-                domain = None if e.domain is None else replace_symbols(self._again(e.domain), values)
+                domain = (
+                    None if e.domain is None else replace_symbols(self._prepare_instance(e.domain), values)
+                )
                 if e.symbol not in values:
                     elements.append(New(e.symbol, domain))
                 elif domain is not None:
                     elements.append(builtin("\\in", values[e.symbol], domain))
-            conclusion = replace_symbols(self._again(instance.goal), values)
+            conclusion = replace_symbols(self._prepare_instance(instance.goal), values)
             formula = close(Schema((), tuple(elements), conclusion), self._opaque.hidden_in)
             if formula is not None:
                 yield forall((Bound(v, None) for v in variables if v in formula.free), formula)
 
-    def _again(self, term: Term) -> Term:
+    def _prepare_instance(self, term: Term) -> Term:
         """The first-order form of an instance: the substitution may have put a rigid term under a prime."""
         return self._opaque.hide(distribute_prime(term, self._definitions))
 

@@ -48,9 +48,9 @@ from tlaverify.kernel.term import (
 from tlaverify.obligations.formula import Schema
 from tlaverify.obligations.replace import symbols_of
 
-_LIMIT = 8
-_CANDIDATES = 400
-_REWRITTEN = 40
+_MAX_INSTANCES = 8
+_MAX_CANDIDATES = 400
+_MAX_REWRITTEN = 40
 
 
 def is_constant(schema: Schema) -> bool:
@@ -81,7 +81,7 @@ def _is_constant(part: Term) -> bool:
 def instances(
     schema: Schema, goal: Term, facts: Sequence[Term], operators: Sequence[Lambda]
 ) -> list[tuple[Schema, dict[Symbol, Term], tuple[Symbol, ...]]]:
-    """At most ``_LIMIT`` instances of a schema of constant level, the most promising first.
+    """At most ``_MAX_INSTANCES`` instances of a schema of constant level, the most promising first.
 
     The instances contain no declared operators.  Each instance comes with:
 
@@ -106,7 +106,7 @@ def instances(
             solution = dict(zip(solution, children(values), strict=True))
             instance = _instantiate(schema, solution)
         out.append((instance, _flexible(solution), variables))
-        if len(out) == _LIMIT:
+        if len(out) == _MAX_INSTANCES:
             break
     return out
 
@@ -200,7 +200,7 @@ def _rewritten(places: Sequence[Term], facts: Sequence[Term]) -> Iterator[Term]:
             if place != left and left in subterms(place):
                 yield replace_terms(place, {left: right})
                 count += 1
-                if count == _REWRITTEN:
+                if count == _MAX_REWRITTEN:
                     return
 
 
@@ -243,7 +243,7 @@ def _candidates(terms: Iterable[Term]) -> Iterator[Term]:
     seen: set[Term] = set()
     for term in terms:
         for part in subterms(term):
-            if len(seen) >= _CANDIDATES:
+            if len(seen) >= _MAX_CANDIDATES:
                 return
             if part not in seen and not isinstance(part, Lambda):
                 seen.add(part)

@@ -7,7 +7,7 @@ import random
 import pytest
 
 from tlaverify.encodings.equations import rewritten
-from tlaverify.encodings.witnesses import witness_denials
+from tlaverify.encodings.witnesses import negated_goal_instances
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Num, Symbol, Term, builtin, ref
 
@@ -40,6 +40,6 @@ def test_the_search_for_witnesses_ends_where_one_is_missing():
     bounds = tuple(Bound(n, U if n.name == "e" else S) for n in names)
     goal = Bind(Binder.EXISTS, bounds, builtin("=", Apply(R, tuple(ref(n) for n in names)), Num(7)))
     known = [builtin("\\in", ref(Symbol(f"c{i}", Kind.CONSTANT)), S) for i in range(60)]
-    assert witness_denials(known, goal) == []
+    assert negated_goal_instances(known, goal) == []
     there = builtin("\\in", ref(Symbol("d", Kind.CONSTANT)), U)
-    assert len(witness_denials([*known, there], goal)) == 4
+    assert len(negated_goal_instances([*known, there], goal)) == 4

@@ -67,7 +67,7 @@ def test_expressions_are_forgotten_and_texts_do_not_depend_on_that(
     counts, again = [], []
     for obligation in reversed(obligations):
         again.append([q.text for q in encode(obligation, "typed-def")])
-        counts.append(smt.made())
+        counts.append(smt.table_size())
     assert again[::-1] == texts
     assert max(counts[1:]) <= 100 + max(b - a for a, b in pairwise(counts))
 
@@ -104,7 +104,7 @@ def test_few_scopes_are_kept(obligations: list[Obligation]) -> None:
         assert [q.text for q in encode(got, "typed-def")] == [q.text for q in encode(obligation, "typed-def")]
     assert len({id(o.definitions) for o in obligations}) == THEOREMS > MAX_SCOPES
     assert len(receiver._scopes) <= MAX_SCOPES and len(sender._scopes) <= MAX_SCOPES
-    assert len(distributed._scopes) <= distributed._SCOPES
+    assert len(distributed._scopes) <= distributed._MAX_SCOPES
     names = {symbol for o in obligations for symbol in o.definitions}
     assert len(receiver._entries) == len(names)  # each definition was sent once
 

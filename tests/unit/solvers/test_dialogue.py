@@ -1,4 +1,4 @@
-"""Incremental solving with Z3: what stays, what is taken back, and that a crash harms only its own context."""
+"""The incremental solver: assertions, push and pop, and isolation of a crash to its own context."""
 
 from __future__ import annotations
 

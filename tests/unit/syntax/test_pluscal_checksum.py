@@ -13,7 +13,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from pluscal_algorithms import BRACES, CALLS, CHECKSUMS, LOOPS
 
-from tlaverify.syntax.pluscal.checksum import PlusCalOptions, difference, is_of, options_in
+from tlaverify.syntax.pluscal.checksum import PlusCalOptions, checksum_matches, difference, options_in
 from tlaverify.syntax.pluscal.parse import NotPlusCal
 
 START = "--algorithm"
@@ -25,7 +25,7 @@ KEYWORDS = re.compile(
 
 def same(checksum: str, algorithm: str) -> bool | None:
     try:
-        return is_of(checksum, algorithm.replace(START, " " * len(START), 1))
+        return checksum_matches(checksum, algorithm.replace(START, " " * len(START), 1))
     except NotPlusCal:
         return False
 
@@ -105,13 +105,13 @@ def test_alignment_counts_since_2021() -> None:
 
 def test_fair_algorithms_have_one_checksum_since_2021() -> None:
     algorithm = LOOPS.removeprefix(START)
-    assert is_of("7c28162a", algorithm, fair=True) is None
-    assert is_of("7c28162a", algorithm) is False
+    assert checksum_matches("7c28162a", algorithm, fair=True) is None
+    assert checksum_matches("7c28162a", algorithm) is False
 
 
 def test_what_is_no_algorithm() -> None:
     with pytest.raises(NotPlusCal):
-        is_of(CHECKSUMS[LOOPS][0], " Loops { variables")
+        checksum_matches(CHECKSUMS[LOOPS][0], " Loops { variables")
 
 
 @pytest.mark.parametrize(

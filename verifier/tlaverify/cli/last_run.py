@@ -13,7 +13,7 @@ from tlaverify.cli.config import Settings
 from tlaverify.cli.console import Console
 from tlaverify.cli.exits import Exit
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.report.files import write_whole
+from tlaverify.report.files import write_atomically
 from tlaverify.report.stored import parse_transcript, render_transcript
 from tlaverify.report.transcribe import Goal, digest_of, transcribe
 from tlaverify.report.transcript import Circumstances, Transcript
@@ -96,7 +96,7 @@ def keep_record(transcript: Transcript, settings: Settings, console: Console) ->
     if file is None:
         return
     try:
-        write_whole(file, render_transcript(transcript).encode())
+        write_atomically(file, render_transcript(transcript).encode())
     except OSError as error:
         text = f"verify report cannot show this run: {error.strerror or error}"
         console.diagnostics([Diagnostic("last-run", text, severity="warning")])

@@ -29,7 +29,7 @@ from tlaverify.report.not_proved import not_proved
 from tlaverify.report.progress import LiveProgress, PlainProgress, Plan, Progress, View
 from tlaverify.report.transcribe import checked, checked_theorem
 from tlaverify.report.transcript import Transcript
-from tlaverify.report.tree import many, rests_on_lines, summary_line
+from tlaverify.report.tree import rests_on_lines, should_fold, summary_line
 from tlaverify.schedule.options import REFUTER, Options
 from tlaverify.schedule.record import ModuleRecord
 from tlaverify.schedule.result import Result
@@ -148,7 +148,7 @@ def run_project(
         if caches is not None:
             caches.outcomes.checkpoint()
         return run
-    shown = _Shown(settings, console, many(project.modules))
+    shown = _Shown(settings, console, should_fold(project.modules))
     return check_project(project, options, pool, shown, caches, settings.confirm, started).run
 
 
@@ -248,7 +248,7 @@ def _conclude(
         console.lines(hints)
         return
     if not settings.quiet:
-        console.lines(rests_on_lines(run, many(run.modules)))
+        console.lines(rests_on_lines(run, should_fold(run.modules)))
     if run.interrupted:
         console.text("interrupted: what was not finished counts as unknown")
     elif run.stopped:

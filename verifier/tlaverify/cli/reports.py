@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tlaverify.cli.config import Settings, UsageProblem
-from tlaverify.report.files import write_whole
+from tlaverify.report.files import write_atomically
 from tlaverify.report.proof_graph import LemmaDiagram
 from tlaverify.report.transcript import Transcript
 from tlaverify.session.project import Project, open_project
@@ -70,6 +70,6 @@ def write_report(
         write(text.removesuffix("\n"))
         return
     try:
-        write_whole(file, (text.removesuffix("\n") + "\n").encode("utf-8", "replace"))
+        write_atomically(file, (text.removesuffix("\n") + "\n").encode("utf-8", "replace"))
     except OSError as error:
         raise UsageProblem(f"cannot write {file}: {error.strerror or error}") from None

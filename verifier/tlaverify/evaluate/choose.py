@@ -19,7 +19,7 @@ from tlaverify.evaluate.frames import Env, Frame
 from tlaverify.evaluate.kinds import all_alike
 from tlaverify.evaluate.kleene import both
 from tlaverify.evaluate.lazy import NAT, Product, Sequences
-from tlaverify.evaluate.symbolic import Ray, holds_symbol
+from tlaverify.evaluate.symbolic import Ray, contains_symbolic
 from tlaverify.evaluate.values import LazyFunction, LazySet, Model, Truth, Undefined, Value, function
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Num, Symbol, Term, is_builtin
@@ -29,14 +29,13 @@ if TYPE_CHECKING:
 
 Result = Value | Undefined
 RESERVED: Final = tuple(Model(f"choice!{i}") for i in range(6))
-"""The first values in the order of CHOOSE, which are in no set that the evaluation uses."""
+"""The first values in the order of CHOOSE. They belong to no set that the evaluation uses."""
 
-_SEARCH = 300
+_MAX_MAGNITUDE = 300
 
 
 def choose(machine: Machine, term: Bind, env: Env, frame: Frame) -> Result:
-    r"""The value of ``CHOOSE x [\in S] : P``.  Undefined if no value satisfies P, or if a test is
-    Undefined."""
+    r"""Evaluate ``CHOOSE x [\in S] : P``. Undefined if no value satisfies P, or if P is Undefined for one."""
     bound = term.bounds[0]
 
     def test(x: Value) -> Truth:
@@ -44,7 +43,7 @@ def choose(machine: Machine, term: Bind, env: Env, frame: Frame) -> Result:
 
     if bound.domain is not None:
         domain = machine.value(bound.domain, env, frame)
-        return domain if isinstance(domain, Undefined) else _among(machine, domain, test)
+        return domain if isinstance(domain, Undefined) else _choose_bounded(machine, domain, test)
     recursive = _recursive_function(machine, term, env, frame)
     if recursive is not None:
         return recursive
@@ -55,11 +54,11 @@ def choose(machine: Machine, term: Bind, env: Env, frame: Frame) -> Result:
             and bound.symbol not in part.args[1].free
         ):
             domain = machine.value(part.args[1], env, frame)
-            return domain if isinstance(domain, Undefined) else _among(machine, domain, test)
-    return _anything(test)
+            return domain if isinstance(domain, Undefined) else _choose_bounded(machine, domain, test)
+    return _choose_unbounded(test)
 
 
-def _anything(test: Callable[[Value], Truth]) -> Result:
+def _choose_unbounded(test: Callable[[Value], Truth]) -> Result:
     for x in RESERVED:
         held = test(x)
         if isinstance(held, Undefined):
@@ -69,12 +68,12 @@ def _anything(test: Callable[[Value], Truth]) -> Result:
     return Undefined("CHOOSE from all values")
 
 
-def _among(machine: Machine, domain: Value, test: Callable[[Value], Truth]) -> Result:
+def _choose_bounded(machine: Machine, domain: Value, test: Callable[[Value], Truth]) -> Result:
     listed = compare.elements(domain, machine.work)
     if isinstance(listed, Undefined):
         if not isinstance(domain, LazySet) or domain.rays() is None or machine.descending:
             return listed
-        near = sorted(range(-_SEARCH, _SEARCH + 1), key=lambda n: (abs(n), n < 0))
+        near = sorted(range(-_MAX_MAGNITUDE, _MAX_MAGNITUDE + 1), key=lambda n: (abs(n), n < 0))
         for n in near:
             held = both(compare.member(n, domain, machine.work), test(n))
             if isinstance(held, Undefined):
@@ -82,7 +81,7 @@ def _among(machine: Machine, domain: Value, test: Callable[[Value], Truth]) -> R
             if held:
                 return n
         return listed
-    if any(holds_symbol(x) for x in listed):
+    if any(contains_symbolic(x) for x in listed):
         # the position of an unknown value in the order is unknown, too
         return Undefined("CHOOSE among values that are not fully known")
     ordered = list(listed)
@@ -107,7 +106,7 @@ def _is(term: Term, symbol: Symbol) -> bool:
     return isinstance(term, Apply) and term.op == symbol and not term.args
 
 
-_FAR = 20
+_MAX_SYMBOLIC_DEPTH = 20
 """The largest number of nested calls for a symbolic integer (``symbolic.Ray``).
 
 Such a recursion rarely ends, because the next integer behaves like the last one: ``f[w]`` calls ``f[w - 1]``,
@@ -162,7 +161,7 @@ def _tabulate(
         known[x] = Undefined("a recursion that does not end")
         items = (x,) if len(symbols) == 1 else x if isinstance(x, tuple) else ()
         beyond = any(isinstance(item, Ray) for item in items)
-        if beyond and far == _FAR:
+        if beyond and far == _MAX_SYMBOLIC_DEPTH:
             return known[x]
         far += beyond
         try:
@@ -177,9 +176,11 @@ def _tabulate(
     if isinstance(listed, Undefined):
         starts: list[Value] | None = None
         if len(symbols) == 1 and domain == NAT:
-            steps = _steps_back(fn.body, f, symbols[0])
+            steps = _recursion_offset(fn.body, f, symbols[0])
             starts = None if steps is None else list(range(steps))
-        elif len(symbols) == 1 and isinstance(domain, Sequences) and _only_of_tail(fn.body, f, symbols[0]):
+        elif (
+            len(symbols) == 1 and isinstance(domain, Sequences) and _recurses_on_tail(fn.body, f, symbols[0])
+        ):
             starts = [()]
         if starts is None:
             return Undefined("a recursive function on an infinite set")
@@ -195,7 +196,7 @@ def _tabulate(
     return function(table)
 
 
-def _steps_back(body: Term, f: Symbol, x: Symbol) -> int | None:
+def _recursion_offset(body: Term, f: Symbol, x: Symbol) -> int | None:
     """The largest k such that ``f[x - k]`` occurs in ``body``, None if f occurs in any other way."""
     arguments = _arguments_of(f, body, x)
     if arguments is None or not all(is_builtin(a, "-") and _is(a.args[0], x) for a in arguments):
@@ -204,7 +205,7 @@ def _steps_back(body: Term, f: Symbol, x: Symbol) -> int | None:
     return max(steps, default=0) if all(steps) else None
 
 
-def _only_of_tail(body: Term, f: Symbol, x: Symbol) -> bool:
+def _recurses_on_tail(body: Term, f: Symbol, x: Symbol) -> bool:
     """Whether f occurs in ``body`` only as ``f[Tail(x)]``."""
     arguments = _arguments_of(f, body, x)
     return arguments is not None and all(is_builtin(a, "Tail") and _is(a.args[0], x) for a in arguments)

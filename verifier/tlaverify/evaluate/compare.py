@@ -8,7 +8,7 @@ from typing import Final
 
 from tlaverify.evaluate.kinds import alike, all_alike
 from tlaverify.evaluate.kleene import all_of, any_of, both, negate
-from tlaverify.evaluate.symbolic import Generic, Horizon, Ray, holds_symbol, symbolic_equal
+from tlaverify.evaluate.symbolic import Generic, Horizon, Ray, contains_symbolic, symbolic_equal
 from tlaverify.evaluate.values import (
     Boolean,
     FiniteFunction,
@@ -215,7 +215,7 @@ def subset(a: Value, b: Value, work: Work) -> Truth:
 
 
 def included(a: Value, b: Value, work: Work) -> bool:
-    r"""Whether ``a \subseteq b`` follows from how both are built.  If not, it may still hold.
+    r"""Whether ``a \subseteq b`` follows from the structure of both sets. False means "not known".
 
     ``[S -> T]`` is a subset of ``[S -> U]`` if T is a subset of U, for example.
     """
@@ -236,7 +236,7 @@ def for_all(s: Value, test: Callable[[Value], Truth], work: Work) -> Truth:
         return all_of(test(x) for x in listed)
     if not isinstance(s, LazySet):
         return listed
-    decided = _beyond(s, test, work)
+    decided = _for_all_integers(s, test, work)
     if isinstance(decided, bool):
         return decided
     for x in work.witnesses:
@@ -252,9 +252,8 @@ def for_all(s: Value, test: Callable[[Value], Truth], work: Work) -> Truth:
     return Undefined(f"a quantifier over {to_text(s)}")
 
 
-def _beyond(s: LazySet, test: Callable[[Value], Truth], work: Work) -> Truth | None:
-    """Decide the quantifier over a set of integers, if the test has the same value for all sufficiently
-    large integers."""
+def _for_all_integers(s: LazySet, test: Callable[[Value], Truth], work: Work) -> Truth | None:
+    """Decide a quantifier over integers if the test is constant for all sufficiently large integers."""
     signs = s.rays()
     if signs is None:
         return None
@@ -303,7 +302,7 @@ def for_every_value(test: Callable[[Value], Truth], work: Work) -> Truth:
     while todo := [v for v in generic.met if v not in tried]:
         for value in todo:
             tried.add(value)
-            answer = Undefined("") if holds_symbol(value) else test(value)
+            answer = Undefined("") if contains_symbolic(value) else test(value)
             if isinstance(answer, Undefined):
                 unknown = unknown or answer
             elif not answer:

@@ -73,7 +73,7 @@ def _search(
 
 
 def _some_value(machine: Machine, later: Sequence[Task], frame: Frame) -> bool:
-    """Whether a known value of the only undetermined variable makes all formulas TRUE."""
+    """Whether some known value of the single unassigned variable makes all formulas TRUE."""
     assert frame.following is not None
     primed = {
         t.args[0].op for term, _ in later for t in subterms(term)

@@ -54,8 +54,8 @@ class Interpretation:
     apart: bool = False
 
 
-_NEAR: Final = (0, 1, -1, 2, -2, 3, 4, 5)
-SPENT: Final = Undefined("the evaluation's step budget")
+_SMALL_INTEGERS: Final = (0, 1, -1, 2, -2, 3, 4, 5)
+OUT_OF_STEPS: Final = Undefined("the evaluation's step budget")
 """The value of a term whose evaluation takes too many steps."""
 
 
@@ -65,7 +65,7 @@ def evaluate(term: Term, interpretation: Interpretation) -> Value | Undefined:
     Undefined if TLA+ does not determine the value, if a symbol has no interpretation, or if the budget is
     used up.
     """
-    values = values_at_hand(interpretation)
+    values = candidate_values(interpretation)
     ints = _integers(term, values)
     work = Work(
         steps=interpretation.steps, ints=ints, models=values, witnesses=interpretation.witnesses,
@@ -77,7 +77,7 @@ def evaluate(term: Term, interpretation: Interpretation) -> Value | Undefined:
     try:
         return machine.value(term, dict(interpretation.bound), frame)
     except OutOfFuel:
-        return SPENT
+        return OUT_OF_STEPS
     except RecursionError:
         return Undefined("nested too deeply to be evaluated")
 
@@ -101,23 +101,22 @@ def _atoms(value: Value, out: dict[Value, None], depth: int = 0) -> None:
             _atoms(v, out, depth + 1)
 
 
-def values_at_hand(interpretation: Interpretation) -> tuple[Value, ...]:
-    """The values in the interpretation, a few small numbers, and one value that is different from all of
-    these."""
+def candidate_values(interpretation: Interpretation) -> tuple[Value, ...]:
+    """Candidate values: those in the interpretation, a few small numbers, and one fresh value."""
     out: dict[Value, None] = {}
     state, following = interpretation.state, interpretation.next_state or {}
     for group in (interpretation.constants, state, following, interpretation.bound):
         for value in group.values():
             if isinstance(value, Value):
                 _atoms(value, out)
-    for n in _NEAR:
+    for n in _SMALL_INTEGERS:
         out[n] = None
     out[Model("choice!0")] = None
     return tuple(out)
 
 
 def _integers(term: Term, values: Iterable[Value]) -> tuple[int, ...]:
-    found = set(_NEAR)
+    found = set(_SMALL_INTEGERS)
     for t in subterms(term):
         if isinstance(t, Num):
             found |= {t.value - 1, t.value, t.value + 1}

@@ -24,24 +24,23 @@ from tlaverify.evaluate.values import Boolean, FiniteFunction, Function, Model, 
 Kind: TypeAlias = "str | tuple[Any, ...]"
 
 ANY: Final = "any"
-"""The kind that is compatible with all others.  It is the kind of model values, which differ from all
-other values, and of the elements of the empty set."""
+"""The kind that is compatible with all kinds: that of model values and of the empty set's elements."""
 
 _ATOMS: Final[dict[type, Kind]] = {int: "integer", str: "string", Boolean: "Boolean", Model: ANY}
-_KEPT: Final = 200_000
-"""The number of values whose kinds are kept; the cache is emptied when it is full."""
-_KNOWN: Final[dict[Value, Kind | None]] = {}
-_OBJECTS: Final[dict[Kind, Kind]] = {}
-_COMMON: Final[dict[tuple[int, int], Kind | None]] = {}
+_MAX_CACHED: Final = 200_000
+"""Size of the cache of kinds. The cache is cleared when it is full."""
+_KIND_CACHE: Final[dict[Value, Kind | None]] = {}
+_INTERNED: Final[dict[Kind, Kind]] = {}
+_COMMON_CACHE: Final[dict[tuple[int, int], Kind | None]] = {}
 
 
-def _once(kind: Kind) -> Kind:
-    return _OBJECTS.setdefault(kind, kind)
+def _interned(kind: Kind) -> Kind:
+    return _INTERNED.setdefault(kind, kind)
 
 
 def set_of(element: Kind | None) -> Kind | None:
     """The kind of a set whose elements are of that kind."""
-    return None if element is None else _once(("set", element))
+    return None if element is None else _interned(("set", element))
 
 
 def function_of(argument: Kind | None, values: Mapping[Any, Kind | None]) -> Kind | None:
@@ -50,8 +49,8 @@ def function_of(argument: Kind | None, values: Mapping[Any, Kind | None]) -> Kin
         return None
     same = None if argument == "string" else join(values.values())
     if same is not None:
-        return _once(("function", argument, same))
-    return _once(("fields", argument, frozenset(values.items())))
+        return _interned(("function", argument, same))
+    return _interned(("fields", argument, frozenset(values.items())))
 
 
 def kind_of(value: Value) -> Kind | None:
@@ -61,11 +60,11 @@ def kind_of(value: Value) -> Kind | None:
         return atom
     if not isinstance(value, (frozenset, tuple, Function)):
         return None
-    found = _KNOWN.get(value, "")
+    found = _KIND_CACHE.get(value, "")
     if found == "":
-        if len(_KNOWN) >= _KEPT:
-            _KNOWN.clear()
-        found = _KNOWN[value] = _find_kind(value)
+        if len(_KIND_CACHE) >= _MAX_CACHED:
+            _KIND_CACHE.clear()
+        found = _KIND_CACHE[value] = _find_kind(value)
     return found
 
 
@@ -97,9 +96,9 @@ def common(a: Kind | None, b: Kind | None) -> Kind | None:
     if isinstance(a, str) or isinstance(b, str):
         return None
     key = (id(a), id(b))
-    if key not in _COMMON:
-        _COMMON[key] = _find_common(a, b)
-    return _COMMON[key]
+    if key not in _COMMON_CACHE:
+        _COMMON_CACHE[key] = _find_common(a, b)
+    return _COMMON_CACHE[key]
 
 
 def _find_common(a: tuple[Any, ...], b: tuple[Any, ...]) -> Kind | None:
@@ -112,14 +111,13 @@ def _find_common(a: tuple[Any, ...], b: tuple[Any, ...]) -> Kind | None:
         values: dict[Hashable, Kind | None] = dict(a[2])
         for key, kind in b[2]:
             values[key] = common(values.get(key, ANY), kind)
-        return None if None in values.values() else _once(("fields", argument, frozenset(values.items())))
+        return None if None in values.values() else _interned(("fields", argument, frozenset(values.items())))
     value = join(kind for k in (a, b) for kind in ([k[2]] if k[0] == "function" else [f[1] for f in k[2]]))
-    return None if value is None else _once(("function", argument, value))
+    return None if value is None else _interned(("function", argument, value))
 
 
 def all_alike(values: Iterable[Value]) -> bool:
-    """Whether all values have a common kind, so that they are equal if and only if they have the same
-    structure."""
+    """Whether the values share a kind, so that structural equality is TLA+ equality."""
     return join(map(kind_of, values)) is not None
 
 

@@ -1,5 +1,4 @@
-"""Operators of the standard modules with their own implementation, because their TLA+ definitions are not
-executable.
+"""Native implementations of standard operators whose TLA+ definitions are not executable.
 
 The key is the defining module and the name.
 """

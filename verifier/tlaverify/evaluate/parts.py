@@ -90,9 +90,9 @@ class Part(LazySet):
                 yield x
 
     def bounded(self, work: Work) -> Iterable[Value]:
-        """A finite part of an infinite ``base`` that contains all elements that are kept.
+        """Return a finite subset of an infinite ``base`` that contains all the kept elements.
 
-        For a set of integers, see ``symbolic.py``; others may be infinite.  Raises Undecided.
+        This works for sets of integers (see ``symbolic.py``). Otherwise it raises Undecided.
         """
         signs = self.rays()
         horizon = Horizon()

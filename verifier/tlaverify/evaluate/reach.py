@@ -46,7 +46,7 @@ def within(s: Value, reach: Reach) -> Value:
     elif isinstance(s, Sequences):
         reach.cut = reach.cut or reach.longest is not None
         base = within(s.base, reach)
-        return Sequences(base if reach.longest is None else _few(tabulate(base)), reach.longest)
+        return Sequences(base if reach.longest is None else _extremes(tabulate(base)), reach.longest)
     elif isinstance(s, BigUnion):
         return BigUnion(tabulate(within(s.family, reach))).map(lambda member: within(member, reach))
     else:
@@ -55,9 +55,8 @@ def within(s: Value, reach: Reach) -> Value:
     return s if part is None else part
 
 
-def _few(s: Value) -> Value:
-    """If there are many elements, only the first two and the last two, because they are combined to
-    sequences."""
+def _extremes(s: Value) -> Value:
+    """Reduce a large set to its first two and last two elements, to limit the sequences built from it."""
     if not isinstance(s, frozenset) or len(s) <= _MAX_ELEMENTS:
         return s
     ordered: Sequence[Value] = ORDER.sorted(s)

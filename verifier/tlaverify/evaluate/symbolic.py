@@ -1,5 +1,4 @@
-"""Symbolic values, each of which stands for infinitely many values.  They decide quantifiers over infinite
-sets.
+"""Symbolic values that stand for infinitely many values, to decide quantifiers over infinite sets.
 
 ``Ray``: a polynomial in an integer ``w``, for all sufficiently large ``w``.  In the evaluation of ``P(ray)``,
 each comparison gets the result that it has for all sufficiently large ``w``.  The ``Horizon`` records the
@@ -55,8 +54,9 @@ class Ray(Symbolic):
         return "(" + " + ".join(f"{c} * w^{i}" for i, c in enumerate(self.terms) if c) + ")"
 
     def above(self, n: int) -> bool:
-        """Whether the ray is above ``n``; else it is below.  Increases the horizon until this holds for
-        the whole ray."""
+        """Whether the ray is eventually above ``n``. Raises the horizon until the answer holds for the whole
+        ray.
+        """
         first, *middle, last = self.terms[0] - n, *self.terms[1:]
         if middle:  # Cauchy's bound on the roots
             self.horizon.push(2 + max(map(abs, (first, *middle))) // abs(last))
@@ -66,8 +66,7 @@ class Ray(Symbolic):
 
 
 def compute(name: str, a: Value, b: Value) -> Value | None:
-    """``a name b``, where at least one operand is a ray, and the other one a ray with the same horizon or an
-    integer.
+    """Apply the operator ``name`` to two rays with the same horizon, or to a ray and an integer.
 
     None if the result is neither a ray nor an integer.
     """
@@ -131,7 +130,7 @@ def symbolic_equal(a: Value, b: Value) -> Truth:
         return True
     if isinstance(a, Generic) or isinstance(b, Generic):
         generic, other = (a, b) if isinstance(a, Generic) else (b, a)
-        if not isinstance(generic, Generic) or holds_symbol(other):
+        if not isinstance(generic, Generic) or contains_symbolic(other):
             return Undefined("an equality of two arbitrary values")
         generic.met[other] = None
         return False
@@ -145,12 +144,12 @@ def symbolic_equal(a: Value, b: Value) -> Truth:
     return not less and not more
 
 
-def holds_symbol(value: Value) -> bool:
+def contains_symbolic(value: Value) -> bool:
     """Whether ``value`` is or contains a symbolic or lazy value."""
     if isinstance(value, (int, Boolean, str, Model)):
         return False
     if isinstance(value, frozenset):
-        return any(holds_symbol(v) for v in value)
+        return any(contains_symbolic(v) for v in value)
     if isinstance(value, FiniteFunction):
-        return any(holds_symbol(k) or holds_symbol(v) for k, v in pairs(value).items())
+        return any(contains_symbolic(k) or contains_symbolic(v) for k, v in pairs(value).items())
     return True

@@ -46,7 +46,7 @@ class Unlisted(Exception):
 
 
 class Undecided(Unlisted):
-    """TLA+ leaves a value open, or enumerating sets does not find it.
+    """TLA+ leaves a value unspecified, or enumeration cannot find it.
 
     The evaluator might still find a value that depends on it, because it can reason about infinite sets.
 
@@ -103,15 +103,15 @@ class Model:
     """
 
     __slots__ = ("name",)
-    _known: ClassVar[dict[str, Model]] = {}
+    _interned: ClassVar[dict[str, Model]] = {}
     name: str
 
     def __new__(cls, name: str) -> Self:
-        found = cls._known.get(name)
+        found = cls._interned.get(name)
         if found is None:
             found = super().__new__(cls)
             found.name = name
-            found = cls._known.setdefault(name, found)
+            found = cls._interned.setdefault(name, found)
         return found  # type: ignore[return-value]
 
     def __repr__(self) -> str:
@@ -183,12 +183,15 @@ class LazySet:
         return None
 
     def rays(self) -> tuple[int, ...] | None:
-        """The directions, 1 and -1, in which a set of integers may be unbounded; None if it may have other
-        elements."""
+        """The directions (1, -1) in which a set of integers may be unbounded; None if it may hold
+        non-integers.
+        """
         return None
 
     def inside(self, other: Value, work: Work) -> bool:
-        """Whether this is a subset of ``other`` because of how both are built.  If not, it may still be."""
+        """Whether the structure of both sets shows that this is a subset of ``other``. False means "not
+        known".
+        """
         return False
 
     def includes(self, other: Value, work: Work) -> bool:
@@ -196,13 +199,12 @@ class LazySet:
         return False
 
     def map(self, change: Callable[[Value], Value]) -> LazySet:
-        """The set built in the same way from changed sets."""
+        """Rebuild the set with ``change`` applied to its component sets."""
         return self
 
 
 class Unpicklable:
-    """A value that contains Python functions and thus cannot be pickled.  Another process only gets its
-    text."""
+    """A value that holds Python functions and cannot be pickled. Other processes receive only its text."""
 
     __slots__ = ()
 
@@ -260,8 +262,8 @@ def domain(f: FiniteFunction) -> frozenset[Value]:
     return frozenset(range(1, len(f) + 1)) if isinstance(f, tuple) else frozenset(f)
 
 
-_KEPT: Final = 200_000
-"""The number of values whose keys are kept; the cache is emptied when it is full."""
+_MAX_CACHED: Final = 200_000
+"""Size of the cache of sort keys. The cache is cleared when it is full."""
 
 Key = tuple[object, ...]
 
@@ -287,7 +289,7 @@ class Order:
             return 2, value
         found = self._keys.get(value)
         if found is None:
-            if len(self._keys) >= _KEPT:
+            if len(self._keys) >= _MAX_CACHED:
                 self._keys.clear()
             found = self._keys[value] = self._find(value)
         return found
@@ -315,14 +317,14 @@ class Order:
             return tuple(values)
         found = self._sorted.get(values)
         if found is None:
-            if len(self._sorted) >= _KEPT:
+            if len(self._sorted) >= _MAX_CACHED:
                 self._sorted.clear()
             found = self._sorted[values] = tuple(sorted(values, key=self.key))
         return found
 
 
 ORDER: Final = Order()
-"""The order without names."""
+"""The default order, with no ranked names."""
 
 
 def to_text(value: Value) -> str:

@@ -55,7 +55,7 @@ class ClaimSearch:
             return ["", *trace_lines(self.search.trace, width)]
         if self.search.doubtful is not None:
             return ["", *textwrap.wrap(conditional_headline(self.search.doubtful), width)]
-        return ["", *textwrap.wrap(said, width)] if (said := self._summary()) else []
+        return ["", *textwrap.wrap(summary, width)] if (summary := self._summary()) else []
 
     def _summary(self) -> str:
         states = self.search.reached

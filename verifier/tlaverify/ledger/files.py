@@ -19,7 +19,7 @@ from tlaverify.ledger.model import (
     ObligationLine,
     TheoremLine,
 )
-from tlaverify.report.files import write_whole
+from tlaverify.report.files import write_atomically
 from tlaverify.schedule.hints import render_hints
 from tlaverify.session.results import VERDICTS
 
@@ -165,5 +165,5 @@ def _write(file: Path, data: bytes) -> bool:
     """Write ``data`` atomically.  Returns whether the file changed."""
     if file.is_file() and file.read_bytes() == data:
         return False
-    write_whole(file, data)
+    write_atomically(file, data)
     return True

@@ -1,4 +1,4 @@
-"""The checks of ``verify infer`` in the formats for programs and for CI."""
+"""Render the checks of ``verify infer`` in machine-readable and CI formats."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class CheckRow:
     """A row of the table of checks.
 
     status   as in JSON; ``summary`` is the text of the row.
-    effect   what it does to the exit code: "holds" and "skipped" do nothing.
+    effect   its effect on the exit code; "holds" and "skipped" have none.
     trace    the violating behaviour as text; empty if there is none.
     """
 

@@ -14,7 +14,7 @@ Lines = Callable[[str], Sequence[str]]
 """Returns the lines of a file, or none if it cannot be read."""
 
 _TAB = 4
-_WIDEST = 500
+_MAX_COLUMNS = 500
 _COLOURS = {"error": "31", "warning": "33", "note": "36"}
 
 
@@ -31,7 +31,7 @@ def shown_path(path: str) -> str:
     """``path`` relative to the working directory, if it is inside."""
     try:
         return Path(path).resolve().relative_to(Path.cwd().resolve()).as_posix()
-    except (ValueError, OSError, RuntimeError):  # a RuntimeError: a link that points to itself
+    except (ValueError, OSError, RuntimeError):  # a symbolic link that points to itself raises RuntimeError
         return path
 
 
@@ -113,7 +113,7 @@ def _excerpt(
         return [f"{' ' * gutter} = {annotation.label}"] if annotation.label else []
     start, stop = _range(place, text)
     before, marked, after = _plain(text[:start]), _plain(text[start:stop]), _plain(text[stop:])
-    before, marked, after = _fit(before, marked, after, max(12, (width or _WIDEST) - gutter - 3))
+    before, marked, after = _fit(before, marked, after, max(12, (width or _MAX_COLUMNS) - gutter - 3))
     bar = _paint("|", "1;34", colour)
     carets = "^" * max(1, _cells(marked))
     label = f" {annotation.label}" if annotation.label else ""
@@ -128,7 +128,7 @@ def _line(lines: Sequence[str], place: Place) -> str | None:
 
 
 def _range(place: Place, text: str) -> tuple[int, int]:
-    """The columns to underline.  A place of several lines is underlined up to the end of its first line."""
+    """The columns to underline. A multi-line location is underlined to the end of its first line."""
     start = min(max(place.column - 1, 0), len(text))
     stop = place.end_column - 1 if place.end_line == place.line else len(text.rstrip())
     return start, min(max(stop, start), len(text))

@@ -12,7 +12,7 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Error, Unknown
 from tlaverify.report.diagnostics import shown_path
-from tlaverify.report.failures import condition
+from tlaverify.report.failures import conditional_diagnostic
 from tlaverify.report.json_report import document_with
 from tlaverify.report.transcribe import checked_theorem
 from tlaverify.session.explanation import Explanation
@@ -36,7 +36,7 @@ def found_lines(one: Explanation, width: int) -> list[str]:
 
 
 def advice_lines(one: Explanation, width: int, hinted: bool = False) -> list[str]:
-    """The other results of the explanation, or a suggestion what to try next.
+    """The remaining findings of the explanation, or a suggestion for what to try next.
 
     hinted  whether the missing citation was printed before.
     """
@@ -86,6 +86,6 @@ def explanations_json(
 
 
 def conditions(run: Run) -> list[Diagnostic]:
-    """Diagnostics about theorems whose own steps are proved, but that depend on something unproved."""
-    diagnostics = (condition(checked_theorem(t)) for t in run.theorems)
+    """Return a diagnostic for each theorem whose steps are proved but whose dependencies are not."""
+    diagnostics = (conditional_diagnostic(checked_theorem(t)) for t in run.theorems)
     return [d for d in diagnostics if d is not None]

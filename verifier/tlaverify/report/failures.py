@@ -13,7 +13,9 @@ from tlaverify.session.suggestions import check_fact, explain_failure, explain_i
 
 def failures(transcript: Transcript) -> list[Diagnostic]:
     """A diagnostic for each unproved obligation, and for each theorem that depends on one, in order."""
-    diagnostics = [d for t in transcript.theorems for d in (*map(failure, t.obligations), condition(t))]
+    diagnostics = [
+        d for t in transcript.theorems for d in (*map(failure, t.obligations), conditional_diagnostic(t))
+    ]
     return [d for d in diagnostics if d is not None]
 
 
@@ -23,7 +25,7 @@ FAILED: Final = ("refuted", "unknown", "error", "contradictory")
 _MAX_NAMED_FACTS: Final = 4
 
 
-def condition(theorem: CheckedTheorem) -> Diagnostic | None:
+def conditional_diagnostic(theorem: CheckedTheorem) -> Diagnostic | None:
     """The diagnostic for a theorem that is proved only if something else holds; None for any other theorem.
 
     It is an error if the other fact was checked and failed, and a warning if it has no proof or was not
@@ -36,15 +38,15 @@ def condition(theorem: CheckedTheorem) -> Diagnostic | None:
     hints = [check_fact(f.id, f.state in FAILED) for f in theorem.open if f.state in _CHECKABLE]
     return Diagnostic(
         "conditional",
-        if_they_hold(what, theorem.open),
+        conditional_message(what, theorem.open),
         (Annotation(theorem.root.head, name),),
         severity="error" if any(fact.state in FAILED for fact in theorem.open) else "warning",
         hints=tuple(hints[:1]),
     )
 
 
-def if_they_hold(what: str, open_facts: Sequence[OpenFact]) -> str:
-    """``THEOREM T is proved if I!Bad holds, which is refuted``.
+def conditional_message(what: str, open_facts: Sequence[OpenFact]) -> str:
+    """Word a conditional verdict: ``THEOREM T is proved if I!Bad holds, which is refuted``.
 
     For contradictory assumptions: ``... from a contradiction: A and B cannot both hold``.
     """
@@ -54,11 +56,13 @@ def if_they_hold(what: str, open_facts: Sequence[OpenFact]) -> str:
         return f"{what} is proved from a contradiction: {' and '.join(absurd)} {cannot}"
     named = open_facts[:_MAX_NAMED_FACTS]
     more = len(open_facts) - len(named)
-    conditions = [f"{fact.name} holds, which {_IS.get(fact.state, f'is {fact.state}')}" for fact in named]
+    conditions = [
+        f"{fact.name} holds, which {_STATE_PHRASES.get(fact.state, f'is {fact.state}')}" for fact in named
+    ]
     return f"{what} is proved if {', and if '.join(conditions)}" + (f", and {more} more" if more else "")
 
 
-_IS: Final = {"error": "has an error"}
+_STATE_PHRASES: Final = {"error": "has an error"}
 _CHECKABLE: Final = ("refuted", "unknown", "error", "not checked")
 
 

@@ -1,4 +1,4 @@
-"""Write files: atomically, or only where there is none yet."""
+"""Write files atomically, or without overwriting."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import os
 from pathlib import Path
 
 
-def write_whole(file: Path, data: bytes) -> None:
+def write_atomically(file: Path, data: bytes) -> None:
     """Write ``file`` atomically, and create its folder if necessary.  Raises OSError."""
     file.parent.mkdir(parents=True, exist_ok=True)
     part = file.with_name(f".{file.name}.{os.getpid()}.part")
@@ -18,9 +18,9 @@ def write_whole(file: Path, data: bytes) -> None:
 
 
 def write_new(file: Path, text: str) -> bool:
-    """Write ``file`` if nothing has its name, and create its folder if necessary.  Raises OSError.
+    """Create ``file`` and its folder, unless the file exists. Returns whether it was written.
 
-    Returns whether it was written.  What is there is never replaced, and neither is a link to nothing.
+    An existing file or dangling link is never replaced. Raises OSError.
     """
     if os.path.lexists(file):
         return False

@@ -21,7 +21,7 @@ def to_json(value: object) -> str:
 
 
 def document_with(diagnostics: Iterable[Diagnostic], **rest: object) -> str:
-    """A command's JSON document: the format, the diagnostics, and what else it has to say."""
+    """Build a command's JSON document from the format number, the diagnostics and any further fields."""
     return to_json({"format": FORMAT, "diagnostics": [diagnostic_object(d) for d in diagnostics], **rest})
 
 

@@ -12,7 +12,7 @@ from xml.etree import ElementTree as ET
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Place
 from tlaverify.report.diagnostics import render_diagnostic, shown_path
-from tlaverify.report.failures import FAILED, condition, failure
+from tlaverify.report.failures import FAILED, conditional_diagnostic, failure
 from tlaverify.report.transcript import CheckedModule, CheckedObligation, CheckedTheorem, Transcript
 from tlaverify.session.results import rank
 
@@ -30,8 +30,8 @@ def to_junit(run: Transcript) -> str:
     }  # fmt: skip
     root = ET.Element("testsuites", name="verify", time=f"{run.summary.wall_s:.3f}")
     for module in run.modules:
-        _suite(root, run, module, [d for d in run.diagnostics if _about(d, module)], failed)
-    elsewhere = [d for d in run.diagnostics if not any(_about(d, m) for m in run.modules)]
+        _suite(root, run, module, [d for d in run.diagnostics if _belongs_to(d, module)], failed)
+    elsewhere = [d for d in run.diagnostics if not any(_belongs_to(d, m) for m in run.modules)]
     if elsewhere:
         suite = _begin(root, run, "verify")
         _errors(suite, "verify", elsewhere)
@@ -42,7 +42,7 @@ def to_junit(run: Transcript) -> str:
     return '<?xml version="1.0" encoding="utf-8"?>\n' + ET.tostring(root, encoding="unicode")
 
 
-def _about(diagnostic: Diagnostic, module: CheckedModule) -> bool:
+def _belongs_to(diagnostic: Diagnostic, module: CheckedModule) -> bool:
     places = [a.place.path for a in diagnostic.annotations[:1]]
     return bool(places) and shown_path(places[0]) == shown_path(module.path)
 
@@ -81,7 +81,7 @@ def _suite(
 
 
 def _causes(module: CheckedModule, diagnostics: Sequence[Diagnostic]) -> dict[str, list[Diagnostic]]:
-    """Syntax errors that prevent steps from being checked, by the id of the innermost such step."""
+    """Map each step's id to the syntax errors that prevent checking it. The innermost step gets the error."""
     unread = {o.step for t in module.theorems for o in t.obligations if o.verdict == "error" and not o.code}
     steps = [s for t in module.theorems for s in t.root.walk() if s.id in unread]
     by_step: dict[str, list[Diagnostic]] = {}
@@ -135,7 +135,7 @@ def _conditional(
     suite: ET.Element, module: CheckedModule, theorem: CheckedTheorem, failed: Collection[tuple[str, str]]
 ) -> None:
     """Mark the theorem's own case, or a new one, if the theorem depends on something unproved."""
-    diagnostic = condition(theorem)
+    diagnostic = conditional_diagnostic(theorem)
     if diagnostic is None:
         return
     classname, name = xml_text(f"{module.name}.{theorem.name}"), xml_text(theorem.name)

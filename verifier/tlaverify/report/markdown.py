@@ -10,7 +10,7 @@ from tlaverify.report.diagnostics import shown_path
 from tlaverify.report.failures import failures
 from tlaverify.report.not_proved import omitted_at
 from tlaverify.report.transcript import CheckedModule, CheckedTheorem, Transcript
-from tlaverify.report.tree import many, plural, rests_on, summary_line
+from tlaverify.report.tree import plural, rests_on, should_fold, summary_line
 
 
 def to_markdown(run: Transcript) -> str:
@@ -33,7 +33,7 @@ def _lines(run: Transcript) -> Iterator[str]:
     if run.theorems:
         yield "| module | theorem | verdict | obligations | rests on |"
         yield "|---|---|---|---|---|"
-    folded = many(run.modules)
+    folded = should_fold(run.modules)
     for module in run.modules:
         if folded and module.theorems and all(t.verdict == "proved" for t in module.theorems):
             yield _row(module, plural(len(module.theorems), "theorem"), module.theorems)

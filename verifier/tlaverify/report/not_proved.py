@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Final
 
 from tlaverify.report.diagnostics import shown_path
-from tlaverify.report.failures import condition
+from tlaverify.report.failures import conditional_diagnostic
 from tlaverify.report.transcript import CheckedModule, CheckedObligation, CheckedTheorem, Transcript
 from tlaverify.report.tree import Line
 from tlaverify.session.results import rank
@@ -17,10 +17,12 @@ _MAX_LINES: Final = 8
 
 
 def not_proved(transcript: Transcript) -> list[Line]:
-    """``refuted  Counter.tla:13  Next breaks Inv  <1>2 of THEOREM Correct``, in the order of the text.
+    """List the unproved steps in text order, one line each.
 
-    Before these lines come the omitted proofs, one line for each module with a command that looks for the
-    first of them, and the theorems that are proved only if something else holds.
+    Example: ``refuted  Counter.tla:13  Next breaks Inv  <1>2 of THEOREM Correct``.
+
+    Two groups come first: the omitted proofs (one line per module, with a command that searches for the first
+    proof), and the conditionally proved theorems.
     """
     omitted = [
         Line("omitted", 0, place, find_proof(_first_omitted(module)))
@@ -58,7 +60,7 @@ def _failed(theorem: CheckedTheorem) -> Iterator[Line]:
         place = f"{shown_path(one.place.path)}:{one.place.line}"
         why = one.failing or (" ".join(one.reason.split()) if one.verdict == "error" else "")
         yield Line(one.verdict, 0, f"{place}  {why or one.where}", one.where if why else "")
-    if (found := condition(theorem)) is not None:
+    if (found := conditional_diagnostic(theorem)) is not None:
         head = theorem.root.head
         place = f"{shown_path(head.path)}:{head.line}"
         yield Line("conditional", 0, f"{place}  {found.message}", next(iter(found.hints), ""))

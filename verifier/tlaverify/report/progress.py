@@ -161,7 +161,8 @@ class LiveProgress:
             for theorem, _ in theorems
         }
         self._owner = {name: t.outline.id for _, theorems in plan for t, ids in theorems for name in ids}
-        self._counts = dict.fromkeys(VERDICTS, 0)  # create all keys now, because another thread reads it
+        # create all keys now, because another thread reads the dictionary
+        self._counts = dict.fromkeys(VERDICTS, 0)
         self._total = len(self._owner)
         self._live = Live(
             console=self._console,

@@ -1,4 +1,4 @@
-"""The reason why an invariant is inductive, as plain data: its parts, and which others each one needs."""
+"""The inductive proof graph as plain data: the conjuncts of an invariant and their supporting lemmas."""
 
 from __future__ import annotations
 
@@ -28,7 +28,10 @@ class Need:
 
 @dataclass(frozen=True, slots=True)
 class LemmaDiagram:
-    """parts  first the property; each lemma comes after the first part that needs it."""
+    """An inductive proof graph.
+
+    parts  the property first; each lemma follows the first part that needs it.
+    """
 
     parts: tuple[GraphNode, ...]
     needs: tuple[Need, ...]

@@ -44,7 +44,7 @@ def sequent_lines(obligation: Obligation) -> Iterator[str]:
 
 
 def _declarations(symbols: Iterable[Symbol]) -> Iterator[tuple[str, list[str]]]:
-    """The declared names in their order; neighbours of the same kind are combined."""
+    """The declared names in order. Adjacent declarations of the same kind are merged."""
     last: tuple[str, list[str]] | None = None
     for symbol in symbols:
         keyword = _KEYWORDS.get(symbol.kind, f"NEW {symbol.level.name}")

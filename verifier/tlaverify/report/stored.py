@@ -38,7 +38,7 @@ def _names(kind: Any) -> tuple[str, ...]:
 
 
 def parse_transcript(text: str) -> Transcript:
-    """Parse a transcript.  Raises ValueError if ``text`` is none of this format."""
+    """Parse a transcript. Raises ValueError if ``text`` is not in this format."""
     data = json.loads(text)
     if not isinstance(data, dict) or data.get("format") != FORMAT:
         raise ValueError(f"not a record of format {FORMAT}")

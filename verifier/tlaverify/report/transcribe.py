@@ -187,7 +187,7 @@ def _tried(attempt: Attempt) -> Tried:
 
 
 def provenance(result: Result) -> Provenance:
-    """Solver, version, encoding and budget of the verdict; for an unknown one, of all attempts."""
+    """The solver, version, encoding and budget of the verdict. An unknown verdict lists all attempts."""
     match result.verdict:
         case Proved() as proof:
             return proof.solver, proof.version, proof.encoding, proof.budget

@@ -1,6 +1,6 @@
 """A run as plain data.  All documents are created from it, immediately or from a stored record.
 
-A transcript only repeats results.  It proves nothing, and no part of the program that proves reads one.
+A transcript only repeats results.  It proves nothing, and no proving code reads it.
 """
 
 from __future__ import annotations
@@ -100,7 +100,7 @@ class CheckedStep:
 
 @dataclass(frozen=True, slots=True)
 class CheckedTheorem:
-    """A theorem: the tree of its steps, and the selected ones of its ``total`` obligations.
+    """A theorem with its tree of steps and its selected obligations, out of ``total``.
 
     rests_on  the assumptions and library facts that it depends on, directly or through cited theorems.
     open      the unproved theorems that it depends on.

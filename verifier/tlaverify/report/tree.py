@@ -120,8 +120,8 @@ def plural(count: int, noun: str) -> str:
     return f"{count} {noun}" if count == 1 else f"{count} {noun}s"
 
 
-def many(modules: Iterable[ModuleRun | CheckedModule | SelectedModule]) -> bool:
-    """Whether there are so many modules with theorems that the proved theorems of each share one line."""
+def should_fold(modules: Iterable[ModuleRun | CheckedModule | SelectedModule]) -> bool:
+    """Whether the run has enough modules that each module's proved theorems should share one line."""
     return sum(bool(m.theorems) for m in modules) > _MAX_MODULES
 
 
@@ -156,7 +156,7 @@ def _share(part: int, whole: int, noun: str) -> str:
 
 
 def rests_on_lines(run: Run, folded: bool = False) -> Iterator[str]:
-    """The unproved facts that theorems depend on, without those of the package library.
+    """List the unproved facts that theorems depend on, except facts of the package library.
 
     One line for each theorem that has any, or, if ``folded``, for each module.
     """

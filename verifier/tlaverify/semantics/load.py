@@ -142,7 +142,7 @@ class _Loader:
         self._library = known.paths
         self._loaded: dict[Path, ModuleInfo] = {}
         self._from_library = known.library
-        self._known = known
+        self._known_modules = known
         self._used: dict[str, None] = {}
         self._stack: list[_Reading] = []
         self._mixed = False
@@ -226,7 +226,7 @@ class _Loader:
         info = self._found(name, span, scope)
         if self._stack:
             reading = self._stack[-1]
-            needs = self._known.needs.get(info)
+            needs = self._known_modules.needs.get(info)
             if needs is not None:
                 reading.modules.update((m, k) for m, k in needs.modules.items() if m not in reading.modules)
                 reading.states.update(needs.states)
@@ -284,7 +284,7 @@ class _Loader:
             return False
 
         def texts(file: Path) -> dict[str, tuple[bool, str]] | None:
-            loader = _Loader(self._roots, self._known, self._files)
+            loader = _Loader(self._roots, self._known_modules, self._files)
             try:
                 loader.main(file)
             except DiagnosticError:
@@ -330,7 +330,7 @@ class _Loader:
             return again
         source = self._files.read(path)
         self.states[path] = file_state(source.digest, key)
-        node = self._known.parsed.pop(source, None) or parse_readable(source)
+        node = self._known_modules.parsed.pop(source, None) or parse_readable(source)
         wanted = name if name is not None else path.stem
         if node.name != wanted:
             raise error_at(
@@ -343,9 +343,9 @@ class _Loader:
         info, reading = self._elaborate(node, source, origin, False)
         self._loaded[key] = info
         if not self._mixed:
-            self._known.files[self._place(path)] = info
+            self._known_modules.files[self._place(path)] = info
             states = {**reading.states, path: self.states[path]}
-            self._known.needs[info] = _Needs(key, reading.modules, states)
+            self._known_modules.needs[info] = _Needs(key, reading.modules, states)
         return info
 
     def _place(self, path: Path) -> tuple[str, tuple[str, ...]]:
@@ -357,10 +357,10 @@ class _Loader:
 
         It would not if a file has changed, or if this load uses another module for one of the names.
         """
-        info = self._known.files.get(self._place(path))
+        info = self._known_modules.files.get(self._place(path))
         if info is None or self._mixed:
             return None
-        needs = self._known.needs[info]
+        needs = self._known_modules.needs[info]
         if needs.file != key:
             return None
         if any((self.states.get(p) or self._files.state(p)) != state for p, state in needs.states.items()):

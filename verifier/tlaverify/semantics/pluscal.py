@@ -71,7 +71,7 @@ def _checksum_of(translation: str, like: str) -> str:
 def _changed(source: Source, begin: re.Match[str], translation: str, checksum: str) -> Diagnostic | None:
     """A warning if the algorithm has changed since the checksum was computed."""
     # few modules need it
-    from tlaverify.syntax.pluscal.checksum import PlusCalOptions, difference, is_of, options_in
+    from tlaverify.syntax.pluscal.checksum import PlusCalOptions, checksum_matches, difference, options_in
     from tlaverify.syntax.pluscal.parse import NotPlusCal
 
     text, fair, options = source.text, "fair" in begin[0], options_in(source.text)
@@ -82,7 +82,7 @@ def _changed(source: Source, begin: re.Match[str], translation: str, checksum: s
     line = text.count("\n", 0, begin.end()) + 1
     message = "the PlusCal algorithm has changed since it was translated"
     try:
-        same = is_of(checksum, algorithm, options, fair=fair)
+        same = checksum_matches(checksum, algorithm, options, fair=fair)
         if fair and "WF_vars(Next)" not in translation:  # the older checksums do not cover fairness
             return _warning(source, line, message, "the translation is not fair")
         if same:
@@ -91,7 +91,9 @@ def _changed(source: Source, begin: re.Match[str], translation: str, checksum: s
         if different is None and same is None:
             return None
         others = (PlusCalOptions(fairness, options.root) for fairness in ("unfair", "wf", "sf"))
-        if different is None and any(is_of(checksum, algorithm, other, fair=fair) for other in others):
+        if different is None and any(
+            checksum_matches(checksum, algorithm, other, fair=fair) for other in others
+        ):
             message = "the PlusCal algorithm and its translation differ in the fairness of processes"
         return _warning(source, line + (different or 0), message)
     except NotPlusCal as problem:

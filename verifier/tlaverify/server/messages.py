@@ -18,7 +18,7 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.verdict import Refuted
 from tlaverify.obligations.step_outline import StepOutline
-from tlaverify.report.failures import failure, if_they_hold
+from tlaverify.report.failures import conditional_message, failure
 from tlaverify.report.sequent import sequent_lines
 from tlaverify.report.transcribe import checked
 from tlaverify.semantics.printing import show
@@ -91,7 +91,7 @@ def _status(step: StepState) -> str:
 def hover(step: StepState) -> str:
     """The status, with the reason if the step is not proved."""
     lines = [_status(step)]
-    lines += [if_they_hold(step.outline.name, step.open)] if step.open else []
+    lines += [conditional_message(step.outline.name, step.open)] if step.open else []
     for one in step.obligations:
         lines += [said(one).message] if one.status is EditorStatus.FAILED else []
         lines += _advice(one)
@@ -128,7 +128,7 @@ def _problems(state: ModuleState, text: TextLines) -> Iterator[types.Diagnostic]
 def _failures(state: ModuleState, step: StepState, text: TextLines, uri: str) -> Iterator[types.Diagnostic]:
     if step.open:
         yield types.Diagnostic(
-            text.range(step.outline.head), if_they_hold(step.outline.name, step.open),
+            text.range(step.outline.head), conditional_message(step.outline.name, step.open),
             _SEVERITY["error" if step.status is EditorStatus.FAILED else "warning"], code="conditional",
             source="verify",
         )

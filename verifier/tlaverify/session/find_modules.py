@@ -73,7 +73,7 @@ class _Finder:
         self._folders = folders
         self.found = ModuleFiles()
         self._by_path: dict[Path, ModuleFile] = {}
-        self._known: list[tuple[Path, Path]] | None = None
+        self._all_files: list[tuple[Path, Path]] | None = None
 
     def add(self, path: Path, root: Path) -> ModuleFile:
         key = _real(path)
@@ -128,14 +128,14 @@ class _Finder:
 
     def known(self) -> list[tuple[Path, Path]]:
         """All module files below the configured paths, or else below the working directory."""
-        if self._known is None:
-            self._known = []
+        if self._all_files is None:
+            self._all_files = []
             for path in self._folders.paths or (Path(),):
                 if path.is_dir():
-                    self._known.extend((file, path) for file in self.below(path))
+                    self._all_files.extend((file, path) for file in self.below(path))
                 else:
-                    self._known.append((path, path.parent))
-        return self._known
+                    self._all_files.append((path, path.parent))
+        return self._all_files
 
 
 def _real(path: Path) -> Path:

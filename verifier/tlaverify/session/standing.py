@@ -35,7 +35,7 @@ class FactChecker:
         self._project: Final = project
         self._options: Final = replace(options, refuter=REFUTER, parts=False, fail_fast=False)
         self._pool: Final = pool
-        self._known: Final[dict[tuple[str, str], str]] = {}
+        self._states: Final[dict[tuple[str, str], str]] = {}
 
     def __call__(self, obligation: Obligation, added: Sequence[Hypothesis]) -> dict[Hypothesis, str]:
         """Return the problem of each fact in ``added``. Facts without a problem are omitted.
@@ -66,7 +66,7 @@ class FactChecker:
     def learn(self, module: SelectedModule, theorem: str, state: str) -> None:
         """Record a new proof of a theorem. ``state`` is the state of an unproved dependency, or "" if none.
         """
-        self._known[str(module.path), theorem] = state
+        self._states[str(module.path), theorem] = state
 
     def _state(self, module: SelectedModule, obligation: Obligation, fact: Hypothesis) -> str:
         if fact.is_assumption or not fact.name or fact.place is None:
@@ -80,9 +80,9 @@ class FactChecker:
         if stated is None:
             return ""
         key = str(stated.module.path), stated.outline.id
-        if key not in self._known:
-            self._known[key] = self._proved(stated.module, stated.outline, stated.obligations)
-        return self._known[key]
+        if key not in self._states:
+            self._states[key] = self._proved(stated.module, stated.outline, stated.obligations)
+        return self._states[key]
 
     def _proved(
         self, module: SelectedModule, theorem: StepOutline, obligations: tuple[Obligation, ...]

@@ -26,7 +26,7 @@ class Workspace:
     """
 
     def __init__(self) -> None:
-        self._known: Final = KnownModules()
+        self._loaded: Final = KnownModules()
         self._texts: Final[dict[str, str]] = {}
         self._last: Final[dict[tuple[str, tuple[Path, ...]], Snapshot]] = {}
 
@@ -55,12 +55,12 @@ class Workspace:
             node = deeply(lambda: parse_readable(source))
         except DiagnosticError:
             return ()
-        self._known.parsed = {source: node}
+        self._loaded.parsed = {source: node}
         return outline_of_text(node, source)
 
     def read_library(self, name: str) -> None:
         """Read a module of the package library in advance, so that modules that extend it load faster."""
-        deeply(lambda: load_module(name, (), self._known))
+        deeply(lambda: load_module(name, (), self._loaded))
 
     def snapshot(self, path: Path, roots: Sequence[Path] = ()) -> Snapshot:
         """The current state of the module in ``path``, with everything that it EXTENDS and INSTANCEs.
@@ -69,7 +69,7 @@ class Workspace:
         roots  the folders that are searched for other modules, after the module's own folder.
         """
         key = _real(path), tuple(roots)
-        snapshot = take_snapshot(path, roots, self._known, Files(self._texts), self._last.get(key))
+        snapshot = take_snapshot(path, roots, self._loaded, Files(self._texts), self._last.get(key))
         if snapshot.program is not None:
             self._last[key] = snapshot
         return snapshot

@@ -33,9 +33,9 @@ def conditions(instance: Instance) -> tuple[str, ...]:
     Raises NotExplored if an ASSUME is false.
     """
     replaced = [s.name for s in (*instance.constants, *instance.replaced) if s.kind is not Kind.CONSTANT]
-    said = [f"{name} is what the configuration says" for name in replaced]
+    replacements = [f"{name} is what the configuration says" for name in replaced]
     system = instance.system
-    said += continuations(system)
+    replacements += continuations(system)
     given = {s: d for s, d in instance.replaced.items() if s.kind is Kind.CONSTANT}
     definitions = {**system.definitions, **given}
     for fact in system.assumptions:
@@ -53,5 +53,5 @@ def conditions(instance: Instance) -> tuple[str, ...]:
         about = f" for {', '.join(values)}" if values else ""
         if found is False:
             raise NotExplored(f"ASSUME {name or show(statement)} is false{about}", fact.hypothesis.place)
-        said.append(f"ASSUME {name or show(statement)} holds{about}")
-    return tuple(said)
+        replacements.append(f"ASSUME {name or show(statement)} holds{about}")
+    return tuple(replacements)

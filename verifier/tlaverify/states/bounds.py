@@ -24,7 +24,7 @@ class StateBounds:
         self.longest: Final = longest
         self._longest: Final = max(longest, width)
         self._allowed: Final = frozenset(numbers)
-        self._known: dict[Value, bool] = {}
+        self._cache: dict[Value, bool] = {}
 
     @staticmethod
     def of(
@@ -57,12 +57,12 @@ class StateBounds:
             return value in self._allowed
         if not isinstance(value, (tuple, frozenset, Function)):
             return True
-        found = self._known.get(value)
+        found = self._cache.get(value)
         if found is None and type(value) is tuple and len(value) > self._longest:
-            found = self._known[value] = False
+            found = self._cache[value] = False
         if found is None:
             parts = (x for item in value.items() for x in item) if isinstance(value, Function) else value
-            found = self._known[value] = all(map(self._within, parts))
+            found = self._cache[value] = all(map(self._within, parts))
         return found
 
 

@@ -239,7 +239,7 @@ class Chains(Reader):
 
 
 def _depth(elements: list[Element]) -> int:
-    """The maximal depth of a chain's expression.  A sequence of /\\ or of \\/ becomes a single list."""
+    r"""The maximum depth of a chain's expression. A run of /\ or of \/ counts as one list."""
     opened = row = longest = 0
     for item in elements:
         if isinstance(item, OpenConstruct):

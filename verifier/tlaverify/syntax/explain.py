@@ -42,10 +42,10 @@ _HEADER = re.compile(r"-{4,}\s*MODULE\s+\w+\s*-{4,}")
 _UNIT = re.compile(r"\n(?=(?:THEOREM|LEMMA|\w+\s*==))")
 _NOT_NEWLINE = re.compile(r"[^\n]")
 _END = re.compile(r"^={4,}", re.MULTILINE)
-_AFTER: Final = 4
-"""The number of units after the first wrong one that must be parsed to reach the error."""
+_LOOKAHEAD_UNITS: Final = 4
+"""How many units after the first faulty unit must be parsed to reach the error."""
 #: If there are more characters before an error, correct units among them are blanked first.
-_LARGE: Final = 30_000
+_LARGE_TEXT_CHARS: Final = 30_000
 _PROCESS = re.compile(r"process version:\d+, version_count:\d+, state:(\d+), row:(\d+), col:(\d+)")
 
 
@@ -139,12 +139,12 @@ def _relocate(text: str, offset: int, stop: _Stop) -> int:
 
 
 def _window(text: str, encoded: bytes, language: Language) -> bytes:
-    """The text around the error, with correct units before it blanked, because logging a large parse is slow.
+    """Return the text around the error. Earlier correct units are blanked, as logging a parse is slow.
 
     A bisection over the units' starting points finds the correct units.
     """
     header = _HEADER.search(text)
-    if header is None or len(text) < _LARGE:
+    if header is None or len(text) < _LARGE_TEXT_CHARS:
         return encoded
     parser = Parser(language)
     starts = [header.end(), *(match.start() for match in _UNIT.finditer(text, header.end()))]
@@ -160,7 +160,7 @@ def _window(text: str, encoded: bytes, language: Language) -> bytes:
             sound = middle
     begin, end = header.end(), starts[sound]
     blanks = _NOT_NEWLINE.sub(" ", text[begin:end])
-    last = starts[sound + _AFTER] if sound + _AFTER < len(starts) else len(text)
+    last = starts[sound + _LOOKAHEAD_UNITS] if sound + _LOOKAHEAD_UNITS < len(starts) else len(text)
     return encoded[: 2 * begin] + blanks.encode("utf-16-le") + encoded[2 * end : 2 * last]
 
 

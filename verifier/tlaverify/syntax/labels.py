@@ -18,7 +18,7 @@ from tlaverify.syntax.source import Source
 
 def check_labels(module: ast.Module, source: Source) -> None:
     """Raises DiagnosticError (code ``label``) for a label in something unnamed, and for a repeated one."""
-    # A node, and the labels found so far in the enclosing named unit or label (None if there is none).
+    # A node, and the labels seen so far in its enclosing named unit or label (None if there is none).
     stack: list[tuple[object, dict[str, ast.Span] | None]] = [(module, None)]
     while stack:
         node, seen = stack.pop()

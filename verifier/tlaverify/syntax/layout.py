@@ -153,10 +153,9 @@ def _ends(text: str) -> Iterator[tuple[_Token, _Stack]]:
 
 
 def _around(token: _Token, tokens: list[_Token], operand: bool) -> tuple[_Token, _Stack] | None:
-    """The start and the surroundings of the construct that a token belongs to.
+    """Locate the construct that an expression-ending token, other than a bracket, belongs to.
 
-    For a token that ends expressions and is no bracket, returns the first token of its construct and the
-    constructs that remain open around that; None for other tokens.
+    Returns the construct's first token and the enclosing constructs that stay open; None for other tokens.
     """
     word = token.text
     if word in _DEFINES:
@@ -187,7 +186,7 @@ def _left_of(top: _Open, column: int, bullet: str | None) -> bool:
 
 
 def _after(opened: _Stack, token: str, column: int) -> _Stack:
-    """The open constructs after a token that is no bullet."""
+    """The constructs that are open after a token other than a bullet."""
     if token in _OPENERS or token in ("LET", "IF", "CASE"):
         return (*opened, _Open(token, column))
     if token in _UNIT_WORDS or token.startswith(("====", "----")) or _STEP.match(token):

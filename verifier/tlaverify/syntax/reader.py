@@ -93,7 +93,7 @@ class Reader:
         return text if text == "-." else CANONICAL[text]
 
     def check_longest(self, node: Node, text: str) -> None:
-        """Refuse a symbol that is only the beginning of a longer one.
+        """Refuse a symbol that is only a prefix of a longer symbol.
 
         The grammar's lexer prefers tokens that it expects.  It reads ``x\\A`` as ``x \\ A``, although ``\\A``
         is one symbol.

@@ -41,7 +41,7 @@ def parse_readable(source: Source) -> ast.Module:
 
 @dataclass(frozen=True, slots=True)
 class _Broken:
-    """A theorem with a syntax error; ``stated``: its statement is correct."""
+    """A theorem with a syntax error. ``stated`` is true if the error is in the proof, not the statement."""
 
     region: Region
     stated: bool
@@ -49,7 +49,7 @@ class _Broken:
 
 
 def _without_broken_theorems(source: Source) -> ast.Module | None:
-    """The module without such theorems; None if there are errors elsewhere."""
+    """Parse the module without the theorems that have syntax errors; None if there are errors elsewhere."""
     unended: list[tuple[int, Diagnostic]] = []
     try:
         blanked = blank(source, unended)

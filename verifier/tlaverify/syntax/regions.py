@@ -39,8 +39,7 @@ _IN_PROOFS: Final = {
     "ASSUME": _ASSUMING, "CONSTANT": _ASSUMING, "VARIABLE": _ASSUMING, "USE": frozenset({"PROOF"}),
     "HIDE": frozenset({"PROOF"}), "INSTANCE": _DEFINING, "RECURSIVE": _DEFINING,
 }
-"""Words that begin a unit of a module.  They may also occur in a proof, after a step's name or after each
-other."""
+"""Words that begin a unit of a module, but may also follow a step name or each other in a proof."""
 
 _PROOFS: Final = frozenset({"PROOF", "BY", "OBVIOUS", "OMITTED"})
 

@@ -32,7 +32,8 @@ USE_ONLY = re.compile(r"\bUSE\s+(ONLY)\b")
 # SANY's UnnumberedStepLexeme: a level, then * or - in place of a name, then dots.
 _NAMELESS_STEP = re.compile(r"(?<!<)(<(?:\d+|[*+])>)([*-]\.*)")
 _LITERALS = "TRUE|FALSE|BOOLEAN|STRING|Nat|Int|Real|ℕ|ℤ|ℝ"
-# The first field of a record may be a keyword.  In a set of records, only one that names a value.
+# The first field of a record may be a keyword.  In a record set, only a keyword that names a value is
+# allowed.
 _FIRST_FIELD = re.compile(
     rf"(?<=\[)(\s*)({'|'.join(sorted(RESERVED, key=len, reverse=True))}|{_LITERALS})(?=\s*(?:\|->|↦))"
     rf"|(?<=\[)(\s*)({_LITERALS})(?=\s*:(?![:=>]))"

@@ -107,7 +107,7 @@ def enclosing_step(text: str, offset: int) -> tuple[int, int] | None:
 
 
 def _close(open_proofs: list[tuple[LastStep, bool]], level: int) -> LastStep | None:
-    """Close the proofs that are deeper than a level.  Returns the last step of one without QED."""
+    """Close the proofs deeper than ``level``. Returns the last step of a closed proof that lacks a QED."""
     while open_proofs and open_proofs[-1][0].level > level:
         step, is_qed = open_proofs.pop()
         if not is_qed:

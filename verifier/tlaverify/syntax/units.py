@@ -16,7 +16,7 @@ from tlaverify.syntax.nesting import join
 from tlaverify.syntax.rewrite import USE_ONLY
 
 
-def _one_by_one(node: Node) -> Iterator[Node]:
+def _iter_children(node: Node) -> Iterator[Node]:
     """Iterate over ``node.named_children`` without keeping them.
 
     A node caches all children that were requested.  For a whole module, that would double the memory.
@@ -38,7 +38,7 @@ class Units(Expressions):
         name = ""
         extends: tuple[tuple[str, ast.Span], ...] = ()
         units: list[Unit] = []
-        for child in _one_by_one(node):
+        for child in _iter_children(node):
             kind = child.type
             if kind in ("header_line", "double_line"):
                 self._check_line(child)

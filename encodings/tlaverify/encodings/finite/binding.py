@@ -30,7 +30,7 @@ _MAX_COMBINATIONS: Final = 20_000
 
 
 def _conditions(term: Bind) -> Iterable[Term]:
-    """The conjuncts that must hold so that the rest of the quantifier's body matters."""
+    """Return the guards of a quantifier: the conjuncts without which the rest of its body is irrelevant."""
     body = term.body
     if term.binder is Binder.FORALL:
         if not is_builtin(body, "=>"):
@@ -43,7 +43,7 @@ def _relevant(grounder: Grounder, term: Bind, x: Symbol, domain: Domain) -> Doma
     """The domain without elements that violate a condition on x alone, such as ``m.type = "1a"``."""
     filters = grounder.filters.get((term, x))
     if filters is None:
-        filters = [c for c in _conditions(term) if c.free == {x} and not grounder.touches(c)]
+        filters = [c for c in _conditions(term) if c.free == {x} and not grounder.is_symbolic(c)]
         grounder.filters[term, x] = filters
     for c in filters:
         domain = [(v, g) for v, g in domain if not isinstance(v, Value) or _passes(grounder, c, x, v)]
@@ -166,7 +166,9 @@ def bind(grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame) -> Symb
 
 
 def _choose_any(grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame) -> Symbolic | None:
-    """Choose like the evaluator: from a set that the body gives, else from the reserved values."""
+    """Ground an unbounded CHOOSE like the evaluator: from a set named in the body, or from the reserved
+    values.
+    """
     x = term.bounds[0].symbol
     constructor = recursive_constructor(term)
     if constructor is not None:

@@ -8,7 +8,7 @@ from tlaverify.evaluate.reach import Reach, within
 from tlaverify.evaluate.show import tabulate
 from tlaverify.evaluate.values import Value
 
-_LONGEST = 2
+_MAX_SEQUENCE_LENGTH = 2
 _MAX_ELEMENTS = 6_000
 
 
@@ -18,4 +18,4 @@ def bounded(s: Value, integers: Iterable[int], strings: Iterable[str] = ()) -> V
     Int is restricted to ``integers``, Nat to the natural numbers among them, STRING to ``strings``, and Seq
     to short sequences.
     """
-    return tabulate(within(s, Reach(integers, _LONGEST, strings)), _MAX_ELEMENTS)
+    return tabulate(within(s, Reach(integers, _MAX_SEQUENCE_LENGTH, strings)), _MAX_ELEMENTS)

@@ -27,7 +27,7 @@ class Circuit:
 
     def __init__(self, limit: int = 1_500_000, work: int | None = None) -> None:
         self._gates: dict[int, tuple[Lit, ...]] = {}
-        self._known: dict[tuple[Lit, ...], int] = {}
+        self._by_inputs: dict[tuple[Lit, ...], int] = {}
         self._next = 2
         self._limit = limit
         self._work = work
@@ -73,9 +73,9 @@ class Circuit:
         if len(seen) == 1:
             return next(iter(seen))
         key = tuple(sorted(seen))
-        gate = self._known.get(key)
+        gate = self._by_inputs.get(key)
         if gate is None:
-            gate = self._known[key] = self._fresh()
+            gate = self._by_inputs[key] = self._fresh()
             self._gates[gate] = key
         return gate
 

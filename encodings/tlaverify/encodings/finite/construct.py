@@ -137,8 +137,7 @@ def _updated(args: tuple[Value, ...]) -> Value | None:
 
 
 def case_of(grounder: Grounder, args: tuple[Term, ...], env: Env, frame: SymbolicFrame) -> Symbolic | None:
-    """The first arm whose guard holds.  If several guards hold, the evaluator later checks whether the
-    arms agree."""
+    """Take the first arm whose guard holds. If several hold, the evaluator later checks that they agree."""
     cases: list[tuple[Lit, Symbolic | None]] = []
     before: list[Lit] = []
     for guard, arm in zip(args[::2], args[1::2], strict=False):

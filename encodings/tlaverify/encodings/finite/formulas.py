@@ -22,10 +22,10 @@ UNDEFINED: Final = Ternary(FALSE, FALSE)
 """Neither TRUE nor FALSE."""
 
 
-def _until(
+def _short_circuit(
     settled: Callable[[Ternary], bool], g: Grounder, t: Apply, env: Env, frame: SymbolicFrame
 ) -> list[Ternary]:
-    """Ground the arguments up to the first one that determines the result."""
+    """Ground the arguments from left to right, and stop when one decides the result."""
     out: list[Ternary] = []
     for a in t.args:
         out.append(g.formula(a, env, frame))
@@ -35,11 +35,11 @@ def _until(
 
 
 def _and(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
-    return g.combine.all_of(_until(lambda f: f.fails == TRUE, g, t, env, frame))
+    return g.combine.all_of(_short_circuit(lambda f: f.fails == TRUE, g, t, env, frame))
 
 
 def _or(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
-    return g.combine.any_of(_until(lambda f: f.holds == TRUE, g, t, env, frame))
+    return g.combine.any_of(_short_circuit(lambda f: f.holds == TRUE, g, t, env, frame))
 
 
 def _not(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
@@ -61,19 +61,19 @@ def _iff(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
 
 
 def _equal(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
-    if _collects(g, t, env, frame):
+    if _record_assignment(g, t, env, frame):
         return UNDEFINED
     return g.equal(g.value(t.args[0], env, frame), g.value(t.args[1], env, frame))
 
 
 def _in(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
-    if _collects(g, t, env, frame):
+    if _record_assignment(g, t, env, frame):
         return UNDEFINED
     return g.member(g.value(t.args[0], env, frame), g.value(t.args[1], env, frame))
 
 
-def _collects(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> bool:
-    r"""While the values of primed variables are collected: record the e of ``x' = e`` or ``x' \in e``."""
+def _record_assignment(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> bool:
+    r"""In the pass that collects next-state values, record e from ``x' = e`` or ``x' \in e``."""
     left, right = t.args
     if g.collected is None or not is_builtin(left, "'"):
         return False
@@ -117,8 +117,7 @@ def _angle(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
 
 
 def _enabled(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
-    """Ground ENABLED A by a formula about the present state.  If there is none, the truth value is a
-    guess."""
+    """Ground ENABLED A as an equivalent state formula. If none is found, the truth value is guessed."""
     if t not in g.written:
         written = expand_enabled(t, g.definitions)
         open_ = any(

@@ -303,7 +303,7 @@ class Grounder:
 
     def concretely(self, term: Term, env: Env) -> Value | None:
         """The value of a term that contains nothing symbolic; None for other terms."""
-        if self.touches(term):
+        if self.is_symbolic(term):
             return None
         inner: dict[Symbol, Any] = {}
         for s in term.free:
@@ -317,17 +317,16 @@ class Grounder:
         try:
             out = machine.value(term, inner, ConcreteFrame({}, None))
         except (OutOfFuel, RecursionError):
-            # the caller grounds the term instead, and would fail here again at each level of a recursion
+            # the caller grounds the term instead; otherwise it would fail here again at each recursion level
             self.spend(_MAX_CONCRETE_STEPS - work.steps)
             return None
         return None if isinstance(out, Undefined) else tabulate(out)
 
-    def touches(self, term: Term) -> bool:
-        """Whether the term mentions a variable or a constant without a concrete value, directly or through
-        definitions."""
+    def is_symbolic(self, term: Term) -> bool:
+        """Whether the term depends on a variable or on a constant without a concrete value."""
         known = self._touching.get(term)
         if known is None:
-            self._touching[term] = False  # the assumption for recursive occurrences
+            self._touching[term] = False  # provisional result for recursive occurrences
             known = self._touching[term] = any(self._symbol_touches(t) for t in subterms(term))
         return known
 
@@ -339,5 +338,5 @@ class Grounder:
             return bool(term.args) or not isinstance(self.constants.get(term.op), Value)
         if kind in (Kind.DEFINED, Kind.CONSTANT):
             definition = self.definitions.get(term.op)
-            return definition is None or self.touches(definition.body)
+            return definition is None or self.is_symbolic(definition.body)
         return kind in (Kind.VARIABLE, Kind.OPAQUE) or is_builtin(term, "'")

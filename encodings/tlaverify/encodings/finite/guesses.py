@@ -29,9 +29,9 @@ if TYPE_CHECKING:
 Domain = list[tuple[Any, Lit]]
 """The values of a bound variable, with their guards."""
 
-_LARGEST: Final = 10
+_MAX_BASE_SIZE: Final = 10
 _MAX_ROWS: Final = 4_000
-_MAX_TAUGHT: Final = 12
+_MAX_LEARNED_CLAUSES: Final = 12
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,15 +63,15 @@ def some_subset(grounder: Grounder, s: Symbolic) -> tuple[Domain, Domain]:
 
 
 def instances(grounder: Grounder, true: Callable[[Lit], bool]) -> list[Lit]:
-    """Clauses that are valid, but false in the model that ``true`` describes.  Raises TooLarge."""
+    """Return valid clauses that exclude the model described by ``true``. Raises TooLarge."""
     out: list[Lit] = []
     for guess in list(grounder.guesses):
         if not true(guess.found):
-            out.extend(islice(_wrong(grounder, guess, true), _MAX_TAUGHT))
+            out.extend(islice(_refuting_clauses(grounder, guess, true), _MAX_LEARNED_CLAUSES))
     return out
 
 
-def _wrong(grounder: Grounder, guess: Guess, true: Callable[[Lit], bool]) -> Iterator[Lit]:
+def _refuting_clauses(grounder: Grounder, guess: Guess, true: Callable[[Lit], bool]) -> Iterator[Lit]:
     symbols = [b.symbol for b in guess.term.bounds]
     columns = [
         _subsets(grounder, guess.bases[s], true) if s in guess.bases else [(v, g) for v, g in d if true(g)]
@@ -88,7 +88,7 @@ def _wrong(grounder: Grounder, guess: Guess, true: Callable[[Lit], bool]) -> Ite
 
 def _subsets(grounder: Grounder, base: Domain, true: Callable[[Lit], bool]) -> Domain:
     """The subsets of the set's elements in the model, small ones first."""
-    held: list[tuple[Value, Lit]] = [(v, g) for v, g in base if true(g)][:_LARGEST]
+    held: list[tuple[Value, Lit]] = [(v, g) for v, g in base if true(g)][:_MAX_BASE_SIZE]
     return [
         (frozenset(v for v, _ in chosen), grounder.circuit.and_(g for _, g in chosen))
         for size in range(len(held) + 1)

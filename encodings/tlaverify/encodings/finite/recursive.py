@@ -18,18 +18,18 @@ if TYPE_CHECKING:
 class _Lazy(SymbolicFunction):
     """A function whose values are computed on demand.  A value that depends on itself is undefined."""
 
-    __slots__ = ("_find", "_known")
+    __slots__ = ("_cache", "_find")
 
     def __init__(self, guards: dict[Value, Lit], find: Callable[[Value], Symbolic | None]) -> None:
         super().__init__({}, guards)
         self._find = find
-        self._known: dict[Value, Symbolic | None] = {}
+        self._cache: dict[Value, Symbolic | None] = {}
 
     def at(self, key: Value) -> Symbolic | None:
-        if key not in self._known:
-            self._known[key] = None
-            self._known[key] = self._find(key)
-        return self._known[key]
+        if key not in self._cache:
+            self._cache[key] = None
+            self._cache[key] = self._find(key)
+        return self._cache[key]
 
 
 def recursive_function(

@@ -26,7 +26,7 @@ from tlaverify.encodings.finite.symbolic import (
     Ternary,
 )
 from tlaverify.encodings.finite.type_facts import TypeFacts, is_symbol, primed
-from tlaverify.encodings.finite.unsaid import Said, actions_of, another
+from tlaverify.encodings.finite.unconstrained import PrimedMentions, actions_of, any_similar_value
 from tlaverify.evaluate import values
 from tlaverify.evaluate.lazy import FunctionSet, Powerset, Product, RecordSet, Sequences
 from tlaverify.evaluate.steps import StepFunction, is_unbounded
@@ -37,8 +37,8 @@ from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Kind, Str, Symbol, Term, is_builtin
 
-_SHORT: Final = 2
-"""The largest length of sequences whose elements cannot be listed, unless a model suggests another one."""
+_DEFAULT_SEQUENCE_LENGTH: Final = 2
+"""Default maximum length of sequences whose elements cannot be enumerated."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,8 +76,7 @@ class SearchBounds:
     free: int = 0
 
     def integers(self, more: int = 0) -> tuple[int, ...]:
-        """The integers to which Int is restricted.  With ``more``, there are more natural numbers than in
-        Nat."""
+        """The integers that stand in for Int. ``more`` extends the range beyond the naturals in scope."""
         return tuple(sorted({*range(-2, self.naturals + more), *self.numbers}))
 
     def size(self, symbol: Symbol) -> int:
@@ -141,8 +140,8 @@ class Unknowns:
         for s in [s for s in left if s.kind is Kind.CONSTANT and self._type_facts.ends_interval(s)]:
             self.grounder.constants[s] = self.scope.size(s)
             left.remove(s)
-        unsaid = [s for s in left if s.kind is Kind.CONSTANT and self._type_facts.said(s) is None]
-        for s in [s for s in unsaid if self._type_facts.is_set(s)]:
+        untyped = [s for s in left if s.kind is Kind.CONSTANT and self._type_facts.typing_fact(s) is None]
+        for s in [s for s in untyped if self._type_facts.is_set(s)]:
             self.free_sets = True
             name = "e" if self.scope.loose else s.name
             names = frozenset(Model(f"{name}{i}") for i in range(1, self.scope.size(s) + 1))
@@ -152,23 +151,23 @@ class Unknowns:
             ready = next((s for s in left if self._ready(s)), None)
             chosen = ready or left[0]
             left.remove(chosen)
-            self._add(chosen, self._type_facts.said(chosen) if ready else None)
+            self._add(chosen, self._type_facts.typing_fact(chosen) if ready else None)
         self.grounder.everything = self._everything()
         steps = self._steps() if self._open else {}
         actions = actions_of(self._type_facts) if self._open and self.scope.free else []
-        said = Said(self._type_facts, self._definitions).always(actions)
+        determined = PrimedMentions(self._type_facts, self._definitions).always(actions)
         for symbol in self._open:
             now = self.now.state[symbol]
             found = steps.get(symbol)
-            if actions and symbol not in said:
-                self.next.state[symbol] = another(
+            if actions and symbol not in determined:
+                self.next.state[symbol] = any_similar_value(
                     self.grounder, [now, *(found or ())], self._choice, self.scope.free > 1
                 )
             elif found:
                 self.next.state[symbol] = self._like([now, *found])
             else:
                 self._wide = True
-                self.next.state[symbol] = self._unknown(self._type_facts.said(symbol), self.now)
+                self.next.state[symbol] = self._unknown(self._type_facts.typing_fact(symbol), self.now)
                 self._wide = False
 
     def _steps(self) -> dict[Symbol, list[Symbolic]]:
@@ -186,7 +185,7 @@ class Unknowns:
         return collected
 
     def _like(self, shapes: list[Symbolic]) -> Symbolic:
-        """A new unknown that ranges over all possible values of the given ones."""
+        """Create an unknown that ranges over every possible value of the values in ``shapes``."""
         combine = self.grounder.combine
         try:
             stock = dict.fromkeys(v for s in shapes for v in combine.as_set(s).items)
@@ -212,15 +211,15 @@ class Unknowns:
             )
         return self._choice(list(dict.fromkeys(v for s in shapes for _, v in combine.alternatives(s))))
 
-    def _add(self, symbol: Symbol, said: tuple[str, Term] | None) -> None:
+    def _add(self, symbol: Symbol, fact: tuple[str, Term] | None) -> None:
         if symbol.kind is Kind.CONSTANT:
-            self.grounder.constants[symbol] = self._unknown(said, self.now)
+            self.grounder.constants[symbol] = self._unknown(fact, self.now)
             return
         before = len(self.memberships)
-        if said is None and self._type_facts.is_set(symbol):
+        if fact is None and self._type_facts.is_set(symbol):
             self.now.state[symbol] = self._subset_of(frozenset(self._everything()))
         else:
-            self.now.state[symbol] = self._unknown(said, self.now)
+            self.now.state[symbol] = self._unknown(fact, self.now)
         self.sizes.extend(self.memberships[before:])
         step = self._step(symbol)
         if step is not None:
@@ -246,8 +245,8 @@ class Unknowns:
         return None
 
     def _ready(self, symbol: Symbol) -> bool:
-        said = self._type_facts.said(symbol)
-        return said is not None and not self._missing([said[1]])
+        fact = self._type_facts.typing_fact(symbol)
+        return fact is not None and not self._missing([fact[1]])
 
     def _missing(self, terms: Iterable[Term]) -> bool:
         return any(
@@ -255,11 +254,11 @@ class Unknowns:
             for s in self._type_facts.symbols_of(terms)
         )
 
-    def _unknown(self, said: tuple[str, Term] | None, frame: SymbolicFrame) -> Symbolic:
+    def _unknown(self, fact: tuple[str, Term] | None, frame: SymbolicFrame) -> Symbolic:
         """A new unknown of the type that the fact gives."""
-        if said is None:
+        if fact is None:
             return self._choice(self._everything())
-        relation, term = said
+        relation, term = fact
         if relation == "pointwise":
             return self._pointwise(term, frame)
         found = self.grounder.value(term, {}, frame)
@@ -331,7 +330,7 @@ class Unknowns:
             return ()
         guards: dict[Value, Lit] = {}
         guard = TRUE
-        for i in range(1, (self.scope.longest or _SHORT) + 1):
+        for i in range(1, (self.scope.longest or _DEFAULT_SEQUENCE_LENGTH) + 1):
             there = self.circuit.new_input()
             self.grounder.memberships.append(there)
             guard = guards[i] = self.circuit.and_((guard, there))
@@ -340,7 +339,7 @@ class Unknowns:
     def _choice(self, options: list[Value]) -> Symbolic:
         if not options:
             raise TooLarge
-        ordered = sorted(options, key=_plainness)
+        ordered = sorted(options, key=_simplicity_key)
         return ordered[0] if len(ordered) == 1 else Choice(
             dict(zip(ordered, self.circuit.one_of(len(ordered)), strict=True))
         )
@@ -370,8 +369,9 @@ class Unknowns:
         return table[args]
 
     def learn(self, true: frozenset[Lit]) -> list[Lit]:
-        """Clauses that exclude the model in which exactly the inputs ``true`` are true, if it contains
-        wrong guesses."""
+        """Return clauses that exclude the model if it contains wrong guesses. ``true`` is its set of true
+        inputs.
+        """
         known: dict[Lit, bool] = {}
         try:
             return instances(self.grounder, lambda lit: self._holds(lit, true, known))
@@ -379,7 +379,7 @@ class Unknowns:
             return []
 
     def read(self, true: frozenset[Lit]) -> Candidate:
-        """The values in the model in which exactly the inputs ``true`` are true."""
+        """Decode the model whose set of true inputs is ``true``."""
         known: dict[Lit, bool] = {}
 
         def holds(lit: Lit) -> bool:
@@ -426,8 +426,8 @@ def formula_of(unknowns: Unknowns, term: Term) -> Ternary:
     return unknowns.grounder.formula(term, {}, unknowns.now)
 
 
-def _plainness(value: Value) -> tuple[object, ...]:
-    """The key for the order in which values are tried: the plainest first, for simple counterexamples."""
+def _simplicity_key(value: Value) -> tuple[object, ...]:
+    """Sort key that puts simple values first, so that counterexamples are simple."""
     if isinstance(value, int):
         return 1, abs(value), value < 0
     return 2 if isinstance(value, Model) and not value.name.startswith("choice!") else 0, ORDER.key(value)

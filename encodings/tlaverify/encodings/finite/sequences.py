@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True, slots=True)
-class Whole:
+class SymbolicSequence:
     """A function whose domain is a subset of ``1..len(items)``.
 
     there  for each index, whether it is in the domain.
@@ -32,7 +32,7 @@ class Whole:
         return self.there[n] if n < len(self.there) else FALSE
 
 
-def as_sequence(grounder: Grounder, value: Symbolic) -> Whole | None:
+def as_sequence(grounder: Grounder, value: Symbolic) -> SymbolicSequence | None:
     """The sequence with separate elements; None if it is represented as a whole, or if its domain is not
     ``1..n``."""
     if isinstance(value, FiniteFunction):
@@ -45,14 +45,14 @@ def as_sequence(grounder: Grounder, value: Symbolic) -> Whole | None:
     there = [value.guards.get(k, TRUE) for k in keys]
     circuit = grounder.circuit
     exact = circuit.and_(circuit.or_((a, -b)) for a, b in pairwise(there))
-    return Whole([value.items[k] for k in keys], there, exact)
+    return SymbolicSequence([value.items[k] for k in keys], there, exact)
 
 
-def _len(grounder: Grounder, s: Whole, rest: Sequence[Symbolic]) -> Symbolic | None:
+def _len(grounder: Grounder, s: SymbolicSequence, rest: Sequence[Symbolic]) -> Symbolic | None:
     return Choice(dict(_lengths(grounder, s).items()))
 
 
-def _lengths(grounder: Grounder, s: Whole) -> dict[int, Lit]:
+def _lengths(grounder: Grounder, s: SymbolicSequence) -> dict[int, Lit]:
     """For each length, whether the value is a sequence of this length."""
     out: dict[int, Lit] = {}
     for n in range(len(s.items) + 1):
@@ -61,25 +61,25 @@ def _lengths(grounder: Grounder, s: Whole) -> dict[int, Lit]:
     return {n: g for n, g in out.items() if g != FALSE}
 
 
-def _head(grounder: Grounder, s: Whole, rest: Sequence[Symbolic]) -> Symbolic | None:
+def _head(grounder: Grounder, s: SymbolicSequence, rest: Sequence[Symbolic]) -> Symbolic | None:
     return grounder.combine.merge([(grounder.circuit.and_((s.exact, s.longer(0))), x) for x in s.items[:1]])
 
 
-def _tail(grounder: Grounder, s: Whole, rest: Sequence[Symbolic]) -> Symbolic | None:
+def _tail(grounder: Grounder, s: SymbolicSequence, rest: Sequence[Symbolic]) -> Symbolic | None:
     guard = grounder.circuit.and_((s.exact, s.longer(0)))
-    return grounder.combine.merge([(guard, _made(s.items[1:], s.there[1:]))]) if s.items else None
+    return grounder.combine.merge([(guard, _as_function(s.items[1:], s.there[1:]))]) if s.items else None
 
 
-def _append(grounder: Grounder, s: Whole, rest: Sequence[Symbolic]) -> Symbolic | None:
-    return _joined(grounder, s, Whole(rest, [TRUE], TRUE))
+def _append(grounder: Grounder, s: SymbolicSequence, rest: Sequence[Symbolic]) -> Symbolic | None:
+    return _joined(grounder, s, SymbolicSequence(rest, [TRUE], TRUE))
 
 
-def _concatenation(grounder: Grounder, s: Whole, rest: Sequence[Symbolic]) -> Symbolic | None:
+def _concatenation(grounder: Grounder, s: SymbolicSequence, rest: Sequence[Symbolic]) -> Symbolic | None:
     other = as_sequence(grounder, rest[0])
     return None if other is None else _joined(grounder, s, other)
 
 
-def _joined(grounder: Grounder, s: Whole, t: Whole) -> Symbolic | None:
+def _joined(grounder: Grounder, s: SymbolicSequence, t: SymbolicSequence) -> Symbolic | None:
     circuit = grounder.circuit
     lengths = _lengths(grounder, s)
     items: list[Symbolic] = []
@@ -94,16 +94,16 @@ def _joined(grounder: Grounder, s: Whole, t: Whole) -> Symbolic | None:
             break
         items.append(item)
         there.append(circuit.or_(g for g, _ in cases))
-    return grounder.combine.merge([(circuit.and_((s.exact, t.exact)), _made(items, there))])
+    return grounder.combine.merge([(circuit.and_((s.exact, t.exact)), _as_function(items, there))])
 
 
-def _made(items: Sequence[Symbolic], there: Sequence[Lit]) -> Symbolic:
+def _as_function(items: Sequence[Symbolic], there: Sequence[Lit]) -> Symbolic:
     keys: list[Value] = list(range(1, len(items) + 1))
     guards = {k: g for k, g in zip(keys, there, strict=True) if g != TRUE}
     return SymbolicFunction(dict(zip(keys, items, strict=True)), guards)
 
 
-_Rule = Callable[["Grounder", Whole, Sequence[Symbolic]], Symbolic | None]
+_Rule = Callable[["Grounder", SymbolicSequence, Sequence[Symbolic]], Symbolic | None]
 OPERATORS: Final[Mapping[str, _Rule]] = {
     "Len": _len, "Head": _head, "Tail": _tail, "Append": _append, "\\o": _concatenation,
 }

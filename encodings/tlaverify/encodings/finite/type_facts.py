@@ -1,4 +1,4 @@
-"""What an obligation's facts, its goal and the definitions say about the types of its symbols."""
+"""Infer the types of an obligation's symbols from its facts, its goal and the definitions."""
 
 from __future__ import annotations
 
@@ -65,16 +65,16 @@ class TypeFacts:
             term = expand_call(definition, term.args)
         return term
 
-    def said(self, symbol: Symbol) -> tuple[str, Term] | None:
-        r"""The fact that gives the symbol's type: ``("\in", S)``, ``("\subseteq", S)`` or ``("=", e)``.
+    def typing_fact(self, symbol: Symbol) -> tuple[str, Term] | None:
+        r"""Find the fact that types the symbol: ``("\in", S)``, ``("\subseteq", S)`` or ``("=", e)``.
 
         If there is none, a conjunct of a definition such as TypeOK can give the type of a variable.  It is
         only a hint, and is not assumed.
         """
-        said = self._said_in(symbol, self.conjuncts)
-        if said is None and symbol.kind is Kind.VARIABLE:
-            said = self._said_in(symbol, self._hints(), ("\\in", "\\subseteq"))
-        return said
+        fact = self._typing_in(symbol, self.conjuncts)
+        if fact is None and symbol.kind is Kind.VARIABLE:
+            fact = self._typing_in(symbol, self._hints(), ("\\in", "\\subseteq"))
+        return fact
 
     def _hints(self) -> list[Term]:
         """The conjuncts of state-level definitions without parameters."""
@@ -86,7 +86,7 @@ class TypeFacts:
             self._hinted = list(self._flat(b for b in bodies if isinstance(b, Apply)))
         return self._hinted
 
-    def _said_in(
+    def _typing_in(
         self, symbol: Symbol, facts: Iterable[Term], relations: Container[str] = ("\\in", "\\subseteq", "=")
     ) -> tuple[str, Term] | None:
         facts = list(facts)
@@ -95,9 +95,9 @@ class TypeFacts:
                 left, right = fact.args
                 if is_symbol(left, symbol) and symbol not in self.symbols_of([right]) and not primed(right):
                     return fact.op.name, right
-        return self._said_pointwise(symbol, facts)
+        return self._pointwise_typing(symbol, facts)
 
-    def _said_pointwise(self, symbol: Symbol, facts: Iterable[Term]) -> tuple[str, Term] | None:
+    def _pointwise_typing(self, symbol: Symbol, facts: Iterable[Term]) -> tuple[str, Term] | None:
         r"""Find a fact ``\A x \in S : f[x] \in T`` about f; return ``("pointwise", [x \in S |-> T])``."""
         for fact in facts:
             if not isinstance(fact, Bind) or fact.binder is not Binder.FORALL or len(fact.bounds) != 1:

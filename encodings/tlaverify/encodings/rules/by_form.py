@@ -223,7 +223,7 @@ def equal(enc: Encoder, a: Value, b: Value) -> Expr:
 
 
 def _split(enc: Encoder, a: IteVal, b: Value) -> Expr:
-    test = enc.settle(a.test)
+    test = enc.simplify(a.test)
     if test == TRUE:
         return equal(enc, a.then, b)
     if test == FALSE:

@@ -23,10 +23,10 @@ def _choose(enc: Encoder, t: Bind, env: Env) -> Value:
             body = smt.conj(
                 (inside, FALSE if inside == FALSE else enc.formula(t.body, {**env, bound.symbol: UVal(x)}))
             )
-    return UVal(enc.closure("choose", x, body, total=domain is None and _excluded(t)))
+    return UVal(enc.closure("choose", x, body, total=domain is None and _chooses_outside_set(t)))
 
 
-def _excluded(t: Bind) -> bool:
+def _chooses_outside_set(t: Bind) -> bool:
     """Whether the term is ``CHOOSE x : x \\notin S``: such an x always exists, as no set has all values."""
     (bound,) = t.bounds
     if not is_builtin(t.body, "~") or not is_builtin(t.body.args[0], "\\in"):

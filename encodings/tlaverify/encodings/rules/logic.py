@@ -21,7 +21,7 @@ def _junction(enc: Encoder, parts: Sequence[Term], env: Env, zero: Expr) -> list
     """
     if not parts:
         return []
-    e = enc.settle(enc.formula(parts[0], env))
+    e = enc.simplify(enc.formula(parts[0], env))
     if e == zero:
         return [zero]
     with enc.assuming(e if zero == FALSE else smt.not_(e)):
@@ -41,7 +41,7 @@ def _not(enc: Encoder, t: Apply, env: Env) -> Value:
 
 
 def _implies(enc: Encoder, t: Apply, env: Env) -> Value:
-    a = enc.settle(enc.formula(t.args[0], env))
+    a = enc.simplify(enc.formula(t.args[0], env))
     if a == FALSE:
         return BoolVal(TRUE)
     with enc.assuming(a):

@@ -29,7 +29,7 @@ def _view(enc: Encoder, v: Value) -> tuple[Expr, SeqVal]:
 
         return TRUE, SeqVal(smt.integer(len(items)), at, lambda: join(type_of(enc, x) for x in items))
     u = enc.to_u(v)  # even a record: it could be a sequence if strings were numbers, which TLA+ leaves open
-    return enc.settle(enc.is_seq_u(u)), _view_u(enc, u)
+    return enc.simplify(enc.is_seq_u(u)), _view_u(enc, u)
 
 
 def _nth(enc: Encoder, items: tuple[Value, ...], i: Expr) -> Value:
@@ -77,7 +77,7 @@ def _on_sequences(
             shape = enc.call(f"{name}!", params, U)
             if shape not in enc.described:
                 enc.described[shape] = None
-                with enc.knowing_nothing():
+                with enc.without_assumptions():
                     _describe(enc, use, shape, params, count, condition)
             return enc.to_u(unspecified(enc, name, args))
 
@@ -168,7 +168,7 @@ def _slice(enc: Encoder, s: Value, m: Expr, n: Expr) -> Value:
         if not isinstance(s, SeqVal):
             return ANY
         within = smt.conj((smt.le(smt.integer(1), m), smt.le(n, s.length)))
-        return s.element() if enc.settle(within) == TRUE else ANY
+        return s.element() if enc.simplify(within) == TRUE else ANY
 
     return SeqVal(length, at, element)
 

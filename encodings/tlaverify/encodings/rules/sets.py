@@ -141,7 +141,7 @@ def _filter(enc: Encoder, t: Bind, env: Env) -> Value:
     base = enc.value(bound.domain, env)
 
     def member(x: Value) -> Expr:
-        inside = enc.settle(enc.member(x, base))
+        inside = enc.simplify(enc.member(x, base))
         if inside == FALSE:
             return FALSE
         with enc.assuming(inside):

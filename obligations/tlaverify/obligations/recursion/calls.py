@@ -27,7 +27,7 @@ from tlaverify.kernel.term import (
 )
 
 
-class NotFounded(Exception):
+class NotWellFounded(Exception):
     """No termination argument was found; the message says why."""
 
 
@@ -62,7 +62,8 @@ class Call:
 def calls_in(body: Term, operator: Symbol) -> tuple[Call, ...]:
     """All calls of ``operator`` in ``body``.
 
-    The value of ``body`` must depend on ``operator`` only through these calls.  Raises NotFounded otherwise.
+    The value of ``body`` must depend on ``operator`` only through these calls.  Raises NotWellFounded
+    otherwise.
     """
     return tuple(_Walk(operator).walk(body, (), ()))
 
@@ -83,18 +84,18 @@ class _Walk:
         elif isinstance(term, Bind):
             yield from self._bind(term, given, inner)
         elif isinstance(term, (Let, Lambda)):
-            raise NotFounded("it is called inside an operator that is passed on or recursive itself")
+            raise NotWellFounded("it is called inside an operator that is passed on or recursive itself")
 
     def _apply(self, term: Apply, given: tuple[Term, ...], inner: tuple[Symbol, ...]) -> Iterator[Call]:
         if term.op == self._operator:
             if len(term.args) != term.op.arity:
-                raise NotFounded("it is passed on as an operator")
+                raise NotWellFounded("it is passed on as an operator")
             if any(map(self._calls, term.args)):
-                raise NotFounded("it is called with a value of its own")
+                raise NotWellFounded("it is called with a value of its own")
             yield Call(term.args, given, inner)
             return
         if is_builtin_of(term, OPERATOR_LEVEL):
-            raise NotFounded("it is called in another state")
+            raise NotWellFounded("it is called in another state")
         if is_builtin(term, "IF"):
             test, yes, no = term.args
             yield from self.walk(test, given, inner)
@@ -114,7 +115,7 @@ class _Walk:
                 given = self._under(given, builtin("~", part) if is_builtin(term, "\\/") else part)
         else:
             if term.op.kind in (Kind.DEFINED, Kind.OPAQUE) and self._operator.level is not Level.CONSTANT:
-                raise NotFounded("it is called for an operator that may look at another state")
+                raise NotWellFounded("it is called for an operator that may look at another state")
             for part in term.args:
                 yield from self.walk(part, given, inner)
 
@@ -129,17 +130,17 @@ class _Walk:
         if not self._calls(term.body):
             return
         if term.binder.temporal:
-            raise NotFounded("it is called in another state")
+            raise NotWellFounded("it is called in another state")
         bounds, body = open_bind(term)
         for b in bounds:
             if b.domain is None:
-                raise NotFounded(f"it is called for all {b.symbol.name}, without a bound")
+                raise NotWellFounded(f"it is called for all {b.symbol.name}, without a bound")
             if b.symbol.arity:
-                raise NotFounded("it is called for all operators")
+                raise NotWellFounded("it is called for all operators")
             inner = (*inner, b.symbol)
             given = self._under(given, builtin("\\in", ref(b.symbol), b.domain))
         if any(map(self._calls, (b.domain for b in term.bounds if b.domain is not None))):
-            raise NotFounded("it is called for all elements of a value of its own")
+            raise NotWellFounded("it is called for all elements of a value of its own")
         yield from self.walk(body, given, inner)
 
 

@@ -14,7 +14,7 @@ from dataclasses import replace
 from tlaverify.kernel.binders import bind, fresh, lambda_, open_bind
 from tlaverify.kernel.rewrite import map_children, substitute
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Symbol, Term, builtin, is_builtin, ref
-from tlaverify.obligations.recursion.calls import NotFounded, calls_in, conjoined, every
+from tlaverify.obligations.recursion.calls import NotWellFounded, calls_in, conjoined, every
 from tlaverify.obligations.recursion.definition import Axiom, Recursion, Unfolding, bounded
 from tlaverify.obligations.recursion.folds import folds, unions
 from tlaverify.obligations.recursion.longer import longer
@@ -32,7 +32,7 @@ def facts_of_operator(
     body    its definition, in which everything except the operator itself is expanded.
     finite  the operator IsFiniteSet, if it is defined.
 
-    Raises NotFounded if no order is known along which the recursion descends.
+    Raises NotWellFounded if no order is known along which the recursion descends.
     """
     calls = calls_in(body, operator)
     if not calls:
@@ -61,8 +61,8 @@ def _unfolding(
     more   axioms that are only instantiated for single terms.
     whole  for a function, the equation ``f = [x \\in S |-> e]``; it replaces the first axiom in ``always``.
     """
-    said = tuple(axiom.statement for axiom in axioms)
-    always = said if whole is None else (whole, *said[1:])
+    statements = tuple(axiom.statement for axiom in axioms)
+    always = statements if whole is None else (whole, *statements[1:])
     return Unfolding(name, termination, builtin("=>", termination, conjoined(always)), (*axioms, *more))
 
 
@@ -87,20 +87,20 @@ def facts_of_function(choice: Bind, finite: Symbol | None) -> Unfolding:
     Then ``[x \\in S |-> e]`` only depends on the function's values for its calls.  If these descend
     (``Recursion.termination_condition``), some f satisfies the equation, and so does the CHOOSE.
 
-    Raises NotFounded if no order is known along which the recursion descends.
+    Raises NotWellFounded if no order is known along which the recursion descends.
     """
     (chosen,), equation = open_bind(choice)
     assert isinstance(equation, Apply)
     own, function = chosen.symbol, equation.args[1]
     assert isinstance(function, Bind)
     if any(b.domain is not None and own in b.domain.free for b in function.bounds):
-        raise NotFounded("its domain depends on itself")
+        raise NotWellFounded("its domain depends on itself")
     bounds, body = open_bind(function)
     params = tuple(b.symbol for b in bounds)
     operator = fresh("recursive function", len(params))
     body = _applications(body, own, operator)
     if own in body.free:
-        raise NotFounded("it is used as a whole, not only applied")
+        raise NotWellFounded("it is used as a whole, not only applied")
     calls = calls_in(body, operator)
     order = find_order(params, calls, finite)
     recursion = Recursion(operator, params, body, calls, order, bounds, ())
@@ -109,20 +109,24 @@ def facts_of_function(choice: Bind, finite: Symbol | None) -> Unfolding:
         termination = builtin("/\\", _finite(bounds, order), termination)
     values = {operator: lambda_(params, builtin("APPLY", choice, _argument(params)))}
 
-    def said(axioms: Iterable[Axiom]) -> list[Axiom]:
+    def instantiated(axioms: Iterable[Axiom]) -> list[Axiom]:
         return [axiom.mapped(lambda t: substitute(t, values)) for axiom in axioms]
 
-    axioms = said([_equation(recursion), *results(recursion), *folds(recursion)])
+    axioms = instantiated([_equation(recursion), *results(recursion), *folds(recursion)])
     whole = builtin("=", choice, substitute(function, {own: choice}))
     total = sum_of(recursion)
-    more = [*said(longer(recursion)), *said(unions(recursion)), *_on_less(choice, own, function, order)]
+    more = [
+        *instantiated(longer(recursion)),
+        *instantiated(unions(recursion)),
+        *_restriction_axioms(choice, own, function, order),
+    ]
     if total is not None:
         total = total.mapped(lambda t: substitute(t, values))
         more.append(natural(total))
     return replace(_unfolding(own.name, substitute(termination, values), axioms, more, whole), sum=total)
 
 
-def _on_less(choice: Bind, own: Symbol, function: Bind, order: Order) -> Iterator[Axiom]:
+def _restriction_axioms(choice: Bind, own: Symbol, function: Bind, order: Order) -> Iterator[Axiom]:
     """For T in SUBSET S, a function on ``SUBSET S`` has the same value at T as the one on ``SUBSET T``.
 
     So ``LET f[T \\in SUBSET S] == .. IN f[S]`` can be treated as an operator with the parameter S.

@@ -184,7 +184,7 @@ def fold_of(recursion: Recursion) -> Fold | None:
     test, first, step = body.args
     if is_builtin(test, "~"):
         (test,), first, step = test.args, step, first
-    taken = _taken(call.args[recursion.params.index(own.op)], own)
+    taken = _removed_element(call.args[recursion.params.index(own.op)], own)
     if not taken or test not in _tests_for_none(own, order):
         return None
     changed = [p for p, a in zip(recursion.params, call.args, strict=True) if p != own.op and a != ref(p)]
@@ -211,7 +211,7 @@ def _tests_for_none(own: Term, order: Order) -> tuple[Term, ...]:
     return builtin("=", own, _EMPTY_SEQUENCE), builtin("=", builtin("Len", own), Num(0))
 
 
-def _taken(rest: Term, own: Term) -> tuple[Term, ...]:
+def _removed_element(rest: Term, own: Term) -> tuple[Term, ...]:
     """The ways to write the element that ``rest`` removes from ``own``; empty if none is known."""
     if rest == builtin("Tail", own):
         return builtin("Head", own), builtin("APPLY", own, Num(1))

@@ -18,7 +18,7 @@ from tlaverify.kernel.term import Apply, Bound, Num, Term, builtin, ref
 from tlaverify.obligations.recursion.definition import Axiom, Recursion
 from tlaverify.obligations.recursion.order import IS_SEQUENCE, ByLength
 
-_MORE: Final = ref(fresh("t"))
+_SUFFIX: Final = ref(fresh("t"))
 _EMPTY: Final = builtin("<<>>")
 _FALSE: Final = builtin("FALSE")
 
@@ -36,28 +36,34 @@ def longer(recursion: Recursion) -> Iterator[Axiom]:
     if not isinstance(order, ByLength):
         return
     own = ref(order.parameter)
-    more = (Apply(IS_SEQUENCE, (_MORE,)),)
+    more = (Apply(IS_SEQUENCE, (_SUFFIX,)),)
     not_empty = builtin("~", builtin("=", own, _EMPTY))
     for whole, rest, given in (
-        (builtin("Append", own, _MORE), builtin("Append", builtin("Tail", own), _MORE), ()),
-        (builtin("\\o", own, _MORE), builtin("\\o", builtin("Tail", own), _MORE), more),
+        (builtin("Append", own, _SUFFIX), builtin("Append", builtin("Tail", own), _SUFFIX), ()),
+        (builtin("\\o", own, _SUFFIX), builtin("\\o", builtin("Tail", own), _SUFFIX), more),
     ):
-        known = _known(whole, builtin("Head", own), rest)
+        known = _nonempty_rewrites(whole, builtin("Head", own), rest)
         if not given:  # for Append, the last element is known, too
             length = builtin("Len", whole)
-            known[builtin("APPLY", whole, length)] = _MORE
+            known[builtin("APPLY", whole, length)] = _SUFFIX
             known[builtin("SubSeq", whole, Num(1), builtin("-", length, Num(1)))] = own
         yield _equation(recursion, order, whole, whole, known, (*given, not_empty))
-    one = builtin("<<>>", _MORE)
-    yield _equation(recursion, order, builtin("Append", own, _MORE), one, _known(one, _MORE, _EMPTY),
-                    (builtin("=", own, _EMPTY),))
-    joined = substitute(recursion.applied, {order.parameter: builtin("\\o", own, _MORE)})
-    plain = substitute(recursion.applied, {order.parameter: _MORE})
+    one = builtin("<<>>", _SUFFIX)
+    yield _equation(
+        recursion,
+        order,
+        builtin("Append", own, _SUFFIX),
+        one,
+        _nonempty_rewrites(one, _SUFFIX, _EMPTY),
+        (builtin("=", own, _EMPTY),),
+    )
+    joined = substitute(recursion.applied, {order.parameter: builtin("\\o", own, _SUFFIX)})
+    plain = substitute(recursion.applied, {order.parameter: _SUFFIX})
     nothing = (*more, builtin("=", own, _EMPTY))  # the empty sequence is a sequence
-    yield Axiom.of(joined, (*recursion.bounds, Bound(_MORE.op, None)), nothing, builtin("=", joined, plain))
+    yield Axiom.of(joined, (*recursion.bounds, Bound(_SUFFIX.op, None)), nothing, builtin("=", joined, plain))
 
 
-def _known(whole: Term, head: Term, tail: Term) -> dict[Term, Term]:
+def _nonempty_rewrites(whole: Term, head: Term, tail: Term) -> dict[Term, Term]:
     """The values of Head, Tail and similar terms for a sequence that is not empty."""
     return {
         builtin("Head", whole): head, builtin("APPLY", whole, Num(1)): head, builtin("Tail", whole): tail,
@@ -74,6 +80,6 @@ def _equation(
     applied = substitute(recursion.applied, {order.parameter: whole})
     (domain,) = (b.domain for b in recursion.bounds if b.symbol == order.parameter)
     inside = () if domain is None else (builtin("\\in", whole, domain),)
-    bounds = (*recursion.bounds, Bound(_MORE.op, None))
+    bounds = (*recursion.bounds, Bound(_SUFFIX.op, None))
     known_of = (*recursion.within, *recursion.type_premises(), *given, *inside)
     return Axiom.of(applied, bounds, known_of, builtin("=", applied, body), unfolds=True)

@@ -15,7 +15,7 @@ from tlaverify.kernel.work import OutOfWork, at_most
 from tlaverify.obligations.distributed import Distributor
 from tlaverify.obligations.opaque import Opaque
 from tlaverify.obligations.prime import distribute_prime
-from tlaverify.obligations.recursion.calls import NotFounded, every
+from tlaverify.obligations.recursion.calls import NotWellFounded, every
 from tlaverify.obligations.recursion.definition import Unfolding
 from tlaverify.obligations.recursion.facts import facts_of_function, facts_of_operator, is_recursive_function
 from tlaverify.obligations.recursion.specialise import Specialiser
@@ -117,7 +117,7 @@ def _function(choice: Bind, definitions: Mapping[Symbol, Definition]) -> Unfoldi
     bounds = tuple(Bound(s, None) for s in variables)
     try:
         found = facts_of_function(opened, _finite(definitions))
-    except NotFounded as problem:
+    except NotWellFounded as problem:
         return _unused(name, str(problem))
     if not bounds:
         return found
@@ -158,6 +158,6 @@ def _operator(
     body = specialiser.specialise(body)
     try:
         found = facts_of_operator(symbol, params, body, _finite(definitions))
-    except NotFounded as problem:
+    except NotWellFounded as problem:
         return _unused(symbol.name, str(problem))
     return _mapped(found, lambda t: distribute_prime(builtin("'", t), definitions)) if later else found

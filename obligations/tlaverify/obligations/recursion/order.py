@@ -24,7 +24,7 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
-from tlaverify.obligations.recursion.calls import Call, NotFounded
+from tlaverify.obligations.recursion.calls import Call, NotWellFounded
 
 IS_SEQUENCE: Final = Symbol("is a sequence", Kind.BUILTIN, 1)
 """The formula ``\\E S : s \\in Seq(S)``, only used in encodings."""
@@ -129,7 +129,7 @@ def find_order(params: Sequence[Symbol], calls: Sequence[Call], finite: Symbol |
 
     finite  the operator IsFiniteSet, or None if it is not defined.
 
-    Raises NotFounded, with the reason, if there is none.
+    Raises NotWellFounded, with the reason, if there is none.
     """
     unknown = ""
     for n, p in enumerate(params):
@@ -142,7 +142,7 @@ def find_order(params: Sequence[Symbol], calls: Sequence[Call], finite: Symbol |
             unknown = f"whether {p.name} is finite cannot be said: the module does not extend FiniteSets"
     found = _number(params, calls)
     if found is None:
-        raise NotFounded(unknown or "nothing was found that gets smaller with each call")
+        raise NotWellFounded(unknown or "nothing was found that gets smaller with each call")
     return found
 
 
@@ -169,13 +169,13 @@ def _number(params: Sequence[Symbol], calls: Sequence[Call]) -> ByNumber | None:
     greatest = [dict(zip(params, map(c.upper_bound, c.args), strict=True)) for c in calls]
     for steady in (True, False):
         for measure in candidates:
-            if all(_falls(measure, values, steady) for values in greatest):
+            if all(_decreases(measure, values, steady) for values in greatest):
                 bounded = all(any(map(_is_inequality, c.given)) for c in calls)
                 return ByNumber(measure, tuple(dict.fromkeys(_parts(measure))), not bounded)
     return None
 
 
-def _falls(measure: Term, values: Values, steady: bool) -> bool:
+def _decreases(measure: Term, values: Values, steady: bool) -> bool:
     before, start = _linear(measure)
     after, end = _linear(substitute(measure, values))
     if steady:

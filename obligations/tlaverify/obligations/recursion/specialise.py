@@ -36,7 +36,7 @@ class Specialiser:
         self.definitions: dict[Symbol, Definition] = {}
         self.origins: dict[Symbol, Symbol] = {}
         self._given = definitions
-        self._known: dict[Term, Symbol] = {}
+        self._specialised: dict[Term, Symbol] = {}
         self._needed = any(d.recursive and any(p.arity for p in d.params) for d in definitions.values())
 
     @checked_pass()
@@ -69,11 +69,11 @@ class Specialiser:
             return None
         own, others = found
         key = canonical(lifted)  # operators that differ only in the names of their parameters share one form
-        symbol = self._known.get(key)
+        symbol = self._specialised.get(key)
         if symbol is None:
-            name = f"{call.op.name}${len(self._known) + 1}"
+            name = f"{call.op.name}${len(self._specialised) + 1}"
             symbol = Symbol(name, Kind.DEFINED, len(more) + len(own.params), Level.CONSTANT, call.op.scope)
-            self._known[key] = symbol
+            self._specialised[key] = symbol
             self.origins[symbol] = call.op
             params = (*more, *own.params)
             itself = lambda_(own.params, Apply(symbol, tuple(map(ref, params))))
@@ -94,7 +94,7 @@ def for_given_operators(
     operator = definition.symbol
     params, body = open_lambda(definition.operator)
     calls = [t for t in subterms(body) if isinstance(t, Apply) and t.op == operator]
-    if not all(len(c.args) == len(params) and all(map(_is, c.args, params)) for c in calls):
+    if not all(len(c.args) == len(params) and all(map(_is_eta_of_parameter, c.args, params)) for c in calls):
         return None
     kept = tuple(p for p in params if not p.arity)
     own = fresh(operator.name, len(kept), level=operator.level, rigid=False)
@@ -105,7 +105,7 @@ def for_given_operators(
     )
 
 
-def _is(arg: Term, param: Symbol) -> bool:
+def _is_eta_of_parameter(arg: Term, param: Symbol) -> bool:
     """Whether an operator argument is just the parameter F, written as ``LAMBDA e : F(e)``."""
     if not param.arity:
         return True

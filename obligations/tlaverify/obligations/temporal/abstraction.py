@@ -67,7 +67,7 @@ from tlaverify.obligations.temporal.enabled import TemporalFact, enabled_facts
 from tlaverify.obligations.temporal.levels import Levels, unprime
 from tlaverify.obligations.temporal.local import local_formula
 from tlaverify.obligations.temporal.normal import Normaliser
-from tlaverify.obligations.temporal.persist import Stays, stays
+from tlaverify.obligations.temporal.persist import Persistence, stays
 
 
 @dataclass(frozen=True, slots=True)
@@ -251,7 +251,7 @@ class Abstractor:
         self._names[term] = out = self._name(normal)
         return out
 
-    def _steady(self, out: Formula, truth: Stays) -> Formula:
+    def _steady(self, out: Formula, truth: Persistence) -> Formula:
         """An atom that never changes is rigid; F equals ``[]F`` if F => []F, and ``<>F`` if ~F => []~F."""
         if truth.true and truth.false:
             self.rigid.add(out.name)

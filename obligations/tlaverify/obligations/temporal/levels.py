@@ -15,13 +15,13 @@ class Levels:
     """Computes and caches the levels of terms."""
 
     def __init__(self) -> None:
-        self._known: dict[Term, Level] = {}
+        self._cache: dict[Term, Level] = {}
 
     def of(self, term: Term) -> Level:
         """The level of a term; a term with ``\\EE`` or ``\\AA`` is temporal."""
-        known = self._known.get(term)
+        known = self._cache.get(term)
         if known is None:
-            known = self._known[term] = self._of(term)
+            known = self._cache[term] = self._of(term)
         return known
 
     def _of(self, term: Term) -> Level:

@@ -49,7 +49,7 @@ class Normaliser:
 
     def __init__(self) -> None:
         self._digests: dict[Term, bytes] = {}
-        self._known: dict[tuple[Term, bool], Term] = {}
+        self._cache: dict[tuple[Term, bool], Term] = {}
         self._depths: dict[Symbol, int] = {}
 
     @checked_pass()
@@ -59,9 +59,9 @@ class Normaliser:
 
     def _formula(self, term: Term, negated: bool) -> Term:
         key = (term, negated)
-        known = self._known.get(key)
+        known = self._cache.get(key)
         if known is None:
-            known = self._known[key] = self._formula_of(term, negated)
+            known = self._cache[key] = self._formula_of(term, negated)
         return known
 
     def _formula_of(self, term: Term, negated: bool) -> Term:

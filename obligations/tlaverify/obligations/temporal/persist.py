@@ -12,7 +12,7 @@ from tlaverify.obligations.expand import Expander
 from tlaverify.obligations.temporal.levels import Levels
 
 
-class Stays(NamedTuple):
+class Persistence(NamedTuple):
     """Whether F => []F is known to be valid (``true``), and whether ~F => []~F is (``false``).
 
     If both are, the formula has the same truth value at all instants of a behaviour.
@@ -22,8 +22,8 @@ class Stays(NamedTuple):
     false: bool
 
 
-_NEITHER = Stays(False, False)
-_BOTH = Stays(True, True)
+_NEITHER = Persistence(False, False)
+_BOTH = Persistence(True, True)
 _NO_DEFINITIONS: Final[Mapping[Symbol, Definition]] = {}
 
 
@@ -39,7 +39,9 @@ def persists(term: Term, definitions: Mapping[Symbol, Definition]) -> bool:
     return stays(term, Levels(), definitions).true
 
 
-def stays(term: Term, levels: Levels, definitions: Mapping[Symbol, Definition] = _NO_DEFINITIONS) -> Stays:
+def stays(
+    term: Term, levels: Levels, definitions: Mapping[Symbol, Definition] = _NO_DEFINITIONS
+) -> Persistence:
     """Whether a term stays true, and whether it stays false; only ``definitions`` are expanded."""
     return _Observer(levels, definitions).stays(term)
 
@@ -49,7 +51,7 @@ class _Observer:
         self._levels = levels
         self._definitions = definitions
 
-    def stays(self, term: Term) -> Stays:
+    def stays(self, term: Term) -> Persistence:
         """See the function ``stays``."""
         if self._levels.of(term) is Level.CONSTANT:
             return _BOTH
@@ -64,14 +66,14 @@ class _Observer:
             return self._defined(term)
         return self._builtin(term) if term.op.kind is Kind.BUILTIN else _NEITHER
 
-    def _quantifier(self, term: Bind) -> Stays:
+    def _quantifier(self, term: Bind) -> Persistence:
         constant = all(
             b.domain is None or self._levels.of(b.domain) is Level.CONSTANT for b in term.bounds
         )
         rigid = constant and term.binder in (Binder.FORALL, Binder.EXISTS)
         return self.stays(term.body) if rigid else _NEITHER
 
-    def _defined(self, term: Apply) -> Stays:
+    def _defined(self, term: Apply) -> Persistence:
         """Expand a temporal definition.  A definition of state or action level is not expanded, because
         its value can change."""
         definition = self._definitions.get(term.op)
@@ -79,26 +81,26 @@ class _Observer:
             return _NEITHER
         return self.stays(expand_call(definition, term.args))
 
-    def _builtin(self, term: Apply) -> Stays:
+    def _builtin(self, term: Apply) -> Persistence:
         match term.op.name:
             case "WF_" | "SF_":  # made of []<>P and <>[]P, whose truth does not depend on a finite prefix
                 return _BOTH
             case "~>":
-                return Stays(True, False)
+                return Persistence(True, False)
             case "[]":  # ~[]F is <>~F, which stays true if ~F does
-                return Stays(True, self.stays(term.args[0]).false or is_builtin(term.args[0], "<>"))
+                return Persistence(True, self.stays(term.args[0]).false or is_builtin(term.args[0], "<>"))
             case "<>":
-                return Stays(self.stays(term.args[0]).true or is_builtin(term.args[0], "[]"), True)
+                return Persistence(self.stays(term.args[0]).true or is_builtin(term.args[0], "[]"), True)
             case "/\\" | "\\/" | "<=>" | "=>" | "~":
                 return _connective(term.op.name, [self.stays(a) for a in term.args])
         return _NEITHER
 
 
-def _connective(name: str, parts: list[Stays]) -> Stays:
+def _connective(name: str, parts: list[Persistence]) -> Persistence:
     if name == "~":
-        return Stays(parts[0].false, parts[0].true)
+        return Persistence(parts[0].false, parts[0].true)
     if name == "<=>":
         return _BOTH if all(p == _BOTH for p in parts) else _NEITHER
     if name == "=>":
-        parts = [Stays(parts[0].false, parts[0].true), parts[1]]
-    return Stays(all(p.true for p in parts), all(p.false for p in parts))
+        parts = [Persistence(parts[0].false, parts[0].true), parts[1]]
+    return Persistence(all(p.true for p in parts), all(p.false for p in parts))

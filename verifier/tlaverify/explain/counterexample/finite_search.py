@@ -12,8 +12,8 @@ from tlaverify.encodings.finite.circuit import FALSE, Lit
 from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.scope import Candidate, SearchBounds, Unknowns, formula_of
 from tlaverify.encodings.finite.type_facts import TypeFacts
-from tlaverify.encodings.finite.unsaid import Said, actions_of
-from tlaverify.evaluate.evaluate import SPENT, Interpretation, truth
+from tlaverify.encodings.finite.unconstrained import PrimedMentions, actions_of
+from tlaverify.evaluate.evaluate import OUT_OF_STEPS, Interpretation, truth
 from tlaverify.evaluate.values import Undefined, Value, to_text
 from tlaverify.explain.counterexample.models import scopes_of_models
 from tlaverify.explain.counterexample.skolemise import SkolemisedGoal, skolemise_goal
@@ -182,8 +182,8 @@ class _FiniteSearch:
         obligation = self.obligation
         type_facts = TypeFacts(self.stated, obligation.goal, obligation.definitions)
         actions = actions_of(type_facts)
-        said = Said(type_facts, obligation.definitions).always(actions)
-        if not actions or all(s in said for s in obligation.declared if s.kind is Kind.VARIABLE):
+        mentions = PrimedMentions(type_facts, obligation.definitions).always(actions)
+        if not actions or all(s in mentions for s in obligation.declared if s.kind is Kind.VARIABLE):
             return ()
         return tuple(replace(scope, free=n) for n in (1, 2))
 
@@ -234,7 +234,7 @@ class _FiniteSearch:
         """
         meaning = interpretation_of(candidate, self.obligation)
         value = truth(self.obligation.goal, meaning)
-        if value == SPENT:
+        if value == OUT_OF_STEPS:
             raise OutOfWork("the evaluation of the goal")
         return value is False and all(truth(s, meaning) is True for s in self.stated)
 

@@ -11,7 +11,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from tlaverify.encodings.finite.type_facts import TypeFacts
-from tlaverify.encodings.finite.unsaid import Said, actions_of
+from tlaverify.encodings.finite.unconstrained import PrimedMentions, actions_of
 from tlaverify.evaluate.evaluate import truth
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of, statements
 from tlaverify.kernel.mentions import mentions_next
@@ -50,8 +50,8 @@ def forgotten(obligation: Obligation, found: Counterexample, action: str) -> For
     actions = actions_of(type_facts)
     if not actions or not _is_whole(obligation):
         return None
-    said = Said(type_facts, obligation.definitions)
-    always = said.always(actions)
+    mentions = PrimedMentions(type_facts, obligation.definitions)
+    always = mentions.always(actions)
     meaning = interpretation_of(found, obligation)
 
     def is_open(variable: Symbol) -> bool:
@@ -66,7 +66,7 @@ def forgotten(obligation: Obligation, found: Counterexample, action: str) -> For
     if truth(obligation.goal, replace(meaning, next_state=unchanged)) is False:
         return None  # the goal is false for another reason
     named = (d for s, d in obligation.definitions.items() if s.name == action and s.level is Level.ACTION)
-    partly = any(v in said.anywhere(d.body) for d in named for v in free)
+    partly = any(v in mentions.anywhere(d.body) for d in named for v in free)
     return Forgotten(tuple(v.name for v in free), partly)
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tlaverify.evaluate.evaluate import Interpretation, values_at_hand
+from tlaverify.evaluate.evaluate import Interpretation, candidate_values
 from tlaverify.evaluate.frames import Frame
 from tlaverify.evaluate.machine import Machine
 from tlaverify.evaluate.work import Work
@@ -11,6 +11,6 @@ from tlaverify.evaluate.work import Work
 def machine_of(meaning: Interpretation) -> tuple[Machine, Frame]:
     """The evaluator for the interpretation, and its first state."""
     following = None if meaning.next_state is None else Frame(dict(meaning.next_state), None)
-    work = Work(models=values_at_hand(meaning), witnesses=meaning.witnesses)
+    work = Work(models=candidate_values(meaning), witnesses=meaning.witnesses)
     machine = Machine(meaning.constants, meaning.definitions, meaning.descending, work)
     return machine, Frame(dict(meaning.state), following)

@@ -132,8 +132,8 @@ def _alternative(term: Term, reason: Blame, known: set[tuple[str, Value]], layou
     other = {n for n, _ in known} if facts else {n for n, _ in reason.values}
     new = [(n, v) for n, v in reason.values if (n, v) not in known and n in other]
     facts = [*(_unbroken(f"{n} = {layout.flat(v)}") for n, v in new), *facts]
-    said = ": ".join(texts) or "one"
-    yield from _wrapped(f"{said}, but {', '.join(facts)}" if facts else said, layout, 7)
+    summary = ": ".join(texts) or "one"
+    yield from _wrapped(f"{summary}, but {', '.join(facts)}" if facts else summary, layout, 7)
 
 
 def _facts(last: Blame, layout: Layout, known: set[tuple[str, Value]]) -> str:

@@ -225,11 +225,11 @@ class _Painter:
         ends = [p for p in self.processes if self._column(p) in (sender, receiver)]
         if not isinstance(element, FiniteFunction) or not _is_record(element):
             return Message(sender, receiver, text, text)
-        said = [
+        change_lines = [
             value if isinstance(value, str) else f"{field} {self.layout.flat(value)}"
             for field, value in pairs(element).items() if value not in ends
         ]
-        return Message(sender, receiver, text, ", ".join(said) or text)
+        return Message(sender, receiver, text, ", ".join(change_lines) or text)
 
 
 def _added(old: Value, new: Value) -> tuple[Value, ...]:

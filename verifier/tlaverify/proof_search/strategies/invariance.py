@@ -109,8 +109,8 @@ def _from_tested_predicates(
         return []
     own = [p for p in written[1:] if p not in known and p in predicates_in_scope(problem)]
     typed = (t for p in (*known, *own, *states) for t in all_conjuncts(p, definitions))
-    said = {t.args[0] for t in typed if is_builtin_of(t, ("\\in", "\\subseteq"))}
-    if any(ref(v) not in said for v in variables_in(written[0], definitions)):
+    mentioned = {t.args[0] for t in typed if is_builtin_of(t, ("\\in", "\\subseteq"))}
+    if any(ref(v) not in mentioned for v in variables_in(written[0], definitions)):
         own.insert(0, written[0])
     implied = bool(own and states) and all(problem.hold((*known, *own), [conjunction(states)]))
     whole = own if implied else [*own, *states]
@@ -204,8 +204,8 @@ def _from_module_predicates(
     """
     lemmas = problem.inferred.found  # only the lemmas found so far; no new search
     if lemmas and {*states, *lemmas} <= {*own}:
-        said = {*variables_in(conjunction((*claim.always, *lemmas)), problem.obligation.definitions)}
-        types = [p for p in own if p in problem.inferred.types and said & {*variables_in(p, {})}]
+        mentioned = {*variables_in(conjunction((*claim.always, *lemmas)), problem.obligation.definitions)}
+        types = [p for p in own if p in problem.inferred.types and mentioned & {*variables_in(p, {})}]
         whole = (*types, *states, *lemmas)
         steps = [*_inductive(problem, claim, known, whole)]
         steps += _other_conclusions(problem, claim, (*known, conjunction(whole)))

@@ -16,14 +16,14 @@ from tlaverify.report.html.markup import Html, tag
 from tlaverify.report.html.words import badge
 from tlaverify.report.transcript import Transcript
 
-_LETTER: Final = 7.85
+_CHAR_WIDTH_PX: Final = 7.85
 """The width of a letter in pixels."""
-_LINE: Final = 18
+_LINE_HEIGHT_PX: Final = 18
 _PAGE_LETTERS: Final = 120
-"""The columns share this many letters; longer values continue on the next line."""
+"""Total width of the columns in characters. Longer values wrap."""
 _MIN_COLUMN_LETTERS: Final = 36
-_LEAST: Final = 104
-_GAP: Final = 14
+_MIN_COLUMN_PX: Final = 104
+_GAP_PX: Final = 14
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,11 +39,11 @@ class _Columns:
     @property
     def end(self) -> int:
         """The width of the whole picture."""
-        return self.left[-1] + self.width[-1] + _GAP
+        return self.left[-1] + self.width[-1] + _GAP_PX
 
 
 def behaviour_page(run: Transcript, picture: Picture) -> str:
-    """A page about a property that is false; ``run`` tells how that was found."""
+    """Render a page for a violated property. ``run`` describes how the violation was found."""
     name, formula = picture.goal
     shape = "A column for each process, from" if len(picture.columns) > 1 else "From"
     arrows = "; an arrow is a message" if any(row.messages for row in picture.rows) else ""
@@ -82,7 +82,7 @@ def behaviour_picture(picture: Picture) -> Html:
         drawn, y = _row(row, columns, y, first=number == 0, changes=0 < number < steps)
         parts += drawn
     end = y + 8
-    name = _cut(picture.verdict, int(columns.end / _LETTER) - 4)
+    name = _cut(picture.verdict, int(columns.end / _CHAR_WIDTH_PX) - 4)
     lives = [
         tag("line", x1=x, y1=26, x2=x, y2=end, class_="life")
         for x in map(columns.middle, range(len(columns.left)))
@@ -93,7 +93,7 @@ def behaviour_picture(picture: Picture) -> Html:
         for n, heading in enumerate(picture.columns)
     ]
     last = [
-        tag("rect", x=_GAP, y=end, width=columns.end - 2 * _GAP, height=28, rx=6, class_="end"),
+        tag("rect", x=_GAP_PX, y=end, width=columns.end - 2 * _GAP_PX, height=28, rx=6, class_="end"),
         tag("text", name, x=columns.end // 2, y=end + 19, class_="false"),
     ]
     arrow = tag(
@@ -131,25 +131,25 @@ def _columns(picture: Picture) -> _Columns:
         (heading, *(line for row in picture.rows for line in row.cells[n]))
         for n, heading in enumerate(picture.columns)
     ]
-    widths = [max(_LEAST, *(_long(line) + 20 for line in own)) for own in lines]
+    widths = [max(_MIN_COLUMN_PX, *(_pixel_width(line) + 20 for line in own)) for own in lines]
     for message in (m for row in picture.rows for m in row.messages if abs(m.sender - m.receiver) == 1):
         for column in (message.sender, message.receiver):
-            widths[column] = max(widths[column], _long(message.label[: _letters(picture)]) + 12)
+            widths[column] = max(widths[column], _pixel_width(message.label[: _letters(picture)]) + 12)
     texts = (picture.verdict, *(row.title for row in picture.rows))
-    titles = max(_long(text[:_PAGE_LETTERS]) for text in texts) + 4 * _GAP
-    missing = titles - sum(widths) - _GAP * (len(widths) + 1)
+    titles = max(_pixel_width(text[:_PAGE_LETTERS]) for text in texts) + 4 * _GAP_PX
+    missing = titles - sum(widths) - _GAP_PX * (len(widths) + 1)
     if missing > 0:
         widths = [w + missing // len(widths) + 1 for w in widths]
-    left, x = [], _GAP
+    left, x = [], _GAP_PX
     for width in widths:
         left.append(x)
-        x += width + _GAP
+        x += width + _GAP_PX
     return _Columns(tuple(left), tuple(widths))
 
 
-def _long(text: str) -> int:
+def _pixel_width(text: str) -> int:
     """The width of a text in pixels."""
-    return round(_LETTER * len(text))
+    return round(_CHAR_WIDTH_PX * len(text))
 
 
 def _cut(text: str, most: int) -> str:
@@ -160,11 +160,11 @@ def _row(row: Row, columns: _Columns, y: int, first: bool, changes: bool) -> tup
     """The parts of a row, and the position below it."""
     out: list[Html] = []
     if not first:
-        out.append(tag("line", x1=_GAP, y1=y, x2=columns.end - _GAP, y2=y, class_="between"))
-    title = _cut(row.title, int(columns.end / _LETTER) - 4)
+        out.append(tag("line", x1=_GAP_PX, y1=y, x2=columns.end - _GAP_PX, y2=y, class_="between"))
+    title = _cut(row.title, int(columns.end / _CHAR_WIDTH_PX) - 4)
     out += [
-        tag("rect", x=_GAP, y=y + 4, width=_long(title) + 4, height=18, class_="paper"),
-        tag("text", title, x=_GAP, y=y + 17, class_="step"),
+        tag("rect", x=_GAP_PX, y=y + 4, width=_pixel_width(title) + 4, height=18, class_="paper"),
+        tag("text", title, x=_GAP_PX, y=y + 17, class_="step"),
     ]
     y += 28
     if row.actor is not None:
@@ -173,7 +173,7 @@ def _row(row: Row, columns: _Columns, y: int, first: bool, changes: bool) -> tup
     for message in row.messages:
         out += _arrow(message, columns, y)
         y += 32
-    height = max((len(lines) for lines in row.cells), default=0) * _LINE + 10
+    height = max((len(lines) for lines in row.cells), default=0) * _LINE_HEIGHT_PX + 10
     for column, lines in enumerate(row.cells):
         if lines:
             out += _cell(lines, columns, column, y, "box changed" if changes else "box")
@@ -182,15 +182,15 @@ def _row(row: Row, columns: _Columns, y: int, first: bool, changes: bool) -> tup
 
 def _cell(lines: Sequence[str], columns: _Columns, column: int, y: int, kind: str) -> Iterator[Html]:
     x = columns.left[column]
-    height = len(lines) * _LINE + 8
+    height = len(lines) * _LINE_HEIGHT_PX + 8
     yield tag("rect", x=x, y=y, width=columns.width[column], height=height, rx=6, class_=kind)
     for n, line in enumerate(lines):
-        yield tag("text", line, x=x + 9, y=y + 18 + n * _LINE)
+        yield tag("text", line, x=x + 9, y=y + 18 + n * _LINE_HEIGHT_PX)
 
 
 def _arrow(message: Message, columns: _Columns, y: int) -> Iterator[Html]:
     start, end = columns.middle(message.sender), columns.middle(message.receiver)
-    room = int(abs(end - start) / _LETTER) - 2
+    room = int(abs(end - start) / _CHAR_WIDTH_PX) - 2
     title = tag("title", message.text)
     yield tag("text", title, _cut(message.label, max(room, 8)), x=(start + end) // 2, y=y + 12, class_="said")
     yield tag("line", x1=start, y1=y + 19, x2=end, y2=y + 19, class_="message", marker_end="url(#message)")

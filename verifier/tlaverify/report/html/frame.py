@@ -1,4 +1,4 @@
-"""What all pages share: the document around their content, and the circumstances of the run below it."""
+"""The parts that all pages share: the HTML skeleton and a footer that describes the run."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from tlaverify.report.transcript import Transcript
 
 
 def whole_page(title: str, *body: Html, script: Html | None = None) -> str:
-    """A page without dependencies.  Nothing but ``script`` can run in it, and it loads nothing."""
+    """Render a self-contained page. It loads nothing, and only ``script`` may run in it."""
     policy = "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'"
     if script is not None:
         mark = base64.b64encode(hashlib.sha256(script.encode()).digest()).decode()
@@ -35,7 +35,7 @@ def resource(name: str) -> Html:
 
 
 def footer(run: Transcript, again: str = "verify all") -> Html:
-    """The circumstances of the run; ``again`` is the command that checks the present texts."""
+    """Render the details of the run. ``again`` is the command that checks the current files."""
     made = run.made
     facts = [
         ("Run of", made.began.replace("T", " ").replace("+00:00", " UTC")),

@@ -59,7 +59,7 @@ def _checked(module: CheckedModule) -> list[CheckedStep]:
 
 
 def _innermost(module: CheckedModule, last: int) -> dict[int, CheckedStep]:
-    """For each line of a proof, the innermost step there: inner steps come later and overwrite outer ones."""
+    """Map each line of a proof to the innermost step that covers it."""
     cover: dict[int, CheckedStep] = {}
     for step in _checked(module):
         place = step.place

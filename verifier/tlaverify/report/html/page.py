@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.report.diagnostics import Lines, render_diagnostic, shown_path
-from tlaverify.report.failures import FAILED, condition
+from tlaverify.report.failures import FAILED, conditional_diagnostic
 from tlaverify.report.html.frame import footer, resource, whole_page
 from tlaverify.report.html.listing import listing
 from tlaverify.report.html.markup import Html, tag
@@ -114,7 +114,7 @@ def _problems(run: Transcript, failing: Sequence[Html]) -> Html | None:
     """The problems: failures, theorems that depend on something unproved, omitted proofs, and notes."""
     errors = [d for d in run.diagnostics if d.severity == "error"]
     notes = [d for d in run.diagnostics if d.severity != "error"]
-    conditional = [d for d in map(condition, run.theorems) if d is not None]
+    conditional = [d for d in map(conditional_diagnostic, run.theorems) if d is not None]
     omitted = [place for m in run.modules if (place := omitted_at(m))]
     if not any((failing, errors, notes, conditional, omitted)):
         return None

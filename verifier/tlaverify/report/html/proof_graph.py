@@ -1,4 +1,4 @@
-"""The proof graph: the parts of an invariant in one column, with arcs from each to those it needs.
+"""Draw the proof graph: the conjuncts of an invariant in one column, with arcs to their supporting lemmas.
 
 One column is readable on a phone and on a wide screen, however many lemmas there are.
 """
@@ -12,12 +12,12 @@ from tlaverify.report.html.markup import Html, tag
 from tlaverify.report.proof_graph import LemmaDiagram, Need
 from tlaverify.report.tree import plural
 
-_ROW: Final = 46
+_ROW_HEIGHT_PX: Final = 46
 """The distance between two parts in pixels."""
-_ARC: Final = 20
-"""The width of an arc to the next part.  Arcs to later parts are wider, up to ``_WIDEST``."""
-_WIDEST: Final = 96
-_LETTER: Final = 7.9
+_MIN_ARC_PX: Final = 20
+"""The width of an arc to the next part.  Arcs to later parts are wider, up to ``_MAX_ARC_PX``."""
+_MAX_ARC_PX: Final = 96
+_CHAR_WIDTH_PX: Final = 7.9
 
 
 def graph_section(graph: LemmaDiagram) -> Html:
@@ -39,13 +39,13 @@ def graph_section(graph: LemmaDiagram) -> Html:
 
 
 def _picture(graph: LemmaDiagram) -> Html:
-    row = {part.name: _ROW // 2 + _ROW * i for i, part in enumerate(graph.parts)}
+    row = {part.name: _ROW_HEIGHT_PX // 2 + _ROW_HEIGHT_PX * i for i, part in enumerate(graph.parts)}
     needs = [n for n in graph.needs if n.part in row and n.lemma in row]
     gutter = max((_reach(row[n.part], row[n.lemma]) for n in needs), default=0) + 12
     widest = max(len(p.name) for p in graph.parts)
     actions = {name: _stopped(graph, name) for name in row}
     widest = max(widest, *(round(0.87 * (len(text) + 6)) for text in actions.values()))
-    width, height = round(gutter + 22 + _LETTER * widest), _ROW * len(row)
+    width, height = round(gutter + 22 + _CHAR_WIDTH_PX * widest), _ROW_HEIGHT_PX * len(row)
     arrow = tag(
         "marker", tag("path", d="M0 0 8 4 0 8z"), id="arrow", viewBox="0 0 8 8", refX=7, refY=4,
         markerWidth=7, markerHeight=7, orient="auto",
@@ -71,7 +71,7 @@ def _stopped(graph: LemmaDiagram, lemma: str) -> str:
 
 
 def _reach(start: int, end: int) -> int:
-    return min(_WIDEST, _ARC + 9 * (abs(end - start) // _ROW - 1))
+    return min(_MAX_ARC_PX, _MIN_ARC_PX + 9 * (abs(end - start) // _ROW_HEIGHT_PX - 1))
 
 
 def _arc(need: Need, row: dict[str, int], x: int) -> Html:

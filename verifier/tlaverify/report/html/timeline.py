@@ -24,15 +24,15 @@ def lanes_of(obligations: Sequence[CheckedObligation]) -> list[list[CheckedOblig
     for work in by_worker.values():
         own: list[list[CheckedObligation]] = []
         for one in work:
-            _put(own, [one])
+            _assign_lane(own, [one])
         tracks.extend(own)
     lanes: list[list[CheckedObligation]] = []
     for track in sorted(tracks, key=lambda track: (track[0].began, track[0].id)):
-        _put(lanes, track)
+        _assign_lane(lanes, track)
     return lanes
 
 
-def _put(lanes: list[list[CheckedObligation]], work: list[CheckedObligation]) -> None:
+def _assign_lane(lanes: list[list[CheckedObligation]], work: list[CheckedObligation]) -> None:
     """Put ``work`` into the first row that is free at that time, else into a new one."""
     free = next((lane for lane in lanes if lane[-1].ended <= work[0].began), None)
     if free is None:
@@ -56,7 +56,7 @@ def timeline(run: Transcript, anchors: Mapping[str, str]) -> Html | None:
     rows = [
         tag(
             "div",
-            tag("span", _who(lane), class_="who"),
+            tag("span", _lane_label(lane), class_="who"),
             tag("div", *(_bar(o, whole, anchors) for o in lane), class_="track"),
             class_="lane",
         )
@@ -78,7 +78,7 @@ def timeline(run: Transcript, anchors: Mapping[str, str]) -> Html | None:
     )
 
 
-def _who(lane: Sequence[CheckedObligation]) -> str:
+def _lane_label(lane: Sequence[CheckedObligation]) -> str:
     workers = list(dict.fromkeys(o.worker for o in lane))
     return workers[0] if len(workers) == 1 else f"{workers[0]} and {len(workers) - 1} more"
 

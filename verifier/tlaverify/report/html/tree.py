@@ -79,7 +79,7 @@ class _Tree:
             ),
         )
 
-    def said(self, step: CheckedStep) -> list[str]:
+    def statement_lines(self, step: CheckedStep) -> list[str]:
         """The lines of the step's statement, without its proof."""
         head = step.head
         lines = self.lines[head.line - 1 : head.end_line]
@@ -94,12 +94,12 @@ class _Tree:
 
     def span(self, step: CheckedStep) -> str:
         """``line 3`` or ``lines 3 to 5``."""
-        first, last = step.head.line, step.head.line + max(0, len(self.said(step)) - 1)
+        first, last = step.head.line, step.head.line + max(0, len(self.statement_lines(step)) - 1)
         return f"line {first}" if first == last else f"lines {first} to {last}"
 
     def words(self, step: CheckedStep) -> str:
         """The step's statement on one line, as in the text, without its name and keyword."""
-        statement = " ".join(" ".join(self.said(step)).split())
+        statement = " ".join(" ".join(self.statement_lines(step)).split())
         match = _NAME.match(statement)
         return statement[match.end() :] if match else statement
 
@@ -110,7 +110,7 @@ class _Tree:
                 "p",
                 badge(obligation.verdict),
                 tag("span", obligation.id.rpartition("/")[2], class_="kind"),
-                tag("span", _account(obligation), class_="account"),
+                tag("span", _proof_summary(obligation), class_="account"),
             ),
             *(tag("p", str(part), class_="reason") for part in obligation.parts),
             tag("p", obligation.reason, class_="reason") if obligation.reason else None,
@@ -126,11 +126,11 @@ class _Tree:
         """The details that appear after a click."""
         if obligation.counterexample:
             lines = "\n".join(obligation.counterexample)
-            yield _behind("counterexample", tag("pre", lines, id=self.anchors[obligation.id]))
+            yield _collapsible("counterexample", tag("pre", lines, id=self.anchors[obligation.id]))
         sequent = self.sequents.get(obligation.id, obligation.goal)
         if sequent:
             label = "obligation" if obligation.id in self.sequents else "goal"
-            yield _behind(label, tag("pre", sequent))
+            yield _collapsible(label, tag("pre", sequent))
         if len(obligation.tried) > 1 or (obligation.tried and obligation.verdict != "proved"):
             head = tag(
                 "tr", *(tag("th", w, scope="col") for w in ("pass", "solver", "answer", "time", "note"))
@@ -148,14 +148,14 @@ class _Tree:
             ]
             table = tag("table", tag("thead", head), tag("tbody", *rows))
             queries = "query" if len(rows) == 1 else "queries"
-            yield _behind(f"{len(rows)} {queries} tried", tag("div", table, class_="wide"))
+            yield _collapsible(f"{len(rows)} {queries} tried", tag("div", table, class_="wide"))
 
 
-def _behind(label: str, body: Html) -> Html:
+def _collapsible(label: str, body: Html) -> Html:
     return tag("details", tag("summary", label), body, class_="more")
 
 
-def _account(obligation: CheckedObligation) -> str:
+def _proof_summary(obligation: CheckedObligation) -> str:
     """The solver, the encoding and the time of the proof."""
     if obligation.verdict != "proved":
         return duration(obligation.seconds)

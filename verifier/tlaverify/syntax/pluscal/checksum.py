@@ -54,10 +54,10 @@ def options_in(module: str) -> PlusCalOptions | None:
     return PlusCalOptions(fairness if fairness in ("wf", "sf") else "unfair", root)
 
 
-def is_of(
+def checksum_matches(
     checksum: str, text: str, options: PlusCalOptions = PlusCalOptions(), *, fair: bool = False
 ) -> bool | None:
-    """Whether the checksum, in lower-case hexadecimal digits, belongs to an algorithm.
+    """Whether the checksum (lower-case hexadecimal) matches the algorithm.
 
     text  the algorithm, starting with its name; leading blanks keep the columns of its first line
     fair  whether it is a ``--fair algorithm``

@@ -34,7 +34,7 @@ def add_control(algorithm: Algorithm) -> list[AtomicStep]:
         every.append((None, algorithm.body))
     if algorithm.procedures or algorithm.jumps or not all(_is_one_loop(body) for _, body in every):
         for control.unit, body in every:
-            control.go_through(body, "Error" if control.unit in algorithm.procedures else "Done")
+            control.translate_steps(body, "Error" if control.unit in algorithm.procedures else "Done")
     else:
         loops = ((unit, body[0].blocks[0]) for unit, body in every if body)
         control.actions += (AtomicStep(unit.name if unit else "Next", unit, body) for unit, body in loops)
@@ -80,8 +80,8 @@ def _is_true(statement: Statement) -> bool:
     return _text(statement.values[0]) in ("TRUE", "( TRUE )")
 
 
-def _give(*pairs: tuple[str, str | Expression]) -> Statement:
-    """The assignment of these values to these variables."""
+def _assignment(*pairs: tuple[str, str | Expression]) -> Statement:
+    """Build the assignment of the values to the variables."""
     values = [expression_of(value) if isinstance(value, str) else value for _, value in pairs]
     with_subscripts = [part for value in values for part in (expression_of(""), value)]
     return Statement("assignment", [name for name, _ in pairs], with_subscripts)
@@ -93,7 +93,7 @@ class _Control:
         self.unit: Unit | None = None
         self.actions: list[AtomicStep] = []
 
-    def go_through(self, block: Block, after: str) -> None:
+    def translate_steps(self, block: Block, after: str) -> None:
         """Translate a sequence of steps.  The last one continues at the label ``after``."""
         for (label, statements), (following, _) in pairwise((*steps(block), (after, []))):
             loop = statements.pop(0) if statements[0].kind == "while" else None
@@ -104,13 +104,13 @@ class _Control:
                 again = self._end_with_jump(body[:at], body[at].label if at < len(body) else label)
                 branch = Statement("if", values=loop.values, blocks=[again, does])
                 does = again if _is_true(loop) else [branch]
-                self.go_through(body[at:], label)
+                self.translate_steps(body[at:], label)
             self.actions.append(AtomicStep(label, self.unit, does, label))
 
     def _end_with_jump(self, block: Block, after: str) -> Block:
         """Make every path through the block end with an assignment to ``pc``."""
         if self._end(block, after):
-            block.append(_give(("pc", f'"{after}"')))
+            block.append(_assignment(("pc", f'"{after}"')))
         return block
 
     def _end(self, block: Block, after: str) -> bool:
@@ -122,7 +122,7 @@ class _Control:
             case "labelIf" | "labelEither":
                 block[-1] = self._without_labels(last, after)
             case "goto":
-                block[-1] = _give(("pc", f'"{last.names[0]}"'))
+                block[-1] = _assignment(("pc", f'"{last.names[0]}"'))
             case "call":
                 block[-1:] = self._call(last.names[0], last.values, f'"{after}"')
             case "callGoto":
@@ -138,7 +138,7 @@ class _Control:
                 if not all(open_ends):
                     for part, is_open in zip(last.blocks, open_ends, strict=True):
                         if is_open:
-                            part.append(_give(("pc", f'"{after}"')))
+                            part.append(_assignment(("pc", f'"{after}"')))
                 return all(open_ends)
             case "with":
                 return self._end(last.blocks[0], after)
@@ -151,7 +151,7 @@ class _Control:
         kept = []
         for part in statement.blocks:
             at = before_label(part)
-            self.go_through(part[at:], after)
+            self.translate_steps(part[at:], after)
             kept.append(self._end_with_jump(part[:at], part[at].label if at < len(part) else after))
             if at:
                 part[:at] = kept[-1]
@@ -168,21 +168,21 @@ class _Control:
         local = [d.name for d in (*unit.variables, *unit.parameters)]
         fields = [f'procedure |-> "{name}"', f"pc |-> {after}", *(f"{name} |-> {name}" for name in local)]
         frame = "<<[" + ",\n".join(fields) + f"]>>\n\\o {stack}"
-        return [_give(("stack", frame), *_arguments(unit, arguments)), *_begin(unit)]
+        return [_assignment(("stack", frame), *_arguments(unit, arguments)), *_begin(unit)]
 
     def _return(self, name: str) -> Block:
         unit = self._unit(name)
         local = [d.name for d in (*unit.variables, *unit.parameters)]
-        back = [_give((name, f"Head(stack).{name}")) for name in ("pc", *local)]
-        return [*back, _give(("stack", "Tail(stack)"))]
+        back = [_assignment((name, f"Head(stack).{name}")) for name in ("pc", *local)]
+        return [*back, _assignment(("stack", "Tail(stack)"))]
 
     def _call_and_return(self, statement: Statement) -> Block:
         """A call followed by a return: its stack frame replaces the current one."""
         to, own = statement.names
         unit = self._unit(to, len(statement.values))
         if own == to:
-            return [_give(*_arguments(unit, statement.values)), *_begin(unit)]
-        back = _give(*((d.name, f"Head(stack).{d.name}") for d in self._unit(own).variables))
+            return [_assignment(*_arguments(unit, statement.values)), *_begin(unit)]
+        back = _assignment(*((d.name, f"Head(stack).{d.name}") for d in self._unit(own).variables))
         first, *others = self._call(to, statement.values, "Head(stack).pc", "Tail(stack)")
         return [Statement("assignment", back.names + first.names, back.values + first.values), *others]
 
@@ -193,4 +193,7 @@ def _arguments(unit: Unit, values: list[Expression]) -> Iterable[tuple[str, Expr
 
 def _begin(unit: Unit) -> Block:
     """Initialise the procedure's variables and go to its first label."""
-    return [*(_give((d.name, d.value)) for d in unit.variables), _give(("pc", f'"{unit.body[0].label}"'))]
+    return [
+        *(_assignment((d.name, d.value)) for d in unit.variables),
+        _assignment(("pc", f'"{unit.body[0].label}"')),
+    ]

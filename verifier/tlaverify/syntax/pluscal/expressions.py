@@ -140,9 +140,10 @@ def _at_margin(lines: list[_Line]) -> Expression:
 
 
 def _anchor(lines: list[_Line], number: int) -> tuple[Token, int] | None:
-    """The token above that determines a line's indentation, with its column.
+    """Find the token that a line is aligned with, and that token's column.
 
-    It is the last token that does not begin further to the right, on the nearest line that has one.
+    It is the last token that starts at or left of the line's indentation, on the nearest line above that has
+    such a token.
     """
     if lines[number]:
         column = lines[number][0].column

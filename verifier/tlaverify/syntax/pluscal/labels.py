@@ -21,7 +21,7 @@ def add_labels(algorithm: Algorithm, root: str) -> None:
     for unit in (*algorithm.processes, *algorithm.procedures):
         labelling.procedure = unit.name if unit.identity is None else ""
         labelling.block(unit.body, frozenset(), first=True)
-    # the translator treats it as part of the last procedure
+    # the translator treats the main body as part of the last procedure
     labelling.block(algorithm.body, frozenset(), first=True)
     for unit in (*algorithm.processes, *algorithm.procedures):
         _mark(unit.body)
@@ -29,7 +29,7 @@ def add_labels(algorithm: Algorithm, root: str) -> None:
 
 
 def _mark(block: Block) -> bool:
-    """Rename the kind of statements that contain labels.  Returns whether the block contains any."""
+    """Change the kind of each statement that contains labels. Returns whether the block has any labels."""
     found = False
     for statement in block:
         inner = [_mark(part) for part in statement.blocks]

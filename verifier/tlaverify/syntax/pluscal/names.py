@@ -72,7 +72,7 @@ class _Names:
             self._add(_OF_PROCESS, unit.name, *(d.name for d in unit.variables))
             self._add_labels(unit.name, unit.body)
         self._add_labels("", algorithm.body)
-        self._tell_apart()
+        self._disambiguate()
 
     def _add(self, kind: int, context: str, *names: str) -> None:
         for name in names:
@@ -86,7 +86,7 @@ class _Names:
             for part in statement.blocks:
                 self._add_labels(context, part)
 
-    def _tell_apart(self) -> None:
+    def _disambiguate(self) -> None:
         """Append ``_`` and a growing prefix of the context to a name until it is unique."""
         used = Counter(entry.new for entry in self._entries.values())
         for entry in sorted(self._entries.values(), key=lambda entry: entry.kind):

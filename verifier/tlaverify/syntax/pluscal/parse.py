@@ -27,7 +27,7 @@ _QUANTIFIERS: Final = frozenset({"\\A", "\\E", "∀", "∃"})
 
 
 class NotPlusCal(Exception):
-    """The text is no algorithm that this parser understands; ``line`` is the line of the error, from 0."""
+    """The text is not a PlusCal algorithm that this parser accepts. ``line`` is 0-based."""
 
     def __init__(self, message: str, line: int = 0) -> None:
         super().__init__(message)

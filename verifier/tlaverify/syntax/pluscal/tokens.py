@@ -16,7 +16,7 @@ _SYMBOLS: Final = (
     "(-)", "(.)", "(/)", "(\\X)", "/=", "=<", "<=", ">=", "->", "|->", "<-", "==", "..", "...", "$$",
     "??", "%%", "##", "@@", "!!", "-.",
 )  # fmt: skip
-"""The tokens of several characters."""
+"""The multi-character tokens."""
 
 _TOKEN: Final = re.compile(
     r'"(?:\\.|[^"\\])*"|\\[bBoOhH]\d+|\\[A-Za-z]+|[WS]F_|\w+|'

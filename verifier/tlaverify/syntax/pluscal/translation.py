@@ -176,7 +176,7 @@ class _Expected:
         )
         (subscript, value), *others = parts
         if not (local or subscript.lines or others):
-            if value.single is None or value.single.text != name:  # which is no change
+            if value.single is None or value.single.text != name:  # such an assignment changes nothing
                 yield from (name, "=", *self._value(value))
             return
         yield from (name, "=", "[", name, "EXCEPT")

@@ -38,7 +38,7 @@ from tlaverify.kernel.term import (
 if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder
 
-_DEEPEST: Final = 60
+_MAX_DEPTH: Final = 60
 
 
 def actions_of(type_facts: TypeFacts) -> list[Term]:
@@ -47,13 +47,13 @@ def actions_of(type_facts: TypeFacts) -> list[Term]:
     return [c for c in type_facts.conjuncts if not is_builtin(c, "'") and mentions_next(c, definitions)]
 
 
-class Said:
+class PrimedMentions:
     """Finds the variables whose next values are mentioned in formulas."""
 
     def __init__(self, type_facts: TypeFacts, definitions: Mapping[Symbol, Definition]) -> None:
         self._type_facts: Final = type_facts
         self._definitions: Final = definitions
-        self._known: Final[dict[tuple[Term, bool], frozenset[Symbol]]] = {}
+        self._cache: Final[dict[tuple[Term, bool], frozenset[Symbol]]] = {}
 
     def always(self, actions: Iterable[Term]) -> frozenset[Symbol]:
         """The variables that the conjunction of ``actions`` mentions in each of its cases."""
@@ -66,9 +66,9 @@ class Said:
     def _of(self, term: Term, each: bool, depth: int) -> frozenset[Symbol]:
         """The variables that the term mentions; with ``each``, only those mentioned in each case."""
         key = term, each
-        if key not in self._known:
-            self._known[key] = self._found(term, each, depth)
-        return self._known[key]
+        if key not in self._cache:
+            self._cache[key] = self._found(term, each, depth)
+        return self._cache[key]
 
     def _found(self, term: Term, each: bool, depth: int) -> frozenset[Symbol]:
         def cases(*terms: Term) -> frozenset[Symbol]:
@@ -82,7 +82,7 @@ class Said:
             if term.binder in (Binder.EXISTS, Binder.FORALL):
                 return parts(term.body, *(b.domain for b in term.bounds if b.domain is not None))
             return self._variables([term])
-        if isinstance(term, Let | Lambda) or depth > _DEEPEST:
+        if isinstance(term, Let | Lambda) or depth > _MAX_DEPTH:
             return self._variables([term])
         if not isinstance(term, Apply):
             return frozenset()
@@ -113,10 +113,10 @@ class Said:
         return frozenset(s for s in (*found, *inside) if s.kind is Kind.VARIABLE)
 
 
-def another(
+def any_similar_value(
     grounder: Grounder, shapes: Sequence[Symbolic], choice: Callable[[list[Value]], Symbolic], any_kind: bool
 ) -> Symbolic:
-    """A new unknown that ranges over these values and others of the same kinds.
+    """Create an unknown that ranges over the values in ``shapes`` and other values of the same kinds.
 
     Functions also get other values, and sets other elements.
 
@@ -132,19 +132,21 @@ def another(
         always = {k for k in keys if all(k in f.items and k not in f.guards for f in functions)}
         items = {k: [f.items[k] for f in functions if k in f.items] for k in keys}
         return SymbolicFunction(
-            {k: another(grounder, found, choice, any_kind) for k, found in items.items()},
+            {k: any_similar_value(grounder, found, choice, any_kind) for k, found in items.items()},
             {k: circuit.new_input() for k in keys if k not in always}, functions[0].numbers,
         )
     try:
         stock = dict.fromkeys(v for s in shapes for v in combine.as_set(s).items)
     except TooLarge:
-        return choice(_more(grounder, (v for s in shapes for _, v in combine.alternatives(s)), any_kind))
-    elements = {v: circuit.new_input() for v in _more(grounder, stock, any_kind)}
+        return choice(
+            _with_similar(grounder, (v for s in shapes for _, v in combine.alternatives(s)), any_kind)
+        )
+    elements = {v: circuit.new_input() for v in _with_similar(grounder, stock, any_kind)}
     grounder.memberships.extend(elements.values())
     return SymbolicSet(elements)
 
 
-def _more(grounder: Grounder, stock: Iterable[Value], any_kind: bool) -> list[Value]:
+def _with_similar(grounder: Grounder, stock: Iterable[Value], any_kind: bool) -> list[Value]:
     """These values, and others of the same kinds."""
     out = dict.fromkeys(stock)
     kinds = {type(v) for v in out}
