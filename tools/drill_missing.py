@@ -17,8 +17,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from tlaverify.explain.citations.missing import QUICK, Missing, missing_citations
-from tlaverify.explain.citations.needed import Needed, all_citations, with_citations
+from tlaverify.explain.citations.missing import QUICK, MissingCitations, missing_citations
+from tlaverify.explain.citations.needed import NeededCitations, all_citations, with_citations
 from tlaverify.explain.citations.shorten import text_of
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.obligations.generate import obligations_of
@@ -33,7 +33,7 @@ class Deletion:
     """A BY without one of its citations; ``word`` is the citation's text."""
 
     program: Program
-    proof: Needed
+    proof: NeededCitations
     word: str
 
     def obligations(self) -> list[Obligation]:
@@ -87,7 +87,7 @@ def drill(programs: Sequence[Program], count: int, seed: int, jobs: int, budget:
     return made, good
 
 
-def _shown(found: Missing | None) -> str:
+def _shown(found: MissingCitations | None) -> str:
     return "nothing found" if found is None else f"add {found.text()}"
 
 

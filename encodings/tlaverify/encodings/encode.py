@@ -110,7 +110,7 @@ def form_digest(obligation: Obligation) -> str:
 
 
 def _hinted(hint: Hint | None, goals: Sequence[OpenSequent]) -> list[Stating]:
-    """What to state in each sequent."""
+    """Choose the hypotheses to state in each sequent."""
     if hint is None:
         return [EVERYTHING] * len(goals)
     if len(hint.used) == len(goals):
@@ -166,7 +166,7 @@ def _sequents(work: _Work, strategy: str) -> list[OpenSequent]:
 
 @dataclass(frozen=True, slots=True)
 class _Work:
-    """What the encodings of one obligation share.
+    """Intermediate results that the encodings of one obligation share.
 
     prepared  its first-order form, or the error.
     sequents  by strategy.

@@ -266,7 +266,7 @@ def _equal(before: str, after: str, variables: int) -> bool:
 
     declared = "".join(f"(declare-const {symbol_text(f'x{i}')} Int)" for i in range(variables))
     script = f"{declared}(assert (not (= {before} {after})))"
-    z3.reset_params()  # a script run earlier in this process may have set global ones
+    z3.reset_params()  # a script that ran earlier in this process may have set global parameters
     context = z3.Context()
     try:
         goal = z3.Goal(ctx=context)

@@ -31,7 +31,7 @@ DIGITS: Final = 4
 
 @dataclass(frozen=True, slots=True)
 class Hint:
-    """What an earlier proof of an obligation used.
+    """The hypotheses that an earlier proof of an obligation used.
 
     used   the hypotheses that the proof used, for each sequent of the obligation.
     known  all hypotheses that the sequents had, and maybe others; None if that was not recorded.

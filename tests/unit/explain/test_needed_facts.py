@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from tlaverify.cli.start import run as verify
-from tlaverify.explain.citations.needed import Needed, needed_citations, with_citations
+from tlaverify.explain.citations.needed import NeededCitations, needed_citations, with_citations
 from tlaverify.explain.citations.shorten import shortened
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.obligations.generate import obligations_of
@@ -139,7 +139,7 @@ def test_every_choice_of_citations_reads_as_meant(program: Program, tmp_path: Pa
     for bits in range(2**6):
         facts = tuple(i for i in range(2) if bits >> i & 1)
         defs = tuple(i for i in range(4) if bits >> (i + 2) & 1)
-        some = Needed(whole.step, whole.node, facts, defs)
+        some = NeededCitations(whole.step, whole.node, facts, defs)
         edited.write_text(shortened(program.main.source, [some]), encoding="utf-8")
         assert "(* why *)" in edited.read_text(encoding="utf-8")
         wanted = with_citations(program.main, [some])

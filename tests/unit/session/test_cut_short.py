@@ -8,7 +8,7 @@ from tlaverify.kernel.verdict import Answer, Unknown
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.schedule.options import Options
 from tlaverify.semantics.load import load_module
-from tlaverify.session.grounds import ask_quickly, check_consistency
+from tlaverify.session.consistency import ask_quickly, check_consistency
 
 MODULE = r"""---- MODULE Endless ----
 CONSTANTS S, R(_, _)

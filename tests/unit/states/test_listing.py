@@ -177,7 +177,7 @@ def test_shortest_ways_and_limits(listed: Listed) -> None:
     reached = instance.explore(1000)
     assert reached.complete and len(reached.states) == 60
     number = reached.states.index(((), frozenset({Model("a"), Model("b")})))
-    way = reached.way_to(number)
+    way = reached.path_to(number)
     assert len(way) == 5 and reached.states[way[0]] == ((), frozenset())
     assert [instance.system.actions[reached.actions[i]].name for i in way[1:]].count("Get") == 2
     cut = instance.explore(10)

@@ -27,10 +27,10 @@ from tlaverify.kernel.term import Term, builtin
 from tlaverify.modelcheck.results import Violation
 from tlaverify.proofs.draft import Draft
 from tlaverify.session.certificate import Conjecture, certify_module
-from tlaverify.session.grounds import possibly_vacuous
+from tlaverify.session.consistency import possibly_vacuous
 from tlaverify.session.prove import Prover
 from tlaverify.session.workspace import Workspace
-from tlaverify.states.constants.modelled import Modelled
+from tlaverify.states.constants.modelled import SystemWithExamples
 from tlaverify.states.problems import NotExplored
 from tlaverify.systems.read import in_module
 from tlaverify.systems.system import TransitionSystem
@@ -152,12 +152,12 @@ class Asker:
         self, goal: SafetyGoal, budget: float, true_in_model: Callable[[], bool]
     ) -> tuple[Problem, Inference]:
         system, additions = self._opened(())
-        if isinstance(system, Modelled):
+        if isinstance(system, SystemWithExamples):
             system, additions = self._opened(model_assumptions(system, goal.term))
         if self._typing is None:  # all properties share it
             self._typing = typed(system, self.question.typing, additions, partial=True)
         problem = problem_of(system, goal, self._typing, additions)
-        if isinstance(system, Modelled):  # what the module leaves unsaid: "none" \notin Node
+        if isinstance(system, SystemWithExamples):  # what the module leaves unsaid: "none" \notin Node
             likely = [f for f in likely_assumptions(problem) if holds_in_model(system, f)]
             problem = self._assuming(problem, goal, likely) or problem
         small = self._assuming(problem, goal, choices(system))

@@ -19,7 +19,7 @@ from tlaverify.session.explanation import Explainer, Explanation
 from tlaverify.session.project import Project
 
 if TYPE_CHECKING:
-    from tlaverify.explain.citations.missing import Missing
+    from tlaverify.explain.citations.missing import MissingCitations
     from tlaverify.explain.claim import ClaimSearch
 
 
@@ -53,7 +53,7 @@ class Findings:
     def failed(self, obligation: Obligation) -> None:
         """The explanation of the obligation begins."""
 
-    def citation(self, missing: Missing) -> None:
+    def citation(self, missing: MissingCitations) -> None:
         """One nearby citation proves the obligation."""
 
     def refuted(self, explanation: Explanation) -> None:

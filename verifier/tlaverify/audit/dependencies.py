@@ -27,7 +27,7 @@ KINDS: Final[Mapping[str, str]] = {
     "unchecked": "a theorem that was not checked in this run",
     "ptl": "the temporal decision procedure of this program",
 }
-"""What a theorem can depend on, besides the solvers."""
+"""The kinds of dependencies that a theorem can have, other than solvers."""
 
 
 @dataclass(frozen=True, slots=True)

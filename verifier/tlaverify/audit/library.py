@@ -1,4 +1,4 @@
-"""Which theorems of the package library are proved, and which unproved ones their proofs use.
+"""The proof status of the package library's theorems, and their unproved dependencies.
 
 The proofs are in ``tests/library``.  ``library/proved.json`` lists the library theorems that each proof
 cites.

@@ -66,7 +66,7 @@ def answer_model(file: Path, flags: InferFlags, settings: Settings, console: Con
         if (report := result.report) is None:
             raise DiagnosticError(result.diagnostics)
     except DiagnosticError as error:
-        from tlaverify.session.grounds import CONTRADICTORY
+        from tlaverify.session.consistency import CONTRADICTORY
 
         console.status()
         console.diagnostics(error.diagnostics)

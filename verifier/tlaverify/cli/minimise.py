@@ -13,7 +13,7 @@ from tlaverify.cli.exits import exit_for
 from tlaverify.cli.flags import ProofFlags, with_flags
 
 if TYPE_CHECKING:
-    from tlaverify.explain.citations.needed import Needed
+    from tlaverify.explain.citations.needed import NeededCitations
     from tlaverify.kernel.diagnostic import Diagnostic
     from tlaverify.session.project import SelectedModule
 
@@ -92,7 +92,7 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
 command = with_flags(MinimiseFlags, verify_minimise, "SELECTOR", "MODULE, FILE, MODULE!THEOREM!<1>2 ...")
 
 
-def _object(module: SelectedModule, needed: Needed) -> dict[str, object]:
+def _object(module: SelectedModule, needed: NeededCitations) -> dict[str, object]:
     from tlaverify.explain.citations.shorten import text_of
 
     assert module.info is not None
@@ -127,7 +127,7 @@ def _lines(about: dict[str, Any]) -> list[str]:
     ]
 
 
-def _write(module: SelectedModule, found: Sequence[Needed]) -> None:
+def _write(module: SelectedModule, found: Sequence[NeededCitations]) -> None:
     """Write the shortened proofs to the module's file.
 
     Raises UsageProblem if the file has changed in the meantime, or cannot be written.

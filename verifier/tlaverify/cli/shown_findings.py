@@ -16,7 +16,7 @@ from tlaverify.session.project import Project
 from tlaverify.session.results import reason
 
 if TYPE_CHECKING:
-    from tlaverify.explain.citations.missing import Missing
+    from tlaverify.explain.citations.missing import MissingCitations
     from tlaverify.explain.claim import ClaimSearch
 
 
@@ -45,7 +45,7 @@ class ShownFindings(Findings):
         self._hinted = False
         self._print(("", *heading(obligation)))
 
-    def citation(self, missing: Missing) -> None:
+    def citation(self, missing: MissingCitations) -> None:
         self._hinted = True
         self._print((f"hint: {missing.advice()}", ""))
 

@@ -42,8 +42,7 @@ def bind(machine: Machine, term: Bind, env: Env, frame: Frame) -> Result:
 def _forall(
     machine: Machine, term: Bind, env: Env, frame: Frame, sense: Callable[[Truth], Truth]
 ) -> Truth:
-    r"""The truth value of ``\A bounds : sense(body)``.  The value of \E is the negation of this with
-    ``sense = negate``."""
+    r"""Evaluate ``\A bounds : sense(body)``. \E is its negation with ``sense = negate``."""
     bounds = term.bounds
     domains: list[Value | None] = []
     unknown: Undefined | None = None

@@ -115,8 +115,7 @@ which calls ``f[w - 2]``, and so on.  Without this limit it would use up the bud
 
 
 def _recursive_function(machine: Machine, term: Bind, env: Env, frame: Frame) -> Result | None:
-    r"""The value of ``CHOOSE f : f = [x \in S |-> e]``, the meaning of ``f[x \in S] == e``; None for any
-    other CHOOSE.
+    r"""Evaluate ``CHOOSE f : f = [x \in S |-> e]``, a recursive function; None for another CHOOSE.
 
     If the recursion ends for every x in S, exactly one function satisfies the equation.  For an infinite S,
     two forms are known to end.  For ``S = Nat``, f must occur in e only as ``f[x - k]`` with numerals k > 0,

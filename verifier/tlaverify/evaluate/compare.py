@@ -38,8 +38,7 @@ def is_set(value: Value) -> bool:
 
 
 def equal(a: Value, b: Value, work: Work) -> Truth:
-    """``a = b``.  Undefined for values of different kinds, because TLA+ does not determine this; but see
-    Model."""
+    """Evaluate ``a = b``. Undefined for values of different kinds, except model values."""
     work.spend()
     if isinstance(a, Symbolic) or isinstance(b, Symbolic):
         return symbolic_equal(a, b)

@@ -54,8 +54,7 @@ class Machine:
         self.work: Final = work
 
     def value(self, term: Term, env: Env, frame: Frame) -> Result:
-        """The value of ``term``; ``env`` has the values of its free symbols, and ``frame`` those of its
-        variables."""
+        """Evaluate ``term``. ``env`` binds its free symbols, and ``frame`` binds its variables."""
         self.work.spend()
         if isinstance(term, Apply):
             return self._apply(term, env, frame)

@@ -20,8 +20,7 @@ from tlaverify.evaluate.values import Boolean, FiniteFunction, Model, Symbolic, 
 
 
 class Horizon:
-    """The results of all comparisons with a ray are valid for ``w >= bound``.  A comparison may increase
-    the bound."""
+    """Comparisons with a ray are valid for ``w >= bound``. Each comparison may raise the bound."""
 
     __slots__ = ("bound",)
 
@@ -54,9 +53,7 @@ class Ray(Symbolic):
         return "(" + " + ".join(f"{c} * w^{i}" for i, c in enumerate(self.terms) if c) + ")"
 
     def above(self, n: int) -> bool:
-        """Whether the ray is eventually above ``n``. Raises the horizon until the answer holds for the whole
-        ray.
-        """
+        """Whether the ray is eventually above ``n``. Raises the horizon to where that is decided."""
         first, *middle, last = self.terms[0] - n, *self.terms[1:]
         if middle:  # Cauchy's bound on the roots
             self.horizon.push(2 + max(map(abs, (first, *middle))) // abs(last))

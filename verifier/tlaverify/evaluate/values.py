@@ -118,8 +118,7 @@ class Model:
         return self.name
 
     def __sub__(self, other: int) -> int:
-        """Never 0.  Generated code writes ``x = 3`` as ``not x - 3``, which must be false for a model
-        value."""
+        """Never 0: generated code writes ``x = 3`` as ``not x - 3``, which must be false here."""
         return 1
 
     def __reduce__(self) -> tuple[object, ...]:
@@ -183,15 +182,11 @@ class LazySet:
         return None
 
     def rays(self) -> tuple[int, ...] | None:
-        """The directions (1, -1) in which a set of integers may be unbounded; None if it may hold
-        non-integers.
-        """
+        """The directions (1, -1) in which the set may be unbounded; None if it may hold non-integers."""
         return None
 
     def inside(self, other: Value, work: Work) -> bool:
-        """Whether the structure of both sets shows that this is a subset of ``other``. False means "not
-        known".
-        """
+        """Whether this is a subset of ``other`` by structure alone. False means "not known"."""
         return False
 
     def includes(self, other: Value, work: Work) -> bool:

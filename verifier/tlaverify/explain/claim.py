@@ -145,8 +145,7 @@ def _configured(system: TransitionSystem) -> Sequence[Instance]:
 
 
 def _is_reached(found: Counterexample, instance: Instance, search: TraceSearch) -> bool | None:
-    """Whether a reachable state matches the counterexample's first state; None if the search was incomplete.
-    """
+    """Whether the counterexample's first state is reachable; None if the search was incomplete."""
     reached = search.reached
     if reached is None:
         return None

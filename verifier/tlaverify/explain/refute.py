@@ -33,8 +33,7 @@ class Refutation:
 
     @property
     def code(self) -> str:
-        """The diagnostic's code: "not-inductive" if the false formula is about the next state, else
-        "refuted"."""
+        """Return "not-inductive" if the false formula is about the next state, else "refuted"."""
         return "not-inductive" if self.reading.inductive else "refuted"
 
     @property

@@ -28,7 +28,7 @@ from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.program import ModuleInfo, Program
 from tlaverify.semantics.scope import Defined
 from tlaverify.session.workspace import Workspace
-from tlaverify.states.constants.modelled import Modelled
+from tlaverify.states.constants.modelled import SystemWithExamples
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotExplored
 from tlaverify.states.tlc.configuration import Configuration
@@ -158,7 +158,7 @@ class TlcModel:
         """The system that the configuration names.  Raises DiagnosticError."""
         return system_of_model(self.module, self.configuration, self.place)
 
-    def examples(self, system: TransitionSystem) -> Modelled:
+    def examples(self, system: TransitionSystem) -> SystemWithExamples:
         """The system with the configuration's constants as examples.  Raises DiagnosticError."""
         return modelled(system, self.configuration, self.place, self.module)
 

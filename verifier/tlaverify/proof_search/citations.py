@@ -126,22 +126,22 @@ def cite(
         taken = prover.prove(with_additions(bare, selection), effort)
         if taken is not None:
             return SufficientPremises(bare, selection, taken, pragmas)
-    deserved = min(share, _share_of(obligation, own))
+    goal_share = min(share, _share_of(obligation, own))
     if not temporal and not thorough and share == 1 and is_divisible(obligation):
         start = prover.spent
         brief = _try_likeliest(obligation, facts, own, prover, SufficientPremises(bare, (), WHOLE, pragmas))
         if brief is not None or prover.spent - start > _STATE_GOAL_SECONDS or _is_about_a_step(obligation):
             return brief
         # the queries for this goal are small, and the goal may need other theorems
-        deserved = min(deserved, _ONE_ACTION_SHARE)
+        goal_share = min(goal_share, _ONE_ACTION_SHARE)
     if any(f.rule for f in facts) and needs_induction(obligation):
-        deserved = min(deserved, _PRE_INDUCTION_SHARE)
+        goal_share = min(goal_share, _PRE_INDUCTION_SHARE)
     passes = (
         [(QUICK, distinct(temporal_selections(obligation, facts, own)))] if temporal
-        else _passes(obligation, facts, own, share, deserved)
+        else _passes(obligation, facts, own, share, goal_share)
     )
-    refutable = not temporal and share == 1 and deserved > _REFINEMENT_SHARE
-    end = prover.spent + min(part, deserved) * prover.budget
+    refutable = not temporal and share == 1 and goal_share > _REFINEMENT_SHARE
+    end = prover.spent + min(part, goal_share) * prover.budget
     for effort, chosen in passes:
         for number, selection in enumerate(chosen):
             if prover.spent > end:
@@ -198,7 +198,11 @@ def _try_likeliest(
 
 
 def _passes(
-    obligation: Obligation, facts: Sequence[Citable], own: Sequence[Hypothesis], share: float, deserved: float
+    obligation: Obligation,
+    facts: Sequence[Citable],
+    own: Sequence[Hypothesis],
+    share: float,
+    goal_share: float,
 ) -> list[tuple[Effort, list[Selection]]]:
     """Return the passes as (effort, selections). With a small ``share``, likely selections come first."""
     likely: list[Selection] = []
@@ -207,7 +211,7 @@ def _passes(
     # with no assumptions, the first selection is already complete, so it also gets a large budget
     alone = (
         [every[0]]
-        if deserved == 1 and frozenset(every[0]) == frozenset(every[_COMPLETE_INDEX])
+        if goal_share == 1 and frozenset(every[0]) == frozenset(every[_COMPLETE_INDEX])
         else []
     )
     if share < 1:
@@ -217,7 +221,7 @@ def _passes(
     )
     first = (
         [(TYPED, distinct((*tries[_COMPLETE_INDEX : _COMPLETE_INDEX + 1], *likely)))]
-        if deserved < 1
+        if goal_share < 1
         else []
     )
     return [*first, (LONG, alone), (QUICK, tries), (LONG, promising)]

@@ -49,7 +49,7 @@ class SearchSpace:
 
 
 @dataclass(frozen=True, slots=True)
-class Material:
+class BuildingBlocks:
     """The terms of an obligation, with all definitions expanded, that constructions are built from.
 
     functions  the terms that are applied as functions.
@@ -73,9 +73,7 @@ class Material:
         yield from self._sets(space.over) if space.to is None else self._functions(space.over, space.to)
 
     def _sequences(self) -> Iterator[Term]:
-        r"""For each pair of sequences s and t, yield t split at ``Len(s)``, and ``s \o t``; then short
-        sequences.
-        """
+        r"""Yield the split of t at ``Len(s)`` and ``s \o t`` for each pair s, t; then short sequences."""
         for s, t in permutations(self.sequences, 2):
             length, end = builtin("Len", s), builtin("Len", t)
             yield builtin("SubSeq", t, builtin("+", length, Num(1)), end)
@@ -119,11 +117,11 @@ class Material:
         yield made(x)
 
 
-def material_of(obligation: Obligation) -> Material:
+def building_blocks(obligation: Obligation) -> BuildingBlocks:
     try:
         whole = prepare(replace(obligation, visible=frozenset(obligation.definitions), omitted=False))
     except OutOfWork:
-        return Material((), (), ())
+        return BuildingBlocks((), (), ())
     terms = (whole.goal, *whole.hypotheses)
     parts = [t for term in terms for t in subterms(term)]
     applied = (
@@ -141,7 +139,7 @@ def material_of(obligation: Obligation) -> Material:
         if is_builtin(t, "Len") or (is_builtin(t, "\\in") and is_builtin(t.args[1], "Seq"))
     )
     closed = [t for t in dict.fromkeys(parts) if isinstance(t, Bind) and not t.free]
-    return Material(
+    return BuildingBlocks(
         tuple(islice((f for f in named if f.op.kind is not Kind.BUILTIN), _MAX_PARTS)),
         tuple(islice((t for t in closed if t.binder is Binder.MAP), _MAX_PARTS)),
         tuple(islice((t for t in closed if _states_existence(t)), _MAX_PARTS)),

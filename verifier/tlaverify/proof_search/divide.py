@@ -34,9 +34,7 @@ def is_divisible(obligation: Obligation) -> bool:
 
 
 def action_disjuncts(obligation: Obligation) -> Iterator[tuple[Term, ...]]:
-    """List the disjuncts of each disjunction in an assumed action. Skip a disjunction if a disjunct is
-    assumed.
-    """
+    """List the disjuncts of each undecided disjunction in an assumed action."""
     definitions = obligation.definitions
     steps = (h.statement for h in obligation.hidden if h.name.startswith("<"))
     given = dict.fromkeys((*terms_assumed(obligation), *steps))

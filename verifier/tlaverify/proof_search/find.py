@@ -15,7 +15,7 @@ from tlaverify.kernel.term import Level, builtin, is_builtin
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.proof_search.citations import PRAGMAS, Premises, SufficientPremises, cite
 from tlaverify.proof_search.facts import Citable, citable_facts
-from tlaverify.proof_search.inferred import Inferred
+from tlaverify.proof_search.inferred import InferredInvariants
 from tlaverify.proof_search.minimisation import Minimiser
 from tlaverify.proof_search.premise_selection import worth_expanding
 from tlaverify.proof_search.problem import Strategy, Subgoal
@@ -152,7 +152,7 @@ def find_proof(
     """
     facts = [f for f in citable_facts(theorem.context) if f.hypothesis.place not in without]
     at = step or theorem.id
-    inferred = Inferred(theorem)
+    inferred = InferredInvariants(theorem)
     search = _ProofSearch(theorem, prover, depth + level_below(at) - 1, facts, at, watch, inferred)
     obligation = next(o for o in obligations_of_draft(theorem, OpenLeaf(), at) if o.omitted)
     prover.kept = _MINIMISATION_SHARE * prover.budget
@@ -192,7 +192,7 @@ class _ProofSearch:
     facts: Sequence[Citable]
     root: str
     watch: Callable[[str], None]
-    inferred: Inferred
+    inferred: InferredInvariants
     draft: Draft = field(default_factory=OpenLeaf)
     best: Draft = field(default_factory=OpenLeaf)
 
@@ -218,9 +218,7 @@ class _ProofSearch:
                 self._put(name, self._by(enough.bare, minimiser.minimal(enough, share)))
 
     def _sufficient(self, name: str, leaf: ByProof) -> SufficientPremises | None:
-        """Convert a leaf's citations to premises of its obligation; None if they are ambiguous or do not
-        prove it.
-        """
+        """Convert a leaf's citations to premises; None if they are ambiguous or insufficient."""
         opened = replaced(self.draft, {name: OpenLeaf()}, self.root)
         now, then = (
             [o for o in obligations_of_draft(self.theorem, d, self.root) if o.step == name]
@@ -324,9 +322,7 @@ class _ProofSearch:
         return fewest
 
     def _part_of_budget(self, strategy: Strategy) -> AbstractContextManager[None]:
-        """Cap the budget of one attempt if the strategy is speculative, so that later strategies can still
-        run.
-        """
+        """Cap the budget of a speculative strategy's attempt, so that later strategies can run."""
         if strategy not in _SPECULATIVE:
             return nullcontext()
         left = self.prover.budget - self.prover.kept - self.prover.spent

@@ -13,9 +13,8 @@ from tlaverify.systems.read import read_system
 from tlaverify.systems.system import TransitionSystem
 
 
-class Inferred:
-    """Candidate invariants that ``verify infer`` finds for a theorem's specification. They are not yet
-    proved.
+class InferredInvariants:
+    """Unproved candidate invariants that ``verify infer`` finds for a theorem's specification.
 
     theorem  the theorem; without one, nothing is found.
     """
@@ -42,15 +41,11 @@ class Inferred:
         return () if self.system is None else types_of(self.system)
 
     def written(self, always: tuple[Term, ...]) -> tuple[Term, ...]:
-        """Return the types and module predicates that make the formulas ``always`` inductive in small
-        instances.
-        """
+        """Return types and module predicates that make ``always`` inductive in small instances."""
         return definitions_for(self.system, always) if self.system and self.types else ()
 
     def lemmas(self, always: tuple[Term, ...]) -> tuple[Term, ...]:
-        """Return state predicates that help to prove ``[]P`` for each state predicate or action P in
-        ``always``.
-        """
+        """Return state predicates that help to prove ``[]P`` for each formula P in ``always``."""
         if always not in self._lemmas:
             found = lemmas_for(self.system, always) if self.system and self.types else ()
             self._lemmas[always] = tuple(found)

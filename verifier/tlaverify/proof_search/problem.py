@@ -15,7 +15,7 @@ from tlaverify.kernel.term import Bind, Binder, Level, Term, free_name, is_built
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.proof_search.citations import Premises, SufficientPremises, cite
 from tlaverify.proof_search.facts import Citable
-from tlaverify.proof_search.inferred import Inferred
+from tlaverify.proof_search.inferred import InferredInvariants
 from tlaverify.proof_search.minimisation import LEAF_SHARE, Minimiser
 from tlaverify.proof_search.premise_selection import helpful_steps, worth_expanding
 from tlaverify.proof_search.prover import BRIEF, QUICK, BudgetedProver, Effort
@@ -41,7 +41,7 @@ class Subgoal:
     facts: Sequence[Citable]
     prover: BudgetedProver
     level: int = 1
-    inferred: Inferred = field(default_factory=Inferred)
+    inferred: InferredInvariants = field(default_factory=InferredInvariants)
 
     def suffices(
         self, obligation: Obligation, offered: Sequence[Hypothesis] = (), share: float = 1.0
@@ -67,8 +67,7 @@ class Subgoal:
     def needed(
         self, given: Sequence[Term], offered: Sequence[Term], goal: Term
     ) -> tuple[tuple[Term, ...], ByProof] | None:
-        """Return the formulas of ``offered`` that ``goal`` needs in addition to ``given``, and the citations.
-        """
+        """Return the formulas of ``offered`` that ``goal`` needs besides ``given``, and the citations."""
         names = {Hypothesis(t, f"<0>{n}"): t for n, t in enumerate(offered)}
         # formulas at the front are dropped first
         order = sorted(names, key=lambda h: not is_builtin(h.statement, "'"))
@@ -94,7 +93,7 @@ class Subgoal:
         return tuple(p for t in every if isinstance(t, Term) for p in conjuncts(t))
 
     def follow(self, goals: Iterable[Term], effort: Effort = QUICK) -> Iterator[bool]:
-        """For each goal in turn, whether one query proves it from what is known at this leaf."""
+        """Return for each goal whether one query proves it from the assumptions of this leaf."""
         obligation = self.obligation
         known = (*(f.hypothesis for f in self.facts if f.assumed), *obligation.hypotheses)
         query = replace(

@@ -38,7 +38,7 @@ class OutOfBudget(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Effort:
-    """How much work one query gets.
+    """The solver settings and the budget of one query.
 
     portfolio  the name of the portfolio to run.
     factor     multiplies the portfolio's budgets.
@@ -103,9 +103,7 @@ class BudgetedProver:
         return out
 
     def prove(self, obligation: Obligation, effort: Effort) -> Effort | None:
-        """Try to prove the obligation. Return the effort used (usually less than ``effort``), or None on
-        failure.
-        """
+        """Return the effort that proved the obligation (usually less than ``effort``), or None."""
         return _effort_for_similar(self._results([obligation], effort)[0], effort)
 
     def by_solver(self, obligation: Obligation) -> Effort | None:

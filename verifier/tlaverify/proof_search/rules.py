@@ -29,7 +29,7 @@ _RULES: Final = {
     "SequenceTheorems": ("SequencesInductionTail", ("Seq",)),
     "FiniteSetTheorems": ("FS_Induction", ("IsFiniteSet", "Cardinality")),
 }
-"""For each module, one of its theorems, and the operators that suggest that the module is useful."""
+"""Maps each module to one of its theorems and to the operators that suggest its use."""
 
 
 def missing_rules(theorem: ProofContext) -> tuple[str, ...]:

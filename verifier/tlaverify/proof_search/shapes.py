@@ -116,9 +116,7 @@ def head_unfolded(term: Term, definitions: Definitions) -> Term:
 
 
 def existential(formula: Term, definitions: Definitions) -> Bind | None:
-    r"""Rewrite an existential formula or ``v \in {e : x \in S}`` as ``\E x \in S : P``; otherwise return
-    None.
-    """
+    r"""Rewrite an existential or ``v \in {e : x \in S}`` as ``\E x \in S : P``; else None."""
     shown = head_unfolded(formula, definitions)
     image = unfold_head(shown.args[1], definitions) if is_builtin(shown, "\\in") else None
     if is_builtin(shown, "\\in") and isinstance(image, Bind) and image.binder is Binder.MAP:

@@ -22,7 +22,7 @@ Plan = Sequence[tuple[ModuleRun, Sequence[tuple[TheoremRun, Sequence[str]]]]]
 A module comes after everything that it can depend on.
 """
 
-Judged = Callable[[ModuleRun, TheoremRun], TheoremRun | None]
+AddDependencies = Callable[[ModuleRun, TheoremRun], TheoremRun | None]
 """Adds the dependencies to a theorem that has its results; returns None if it must not be shown."""
 
 Details = Callable[[TheoremRun], Sequence[str]]
@@ -71,7 +71,7 @@ class View:
     folded: bool = False
     details: Details = _nothing
     stream: Callable[[Result], None] = _nowhere
-    judged: Judged = _alone
+    judged: AddDependencies = _alone
 
 
 class PlainProgress:

@@ -74,7 +74,7 @@ class CheckedObligation:
 
     @property
     def failing(self) -> str:
-        """What fails, in a few words: the action and the formula, or the open part; empty if unknown."""
+        """Name the failure briefly: the action and formula, or the open part. Empty if unknown."""
         return self.breaks or next(map(str, self.parts), "")
 
 
@@ -137,7 +137,7 @@ class SourceDigest:
 
 @dataclass(frozen=True, slots=True)
 class Circumstances:
-    """How a run was started.
+    """The metadata of a run.
 
     version  the version of this program.
     command  the command line.

@@ -176,9 +176,7 @@ class ClusterPool:
         return not self._send(job, flight.refusals + 1, fit)
 
     def _give_up_lost(self) -> Iterator[WorkerJob]:
-        """End the jobs in flight if the scheduler or all workers have been gone for ``_CLUSTER_TIMEOUT_S``
-        seconds.
-        """
+        """End the jobs in flight if the scheduler or all workers have been gone for too long."""
         try:
             alive = self._client.status == "running" and bool(self._workers())
         except Exception:

@@ -33,7 +33,7 @@ _HINT_BUDGET_S: Final = 0.1
 
 
 @dataclass(frozen=True, slots=True)
-class Hinted:
+class HintedProof:
     """A proof found with a hint, and the CPU seconds spent on encoding its queries."""
 
     proved: Proved
@@ -45,29 +45,29 @@ class Hinting:
     """The use of hints in one obligation's run through the portfolio."""
 
     def __init__(
-        self, tools: Tools, obligation: Obligation, asking: Callable[[float], None], over: bool = False
+        self, tools: Tools, obligation: Obligation, on_query: Callable[[float], None], disabled: bool = False
     ) -> None:
         """Prepare to use hints for one obligation.
 
-        asking  called before each query, with its budget in nominal seconds.
-        over    neither use nor learn a hint, because an earlier worker died doing so.
+        on_query  called before each query, with its budget in nominal seconds.
+        disabled  neither use nor learn a hint, because an earlier worker died doing so.
         """
         self._tools: Final = tools
         self._obligation: Final = obligation
-        self._asking: Final = asking
-        self._over: Final = over or not tools.plan.hints
+        self._on_query: Final = on_query
+        self._disabled: Final = disabled or not tools.plan.hints
         self._step: Pass | None = None
         self._hint: Hint | None = None
         self._new = False
         self.late: Pass | None = None
         """The late pass that has proved the obligation by itself."""
 
-    def prove(self, step: Pass) -> Hinted | None:
+    def prove(self, step: Pass) -> HintedProof | None:
         """Try the hint, if there is one and ``step`` is the first pass that takes hints.
 
         If it does not help, and learning is worth its cost, try a proof that yields an unsat core.
         """
-        if self._over or self._step is not None or step.kind != "smt" or step.encoding != _ENCODING:
+        if self._disabled or self._step is not None or step.kind != "smt" or step.encoding != _ENCODING:
             return None
         if self._tools.plan.drivers[step.solver].engine != "z3":
             return None
@@ -110,7 +110,7 @@ class Hinting:
     def _hypotheses(self) -> Digests:
         return frozenset[str]().union(*hypotheses_of(self._obligation, _ENCODING))
 
-    def _proved(self, step: Pass, hint: Hint) -> Hinted | None:
+    def _proved(self, step: Pass, hint: Hint) -> HintedProof | None:
         """Prove the obligation from the hinted hypotheses; None if they are missing or insufficient."""
         started = time.process_time()
         try:
@@ -120,7 +120,7 @@ class Hinting:
         seconds = time.process_time() - started
         return self._concluded(step, queries, min(step.budget, _HINT_BUDGET_S), seconds)
 
-    def _learned(self, step: Pass) -> Hinted | None:
+    def _learned(self, step: Pass) -> HintedProof | None:
         """Prove the obligation from all hypotheses, and take the unsat core as the new hint.
 
         A hint for a file is tested first, because it must be sufficient.
@@ -147,14 +147,14 @@ class Hinting:
 
     def _concluded(
         self, step: Pass, queries: Sequence[Query], seconds: float, encode_seconds: float, core: bool = False
-    ) -> Hinted | None:
+    ) -> HintedProof | None:
         """The proof if all queries are unsatisfiable.  With ``core``, the outcomes have unsat cores."""
         plan = self._tools.plan
         units = plan.drivers[step.solver].units(seconds)
         attempts: list[Attempt] = []
         answered: list[tuple[Query, Outcome]] = []
         for query in queries:
-            self._asking(seconds)
+            self._on_query(seconds)
             request = Request(
                 query.text, units, plan.seed + step.seed, step.options, plan.timeout, plan.memory,
                 core=core, shared=not core,
@@ -170,7 +170,7 @@ class Hinting:
             ))
             answered.append((query, outcome))
         proved = self._tools.conclude(answered, f"{units} {step.solver} units a query")
-        return Hinted(proved, tuple(attempts), encode_seconds) if isinstance(proved, Proved) else None
+        return HintedProof(proved, tuple(attempts), encode_seconds) if isinstance(proved, Proved) else None
 
     def _outcome(self, step: Pass, request: Request) -> tuple[Outcome, bool]:
         """Return the outcome and whether it was cached. Only ``unsat`` is cached for hinted queries."""

@@ -83,8 +83,7 @@ class ModuleCache:
     def keep(
         self, path: Path, roots: Sequence[Path], states: Mapping[Path, str], record: ModuleRecord
     ) -> None:
-        """Store ``record``, unless it has a result that may differ in another run
-        (``record.is_reproducible``).
+        """Store ``record`` if all its results are reproducible (``record.is_reproducible``).
 
         states: the states of the files when they were read.
         """

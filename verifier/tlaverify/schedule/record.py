@@ -78,8 +78,7 @@ def _lasts(attempt: Attempt) -> bool:
 
 
 def pack(record: ModuleRecord, key: str) -> str:
-    """``record`` as text.  key: as in ``kernel.verdict.seal``.  Raises ValueError if not ``is_reproducible``.
-    """
+    """Serialise ``record``, sealed with ``key``. Raises ValueError if it is not reproducible."""
     if not all(is_reproducible(r) for results in record.results.values() for r in results):
         raise ValueError("another run might give other results")
     cited = {c: n for n, c in enumerate(

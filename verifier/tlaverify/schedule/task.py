@@ -34,7 +34,7 @@ from tlaverify.kernel.verdict import (
 from tlaverify.kernel.work import OutOfWork
 from tlaverify.obligations.ptl import Exhausted, Satisfiable
 from tlaverify.schedule.cache import disagreement, is_cacheable, is_reusable
-from tlaverify.schedule.hinted import HINT, Hinted, Hinting
+from tlaverify.schedule.hinted import HINT, HintedProof, Hinting
 from tlaverify.schedule.portfolio import Pass
 from tlaverify.schedule.result import Attempt, Parts
 from tlaverify.schedule.tools import Plan, Tools
@@ -175,7 +175,7 @@ class PortfolioRun:
 
     def __post_init__(self) -> None:
         died = any(a.name == HINT for a in self.prior)
-        self.hinting = Hinting(self.tools, self.obligation, self._asking, over=died)
+        self.hinting = Hinting(self.tools, self.obligation, self._asking, disabled=died)
 
     def run(self) -> Report:
         self.attempts.extend(a for a in self.prior if a.name != HINT)
@@ -227,7 +227,7 @@ class PortfolioRun:
         if sum(cost(a, drivers[a.solver]) for a in others) >= _LATE_PASS_SECONDS:
             self._run_isolated(step)
 
-    def _run_isolated(self, step: Pass) -> Hinted | None:
+    def _run_isolated(self, step: Pass) -> HintedProof | None:
         """Run one pass with a budget of its own.  If it fails, no verdict, budget or report mentions it."""
 
         def progress(_: object, seconds: float) -> None:
@@ -237,7 +237,7 @@ class PortfolioRun:
         if not isinstance(verdict := run._smt(step), Proved):
             return None
         self.hinting.late = step
-        return Hinted(verdict, tuple(run.attempts), run.encode_seconds)
+        return HintedProof(verdict, tuple(run.attempts), run.encode_seconds)
 
     def _asking(self, seconds: float) -> None:
         self.progress(Started(Attempt(HINT, HINT)), hang_timeout(seconds, self.tools.plan.timeout))
@@ -420,7 +420,7 @@ class PortfolioRun:
             return None  # a defect here must not hide the failure itself
 
     def _parts(self) -> tuple[Parts, ...]:
-        """For which actions and conjuncts the obligation holds, if that is wanted."""
+        """Localise the failure to actions and conjuncts, if the plan asks for that."""
         portfolio = self.tools.plan.parts
         if portfolio is None or any(a.name == _PARTS for a in self.prior):
             return ()

@@ -56,8 +56,7 @@ _MAX_TABLEAU_STEPS: Final = 2_000
 
 
 def current_state_note(obligation: Obligation) -> str:
-    """Return a note like ``; it would be if <1>2 held at all times`` for facts about the current state only.
-    """
+    """Return a note like ``; it would be if <1>2 held at all times`` for non-temporal facts."""
     names = [h.name or "an assumption" for h in facts_of_the_present(obligation, _MAX_TABLEAU_STEPS)]
     if not names:
         return ""

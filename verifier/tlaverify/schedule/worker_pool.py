@@ -14,7 +14,7 @@ if TYPE_CHECKING:  # not imported at run time: not needed if the cache has all r
     from tlaverify.schedule.cancel import Cancellation
     from tlaverify.schedule.options import Options
     from tlaverify.schedule.tools import Plan
-    from tlaverify.solvers.dialogue import SolverContext
+    from tlaverify.solvers.incremental import SolverContext
     from tlaverify.solvers.pool import Pool
     from tlaverify.solvers.remote import Remote
 
@@ -62,7 +62,7 @@ class WorkerPool:
         return self._workers
 
     def open_context(self) -> SolverContext:
-        """A Z3 context in a separate worker process, for a ``solvers.dialogue``.
+        """A Z3 context in a separate worker process, for a ``solvers.incremental``.
 
         All these contexts share one worker, in which Z3 may crash without harm.  It runs on this machine
         even if a cluster proves the obligations.

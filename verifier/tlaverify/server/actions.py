@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Final
 
 from lsprotocol import types
 
-from tlaverify.explain.citations.missing import Missing, definitions_around
+from tlaverify.explain.citations.missing import MissingCitations, definitions_around
 from tlaverify.proof_search.decompose import decompositions
 from tlaverify.proofs.draft import ByProof
 from tlaverify.proofs.write import has_proof, node_of
@@ -144,7 +144,7 @@ def _opened(state: ModuleState, theorem: ProofContext, line: int) -> Iterator[Ed
     for symbol in islice(definitions_around(obligation)[0], _MAX_DEFINITIONS):
         name = called(symbol, obligation.names)
         if isinstance(proof, ast.By | ast.Obvious):
-            edits = added_citations(text, proof, Missing((), (name,)))
+            edits = added_citations(text, proof, MissingCitations((), (name,)))
         elif open_step(state, theorem, line) is not None:
             edits = changed_lines(text, written(state, theorem, step.outline.id, ByProof((), (name,))))
         else:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Final
 
-from tlaverify.explain.citations.missing import Missing, first_hints
+from tlaverify.explain.citations.missing import MissingCitations, first_hints
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.schedule.job import Goal
@@ -42,7 +42,7 @@ class ModuleTask:
 
 def hints_for(
     failed: Sequence[tuple[str, Obligation]], reading: ReadText, roots: Sequence[Path], prover: Prover
-) -> dict[str, Missing]:
+) -> dict[str, MissingCitations]:
     """The missing citations of failed obligations, by digest; empty if many have failed.
 
     The obligations are also proved in the form that they will have with the new citations.  So their results
@@ -62,7 +62,9 @@ def hints_for(
     return found
 
 
-def _cited(contexts: dict[str, ProofContext], obligation: Obligation, missing: Missing) -> list[Obligation]:
+def _cited(
+    contexts: dict[str, ProofContext], obligation: Obligation, missing: MissingCitations
+) -> list[Obligation]:
     """The obligations of a step after the citations have been added."""
     name = next((name for name in contexts if f"{obligation.step}!".startswith(f"{name}!")), None)
     made = () if name is None else with_citations(contexts[name], obligation.step, missing)

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 
 from lsprotocol import types
 
-from tlaverify.explain.citations.missing import Missing
+from tlaverify.explain.citations.missing import MissingCitations
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.obligations.generate import ProofContext
@@ -28,7 +28,7 @@ def leaf_proof(theorem: ProofContext, step: str) -> ast.Proof | None:
     return None if node is None else node.proof
 
 
-def added_citations(text: TextLines, proof: ast.Proof, missing: Missing) -> list[types.TextEdit]:
+def added_citations(text: TextLines, proof: ast.Proof, missing: MissingCitations) -> list[types.TextEdit]:
     """The edits that add missing citations to a BY proof, or replace OBVIOUS by one."""
     facts, definitions = ", ".join(missing.facts), ", ".join(missing.definitions)
     if isinstance(proof, ast.Obvious):
@@ -54,7 +54,7 @@ def added_citations(text: TextLines, proof: ast.Proof, missing: Missing) -> list
     return [types.TextEdit(out[0].range, out[0].new_text + out[1].new_text)] if _same_place(out) else out
 
 
-def with_citations(theorem: ProofContext, step: str, missing: Missing) -> tuple[Obligation, ...]:
+def with_citations(theorem: ProofContext, step: str, missing: MissingCitations) -> tuple[Obligation, ...]:
     """The obligations of the theorem after ``added_citations`` has been applied to the step."""
     proof, source = leaf_proof(theorem, step), text_of(theorem.module.source.text)
     edits = [] if proof is None else added_citations(source, proof, missing)

@@ -1,4 +1,4 @@
-"""Check whether the presuppositions of an open module's theorems are consistent (``session.grounds``)."""
+"""Check whether the presuppositions of an open module's theorems are consistent (``session.consistency``)."""
 
 from __future__ import annotations
 

@@ -6,7 +6,7 @@ from collections import OrderedDict
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Final
 
-from tlaverify.explain.citations.missing import Missing
+from tlaverify.explain.citations.missing import MissingCitations
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Proved
 from tlaverify.schedule.cache import Cache
@@ -30,7 +30,7 @@ class Results:
 
     def __init__(self) -> None:
         self.results: Final[OrderedDict[str, Result]] = OrderedDict()
-        self.missing: Final[dict[str, Missing]] = {}
+        self.missing: Final[dict[str, MissingCitations]] = {}
         self.lemmas: Final[dict[str, tuple[str, ...]]] = {}
         self.absurd: Final[Contradictions] = {}
         self._unsaved: Final[set[str]] = set()

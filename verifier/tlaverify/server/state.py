@@ -8,7 +8,7 @@ from enum import StrEnum
 from pathlib import Path
 
 from tlaverify.audit.dependencies import DependencyGraph, OpenFact
-from tlaverify.explain.citations.missing import Missing
+from tlaverify.explain.citations.missing import MissingCitations
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Cited, Obligation
 from tlaverify.kernel.verdict import Omitted, Proved
@@ -49,7 +49,7 @@ class ObligationState:
     status: EditorStatus
     digest: str
     result: Result | None = None
-    missing: Missing | None = None
+    missing: MissingCitations | None = None
     lemmas: tuple[str, ...] = ()
     judged: Result | None = field(default=None, repr=False)
 
@@ -132,7 +132,7 @@ class Known:
 
     results: Mapping[str, Result]
     running: Collection[str]
-    missing: Mapping[str, Missing]
+    missing: Mapping[str, MissingCitations]
     lemmas: Mapping[str, tuple[str, ...]]
     absurd: Mapping[tuple[str, ...], tuple[Cited, ...]] = field(default_factory=dict)
 

@@ -39,7 +39,7 @@ _Definitions: TypeAlias = Mapping[Symbol, Definition]
 
 @dataclass(frozen=True, slots=True)
 class Conjecture:
-    """What the user asked to have proved.
+    """The statement that the user asked to have proved.
 
     module       the user's module, which gives the statement its meaning.
     assumptions  what a proof may assume besides the module's ASSUMEs.  The answer must list these formulas.
@@ -83,8 +83,7 @@ def certify(
 def certify_module(
     asked: Conjecture, proof: Snapshot, results: Sequence[Result], prover: Prover
 ) -> Certificate:
-    """Check the last theorem of a generated module.  ``results`` are those of all its obligations, in
-    order."""
+    """Check the last theorem of a generated module, given all its ``results`` in order."""
     obligations = [o for theorem in proof.theorems.values() for o in theorem.obligations]
     proved = [r.id for r in results if r.proved]
     if proof.program is None or not obligations or proved != [o.id for o in obligations]:

@@ -1,4 +1,4 @@
-"""Check the assumptions of theorems, proofs and steps for contradictions (see ``session.grounds``)."""
+"""Check the assumptions of theorems, proofs and steps for contradictions (see ``session.consistency``)."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from functools import cache
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
-from tlaverify.session.grounds import (
+from tlaverify.session.consistency import (
     CONTRADICTORY,
     UNDECIDED,
     Consistency,
@@ -79,9 +79,7 @@ def with_consistency(
 
 
 def known_contradictions(module: SelectedModule, memory: ModuleCache) -> dict[str, tuple[Cited, ...]]:
-    """The stored results of ``with_consistency``, as in the module's ``contradictions``.  No solver is
-    called.
-    """
+    """Return the cached results of ``with_consistency``. No solver is called."""
     contexts = dict(_contexts(module))
     consistency = _cached_results(module, [*contexts.values()], memory, {})
     return {

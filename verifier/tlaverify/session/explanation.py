@@ -12,7 +12,7 @@ from tlaverify.schedule.run import run_or_raise
 from tlaverify.session.standing import FactChecker
 
 if TYPE_CHECKING:  # most of these imports are needed only after a failure
-    from tlaverify.explain.citations.missing import Missing
+    from tlaverify.explain.citations.missing import MissingCitations
     from tlaverify.explain.citations.stuttering import Stuttering
     from tlaverify.explain.claim import ClaimSearch
     from tlaverify.explain.conditions.condition import Condition
@@ -43,7 +43,7 @@ class Explanation:
     counterexample: Counterexample | None = None
     reading: Reading | None = None
     condition: Condition | None = None
-    missing: Missing | None = None
+    missing: MissingCitations | None = None
     stuttering: Stuttering | None = None
     claim: ClaimSearch | None = None
 
@@ -68,7 +68,7 @@ class Explainer:
             return ()
         return run_or_raise(chosen, replace(self._options, refuter=REFUTER, parts=True), pool=self._pool)
 
-    def quickly(self, obligation: Obligation, result: Result) -> Missing | None:
+    def quickly(self, obligation: Obligation, result: Result) -> MissingCitations | None:
         """Find one of the most relevant citations that makes an unknown obligation provable, if any does."""
         from tlaverify.explain.citations.missing import first_hints
         from tlaverify.kernel.verdict import Unknown

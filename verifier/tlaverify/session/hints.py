@@ -29,7 +29,7 @@ _MAX_STATES: Final = 1_000
 def hint_lines(
     run: Run, project: Project, options: Options, pool: WorkerPool, caches: Caches | None = None
 ) -> list[str]:
-    """For each unknown step, the citation that makes it provable.
+    """Find a citation that makes each unknown step provable.
 
     If there are many, only steps that do not cite their own assumptions are tried.
     Results of earlier tries are taken from ``caches``.  Raises KeyboardInterrupt.
@@ -76,7 +76,7 @@ def hint_lines(
 
 
 def trace_hints(run: Run, modules: Sequence[SelectedModule]) -> list[str]:
-    """For the first unproved theorems ``Spec => []P``, a hint if P is false in a state close to Init."""
+    """Check the first unproved theorems ``Spec => []P`` for a violation of P close to Init."""
     failed = [r.id for r in run.results if isinstance(r.verdict, Unknown | Refuted)]
     if run.interrupted or run.stopped or not failed:
         return []

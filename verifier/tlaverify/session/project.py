@@ -66,7 +66,7 @@ class SelectedModule:
     warnings       warnings about its text.
     whole          all its obligations were selected.
     cited          theorems that were not selected, but on which selected ones depend (``session.cited``).
-    contradictions  by a theorem's id, the contradictory ones among its assumptions (``session.grounds``).
+    contradictions  by a theorem's id, the contradictory ones among its assumptions (``session.consistency``).
     """
 
     path: Path
@@ -253,7 +253,7 @@ class _Opener:
         )  # fmt: skip
 
     def _report(self, diagnostics: Iterable[Diagnostic]) -> None:
-        """Add new diagnostics.  Modules that extend one another report the same ones."""
+        """Add new diagnostics. Skip duplicates, which arise when modules extend one another."""
         self.diagnostics.extend(d for d in dict.fromkeys(diagnostics) if d not in self.diagnostics)
 
     def _read(self, file: ModuleFile) -> SelectedModule:

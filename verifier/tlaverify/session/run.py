@@ -184,7 +184,7 @@ def _with_results(
 
 
 def in_dependency_order(modules: Sequence[SelectedModule]) -> list[SelectedModule]:
-    """The modules, each after those that it extends or instantiates, otherwise in the given order."""
+    """Sort the modules topologically by EXTENDS and INSTANCE, keeping the given order otherwise."""
     by_file = {os.path.realpath(m.path): m for m in modules}
     out: dict[str, SelectedModule] = {}
 

@@ -64,8 +64,7 @@ class FactChecker:
         return {c: state for c, state in states.items() if state}
 
     def learn(self, module: SelectedModule, theorem: str, state: str) -> None:
-        """Record a new proof of a theorem. ``state`` is the state of an unproved dependency, or "" if none.
-        """
+        """Record a new proof. ``state`` is that of an unproved dependency, or "" if there is none."""
         self._states[str(module.path), theorem] = state
 
     def _state(self, module: SelectedModule, obligation: Obligation, fact: Hypothesis) -> str:

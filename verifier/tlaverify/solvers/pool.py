@@ -125,7 +125,7 @@ class _Worker:
 
 
 def _start_method() -> str:
-    """How ``multiprocessing`` starts workers.
+    """Choose the ``multiprocessing`` start method for workers.
 
     Forking this process is a hundred times faster than starting Python.  It is unsafe while another thread
     may hold a lock: the copy would never release it.  In that case, workers are forked from a fork server,

@@ -12,7 +12,7 @@ import weakref
 from typing import Final
 
 from tlaverify.kernel.dataclass import dataclass
-from tlaverify.solvers.dialogue import LocalContext, Refused, SolverContext
+from tlaverify.solvers.incremental import LocalContext, Refused, SolverContext
 from tlaverify.solvers.pool import Pool, death
 from tlaverify.solvers.worker import Progress
 

@@ -68,9 +68,7 @@ class Z3Library:
         return self._thread.submit(work).result()
 
     def later(self, work: Callable[[], object]) -> None:
-        """Schedule ``work`` in the library's thread without waiting. It is dropped if the process exits
-        first.
-        """
+        """Run ``work`` in the library's thread without waiting. It is dropped at process exit."""
         with suppress(RuntimeError):
             self._thread.submit(work)
 
@@ -111,9 +109,7 @@ class Z3Context:
         return output
 
     def execute_silently(self, text: str) -> None:
-        """Execute commands that should print nothing. Raises Refused on output: Z3 may have skipped an
-        assertion.
-        """
+        """Execute commands. Raises Refused on any output: Z3 may have skipped an assertion."""
         output = self.execute(text)
         if output.strip():
             raise Refused(output)

@@ -18,7 +18,7 @@ from tlaverify.schedule.tools import Plan, plan_of
 from tlaverify.schedule.wire import Sender, pickled
 from tlaverify.schedule.words import ended
 from tlaverify.solvers.pool import Pool, death
-from tlaverify.stability.trial import Mutation, Over, Trial, TrialTask, Variant, trial_of
+from tlaverify.stability.trial import Mutation, Trial, TrialTask, Variant, VariantFinished, trial_of
 
 TRIER: Final = "tlaverify.stability.trial:make_trier"
 
@@ -164,7 +164,7 @@ class _TrialJob:
         elif isinstance(event, Finished):
             self._prior.append(event.attempt)
             self._current = None
-        elif isinstance(event, Over):
+        elif isinstance(event, VariantFinished):
             self._settle(event.trial)
 
     def finished(self, reply: object) -> None:

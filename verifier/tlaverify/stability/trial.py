@@ -25,7 +25,7 @@ from tlaverify.stability.mutants import rename_symbols, shuffle_assertions
 
 
 class Mutation(Enum):
-    """What a variant changes.  RESEED, SHUFFLE and RENAME are the mutations of the tool Mariposa."""
+    """The kind of change in a variant. RESEED, SHUFFLE and RENAME come from the tool Mariposa."""
 
     ORIGINAL = "original"
     RESEED = "reseed"
@@ -90,7 +90,7 @@ class TrialTask:
 
 
 @dataclass(frozen=True, slots=True)
-class Over:
+class VariantFinished:
     """Progress message: a variant is finished."""
 
     trial: Trial
@@ -109,7 +109,7 @@ def make_trier(plan: Plan) -> Callable[[object, Progress], object]:
         for variant in task.variants:
             tools = _MutantTools(plan, variant, queries)
             trial = trial_of(variant, PortfolioRun(tools, obligation, prior, progress).run())
-            progress(Over(trial), ENCODER_TIMEOUT_S)
+            progress(VariantFinished(trial), ENCODER_TIMEOUT_S)
             prior = ()
             if trial.needed_no_solver:
                 break

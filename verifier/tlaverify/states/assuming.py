@@ -11,7 +11,7 @@ from tlaverify.evaluate.evaluate import Interpretation, truth
 from tlaverify.evaluate.show import show_value
 from tlaverify.kernel.term import Apply, Kind, Term
 from tlaverify.semantics.printing import show
-from tlaverify.states.compile.facts import Facts
+from tlaverify.states.compile.facts import TermProperties
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotExplored
 from tlaverify.systems.read import restrictions
@@ -47,7 +47,7 @@ def conditions(instance: Instance) -> tuple[str, ...]:
         )
         if found is True:
             continue
-        used = {t.op: None for t in Facts(definitions).all_of(statement) if isinstance(t, Apply)}
+        used = {t.op: None for t in TermProperties(definitions).all_of(statement) if isinstance(t, Apply)}
         known = instance.constants
         values = [f"{c.name} = {show_value(known[c])}" for c in system.constants if c in used and c in known]
         about = f" for {', '.join(values)}" if values else ""

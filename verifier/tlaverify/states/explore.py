@@ -35,7 +35,7 @@ class Reached:
     complete: bool
     cut: bool
 
-    def way_to(self, number: int) -> list[int]:
+    def path_to(self, number: int) -> list[int]:
         """The indices of the states on a shortest path from an initial state."""
         out = []
         while number >= 0:

@@ -242,8 +242,7 @@ class Instance:
         return found
 
     def members(self, term: Term, params: Sequence[Symbol] = ()) -> Callable[..., Sequence[Value]]:
-        """Like ``function``, but for a set: the result has its elements in order, those of an infinite set
-        within ``reach``."""
+        """Like ``function``, but return a set's elements in order. ``reach`` bounds an infinite set."""
         def write(term: Term, here: CodeScope) -> str:
             return f"reached({self._writer.raw(term, here)})"
 

@@ -166,9 +166,7 @@ def bind(grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame) -> Symb
 
 
 def _choose_any(grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame) -> Symbolic | None:
-    """Ground an unbounded CHOOSE like the evaluator: from a set named in the body, or from the reserved
-    values.
-    """
+    """Ground an unbounded CHOOSE from a set in the body, or else from the reserved values."""
     x = term.bounds[0].symbol
     constructor = recursive_constructor(term)
     if constructor is not None:

@@ -16,8 +16,7 @@ FALSE: Lit = -1
 
 
 class Circuit:
-    """A circuit of inputs and and-nodes.  Equal nodes are shared, and constants and complements are
-    simplified.
+    """An and-inverter graph with structural hashing. Constants and complements are simplified.
 
     limit  the largest number of nodes.
     work   the largest number of calls of ``and_``; None for no limit.

@@ -1,5 +1,4 @@
-"""States and environments for the grounding.  ``evaluate/frames.py`` explains why arguments are passed by
-name."""
+"""States and environments for grounding. Arguments are passed by name (``evaluate/frames.py``)."""
 
 from __future__ import annotations
 

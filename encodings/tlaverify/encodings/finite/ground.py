@@ -89,8 +89,7 @@ class Grounder:
             raise TooLarge
 
     def formula(self, term: Term, env: Env, frame: SymbolicFrame) -> Ternary:
-        """The truth value of a formula as a function of the circuit's inputs.  Raises TooLarge if the
-        limit is exceeded."""
+        """Ground a formula to a function of the circuit's inputs. Raises TooLarge at the limit."""
         self.spend(1)
         if isinstance(term, Bind) and term.binder in (Binder.FORALL, Binder.EXISTS):
             concrete = self.concretely(term, env)
@@ -148,8 +147,7 @@ class Grounder:
         )
 
     def items(self, s: Symbolic) -> list[tuple[Value, Lit]]:
-        """The possible elements of a set, with their guards; infinite sets are restricted to the scope.
-        Raises TooLarge."""
+        """The possible elements of a set within the scope, with their guards. Raises TooLarge."""
         if isinstance(s, Space):
             return listed(self, s)
         if isinstance(s, LazySet):

@@ -130,8 +130,7 @@ class Unknowns:
 
     @property
     def memberships(self) -> list[Lit]:
-        """The inputs that determine the elements of unknown sets.  Those for variables are also in
-        ``sizes``."""
+        """The inputs that decide membership in unknown sets. ``sizes`` has those of variables."""
         return self.grounder.memberships
 
     def _make(self, symbols: list[Symbol]) -> None:
@@ -369,9 +368,7 @@ class Unknowns:
         return table[args]
 
     def learn(self, true: frozenset[Lit]) -> list[Lit]:
-        """Return clauses that exclude the model if it contains wrong guesses. ``true`` is its set of true
-        inputs.
-        """
+        """Return clauses that refute the wrong guesses of the model with the true inputs ``true``."""
         known: dict[Lit, bool] = {}
         try:
             return instances(self.grounder, lambda lit: self._holds(lit, true, known))

@@ -33,8 +33,7 @@ class SymbolicSequence:
 
 
 def as_sequence(grounder: Grounder, value: Symbolic) -> SymbolicSequence | None:
-    """The sequence with separate elements; None if it is represented as a whole, or if its domain is not
-    ``1..n``."""
+    """Convert to a SymbolicSequence; None for an undivided value or a domain other than ``1..n``."""
     if isinstance(value, FiniteFunction):
         value = SymbolicFunction(dict(pairs(value)))
     if not isinstance(value, SymbolicFunction):
@@ -107,5 +106,4 @@ _Rule = Callable[["Grounder", SymbolicSequence, Sequence[Symbolic]], Symbolic | 
 OPERATORS: Final[Mapping[str, _Rule]] = {
     "Len": _len, "Head": _head, "Tail": _tail, "Append": _append, "\\o": _concatenation,
 }
-"""The operators as functions of a sequence and their other arguments; the result is None if it is
-undefined."""
+"""Rules by operator name. Each takes a sequence and further arguments; None means undefined."""

@@ -61,8 +61,7 @@ class StatePair(Unknowns):
     def formula(
         self, term: Term, values: Mapping[Symbol, Value] | None = None, after: bool = False
     ) -> Ternary:
-        """The truth value of a state predicate or action.  With ``after``, a state predicate is evaluated
-        in the second state."""
+        """Ground a state predicate or action. With ``after``, evaluate in the second state."""
         return self.grounder.formula(term, dict(values or {}), self.next if after else self.now)
 
     def holds(self, lit: Lit, true: frozenset[Lit]) -> bool:

@@ -29,8 +29,7 @@ class SymbolicSet:
 
 @dataclass(eq=False, slots=True)
 class SymbolicFunction:
-    """A function; ``guards`` has the conditions under which arguments are in the domain, if they are not
-    always in it.
+    """A function. ``guards`` has the condition for each argument that may be outside the domain.
 
     numbers  Nat or Int if this is the domain, of which ``items`` only contains a few numbers.  Any other
              number has the value at the nearest smaller one (``evaluate.steps``).
@@ -54,8 +53,7 @@ class SymbolicFunction:
 
 @dataclass(frozen=True, slots=True)
 class Ternary:
-    """A three-valued formula: ``holds`` means TRUE, ``fails`` means FALSE; if neither is true, it is
-    undefined."""
+    """A three-valued formula: TRUE if ``holds``, FALSE if ``fails``, otherwise undefined."""
 
     holds: Lit
     fails: Lit

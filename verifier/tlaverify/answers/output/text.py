@@ -18,7 +18,7 @@ from tlaverify.infer.problem.problem import Problem
 from tlaverify.kernel.term import Term, builtin, is_builtin
 from tlaverify.kernel.verdict import Cause, Refuted, Unknown
 from tlaverify.semantics.printing import show
-from tlaverify.session.grounds import fact_label
+from tlaverify.session.consistency import fact_label
 from tlaverify.systems.unfold import unfold_head
 
 _MAX_SHOWN: Final = 12

@@ -39,7 +39,7 @@ _CHUNK: Final = 12
 
 
 @dataclass(frozen=True, slots=True)
-class Missing:
+class MissingCitations:
     """Facts and definitions with which the step's proof succeeds.
 
     unproved  the facts that are not proved themselves, with their states: ``(("Left", "omitted"),)``.
@@ -83,7 +83,9 @@ Addition = Hypothesis | Symbol
 """A fact to cite, or an operator whose definition to expand."""
 
 
-def missing_citations(obligation: Obligation, proved: Prover, judge: Judge | None = None) -> Missing | None:
+def missing_citations(
+    obligation: Obligation, proved: Prover, judge: Judge | None = None
+) -> MissingCitations | None:
     """A small set of uncited facts and definitions with which the obligation is proved, or None.
 
     judge  if given, facts that it calls refuted or contradictory are excluded, and the search continues.
@@ -141,7 +143,7 @@ def may_be_missing(obligation: Obligation, found: Counterexample | None) -> bool
 
 def first_hints(
     obligations: Sequence[Obligation], proved: Prover, judge: Judge | None = None, most: int = _CHUNK
-) -> dict[str, Missing]:
+) -> dict[str, MissingCitations]:
     """Map each obligation's id to the first candidate citation that proves it.
 
     ``proved`` is called once for all candidates.  A candidate with a step's own assumptions and definitions
@@ -158,7 +160,7 @@ def first_hints(
         facts = _facts(obligation, reached)[: _CHUNK - min(few, len(near))]
         others = _by_name([*near[:few], *(f for f in facts if f not in own)])
         tries += [(obligation, lot) for lot in [*_own_assumption_groups(obligation, own), *others][:most]]
-    out: dict[str, Missing] = {}
+    out: dict[str, MissingCitations] = {}
     answers = proved([with_additions(o, lot) for o, lot in tries]) if tries else ()
     for (obligation, lot), ok in zip(tries, answers, strict=True):
         if ok and obligation.id not in out:
@@ -184,8 +186,8 @@ def _own_assumption_groups(obligation: Obligation, own: list[Addition]) -> list[
 
 def _named(
     found: Sequence[Addition], problems: Mapping[Hypothesis, str], obligation: Obligation
-) -> Missing:
-    return Missing(
+) -> MissingCitations:
+    return MissingCitations(
         tuple(dict.fromkeys(a.name for a in found if isinstance(a, Hypothesis))),
         tuple(called(a, obligation.names) for a in found if isinstance(a, Symbol)),
         tuple(dict.fromkeys((fact.name, state) for fact, state in problems.items())),

@@ -26,7 +26,7 @@ Prover = Callable[[Sequence[Obligation]], Sequence[bool]]
 
 
 @dataclass(frozen=True, slots=True)
-class Needed:
+class NeededCitations:
     """The needed citations of one BY proof.
 
     step         the id of the step or theorem that it proves.
@@ -57,7 +57,7 @@ class Needed:
 
 def needed_citations(
     module: ModuleInfo, program: Program, steps: AbstractSet[str], quick: Prover, thorough: Prover
-) -> list[Needed]:
+) -> list[NeededCitations]:
     """The needed citations of the BY proofs of ``steps``, in the order of the text.
 
     steps     the ids of steps whose obligations are all proved; others must not be given.
@@ -68,7 +68,7 @@ def needed_citations(
     before = _by_step(module, program)
     backends = {step: _backends(before.get(step, ())) for step in leaves}
 
-    def accepted(candidates: Mapping[str, Needed], prover: Prover) -> list[str]:
+    def accepted(candidates: Mapping[str, NeededCitations], prover: Prover) -> list[str]:
         found = _by_step(with_citations(module, candidates.values()), program)
         steps = [s for s in candidates if _backends(found.get(s, ())) == backends[s]]
         answers = iter(prover([o for s in steps for o in found[s]]))
@@ -89,21 +89,21 @@ def needed_citations(
     return [n if not n.unused or s in confirmed else leaves[s] for s, n in current.items()]
 
 
-def with_citations(module: ModuleInfo, changes: Iterable[Needed]) -> ModuleInfo:
+def with_citations(module: ModuleInfo, changes: Iterable[NeededCitations]) -> ModuleInfo:
     """The module with shortened BY proofs for some steps."""
     proofs = {n.step: n.proof() for n in changes}
     return _module(module, proofs) if proofs else module
 
 
-def all_citations(module: ModuleInfo) -> list[Needed]:
+def all_citations(module: ModuleInfo) -> list[NeededCitations]:
     """All BY proofs of the module, with all their citations."""
     return [
-        Needed(step, node, tuple(range(len(node.facts))), tuple(range(len(node.defs))))
+        NeededCitations(step, node, tuple(range(len(node.facts))), tuple(range(len(node.defs))))
         for step, node in _leaves(module)
     ]
 
 
-def _without(needed: Needed, number: int) -> Needed | None:
+def _without(needed: NeededCitations, number: int) -> NeededCitations | None:
     """Remove citation ``number``, counting from the last definition; None if it is already removed."""
     defs, facts = len(needed.node.defs), len(needed.node.facts)
     if number < defs:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 
-from tlaverify.explain.citations.needed import Needed
+from tlaverify.explain.citations.needed import NeededCitations
 from tlaverify.syntax import ast
 from tlaverify.syntax.source import Source
 
@@ -19,7 +19,7 @@ def text_of(source: Source, node: ast.Node) -> str:
     return " ".join(source.text[slice(*text.range(node.span))].split())
 
 
-def shortened(source: Source, needed: Iterable[Needed]) -> str:
+def shortened(source: Source, needed: Iterable[NeededCitations]) -> str:
     """The text in which each BY proof has only the needed citations; comments inside them are kept."""
     text = _Text(source.text)
     cuts: list[tuple[int, int, str]] = []
@@ -60,7 +60,7 @@ class _Text:
         return "".join(out)
 
 
-def _cuts(text: _Text, needed: Needed) -> list[tuple[int, int, str]]:
+def _cuts(text: _Text, needed: NeededCitations) -> list[tuple[int, int, str]]:
     node = needed.node
     facts = [text.range(f.span) for f in node.facts]
     defs = [text.range(d.span) for d in node.defs]

@@ -26,10 +26,10 @@ from tlaverify.explain.counterexample.names import reached_in
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Hypothesis, Obligation
 from tlaverify.kernel.term import Apply, Kind, Term, builtin, conjunction, disjunction, is_builtin
-from tlaverify.solvers.dialogue import LocalContext, Open
+from tlaverify.solvers.incremental import LocalContext, Open
 
 Proved = Callable[[Sequence[Obligation]], Sequence[bool]]
-"""Which of the given obligations are proved."""
+"""Returns whether each obligation is proved."""
 
 _SCOPES: Final = (
     SearchBounds(2, 2, steps=60_000),
@@ -44,9 +44,9 @@ _MAX_SETS: Final = 150_000
 
 @dataclass(frozen=True, slots=True)
 class Provers:
-    """Two ways to call the prover: ``at_length`` with the budget of a run, ``quickly`` with a small one."""
+    """Two ways to call the prover: ``thoroughly`` with the budget of a run, ``quickly`` with a small one."""
 
-    at_length: Proved
+    thoroughly: Proved
     quickly: Proved
 
 
@@ -302,17 +302,17 @@ def _confirmed(
         goal=builtin(relation, builtin("~", base.goal), formula),
     )
     *exact, only = theorems_of(case, formula)
-    again_said, necessary = prover.at_length([again, only.obligation(case)])
+    again_said, necessary = prover.thoroughly([again, only.obligation(case)])
     opened = _all_visible(case)
     if again_said:
         return None
     if not necessary and opened is not case:
         # the prover may need a definition that the step does not cite; expanding it does not change the
         # meaning
-        case, necessary = opened, prover.at_length([only.obligation(opened)])[0]
+        case, necessary = opened, prover.thoroughly([only.obligation(opened)])[0]
     if not necessary:
         return None
-    answers = prover.at_length([t.obligation(case) for t in exact])
+    answers = prover.thoroughly([t.obligation(case) for t in exact])
     theorem = next((t for t, ok in zip(exact, answers, strict=True) if ok), only)
     return Condition(case, formula, negated, _shortened(theorem, case, prover))
 

@@ -69,7 +69,7 @@ class ConditionTheorem:
 
 
 def theorems_of(case: FailingCase, formula: Term) -> tuple[ConditionTheorem, ...]:
-    """Yield candidate theorems for ``formula``, the strongest first.
+    """Return candidate theorems for ``formula``, the strongest first.
 
     They state that the formula is equivalent to the failure of the enclosing definition, equivalent to the
     failure of the false subformula, or necessary for the failure of that subformula.

@@ -74,8 +74,7 @@ def terms_in_play(case: FailingCase) -> list[Term]:
 
 
 def _subjects(case: FailingCase) -> list[Symbol]:
-    """The constants that the case is about: those for quantified variables, and those that the proof
-    declares."""
+    """The case's own constants: its Skolem constants and the constants that the proof declares."""
     own = [s for s, _ in (*case.of_action, *case.of_goal)]
     home = case.obligation.id.split("!", 1)[0]
     constants = [s for s in case.obligation.declared if s.kind is Kind.CONSTANT]

@@ -15,7 +15,7 @@ from tlaverify.explain.counterexample.finite_search import interpretation_of, st
 from tlaverify.explain.counterexample.focus import FailingCase
 from tlaverify.explain.counterexample.solve import Solver
 from tlaverify.kernel.term import Term, builtin, ref
-from tlaverify.solvers.dialogue import Open
+from tlaverify.solvers.incremental import Open
 
 _MAX_TRIES: Final = 6
 _MAX_RESOURCE_UNITS: Final = 8_000_000

@@ -18,8 +18,7 @@ STUTTERING: Final = "a stuttering step"
 
 @dataclass(frozen=True, slots=True)
 class ActionTaken:
-    """An action with its arguments, such as ``Phase2b(a2)``, and witnesses for its existential
-    quantifiers."""
+    """An action with its arguments, such as ``Phase2b(a2)``, and its existential witnesses."""
 
     name: str
     arguments: tuple[Value | None, ...] = ()

@@ -12,7 +12,7 @@ from tlaverify.evaluate.frames import Env, Frame, Thunk
 from tlaverify.evaluate.machine import Machine
 from tlaverify.evaluate.values import Boolean, LazySet, Undefined, Value
 from tlaverify.evaluate.work import Work
-from tlaverify.explain.counterexample.misfit import misfit
+from tlaverify.explain.counterexample.misfit import why_not_member
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Term, is_builtin, is_builtin_of
 
@@ -108,8 +108,7 @@ class _Trace:
     def _instance(
         self, term: Bind, env: Env, frame: Frame, primed: bool, holds: bool
     ) -> tuple[bool, Term, Env, Frame, bool, bool] | None:
-        r"""The instance that determines a quantifier's value.  For a false \E, only if its domain has a
-        single element."""
+        r"""Find the instance that decides a quantifier. A false \E needs a one-element domain."""
         if term.binder is (Binder.EXISTS if holds else Binder.FORALL):
             for inner in rows(self.machine, term, env, frame):
                 if self.machine.truth(term.body, inner, frame) is holds:
@@ -142,7 +141,7 @@ class _Trace:
         if is_builtin_of(term, ("\\in", "\\subseteq")):
             left, right = m.value(term.args[0], env, frame), m.value(term.args[1], env, frame)
             if not isinstance(left, Undefined) and not isinstance(right, Undefined):
-                return misfit(left, right, m.work, inside=is_builtin(term, "\\subseteq"))
+                return why_not_member(left, right, m.work, inside=is_builtin(term, "\\subseteq"))
         return None, ""
 
     def _parts(self, term: Term, env: Env, frame: Frame) -> Iterator[tuple[Term, Value]]:

@@ -25,7 +25,7 @@ from tlaverify.kernel.term import Bind, Binder, Kind, Level, Num, Symbol, Term
 from tlaverify.kernel.work import OutOfWork, at_most
 from tlaverify.obligations.formula import close, matrix
 from tlaverify.obligations.replace import symbols_of
-from tlaverify.solvers.dialogue import LocalContext, Open
+from tlaverify.solvers.incremental import LocalContext, Open
 
 SCOPES: Final = (
     SearchBounds(2, 2),
@@ -38,11 +38,9 @@ SCOPES: Final = (
 """The scopes that are searched, smallest first."""
 
 _MAX_GATES: Final = 600_000
-"""The limit on conjunctions in the circuit of one scope, about four seconds of work; the test suite needs
-130,000."""
+"""Maximum conjunctions in one scope's circuit (about four seconds). The tests need 130,000."""
 _MAX_STEPS: Final = 2_000_000
-"""The limit on steps for an obligation's terms, because their number is unbounded; the test suite needs
-2,048."""
+"""Step limit for collecting an obligation's terms. The tests need 2,048."""
 _MAX_TRIES: Final = 10
 _MAX_ASSUMPTIONS: Final = 12
 _LARGEST_NUMERAL: Final = 24
@@ -305,7 +303,7 @@ def _closed(statement: Sequent) -> Term | None:
 
 
 def _general(statement: Sequent, own: frozenset[Symbol]) -> bool:
-    """Whether the sequent mentions no symbols except those that it declares, and constant definitions."""
+    """Whether the sequent mentions only its own declared symbols and constant definitions."""
     new: set[Symbol] = set()
     for e in statement.context:
         if isinstance(e, New):

@@ -188,9 +188,7 @@ class _Opening:
         self, term: Bind, new: list[tuple[Symbol, Term | None]], holds: bool, primed: bool,
         origin: Hypothesis | None,
     ) -> Term | None:
-        """Skolemise with values that give the body the truth value ``holds``; None if there are no such
-        values.
-        """
+        """Skolemise with values that make the body equal ``holds``; None if there are none."""
         frame = self.frame.following if primed and self.frame.following is not None else self.frame
         found = next(
             (r for r in rows(self.machine, term, {}, frame)

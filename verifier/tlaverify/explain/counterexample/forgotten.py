@@ -20,7 +20,7 @@ from tlaverify.kernel.term import Kind, Level, Symbol, Term
 
 
 @dataclass(frozen=True, slots=True)
-class Forgotten:
+class UnconstrainedVariables:
     """The variables that the action does not determine.
 
     partly  whether the action determines them in another of its cases.
@@ -38,7 +38,7 @@ class Forgotten:
         return f"{action} says nothing of {primed}{where} (add {add}{' there' if self.partly else ''})"
 
 
-def forgotten(obligation: Obligation, found: Counterexample, action: str) -> Forgotten | None:
+def forgotten(obligation: Obligation, found: Counterexample, action: str) -> UnconstrainedVariables | None:
     """The variables that the action does not determine, if leaving them unchanged removes the counterexample.
 
     action  the name of the action that was taken; empty if it has none.
@@ -67,7 +67,7 @@ def forgotten(obligation: Obligation, found: Counterexample, action: str) -> For
         return None  # the goal is false for another reason
     named = (d for s, d in obligation.definitions.items() if s.name == action and s.level is Level.ACTION)
     partly = any(v in mentions.anywhere(d.body) for d in named for v in free)
-    return Forgotten(tuple(v.name for v in free), partly)
+    return UnconstrainedVariables(tuple(v.name for v in free), partly)
 
 
 def _is_whole(obligation: Obligation) -> bool:

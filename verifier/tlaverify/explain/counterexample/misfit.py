@@ -12,7 +12,7 @@ from tlaverify.evaluate.values import FiniteFunction, Undefined, Value, domain, 
 from tlaverify.evaluate.work import Work
 
 
-def misfit(value: Value, within: Value, work: Work, inside: bool = False) -> tuple[Value | None, str]:
+def why_not_member(value: Value, within: Value, work: Work, inside: bool = False) -> tuple[Value | None, str]:
     r"""Explain why ``value \in within``, or with ``inside`` set ``value \subseteq within``, is false.
 
     Returns the element of ``value`` that is not in ``within``, or None if the text is about ``value`` itself.
@@ -21,7 +21,7 @@ def misfit(value: Value, within: Value, work: Work, inside: bool = False) -> tup
         f \in [S -> Nat]  where f[1] = -1      None, "[1] is -1, which is not in Nat"
     """
     if isinstance(within, Powerset):
-        return misfit(value, within.base, work, inside=True)
+        return why_not_member(value, within.base, work, inside=True)
     if not inside:
         return None, _member(value, within, work) or ""
     found = _outside(value, within, work)

@@ -20,7 +20,7 @@ from tlaverify.encodings.names import name_of, symbol_text
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Kind, Symbol
 from tlaverify.kernel.verdict import Answer
-from tlaverify.solvers.dialogue import IncrementalSolver, Open, Refused
+from tlaverify.solvers.incremental import IncrementalSolver, Open, Refused
 from tlaverify.solvers.sexpr import Sexpr, integer_of, read, written
 
 _SOURCES: Final = (("typed-def", False), ("typed-def", True), ("untyped", False), ("untyped", True))
@@ -31,8 +31,7 @@ _MAX_RESOURCE_UNITS: Final = 200_000
 
 _MAX_PARTS: Final = 8
 _MAX_QUERY_CHARS: Final = 400_000
-"""The largest number of characters in a query.  For longer ones, a model takes seconds and is rarely
-found."""
+"""For a longer query, a model takes seconds and is rarely found."""
 
 _MAX_TERMS: Final = 4_000
 _MAX_NUMBERS: Final = 12

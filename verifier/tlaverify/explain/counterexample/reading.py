@@ -11,7 +11,7 @@ from tlaverify.explain.counterexample.action import ActionTaken, action_taken
 from tlaverify.explain.counterexample.blame import Blame, why_false
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of
 from tlaverify.explain.counterexample.focus import focus
-from tlaverify.explain.counterexample.forgotten import Forgotten, forgotten
+from tlaverify.explain.counterexample.forgotten import UnconstrainedVariables, forgotten
 from tlaverify.explain.counterexample.machine import machine_of
 from tlaverify.explain.counterexample.names import chosen_names, field_order, models_of, renamed
 from tlaverify.explain.layout import Layout
@@ -58,7 +58,7 @@ class Reading:
     names: Naming | None = None
     violated: tuple[tuple[Symbol, Term], ...] = ()
     unused: tuple[str, ...] = ()
-    forgotten: Forgotten | None = None
+    forgotten: UnconstrainedVariables | None = None
 
     def layout(self, width: int = 80) -> Layout:
         """The layout for its values and formulas in ``width`` columns."""
@@ -71,8 +71,7 @@ class Reading:
 
     @property
     def lacks_lemmas(self) -> bool:
-        """Whether the invariant may need more lemmas: neither the action nor the proof has a visible mistake.
-        """
+        """Whether lemmas may be missing: neither the action nor the proof has a visible mistake."""
         return self.inductive and self.forgotten is None and not self.unused
 
     def changed(self) -> Values:

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 
 from tlaverify.encodings.finite.circuit import Circuit, Lit, name_of
 from tlaverify.kernel.verdict import Answer
-from tlaverify.solvers.dialogue import IncrementalSolver, LocalContext, Open
+from tlaverify.solvers.incremental import IncrementalSolver, LocalContext, Open
 
 
 class Solver:

@@ -9,7 +9,7 @@ from typing import Final
 from tlaverify.evaluate.values import ORDER, FiniteFunction, Function, Value, domain, pairs, to_text
 from tlaverify.explain.citations.missing import unused_assumptions_message
 from tlaverify.explain.counterexample.action import STUTTERING, ActionTaken
-from tlaverify.explain.counterexample.forgotten import Forgotten
+from tlaverify.explain.counterexample.forgotten import UnconstrainedVariables
 from tlaverify.explain.counterexample.reading import Reading, Values
 from tlaverify.explain.counterexample.why import why_lines
 from tlaverify.explain.layout import Layout, enumerated, wrapped
@@ -74,7 +74,7 @@ def headline(reading: Reading) -> str:
     return f"not inductive: this state satisfies {assumed}, and {step} {wrong}"
 
 
-def _forgotten(reading: Reading, what: Forgotten) -> str:
+def _forgotten(reading: Reading, what: UnconstrainedVariables) -> str:
     named = reading.action is not None and reading.action.name != STUTTERING
     return what.text(reading.action.name if named and reading.action else "the step")
 

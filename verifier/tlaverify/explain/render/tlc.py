@@ -76,7 +76,7 @@ class TlcModule:
 def tlc_module(obligation: Obligation, found: Counterexample, name: str) -> TlcModule:
     writer = _Writer(obligation, found, name)
     if not writer.evaluable(obligation.goal):
-        # TLC cannot search all values for those that make the goal false, so the module must contain them
+        # TLC cannot search all values for a violation of the goal, so the module must supply the witnesses
         case = focus(obligation, found)
         constants = {**found.constants, **dict(case.values)}
         instance = replace(obligation, declared=case.obligation.declared, goal=case.obligation.goal)
@@ -142,9 +142,7 @@ class _Writer:
 
     @staticmethod
     def _value(definition: Definition, machine: Machine, frame: Frame) -> Value | None:
-        r"""Evaluate a definition like ``None == CHOOSE v : v \notin S``, which TLC rejects or evaluates
-        differently.
-        """
+        r"""Evaluate a definition that TLC mishandles, such as ``None == CHOOSE v : v \notin S``."""
         body = definition.body
         if definition.params or not isinstance(body, Bind) or body.binder is not Binder.CHOOSE:
             return None
@@ -209,8 +207,7 @@ class _Writer:
         return TlcModule(text, "\n".join(config) + "\n", warning)
 
     def _strings(self) -> Iterator[str]:
-        """A definition that lists all strings in order.  TLC's CHOOSE prefers the string that it has read
-        first."""
+        """Define a tuple of all strings in order, as TLC's CHOOSE prefers the first string it reads."""
         inside = [t for term in self._terms() for t in subterms(term)]
         found = {t.value for t in inside if isinstance(t, Str)}
         for group in (self.found.constants, self.found.state, self.found.next_state):
@@ -364,8 +361,7 @@ def _unbounded(term: Term) -> bool:
 
 
 def _function(definition: Definition) -> Bind | None:
-    r"""The function constructor in ``CHOOSE f : f = [x \in S |-> e]``, which is the meaning of
-    ``f[x \in S] == e``."""
+    r"""Extract the constructor from ``CHOOSE f : f = [x \in S |-> e]``, a recursive function."""
     body = definition.body
     if not isinstance(body, Bind) or body.binder is not Binder.CHOOSE or body.bounds[0].domain is not None:
         return None

@@ -29,7 +29,7 @@ def trace_headline(trace: Trace) -> str:
 
 
 def loop_phrase(trace: Trace) -> str:
-    """How a lasso goes on: ``repeats steps 2 to 4 for ever``."""
+    """Describe a lasso's loop: ``repeats steps 2 to 4 for ever``."""
     assert trace.loop is not None
     last = len(trace.actions)
     if trace.loop < last:

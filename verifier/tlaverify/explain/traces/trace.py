@@ -73,8 +73,7 @@ class TraceSearch:
 
 
 def find_trace(goal: Term, instances: Iterable[Instance], limit: int = LIMIT) -> TraceSearch:
-    """The first violation of the state predicate ``goal`` in these instances; else the result for the last
-    instance.
+    """Return the first violation of ``goal`` in the instances, or else the last instance's result.
 
     limit  the largest number of states listed for each instance.
     """
@@ -103,7 +102,7 @@ def search_instance(
         states = reached.states
         if not states or instance.call(holds, states[-1]):
             return TraceSearch(instance, None, reached)
-        way = reached.way_to(len(states) - 1)
+        way = reached.path_to(len(states) - 1)
         actions = tuple(
             action_between(instance, reached.actions[n], states[m], states[n])
             for m, n in pairwise(way)
@@ -171,9 +170,7 @@ def action_between(instance: Instance, number: int, before: State, after: State)
 
 
 def chosen_values(instance: Instance) -> dict[str, str]:
-    r"""Map each value chosen by a definition like ``None == CHOOSE v : v \notin S`` to that definition's
-    name.
-    """
+    r"""Map each value chosen as in ``None == CHOOSE v : v \notin S`` to the definition's name."""
     out: dict[str, str] = {}
     module, library = instance.system.module, library_modules()
     for symbol, definition in module.definitions.items():

@@ -10,7 +10,7 @@ assumption that was made for the argument.  It is a defect if it does not depend
   SUFFICES, HAVE or TAKE around it.
 
 The prover tries to derive FALSE from these facts, with a small budget.  If it fails, the facts may still be
-contradictory.  ``session.grounds`` then examines the assumptions of modules alone.
+contradictory.  ``session.consistency`` then examines the assumptions of modules alone.
 """
 
 from __future__ import annotations
@@ -117,8 +117,7 @@ def context_of_step(theorem: TheoremUnit, obligation: Obligation) -> Obligation 
 
 
 def with_false_body(goal: Term) -> Term:
-    r"""Replace the body of the goal's universal quantifiers by FALSE: ``\A x \in S : P(x)`` becomes
-    ``\A x \in S : FALSE``."""
+    r"""Turn the goal ``\A x \in S : P(x)`` into ``\A x \in S : FALSE``."""
     if isinstance(goal, Bind) and goal.binder is Binder.FORALL:
         return map_body(goal, with_false_body)
     return builtin("FALSE")

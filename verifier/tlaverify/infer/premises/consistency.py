@@ -11,11 +11,11 @@ from tlaverify.kernel.diagnostic import Annotation, DiagnosticError
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.semantics.printing import show
-from tlaverify.session.grounds import check_consistency, contradiction
+from tlaverify.session.consistency import check_consistency, contradiction
 from tlaverify.session.prove import Prover
 from tlaverify.states.assuming import conditions
 from tlaverify.states.constants import small_instances
-from tlaverify.states.constants.modelled import Modelled
+from tlaverify.states.constants.modelled import SystemWithExamples
 from tlaverify.states.problems import NotExplored
 from tlaverify.systems.system import TransitionSystem
 from tlaverify.systems.verification_conditions import initiation
@@ -51,7 +51,7 @@ def _some_constants_satisfy(system: TransitionSystem) -> bool:
 
     Evaluating them takes a fraction of the time that solvers need to find a model.
     """
-    if isinstance(system, Modelled) and all(holds_in_model(system, f) for f in system.assumed):
+    if isinstance(system, SystemWithExamples) and all(holds_in_model(system, f) for f in system.assumed):
         return True
     try:
         return not conditions(small_instances(system, 2)[0])

@@ -33,12 +33,12 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.semantics.scope import FactEntry
-from tlaverify.states.constants.modelled import Modelled
+from tlaverify.states.constants.modelled import SystemWithExamples
 from tlaverify.states.constants.sorts import Sort, sorts_of
 from tlaverify.systems.system import TransitionSystem
 
 
-def model_assumptions(system: Modelled, goal: Term) -> list[Term]:
+def model_assumptions(system: SystemWithExamples, goal: Term) -> list[Term]:
     """Formulas that hold for the constants' examples and that no ASSUME states.
 
     They only relate constants of the same sort: one role with another role, but not a role with a message.
@@ -68,7 +68,7 @@ def choices(system: TransitionSystem, trace: Trace | None = None) -> list[Term]:
 
     trace  leave out the constants that have the same value in this behaviour.
     """
-    examples = system.examples.items() if isinstance(system, Modelled) else ()
+    examples = system.examples.items() if isinstance(system, SystemWithExamples) else ()
     out: list[Term] = []
     for constant, value in examples:
         other = None if trace is None else trace.instance.constants.get(constant, value)
@@ -78,7 +78,7 @@ def choices(system: TransitionSystem, trace: Trace | None = None) -> list[Term]:
     return out
 
 
-def holds_in_model(system: Modelled, formula: Term) -> bool:
+def holds_in_model(system: SystemWithExamples, formula: Term) -> bool:
     """Whether the formula is true for the constants' examples."""
     constants = {**system.examples, **system.atoms}
     if is_builtin(formula, "\\notin"):
@@ -86,7 +86,7 @@ def holds_in_model(system: Modelled, formula: Term) -> bool:
     return truth(formula, Interpretation(constants, definitions=system.definitions)) is True
 
 
-def _types(system: Modelled, examples: dict[Symbol, Value]) -> Iterator[Term]:
+def _types(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterator[Term]:
     """The types of numbers, Booleans, functions and sets, and the formulas about families of sets."""
     sorts = sorts_of(system)
     for constant, value in examples.items():
@@ -111,7 +111,7 @@ def _types(system: Modelled, examples: dict[Symbol, Value]) -> Iterator[Term]:
             yield from _function(constant, value, examples)
 
 
-def _graph(system: Modelled, edges: Symbol, examples: dict[Symbol, Value]) -> Iterator[Term]:
+def _graph(system: SystemWithExamples, edges: Symbol, examples: dict[Symbol, Value]) -> Iterator[Term]:
     """Yield the true ones of these claims: the edges join nodes, are symmetric, are irreflexive."""
     names = [fresh(unused_name(n, system.module.scope.names)) for n in "ab"]
     a, b = map(ref, names)
@@ -146,7 +146,7 @@ def _function(constant: Symbol, value: FiniteFunction, examples: dict[Symbol, Va
             return
 
 
-def _operators(system: Modelled, goal: Term) -> Iterator[Term]:
+def _operators(system: SystemWithExamples, goal: Term) -> Iterator[Term]:
     r"""``\A n \in Node : Weight(n) \in Nat`` for the constant operators that the specification applies."""
     sets = [c for c, v in system.examples.items() if isinstance(v, frozenset) and v]
     kinds = [*map(ref, sets), builtin("BOOLEAN"), builtin("Nat"), builtin("Int")]
@@ -172,7 +172,7 @@ def _operators(system: Modelled, goal: Term) -> Iterator[Term]:
 
 
 def _family(
-    system: Modelled, constant: Symbol, value: frozenset[Value], examples: dict[Symbol, Value]
+    system: SystemWithExamples, constant: Symbol, value: frozenset[Value], examples: dict[Symbol, Value]
 ) -> Iterator[Term]:
     """``Quorum \\subseteq SUBSET Node``, and that any two quorums meet."""
     members = [e for e in value if isinstance(e, frozenset)]
@@ -185,7 +185,7 @@ def _family(
         yield any_two_meet(system, ref(constant))
 
 
-def _relations(system: Modelled, examples: dict[Symbol, Value]) -> Iterator[Term]:
+def _relations(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterator[Term]:
     r"""Relate constants of one sort by ``#``, ``\in``, ``\notin``, inclusion or disjointness."""
     sorts = sorts_of(system)
 

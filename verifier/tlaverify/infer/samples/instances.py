@@ -19,7 +19,7 @@ from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Kind, Num, Symbol, Term, builtin, conjunction, is_builtin, is_builtin_of
 from tlaverify.states.bounds import StateBounds, numbers_in
 from tlaverify.states.constants import small_instances
-from tlaverify.states.constants.modelled import Modelled
+from tlaverify.states.constants.modelled import SystemWithExamples
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotExplored
 from tlaverify.states.walks import spread, walks
@@ -198,7 +198,7 @@ class Instances:
         read = symbols_in(self.problem.system.next, self.problem.system.definitions)
         numbers = {s: v for s, v in constants.items() if isinstance(v, int)}
         # a number that only the initial states have is the least one, which leaves room for others
-        examples = self.problem.system.examples if isinstance(self.problem.system, Modelled) else {}
+        examples = self.problem.system.examples if isinstance(self.problem.system, SystemWithExamples) else {}
         initial = (s for s in numbers if s not in read and s not in ends)
         self._first = {s for s in initial if examples.get(s) == 0}
         sizes |= {s: n if s in ends else int(s not in self._first) for s, n in numbers.items()}

@@ -7,7 +7,7 @@ from typing import Any, Final, NamedTuple
 
 from tlaverify.kernel.term import Num, Term, builtin
 from tlaverify.kernel.verdict import Answer
-from tlaverify.solvers.dialogue import IncrementalSolver
+from tlaverify.solvers.incremental import IncrementalSolver
 
 _MAX_RESOURCE_UNITS: Final = 1_000_000
 _MAX_COEFFICIENT: Final = 12
@@ -20,8 +20,7 @@ Coefficients = list[int]
 
 
 class Point(NamedTuple):
-    """The inputs of a ranking function: the phase, and the numeric terms of the state and of the constants.
-    """
+    """A ranking function's inputs: the phase, and the numbers in the state and the constants."""
 
     phase: tuple[Any, ...]
     numbers: tuple[int, ...]

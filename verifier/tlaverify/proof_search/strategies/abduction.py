@@ -87,8 +87,7 @@ def _conditions(term: Term, definitions: Definitions) -> Iterator[Term]:
 
 
 def _for_all_values(condition: Term, problem: Subgoal) -> Term:
-    r"""Generalise a condition ``C(x)`` with ``x \in Nat`` to ``\A k \in Nat : C(k)``, as induction requires.
-    """
+    r"""Generalise ``C(x)`` with ``x \in Nat`` to ``\A k \in Nat : C(k)``, as induction requires."""
     definitions = problem.obligation.definitions
     variables = variables_in(condition, definitions)
     if len(variables) != 1 or not all(problem.follow([builtin("\\in", ref(variables[0]), builtin("Nat"))])):

@@ -13,7 +13,7 @@ from typing import Final
 
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Level, Term, builtin, is_builtin, is_builtin_of, negation
-from tlaverify.proof_search.inferred import Inferred
+from tlaverify.proof_search.inferred import InferredInvariants
 from tlaverify.proof_search.problem import Subgoal, numbered, with_qed
 from tlaverify.proof_search.shapes import claim_of, implication
 from tlaverify.proof_search.strategies.liveness import invariants_at, leads_to_operands, liveness_claim
@@ -37,7 +37,8 @@ def bridges(problem: Subgoal) -> Iterator[StepsProof]:
         pairs = [(a, b) for a, b in product((own[0], *ends), (*starts, own[1])) if a != b and (a, b) != own]
     else:
         return
-    known = invariants_at(replace(problem, inferred=Inferred()), claim)  # no step proves inferred types
+    # no step proves inferred types
+    known = invariants_at(replace(problem, inferred=InferredInvariants()), claim)
     holds = problem.hold(known, [builtin("=>", *pair) for pair in pairs], quickly=True)
     true = {
         Hypothesis(implication((*known, a), b), f"<0>{n}", necessitable=True, under=Level.CONSTANT): (a, b)
@@ -49,8 +50,7 @@ def bridges(problem: Subgoal) -> Iterator[StepsProof]:
 
 
 def _enabled(goal: Term) -> Term | None:
-    r"""Return the enabling condition E of a fairness goal. In an INSTANCE the goal reads ``[]<>~E \/ []<>A``.
-    """
+    r"""Return the enabling condition E of a fairness goal, or of ``[]<>~E \/ []<>A`` in an INSTANCE."""
     if is_builtin_of(goal, ("WF_", "SF_")):
         return builtin("ENABLED", builtin("<<>>_", *goal.args[::-1]))
     ends = leads_to_operands(goal.args[0], "<>") if is_builtin(goal, "\\/") else None

@@ -31,7 +31,7 @@ from tlaverify.kernel.term import (
     is_builtin,
     ref,
 )
-from tlaverify.proof_search.constructions import Material, SearchSpace, material_of, space_of
+from tlaverify.proof_search.constructions import BuildingBlocks, SearchSpace, building_blocks, space_of
 from tlaverify.proof_search.problem import Subgoal, with_qed
 from tlaverify.proof_search.prover import LONG
 from tlaverify.proof_search.shapes import existential, head_unfolded
@@ -65,7 +65,7 @@ def constructions(problem: Subgoal) -> Iterator[StepsProof]:
     places = [*_in_goal(problem, problem.obligation.goal), *_in_facts(problem)]
     if not places:
         return
-    material = material_of(problem.obligation)
+    material = building_blocks(problem.obligation)
     for place in places:
         peers = _known_members(problem, place)
         yield from _define_witness(
@@ -82,7 +82,7 @@ def _known_members(problem: Subgoal, place: _Target) -> tuple[Term, ...]:
     return tuple(dict.fromkeys(members))
 
 
-def _define_witness(problem: Subgoal, place: _Target, material: Material) -> Iterator[StepsProof]:
+def _define_witness(problem: Subgoal, place: _Target, material: BuildingBlocks) -> Iterator[StepsProof]:
     values = list(islice(dict.fromkeys(material.members(place.space)), _MAX_CANDIDATES))
     formulas = [substitute(place.formula, {place.variable: value}) for value in values]
     goal = problem.obligation.goal

@@ -72,9 +72,7 @@ def finiteness(problem: Subgoal) -> Iterator[StepsProof]:
 
 
 def _finiteness_premises(shown: Term, wanted: Term, finite: Callable[[Term], Term]) -> tuple[Term, ...]:
-    """Yield statements that imply that ``wanted`` is finite. ``shown`` is ``wanted`` with its definition
-    expanded.
-    """
+    """Yield statements that imply that ``wanted`` is finite. ``shown`` is its unfolded form."""
     if isinstance(shown, Bind) and shown.binder is Binder.MAP:
         domains = tuple(b.domain for b in shown.bounds if b.domain is not None)
         if len(domains) == 1:

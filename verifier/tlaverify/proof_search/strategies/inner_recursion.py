@@ -91,8 +91,9 @@ def _steps(
 
 
 def _claim(goal: Term, call: Term, whole: Term, given: list[Term]) -> Term:
-    """Build the induction claim: the goal, for each element of the call's value, under non-inherited
-    assumptions.
+    """Build the induction claim from the goal and the assumptions that subsets do not inherit.
+
+    A constant that is assumed to be in the call's value is generalised to all its elements.
     """
     members = [t for t in given if is_builtin(t, "\\in") and t.args[1] == call]
     premises = [t for t in given if t not in members and whole in subterms(t) and not _is_inherited(t, whole)]

@@ -90,8 +90,7 @@ def _next_in(*predicates: Term) -> Term:
 
 
 def _proof(problem: Subgoal, goal: LeadsTo, step: Apply, chain: Sequence[Term]) -> Iterator[DraftStep]:
-    """Write the WF1 premises of each link: steps preserve the predicate or advance, and a fair step advances.
-    """
+    """Write the WF1 premises of each link: steps stay or advance, and a fair step advances."""
     before, after = goal.before, goal.after
     known = (*goal.not_yet, *with_primed(goal.known))
     always = (before, *goal.claim.steps)

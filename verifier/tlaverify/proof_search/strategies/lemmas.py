@@ -15,7 +15,7 @@ from tlaverify.encodings.matching import covers, match
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin, ref
-from tlaverify.proof_search.constructions import material_of, space_of
+from tlaverify.proof_search.constructions import building_blocks, space_of
 from tlaverify.proof_search.facts import relevant, symbols_in
 from tlaverify.proof_search.lemma import HornClause, lemma_of
 from tlaverify.proof_search.problem import Subgoal, with_qed
@@ -76,7 +76,9 @@ def _define_witness(problem: Subgoal, lemma: HornClause, values: dict[Symbol, Te
             space = space_of(substitute(domain, found), definitions)
             if space is None:
                 continue
-            made = list(dict.fromkeys(material_of(problem.obligation).members(space)))[: 2 * _MAX_PREMISES]
+            made = list(dict.fromkeys(building_blocks(problem.obligation).members(space)))[
+                : 2 * _MAX_PREMISES
+            ]
             queries = [substitute(premise, {**found, subject.op: value}) for value in made]
             value = next((v for v, ok in zip(made, problem.follow(queries), strict=True) if ok), None)
             if value is not None:

@@ -53,7 +53,7 @@ class LeadsTo:
 
 
 @dataclass(frozen=True, slots=True)
-class Fair:
+class FairnessCondition:
     """``WF_v(A)`` or ``SF_v(A)``.
 
     follows  the step that derives it, if fairness is assumed for all processes and A is an action of one.
@@ -111,8 +111,7 @@ def liveness_claim(problem: Subgoal) -> TemporalGoal | None:
 
 
 def invariants_at(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
-    """Return the invariants stated by theorems, steps or assumptions; if there are none, the inferred types.
-    """
+    """Return the invariants from theorems, steps and assumptions, or else the inferred types."""
     definitions = problem.obligation.definitions
     boxed = (t.args[0] for t in claim.given if is_builtin(t, "[]"))
     given = (t for t in boxed if level_of(t, definitions) <= Level.STATE)
@@ -183,14 +182,14 @@ def _recurrent(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
     return tuple(t for t in recurrent if level_of(t, definitions) <= Level.STATE)
 
 
-def fairness(problem: Subgoal, claim: TemporalGoal) -> Iterator[Fair]:
+def fairness(problem: Subgoal, claim: TemporalGoal) -> Iterator[FairnessCondition]:
     """Collect the fairness assumptions. Quantified assumptions are instantiated with each proof constant."""
     definitions = problem.obligation.definitions
     own = (s for s in problem.obligation.declared if "!" in s.scope and not s.arity)
     constants = [s for s in own if s.kind is Kind.CONSTANT]
     for given in claim.given:
         if isinstance(given, Apply) and _is_fair(given):
-            yield Fair(given)
+            yield FairnessCondition(given)
         if not isinstance(given, Bind) or given.binder is not Binder.FORALL or len(given.bounds) > 1:
             continue
         (bound,) = given.bounds
@@ -200,7 +199,7 @@ def fairness(problem: Subgoal, claim: TemporalGoal) -> Iterator[Fair]:
                 continue
             instance = unfold_head(instantiate(given, (value,)), definitions)
             for part in fair_parts(instance, problem):
-                yield Fair(part, problem.step("", builtin("=>", given, part)))
+                yield FairnessCondition(part, problem.step("", builtin("=>", given, part)))
 
 
 def fair_parts(term: Term, problem: Subgoal) -> Sequence[Apply]:

@@ -28,7 +28,7 @@ from tlaverify.proof_search.problem import Subgoal, numbered, with_qed
 from tlaverify.proof_search.ranking.ranking import Ranking
 from tlaverify.proof_search.shapes import implication
 from tlaverify.proof_search.strategies.induction import every_number
-from tlaverify.proof_search.strategies.liveness import Fair, LeadsTo, fairness, leads_to
+from tlaverify.proof_search.strategies.liveness import FairnessCondition, LeadsTo, fairness, leads_to
 from tlaverify.proof_search.strategies.strengthen import with_primed
 from tlaverify.proofs.draft import ByProof, DraftStep, StepsProof
 from tlaverify.systems.unfold import unfold_head
@@ -61,7 +61,7 @@ def _ranking_functions(problem: Subgoal, known: tuple[Term, ...]) -> Iterator[Ra
                 yield Ranking(value if least == Num(0) else builtin("-", value, least), above)
 
 
-def _decreases(problem: Subgoal, goal: LeadsTo, fair: Fair, ranking: Ranking) -> bool:
+def _decreases(problem: Subgoal, goal: LeadsTo, fair: FairnessCondition, ranking: Ranking) -> bool:
     """Whether the fair action is provably enabled and decreases the rank, and no step raises it."""
     step, offered = builtin("<<>>_", *reversed(fair.formula.args)), (*goal.not_yet, *with_primed(goal.known))
 

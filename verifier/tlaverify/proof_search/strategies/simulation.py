@@ -31,8 +31,7 @@ def same_name_simulation(problem: Subgoal) -> Iterator[StepsProof]:
 
 
 def simulation(problem: Subgoal) -> Iterator[StepsProof]:
-    """Prove ``[High]_w`` when High has no action of the same name: try stuttering, then each action of High.
-    """
+    """Prove ``[High]_w`` without a same-named action: try stuttering, then each action of High."""
     yield from _simulated(problem, {1, 2}, _QUICK_SHARE)
 
 

@@ -141,7 +141,7 @@ def quantifier(w: TermCompiler, term: Bind, here: CodeScope) -> str:
 def _as_action(w: TermCompiler, term: Bind) -> Term | None:
     r"""Rewrite ``\E x, y : P`` as an action whose enabledness is equivalent: x and y become primed variables.
 
-    This reverses what INSTANCE does to ENABLED and fairness. Returns None for other formulas, or if the
+    INSTANCE turns ENABLED and fairness into such formulas. Returns None for other formulas, or if the
     system has too few variables.
     """
     unbounded = term.binder is Binder.EXISTS and all(b.domain is None for b in term.bounds)
@@ -194,8 +194,7 @@ def _filter(w: TermCompiler, term: Bind, here: CodeScope) -> str:
 
 
 def _subsets(w: TermCompiler, term: Bind, here: CodeScope) -> str:
-    r"""For ``{Q \in SUBSET S : Cardinality(Q) = n /\ P}``, return source that enumerates only n-element
-    subsets.
+    r"""Enumerate only the n-element subsets for ``{Q \in SUBSET S : Cardinality(Q) = n /\ P}``.
 
     Returns an empty string for other filters.
     """

@@ -29,8 +29,8 @@ from tlaverify.evaluate.values import (
     to_text,
 )
 from tlaverify.evaluate.work import Work
-from tlaverify.states.compile.alike import MAX_SET_SIZE, member, rules, same
 from tlaverify.states.compile.described import ImageWithMembership, Selection, SubsetsOfSize
+from tlaverify.states.compile.equality import MAX_SET_SIZE, member, rules, same
 from tlaverify.states.compile.exact import or_evaluator
 from tlaverify.states.compile.library import library
 from tlaverify.states.compile.membership import kind_inside, plain

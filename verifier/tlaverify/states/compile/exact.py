@@ -68,8 +68,10 @@ class ExactTerm:
         self._cache: dict[tuple[Any, ...], Any] = {}
 
     def __call__(self, *given: tuple[Value, ...]) -> Any:
-        """The value of the term.  Raises Undecided if TLA+ does not define it, or if the evaluator cannot
-        find it."""
+        """Evaluate the term.
+
+        Raises Undecided if TLA+ does not define the value, or if the evaluator cannot find it.
+        """
         if given not in self._cache:
             if len(self._cache) >= _MAX_CACHED:
                 self._cache.clear()

@@ -37,7 +37,7 @@ from tlaverify.kernel.term import (
 from tlaverify.obligations.recursion import for_given_operators
 from tlaverify.states.compile import binders, lets
 from tlaverify.states.compile.exact import ExactTerm, SymbolValues
-from tlaverify.states.compile.facts import Facts
+from tlaverify.states.compile.facts import TermProperties
 from tlaverify.states.compile.library import AS_IN_TLC, NATIVE
 from tlaverify.states.compile.membership import Sets, kind_in
 from tlaverify.states.compile.operators import FORMULAS, value_of
@@ -73,7 +73,7 @@ class TermCompiler:
         in_order: bool = False,
     ) -> None:
         self.variables = variables
-        self.facts = Facts(definitions, in_order)
+        self.facts = TermProperties(definitions, in_order)
         self.constants = constants
         self.names = names
         self.source = source
@@ -258,7 +258,7 @@ class TermCompiler:
 
     def is_total(self, term: Term, here: CodeScope) -> bool:
         """Whether the term has a value in every state, so that it can be evaluated before it is needed."""
-        return self.facts.total(term) and not any(here.bound[s].later for s in term.free if s in here.bound)
+        return self.facts.total(term) and not any(here.bound[s].delayed for s in term.free if s in here.bound)
 
     def constant(self, term: Term) -> Any:
         """The value of a term that reads no variable; None where it cannot be computed."""
@@ -313,8 +313,8 @@ class TermCompiler:
         if not term.args:
             return var.code
         given = (
-            f"Delayed(lambda: {self.value(a, here)})" if later else self.value(a, here)
-            for a, later in zip(term.args, var.params, strict=True)
+            f"Delayed(lambda: {self.value(a, here)})" if delayed else self.value(a, here)
+            for a, delayed in zip(term.args, var.params, strict=True)
         )
         return f"{var.text}({', '.join(given)})"
 
@@ -356,7 +356,7 @@ class TermCompiler:
         text = self.value(term, here)
         if needed or self.is_total(term, here):
             return text, Var("", kind=self.kind(term, here), of=kind_in(self, term, here))
-        return f"Delayed(lambda: {text})", Var("", later=True)
+        return f"Delayed(lambda: {text})", Var("", delayed=True)
 
     def _function(
         self, definition: Definition, given: tuple[Var, ...], now: object, after: object
@@ -373,7 +373,7 @@ class TermCompiler:
                     body, here = definition.body, self.whole_step(bound)
                     text = self.truth(body, here) if self.facts.formula(body) else self.raw(body, here)
                     self.define(name, f"def {name}({', '.join([*states, *names])}):\n return {text}\n")
-                if not states and not any(v.later or v.raw for v in given) and _lists_subsets(body):
+                if not states and not any(v.delayed or v.raw for v in given) and _lists_subsets(body):
                     self.names[name] = lru_cache(_MEMO_SIZE)(self.names[name])
             except BaseException:  # no function was defined for the name, so the next call must start over
                 del self._functions[key]

@@ -63,7 +63,7 @@ def _is_partial(term: Apply) -> bool:
     return term.op.name in _PARTIAL or (term.op.name == "CASE" and len(term.args) % 2 == 0)
 
 
-class Facts:
+class TermProperties:
     """Computes and caches static properties of terms under the given definitions.
 
     in_order  use TLC's semantics where TLA+ is underspecified or differs. For example, CASE takes the first
@@ -140,7 +140,7 @@ class Facts:
         return found
 
     def _all_reads(self, definition: Definition) -> Reads:
-        """For a recursive operator: all variables that it mentions, and those in primed terms."""
+        """Over-approximate a recursive operator's reads: all its variables, and the primed variables."""
         now, after = set[Symbol](), set[Symbol]()
         for body in reached([definition.body], self.definitions):
             for t in subterms(body):

@@ -71,8 +71,7 @@ def inline(d: LetDef, rest: Term) -> Term:
 
 
 def defined(w: TermCompiler, d: LetDef, rest: Term, here: CodeScope) -> tuple[str, Var]:
-    """Translate the body of a LET definition. Returns its source and the ``Var`` that ``rest`` uses for it.
-    """
+    """Translate a LET definition. Returns its source and the ``Var`` that ``rest`` uses."""
     name = w.fresh("v")
     if d.params:
         return _operator(w, d, name, here)
@@ -84,7 +83,7 @@ def defined(w: TermCompiler, d: LetDef, rest: Term, here: CodeScope) -> tuple[st
     var = replace(var, let=_closure(d, here))
     if w.facts.is_strict_in(d.symbol, rest) or w.is_total(d.body, here):
         return text, var
-    return f"Delayed(lambda: {text})", replace(var, later=True)
+    return f"Delayed(lambda: {text})", replace(var, delayed=True)
 
 
 def _closure(d: LetDef, here: CodeScope) -> tuple[LetDef, dict[Symbol, Var]]:
@@ -95,10 +94,10 @@ def _closure(d: LetDef, here: CodeScope) -> tuple[LetDef, dict[Symbol, Var]]:
 
 def _operator(w: TermCompiler, d: LetDef, name: str, here: CodeScope) -> tuple[str, Var]:
     truth = w.facts.formula(d.body)
-    later = tuple(not d.recursive and not w.facts.is_strict_in(p, d.body) for p in d.params)
-    itself = Var(name, truth=truth, params=later, let=_closure(d, here))
+    delayed = tuple(not d.recursive and not w.facts.is_strict_in(p, d.body) for p in d.params)
+    itself = Var(name, truth=truth, params=delayed, let=_closure(d, here))
     names = [w.fresh("p") for _ in d.params]
-    inner = {p: Var(n, later=x) for p, n, x in zip(d.params, names, later, strict=True)}
+    inner = {p: Var(n, delayed=x) for p, n, x in zip(d.params, names, delayed, strict=True)}
     if d.recursive:
         inner[d.symbol] = itself
     body = (w.truth if truth else w.value)(d.body, here.binding(inner))

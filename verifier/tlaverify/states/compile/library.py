@@ -195,7 +195,7 @@ def _asserted(message: Callable[[], Value]) -> None:
     raise AssertionFailed(f"Assert is false{text}")
 
 
-class Dice:
+class RandomChoices:
     """Supplies RandomElement values: the middle element, or each element in turn under ``all_outcomes``."""
 
     def __init__(self, order: Order) -> None:
@@ -251,7 +251,7 @@ def library(order: Order) -> dict[str, Any]:
         "set_to_seq": lambda s: tuple(order.sorted(_set(s))),
         "set_to_seqs": lambda s: frozenset(itertools.permutations(_set(s))),
         "sub_bag": _sub_bag,
-        "level": 0, "dice": Dice(order),
+        "level": 0, "dice": RandomChoices(order),
         "asserted": _asserted,
         "connected": graphs.connected,
         "simple_paths": graphs.simple_paths,

@@ -22,7 +22,7 @@ from tlaverify.evaluate.lazy import INT, NAT, STRING, FunctionSet, Powerset, Pro
 from tlaverify.evaluate.values import Function, LazySet, Value
 from tlaverify.kernel.term import Apply, Term, is_builtin
 from tlaverify.kernel.term import Kind as Role
-from tlaverify.states.compile.alike import member
+from tlaverify.states.compile.equality import member
 from tlaverify.states.compile.views import CodeScope, Var, kind_name
 
 if TYPE_CHECKING:
@@ -122,8 +122,7 @@ class _CheckedSet:
 
 
 def plain(s: Value, kind: Kind) -> Value | _CheckedSet:
-    """Return the set itself if Python's ``in`` is correct for elements of this kind, else a checking wrapper.
-    """
+    """Return the set if Python's ``in`` is correct for this kind, else a checking wrapper."""
     own = kind_inside(s) if type(s) is frozenset else None
     return _CheckedSet(s) if common(own, kind) is None else s
 

@@ -78,8 +78,7 @@ _Todo = tuple[_Item, ...]
 
 @dataclass(slots=True)
 class _Shared:
-    """Conjuncts shared by the branches of a disjunction. Each set of assigned variables gets one generator.
-    """
+    """Conjuncts that follow a disjunction, with a generator per set of assigned variables."""
 
     todo: _Todo
     known: frozenset[Symbol]
@@ -218,8 +217,7 @@ class _Writer:
     def _emit_assignment(
         self, item: _Item, before: _Todo, after: _Todo, state: StateView, depth: int
     ) -> bool:
-        """Write code for an assigning conjunct and the rest. Returns False if it reads unassigned variables.
-        """
+        """Emit an assigning conjunct and the rest. Returns False if it reads unassigned variables."""
         term, rest = item.term, (*before, *after)
 
         def go_on(*parts: _Item) -> bool:

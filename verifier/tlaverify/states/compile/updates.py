@@ -33,8 +33,7 @@ def update(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
 
 
 def _replaced(term: Term, old: Term, new: Term, done: dict[Term, Term]) -> Term:
-    """Replace ``old`` by ``new`` in ``term``, except under primes and where a variable of ``old`` is rebound.
-    """
+    """Replace ``old`` by ``new``, except under primes and where a variable of ``old`` is rebound."""
     if term == old:
         return new
     known = done.get(term)

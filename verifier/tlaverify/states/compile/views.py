@@ -37,7 +37,7 @@ class Var:
 
     text: str
     raw: bool = False
-    later: bool = False
+    delayed: bool = False
     truth: bool = False
     kind: str = ""
     of: Kind | None = None
@@ -51,7 +51,7 @@ class Var:
     @property
     def code(self) -> str:
         """The expression for its value."""
-        return f"{self.text}()" if self.later else self.text
+        return f"{self.text}()" if self.delayed else self.text
 
 
 @dataclass(frozen=True, slots=True)

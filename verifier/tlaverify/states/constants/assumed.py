@@ -21,7 +21,7 @@ _MAX_SUBSETS: Final = 10
 Constants = Mapping[Symbol, Value]
 
 
-class Assumed:
+class AssumedConstraints:
     """The conjuncts of the ASSUMEs, with the constants that they mention."""
 
     def __init__(self, system: TransitionSystem) -> None:
@@ -66,9 +66,7 @@ class Assumed:
         return Interpretation(dict(chosen), definitions=self._system.definitions, steps=_MAX_STEPS)
 
     def among(self, symbol: Symbol, chosen: Constants) -> list[Value] | None:
-        r"""Return the values that an ASSUME ``c = e`` or ``c \in S`` allows for c; None without such an
-        ASSUME.
-        """
+        r"""Return the values that an ASSUME ``c = e`` or ``c \in S`` allows for c, or None."""
         for part, _ in self._parts:
             if not isinstance(part, Apply) or not part.args or ref(symbol) not in part.args[:2]:
                 continue
@@ -87,8 +85,7 @@ class Assumed:
         return None
 
     def subsets(self, symbol: Symbol, chosen: Constants) -> Iterator[Value]:
-        r"""The subsets of S, large ones first, if ``c \subseteq S`` is assumed and S mentions no
-        constants."""
+        r"""The subsets of S, largest first, for an ASSUME ``c \subseteq S`` with a constant-free S."""
         for part, _ in self._parts:
             whole = _superset(part, symbol)
             if whole is None or self.constants_in(whole):

@@ -7,8 +7,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from tlaverify.evaluate.values import ORDER, Boolean, Model, Value, boolean
 from tlaverify.kernel.term import Symbol, Term
-from tlaverify.states.constants.assumed import Assumed, Constants
-from tlaverify.states.constants.modelled import Modelled
+from tlaverify.states.constants.assumed import AssumedConstraints, Constants
+from tlaverify.states.constants.modelled import SystemWithExamples
 from tlaverify.states.constants.samples import Samples
 from tlaverify.states.constants.sorts import Sort, sorts_of
 from tlaverify.states.constants.uses import Uses
@@ -25,12 +25,16 @@ class Candidates:
     """
 
     def __init__(
-        self, system: TransitionSystem, assumed: Assumed, size: int, sizes: Mapping[Symbol, int]
+        self, system: TransitionSystem, assumed: AssumedConstraints, size: int, sizes: Mapping[Symbol, int]
     ) -> None:
         self.size, self._sizes, self._assumed = size, sizes, assumed
         self._constants = system.constants
-        self._examples: Mapping[Symbol, Value] = system.examples if isinstance(system, Modelled) else {}
-        self._computed: Mapping[Symbol, Term] = system.computed if isinstance(system, Modelled) else {}
+        self._examples: Mapping[Symbol, Value] = (
+            system.examples if isinstance(system, SystemWithExamples) else {}
+        )
+        self._computed: Mapping[Symbol, Term] = (
+            system.computed if isinstance(system, SystemWithExamples) else {}
+        )
         self._uses = Uses(system)
         self._sorts = sorts_of(system)
         sets = (c for c in system.constants if self._sorts.of(c).shape == "set")

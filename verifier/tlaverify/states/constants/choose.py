@@ -16,9 +16,9 @@ from weakref import WeakKeyDictionary
 from tlaverify.evaluate.reach import Reach
 from tlaverify.evaluate.values import ORDER, Value
 from tlaverify.kernel.term import Symbol
-from tlaverify.states.constants.assumed import Assumed, Constants
+from tlaverify.states.constants.assumed import AssumedConstraints, Constants
 from tlaverify.states.constants.candidates import Candidates
-from tlaverify.states.constants.modelled import Modelled
+from tlaverify.states.constants.modelled import SystemWithExamples
 from tlaverify.states.constants.operators_chosen import with_operators
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotExplored
@@ -62,7 +62,7 @@ def small_instances(
 
 
 def _with(system: TransitionSystem, constants: Constants, size: int) -> Instance:
-    names = system.names if isinstance(system, Modelled) else ()
+    names = system.names if isinstance(system, SystemWithExamples) else ()
     return Instance(system, constants, reach=Reach(range(size) or None, size), names=names, in_order=True)
 
 
@@ -113,10 +113,10 @@ class _Chooser:
         self, system: TransitionSystem, size: int, given: Constants, sizes: Mapping[Symbol, int]
     ) -> None:
         self.system, self.size, self._given = system, size, given
-        self._assumed = Assumed(system)
+        self._assumed = AssumedConstraints(system)
         self._candidates = Candidates(system, self._assumed, size, sizes)
-        self._atoms = system.atoms if isinstance(system, Modelled) else {}
-        examples = system.examples if isinstance(system, Modelled) and not given else {}
+        self._atoms = system.atoms if isinstance(system, SystemWithExamples) else {}
+        examples = system.examples if isinstance(system, SystemWithExamples) and not given else {}
         whole = examples and all(c in examples for c in self._open())
         self._model = {**examples, **self._atoms} if whole else None  # if no smaller constants are found
         self._left = _MAX_CHECKS // 10 if whole else _MAX_CHECKS
@@ -158,8 +158,7 @@ class _Chooser:
                 yield from self._search(rest, now)
 
     def _holds(self, new: Symbol, chosen: Constants) -> bool:
-        """Whether no ASSUME about the new constant is false. ASSUMEs about unassigned constants are skipped.
-        """
+        """Whether no ASSUME about the new constant is false. Skips those with unassigned constants."""
         for holds in self._assumed.verdicts(new, chosen):
             self._left -= 1 if holds is not None else _UNDECIDED_COST
             if holds is False:

@@ -18,7 +18,7 @@ from tlaverify.systems.system import TransitionSystem
 
 
 @dataclass(frozen=True, eq=False)
-class Modelled(TransitionSystem):
+class SystemWithExamples(TransitionSystem):
     """A system with examples for its constants.
 
     examples   values of declared constants.
@@ -45,10 +45,10 @@ class Modelled(TransitionSystem):
         return {**self.module.definitions, **self.operators} if self.operators else self.module.definitions
 
 
-def with_examples(system: TransitionSystem, **known: Any) -> Modelled:
-    """Add examples to a system; ``known`` are attributes of ``Modelled``."""
+def with_examples(system: TransitionSystem, **known: Any) -> SystemWithExamples:
+    """Add examples to a system; ``known`` are attributes of ``SystemWithExamples``."""
     own = {f.name: getattr(system, f.name) for f in fields(type(system)) if f.init}
-    return Modelled(**{**own, **known})
+    return SystemWithExamples(**{**own, **known})
 
 
 def operator_by_cases(

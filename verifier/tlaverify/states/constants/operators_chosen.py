@@ -7,7 +7,7 @@ from typing import Final
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Num, Term, builtin, ref
-from tlaverify.states.constants.modelled import Modelled, with_examples
+from tlaverify.states.constants.modelled import SystemWithExamples, with_examples
 from tlaverify.states.constants.sorts import sorts_of
 from tlaverify.systems.system import TransitionSystem
 
@@ -23,7 +23,7 @@ def with_operators(system: TransitionSystem) -> TransitionSystem:
 
     The value is TRUE for a predicate, 1 for a number, the empty set for a set, and else the first argument.
     """
-    known = system if isinstance(system, Modelled) else with_examples(system)
+    known = system if isinstance(system, SystemWithExamples) else with_examples(system)
     missing = [c for c in system.constants if c.arity and c not in known.operators]
     if not missing:
         return system

@@ -30,8 +30,7 @@ class Samples:
         return itertools.islice(self._all(sort.found, 3), _MAX_SAMPLES)
 
     def sets_of(self, element: Sort) -> Iterator[Value]:
-        """Sample sets of values of this sort. The first set of pairs has no loops, as most are graph edges.
-        """
+        """Sample sets of this sort. The first set of pairs has no loops, as most are graph edges."""
         items = list(itertools.islice(self._all(element.found, 3), 20))
         yield frozenset(v for v in items if not _repeats(v))
         yield frozenset(items)

@@ -59,8 +59,7 @@ class Configuration:
     lines: Mapping[str, int] = field(default_factory=dict)
 
     def named(self, section: str) -> tuple[str, ...]:
-        """The names in a section such as ``invariants`` (see ``_SINGLE_NAME_SECTIONS``, ``_LIST_SECTIONS``).
-        """
+        """The names listed in a section such as ``invariants``."""
         return self.others.get(section, ())
 
 

@@ -15,8 +15,8 @@ from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, ref
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.semantics.scope import Declared, Defined, Interpreted
-from tlaverify.states.constants.assumed import Assumed
-from tlaverify.states.constants.modelled import Modelled, operator_by_cases, with_examples
+from tlaverify.states.constants.assumed import AssumedConstraints
+from tlaverify.states.constants.modelled import SystemWithExamples, operator_by_cases, with_examples
 from tlaverify.states.instance import Instance
 from tlaverify.states.tlc.configuration import Configuration
 from tlaverify.systems.read import read_system, system_of
@@ -98,7 +98,7 @@ def instance_of(
 
 def modelled(
     system: TransitionSystem, configuration: Configuration, place: Place, module: ModuleInfo
-) -> Modelled:
+) -> SystemWithExamples:
     """The system with the constants' values in the configuration as examples.
 
     module  the module of the configuration, which may extend the system's module.
@@ -123,7 +123,7 @@ def modelled(
         system, examples=examples, computed=computed, operators=operators, atoms=new,
         names=configuration.names,
     )
-    values = Assumed(known)
+    values = AssumedConstraints(known)
     for _ in computed:  # a definition may depend on another one
         for symbol, term in computed.items():
             found = values.value(term, {**examples, **new})

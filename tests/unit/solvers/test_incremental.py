@@ -12,7 +12,7 @@ import pytest
 from tlaverify.kernel.verdict import Answer
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.worker_pool import WorkerPool
-from tlaverify.solvers.dialogue import IncrementalSolver, LocalContext, Open, Refused
+from tlaverify.solvers.incremental import IncrementalSolver, LocalContext, Open, Refused
 
 BUDGET = 100_000
 OPTIONS = {"smt.auto_config": False, "smt.mbqi": False}
@@ -73,7 +73,7 @@ def test_a_crash_ends_its_contexts_and_no_others(pool: WorkerPool) -> None:
 
 INTERRUPTED = """
 import os, signal, threading
-from tlaverify.solvers.dialogue import IncrementalSolver
+from tlaverify.solvers.incremental import IncrementalSolver
 
 pigeons = range(11)
 holes = [[f"p{i}_{j}" for j in range(10)] for i in pigeons]
