@@ -110,9 +110,21 @@ def ask(model: Model, seconds: int, top: Path) -> tuple[str, str, float]:
     words += ["--json", "--jobs", "1", "--no-cache"]
     above = (f for f in model.module.parents[1:] if f.is_relative_to(top))
     words += [word for folder in above for word in ("-I", str(folder))]
+    document, error, used = run_limited(words, seconds)
+    if not document:
+        return "no answer", error, used
+    found = json.loads(document)
+    return str(found.get("result") or "unread"), _detail(found), used
+
+
+def run_limited(command: Sequence[str], seconds: int) -> tuple[str, str, float]:
+    """Run a command, and interrupt it after so many seconds of CPU.
+
+    Returns its JSON output (empty if there is none), its last error message, and the seconds that it used.
+    """
     used, asked = 0.0, False
     with tempfile.TemporaryFile("w+") as out, tempfile.TemporaryFile("w+") as errors:
-        with subprocess.Popen(words, stdout=out, stderr=errors) as ran:
+        with subprocess.Popen(command, stdout=out, stderr=errors) as ran:
             while ran.poll() is None:
                 time.sleep(0.2)
                 used = max(used, _cpu(ran.pid))
@@ -122,11 +134,9 @@ def ask(model: Model, seconds: int, top: Path) -> tuple[str, str, float]:
                     ran.send_signal(signal.SIGTERM)
                     asked = True
         out.seek(0), errors.seek(0)
-        try:
-            found = json.load(out)
-        except ValueError:
-            return "no answer", (errors.read().strip().splitlines() or [f"exit {ran.returncode}"])[-1], used
-    return str(found.get("result") or "unread"), _detail(found), used
+        document, lines = out.read(), errors.read().strip().splitlines()
+    complete = document.rstrip().endswith("}")
+    return document if complete else "", (lines or [f"exit {ran.returncode}"])[-1], used
 
 
 def _cpu(pid: int) -> float:

@@ -34,5 +34,5 @@ def test_one_lemma_for_several_labels(loaded: str, tmp_path: Path) -> None:
     assert len(joined) == 1 and joined[0].endswith("=> p \\in owner")
     assert all(f'"{label}"' in joined[0] for label in ("read", "write", "free"))
     page = (tmp_path / "page.html").read_text(encoding="utf-8")
-    assert "At most one Proc is in owner." in page
+    assert "At most one Proc has pc " in page and len(formulas) == 2
     assert "Each Proc that has pc " in page and " is in owner." in page

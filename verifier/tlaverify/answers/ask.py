@@ -5,26 +5,29 @@ from __future__ import annotations
 import os
 import time
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
+from functools import cached_property
 from itertools import count
 from pathlib import Path
 from typing import Final
 
 from tlaverify.answers.answer import ProofAttempt
 from tlaverify.answers.subject import Question, Subject
+from tlaverify.evaluate.values import Value
 from tlaverify.infer.certify.check import Checked, ProofChecker
 from tlaverify.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
 from tlaverify.infer.premises.missing_assumptions import likely_assumptions
-from tlaverify.infer.premises.model_assumptions import choices, holds_in_model, model_assumptions
+from tlaverify.infer.premises.model_assumptions import choices, excluding, holds_in_model, model_assumptions
 from tlaverify.infer.problem.additions import Additions, open_module, with_assumptions
-from tlaverify.infer.problem.problem import Problem
+from tlaverify.infer.problem.problem import ModelStates, Problem
 from tlaverify.infer.problem.types import Typing
 from tlaverify.infer.question import SafetyGoal, goal_of, problem_of, typed
-from tlaverify.infer.stages import infer
+from tlaverify.infer.stages import infer_in_turns
+from tlaverify.infer.stages.state import SharedState, Turns, finish
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.kernel.term import Term, builtin
-from tlaverify.modelcheck.results import Violation
+from tlaverify.kernel.term import Symbol, Term, builtin, conjunction
+from tlaverify.modelcheck.results import CheckKind, Violation
 from tlaverify.proofs.draft import Draft
 from tlaverify.session.certificate import Conjecture, certify_module
 from tlaverify.session.consistency import possibly_vacuous
@@ -35,6 +38,7 @@ from tlaverify.states.problems import NotExplored
 from tlaverify.systems.read import in_module
 from tlaverify.systems.system import TransitionSystem
 
+_NO_GOAL: Final = SafetyGoal(builtin("TRUE"), "")
 _OTHER_CHOICES: Final = "false for other choices than those of the model: looking for a proof for these"
 
 
@@ -43,11 +47,13 @@ class _NotQuick(Exception):
 
 
 @dataclass
-class Asker:
-    """Searches for proofs about one subject.
+class InvariantSearch:
+    """Searches for proofs of the invariants of one subject. They share types, assumptions and lemmas.
 
     roots, proof_file, complete  as in ``run.InferOptions``.
-    progress, status             as in ``run.Listener``.
+    status                       as in ``run.Listener``.
+    explored                     returns states of the TLC model; none if replacements have changed them, and
+                                 None if the model's constants do not fit the question.
 
     Raises DiagnosticError if a file beside ``proof_file`` would shadow a module of the specification.
     """
@@ -59,9 +65,11 @@ class Asker:
     roots: tuple[Path, ...]
     proof_file: Path | None
     complete: Callable[[Checked], Mapping[str, Draft] | None]
-    progress: Callable[[str], None]
     status: Callable[[str], None]
+    explored: Callable[[], Sequence[Mapping[Symbol, Value]] | None] = lambda: None
     _typing: Typing | None = None
+    _systems: dict[tuple[Term, ...], tuple[TransitionSystem, Additions]] = field(default_factory=dict)
+    _shared: dict[TransitionSystem, SharedState] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
         own, numbers = self.question.file, count(1)
@@ -87,9 +95,10 @@ class Asker:
         return self._opened(())[0]
 
     def attempt(
-        self, name: str, formula: Term, budget: float, true_in_model: Callable[[], bool]
-    ) -> ProofAttempt:
-        """Search for a proof that the state predicate is an invariant.
+        self, name: str, formula: Term, budget: float, true_in_model: Callable[[], bool],
+        progress: Callable[[str], None],
+    ) -> Turns[ProofAttempt]:
+        """Search for a proof that the state predicate is an invariant. Other searches may run in its pauses.
 
         true_in_model  explores more states of the TLC model, and tells whether the formula is true in them.
                        It is called when there is no quick proof.  An exception from it ends the search.
@@ -99,7 +108,7 @@ class Asker:
         started = time.perf_counter()
         try:
             goal = goal_of(self.subject.program.main, formula)
-            problem, outcome = self._searched(goal, budget, true_in_model)
+            problem, outcome = yield from self._searched(goal, budget, true_in_model, progress)
             attempt = self._certified(formula, replace(problem, title=name), outcome)
         except (NotExplored, NotSearched, *TOO_LARGE) as error:
             attempt = ProofAttempt(refused=_reasons(error))
@@ -112,15 +121,12 @@ class Asker:
         def give_up(*_: object) -> bool:
             raise _NotQuick
 
-        progress, self.progress = self.progress, lambda _: None
         try:
-            return self.attempt(name, formula, budget, give_up)
+            return finish(self.attempt(name, formula, budget, give_up, lambda _: None))
         except _NotQuick:
             return ProofAttempt()
-        finally:
-            self.progress = progress
 
-    def doubts(self, attempt: ProofAttempt) -> list[Diagnostic]:
+    def warnings(self, attempt: ProofAttempt) -> list[Diagnostic]:
         """A warning if no constants are known that satisfy the proof's assumptions."""
         unmet = attempt.outcome.unmet if isinstance(attempt.outcome, Synthesised) else ()
         return [possibly_vacuous(None, unmet)] if unmet else []
@@ -149,50 +155,88 @@ class Asker:
         return replace(attempt, objection=objection) if objection else replace(attempt, proof=checked.text)
 
     def _searched(
-        self, goal: SafetyGoal, budget: float, true_in_model: Callable[[], bool]
-    ) -> tuple[Problem, Inference]:
-        system, additions = self._opened(())
-        if isinstance(system, SystemWithExamples):
-            system, additions = self._opened(model_assumptions(system, goal.term))
-        if self._typing is None:  # all properties share it
-            self._typing = typed(system, self.question.typing, additions, partial=True)
-        problem = problem_of(system, goal, self._typing, additions)
-        if isinstance(system, SystemWithExamples):  # what the module leaves unsaid: "none" \notin Node
-            likely = [f for f in likely_assumptions(problem) if holds_in_model(system, f)]
-            problem = self._assuming(problem, goal, likely) or problem
-        small = self._assuming(problem, goal, choices(system))
-        outcome = infer(problem, self.checker, self.progress, self.status, budget, small, true_in_model)
+        self,
+        goal: SafetyGoal,
+        budget: float,
+        true_in_model: Callable[[], bool],
+        progress: Callable[[str], None],
+    ) -> Turns[tuple[Problem, Inference]]:
+        def search(problem: Problem, small: Problem | None = None) -> Turns[Inference]:
+            shared = self._shared.setdefault(problem.system, SharedState())
+            return infer_in_turns(
+                problem, self.checker, progress, self.status, budget, small, true_in_model, shared
+            )
+
+        problem = self._problem(goal, self._assumptions)
+        fixed = choices(problem.system)
+        small = self._problem(goal, (*self._assumptions, *fixed)) if fixed else None
+        outcome = yield from search(problem, small)
         if small is not None and isinstance(outcome, Synthesised) and outcome.states:
             problem = small
         while isinstance(outcome, Falsified) and true_in_model():
-            chosen = [c for c in choices(system, outcome.trace) if c not in problem.from_model]
-            if (narrower := self._assuming(problem, goal, chosen)) is None:
+            more = [f for f in excluding(problem.system, outcome.trace) if f not in problem.from_model]
+            if not more:
                 break
-            self.progress(_OTHER_CHOICES)
-            problem, outcome = narrower, infer(narrower, self.checker, self.progress, self.status, budget)
+            progress(_OTHER_CHOICES)
+            problem = self._problem(goal, (*problem.from_model, *more))
+            outcome = yield from search(problem)
         return problem, outcome
 
-    def _opened(self, from_model: Sequence[Term]) -> tuple[TransitionSystem, Additions]:
+    @cached_property
+    def _goals(self) -> tuple[SafetyGoal, ...]:
+        """The invariants of the subject."""
+        formulas = (c.formula for c in self.subject.checks if c.kind is CheckKind.INVARIANT and c.formula)
+        return tuple(goal_of(self.subject.program.main, formula) for formula in formulas)
+
+    @cached_property
+    def _assumptions(self) -> tuple[Term, ...]:
+        """The assumptions that the TLC model suggests for all its invariants."""
+        system = self.system()
+        if not isinstance(system, SystemWithExamples):
+            return ()
+        stated = tuple(model_assumptions(system, conjunction([g.term for g in self._goals])))
+        system, additions = self._opened(stated)
+        assert isinstance(system, SystemWithExamples)
+        self._typing = typed(system, self.question.typing, additions, partial=True)
+        problems = (problem_of(system, goal, self._typing, additions) for goal in self._goals or [_NO_GOAL])
+        likely = dict.fromkeys(f for problem in problems for f in likely_assumptions(problem))
+        return (*stated, *(f for f in likely if f not in stated and holds_in_model(system, f)))
+
+    def _problem(self, goal: SafetyGoal, from_model: tuple[Term, ...]) -> Problem:
+        """The problem for a goal, with these assumptions from the TLC model."""
+        system, additions = self._opened(from_model)
+        if self._typing is None:  # all properties share it
+            self._typing = typed(system, self.question.typing, additions, partial=True)
+        goals = (problem_of(system, g, self._typing) for g in dict.fromkeys((*self._goals, goal)))
+        problem = problem_of(system, goal, self._typing, additions)
+        return replace(problem, related=tuple(p.searched for p in goals), model=self._model_states)
+
+    @cached_property
+    def _model_states(self) -> ModelStates | None:
+        system = self.system()
+        if not isinstance(system, SystemWithExamples) or any(
+            c not in system.examples for c in system.constants if not c.arity
+        ):
+            return None
+        states = self.explored()
+        return None if states is None else ModelStates({**system.examples, **system.atoms}, states)
+
+    def _opened(self, from_model: tuple[Term, ...]) -> tuple[TransitionSystem, Additions]:
         """The system with the additions of the command line and these assumptions from the TLC model.
 
         The system uses the TLC model's values as example values for its constants.
         """
-        question, model = self.question, self.subject.model
-        module, additions = open_module(
-            self.workspace, self._file, tuple(r for r in self.checker.roots if r != self._file.parent),
-            question.assumed, question.hints, from_model,
-        )
-        system = in_module(self.subject.system, module)
-        if model is None:
-            return system, additions
-        return with_assumptions(model.examples(system), additions, from_model, model.name)
-
-    def _assuming(self, problem: Problem, goal: SafetyGoal, more: list[Term]) -> Problem | None:
-        """The problem with more assumptions from the TLC model; None if there are none."""
-        if not more:
-            return None
-        system, additions = self._opened([*problem.from_model, *more])
-        return problem_of(system, goal, problem.typing, additions)
+        if from_model not in self._systems:
+            question, model = self.question, self.subject.model
+            module, additions = open_module(
+                self.workspace, self._file, tuple(r for r in self.checker.roots if r != self._file.parent),
+                question.assumed, question.hints, from_model,
+            )
+            system = in_module(self.subject.system, module)
+            self._systems[from_model] = (system, additions) if model is None else with_assumptions(
+                model.examples(system), additions, from_model, model.name
+            )
+        return self._systems[from_model]
 
 
 def _reasons(error: Exception) -> tuple[Diagnostic, ...]:

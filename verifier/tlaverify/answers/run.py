@@ -7,17 +7,21 @@ found depends neither on time nor on the number of jobs.
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property
+from heapq import heappop, heappush
+from itertools import count
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.answers.answer import CheckAnswer, InferReport, ProofAttempt
 from tlaverify.answers.subject import Question, Subject, read_subject
+from tlaverify.evaluate.values import Value
 from tlaverify.infer.problem.additions import open_module
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.kernel.term import builtin
+from tlaverify.kernel.term import Symbol, builtin
 from tlaverify.modelcheck.checker import ModelChecker
 from tlaverify.modelcheck.instances import check_small_instances, evaluate_assumptions, lacks_initial_state
 from tlaverify.modelcheck.reduction import without_large_symmetry
@@ -39,7 +43,7 @@ from tlaverify.session.workspace import Workspace
 from tlaverify.systems.read import in_module
 
 if TYPE_CHECKING:
-    from tlaverify.answers.ask import Asker
+    from tlaverify.answers.ask import InvariantSearch
     from tlaverify.infer.certify.check import Checked
     from tlaverify.proofs.draft import Draft
 
@@ -50,6 +54,8 @@ _STATES_BEFORE_NAMED_PROOFS: Final = 500
 """The same if only named invariants are asked for.  The others follow as soon as a proof is slow."""
 _SMALL_STATES: Final = 10_000
 """The states to explore in a small instance, at budget 1."""
+_EVIDENCE_STATES: Final = 3_000
+"""The number of the model's states in which the search tests each lemma."""
 _STATES_PER_WALK_STEP: Final = 50
 _BRIEF_BUDGET: Final = 0.05
 """The part of the budget for a proof of freedom from deadlock, or of an invariant that the model violates."""
@@ -159,12 +165,11 @@ class _Session:
         invariants = [c for c in self._checks if c.kind is CheckKind.INVARIANT]
         only_named = self._question.properties and len(invariants) == len(self._checks)
         self._explore(_STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS)
-        for check in invariants:
-            self._prove(check)
+        self._prove(invariants)
         explorer = self._explorer
         unsettled = explorer is not None and explorer.is_open(DEADLOCK) and explorer.needs_states
         if unsettled and self._proof_covers_model(DEADLOCK):
-            self._prove(DEADLOCK)
+            self._prove([DEADLOCK])
         self._explore(self._options.max_states)
         if self._explorer is not None:
             self._explorer.walk(self._options.max_states // _STATES_PER_WALK_STEP)
@@ -251,19 +256,40 @@ class _Session:
         return CheckAnswer(check, self._finding(check), self._attempts.get(check))
 
     @cached_property
-    def _asker(self) -> Asker:
-        from tlaverify.answers.ask import Asker
+    def _search(self) -> InvariantSearch:
+        from tlaverify.answers.ask import InvariantSearch
 
         options, listener = self._options, self._listener
-        return Asker(
+        return InvariantSearch(
             self._question, self._subject, self._workspace, self._prover, options.roots, options.proof_file,
-            options.complete, listener.progress, listener.status,
+            options.complete, listener.status, self._explored_states,
         )
 
-    def _prove(self, check: Check) -> None:
-        """Search for a proof, unless a behaviour of the specification itself violates the check."""
+    def _explored_states(self) -> list[dict[Symbol, Value]] | None:
+        if self._explorer is None:
+            return None
+        instance = self._explorer.model.instance
+        if instance.replaced or instance.constants.keys() - {*instance.system.constants}:
+            return []
+        variables = instance.system.variables
+        return [dict(zip(variables, s, strict=True)) for s in self._explorer.some_states(_EVIDENCE_STATES)]
+
+    def _prove(self, checks: Sequence[Check]) -> None:
+        """Search for proofs in turns, the cheapest first, so that a hard check delays no easy one."""
         if not self._options.prove:
             return
+        order = count()
+        waiting = [(0, next(order), self._proving(check, len(checks) > 1)) for check in checks]
+        while waiting:
+            *_, turns = heappop(waiting)
+            with suppress(StopIteration, _Refuted):
+                heappush(waiting, (next(turns), next(order), turns))
+
+    def _proving(self, check: Check, named: bool) -> Iterator[int]:
+        """Search for a proof, unless a behaviour of the specification itself violates the check.
+
+        named  whether messages begin with the name of the check.
+        """
 
         def stop_if_refuted() -> None:
             violation = self._finding(check).violation
@@ -275,25 +301,27 @@ class _Session:
             stop_if_refuted()
             return self._finding(check).status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR)
 
-        try:
-            stop_if_refuted()
-            finding, budget = self._finding(check), self._options.budget
-            if check.formula is None or finding.status is Status.VIOLATED:
-                formula = check.formula or builtin("ENABLED", self._subject.system.next)
-                attempt = self._asker.attempt_briefly(check.name, formula, _BRIEF_BUDGET * budget)
-            else:
-                if finding.coverage.states:
-                    self._listener.progress(f"{check.name} is {finding.phrase}; looking for a proof")
-                attempt = self._asker.attempt(check.name, check.formula, budget, true_in_model)
-        except _Refuted:
-            return
+        def progress(message: str) -> None:
+            self._listener.progress(f"{check.name}: {message}" if named else message)
+
+        stop_if_refuted()
+        finding, budget = self._finding(check), self._options.budget
+        if check.formula is None or finding.status is Status.VIOLATED:
+            formula = check.formula or builtin("ENABLED", self._subject.system.next)
+            attempt = self._search.attempt_briefly(check.name, formula, _BRIEF_BUDGET * budget)
+        else:
+            if finding.coverage.states:
+                self._listener.progress(f"{check.name} is {finding.phrase}; looking for a proof")
+            attempt = yield from self._search.attempt(
+                check.name, check.formula, budget, true_in_model, progress
+            )
         if check.formula is not None or attempt.proved:
             self._attempts[check] = attempt
         if attempt.proved and self._explorer is not None and self._proof_covers_model(check):
             self._explorer.settle(check)
         if attempt.proved or attempt.violation is not None:  # more states may still explain a failure
             self._announce(check)
-            self._warn(self._asker.doubts(attempt))
+            self._warn(self._search.warnings(attempt))
         if attempt.interrupted:
             raise KeyboardInterrupt
 
@@ -327,7 +355,7 @@ class _Session:
             return
         self._listener.status("exploring small instances")
         limit = min(int(_SMALL_STATES * self._options.budget), self._options.max_states)
-        finding = check_small_instances(self._asker.system(), check, max(limit, _STATES_BEFORE_NAMED_PROOFS))
+        finding = check_small_instances(self._search.system(), check, max(limit, _STATES_BEFORE_NAMED_PROOFS))
         if self._subject.model is None:
             self._small[check] = finding
         elif finding.coverage.states:

@@ -8,7 +8,7 @@ from typing import Final
 
 from tlaverify.explain.traces.trace import Trace, breaking_step
 from tlaverify.infer.apart import Apart, apart
-from tlaverify.infer.clauses.lemma import Lemma
+from tlaverify.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.infer.clauses.statement import statement
 from tlaverify.infer.cti.oracle import CTI
 from tlaverify.kernel.term import Term
@@ -35,7 +35,7 @@ def open_step(cti: CTI, lemmas: Sequence[Lemma], goal: Term) -> OpenStep | None:
     if cti.excluded_by(lemmas):
         return None
     instance = cti.oracle.sample.instance
-    for target in (None, *lemmas):
+    for target in (None, *lemmas, *([cti.target] if isinstance(cti.target, TypeLemma) else ())):
         way = breaking_step(goal if target is None else statement(target), instance, cti.before)
         if way is not None:
             variables, reached = instance.system.variables, instance.explore(_MAX_STATES)

@@ -8,7 +8,7 @@ from typing import TypeAlias
 from tlaverify.explain.traces.trace import Trace
 from tlaverify.infer.apart import Apart
 from tlaverify.infer.certify.check import Checked
-from tlaverify.infer.certify.plan import Conjunct
+from tlaverify.infer.certify.plan import Conjunct, ProofPlan
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.learn.reasons import Reason
 from tlaverify.infer.open_step import OpenStep
@@ -52,12 +52,14 @@ class Inconclusive:
 
     interrupted  whether Ctrl-C ended the search.
     spent        the budget if it was used up; else 0.
+    plan         the plan of a proof with these lemmas, some of whose steps are false.
     """
 
     lemmas: tuple[Conjunct, ...]
     open: OpenStep | None
     interrupted: bool = False
     spent: float = 0.0
+    plan: ProofPlan | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,12 +9,13 @@ from typing import Final
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.clauses.statement import statement
 from tlaverify.infer.learn.proof_graph import ProofGraph, has_cti
+from tlaverify.infer.learn.space import SearchSpace
 from tlaverify.infer.learn.strategy import STRATEGIES
 from tlaverify.infer.learn.synthesis import Synthesis
 from tlaverify.infer.learn.written import true_definitions
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.question import SafetyGoal, problem_of, typed
-from tlaverify.infer.samples.instances import Instances, Violated
+from tlaverify.infer.samples.instances import Violated
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import mentions_next, symbols_in
 from tlaverify.kernel.rewrite import conjuncts
@@ -53,8 +54,11 @@ def definitions_for(system: TransitionSystem, always: Sequence[Term]) -> tuple[T
         if (problem := _problem(system, always)) is None:
             return ()
         strategy = STRATEGIES["own-predicates"]
-        few = Instances(problem, strategy.sizes.states)
-        defined, synthesis = true_definitions(few), Synthesis(problem, strategy, instances=few)
+        space = SearchSpace(problem, strategy)
+        defined, synthesis = (
+            true_definitions(space.instances(problem)),
+            Synthesis(problem, strategy, space=space),
+        )
         inductive = {_stated(x): x for x in synthesis.state.lemmas}
         if not isinstance(found := synthesis.run(proved=lambda _: True), ProofGraph):
             return ()

@@ -31,6 +31,7 @@ from tlaverify.modelcheck.results import (
 from tlaverify.modelcheck.space import StateSpace
 from tlaverify.modelcheck.temporal import Ltl, StepAtom, both, negated, normal_form, operands, under
 from tlaverify.modelcheck.violations import unconfirmed, violation_of
+from tlaverify.states.explore import State
 from tlaverify.states.problems import Fault, NotExplored, OutOfSteps
 from tlaverify.systems.unfold import all_conjuncts
 
@@ -176,6 +177,14 @@ class ModelChecker:
     def needs_states(self) -> bool:
         """Whether a check is open and the exploration can go on."""
         return bool(self._open) and self._stopped is None and not self._exhausted
+
+    def some_states(self, count: int) -> list[State]:
+        """At most ``count`` of the explored states, evenly spread over the order of their discovery."""
+        keys = list(
+            dict.fromkeys([*(key for key in self._parents.values() if key is not None), *self._queue])
+        )
+        keys = list(self._parents) if self._fingerprint is None else keys
+        return [self._space.state(key) for key in keys[:: len(keys) // count + 1]]
 
     def is_open(self, check: Check) -> bool:
         """Whether the check is one of the exploration's, and is not settled."""

@@ -9,7 +9,7 @@ from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Lambda, Num, Term, is_builtin_of, ref
+from tlaverify.kernel.term import Apply, Lambda, Num, Str, Term, is_builtin_of, ref
 from tlaverify.semantics.places import Places
 from tlaverify.semantics.program import ModuleInfo, Program
 from tlaverify.syntax import ast
@@ -83,6 +83,11 @@ def _difference(call: Apply) -> tuple[str, str] | None:
     match call.op.scope, call.op.name:
         case "TLC", "RandomElement":
             return "is one fixed value in TLA+; TLC chooses another one each time", _FREE_CHOICE
+        case "TLC", "TLCSet" if call.args[0] == Str("exit"):
+            return (
+                "is TRUE in TLA+; TLC stops early, and this program does not",
+                "use --max-states to stop early",
+            )
         case "SequencesExt", "SelectInSubSeq" | "SelectLastInSubSeq" if call.args[1] != Num(1):
             return (
                 "counts from the start of the part in its definition; TLC counts in the whole sequence",

@@ -82,6 +82,10 @@ class Grounder:
         self._formulas.clear()
         self._values.clear()
 
+    def allow(self, steps: int) -> None:
+        """Reset the number of formulas that may still be grounded."""
+        self._left = steps
+
     def spend(self, steps: int) -> None:
         """Count formulas, and combinations of possible values.  Raises TooLarge if the limit is exceeded."""
         self._left -= steps

@@ -14,6 +14,7 @@ from tlaverify.explain.render.json_object import counterexample_object
 from tlaverify.explain.render.trace_text import trace_object
 from tlaverify.infer.certify.plan import Conjunct
 from tlaverify.infer.clauses.lemma import Lemma
+from tlaverify.infer.learn.reasons import TYPES
 from tlaverify.infer.open_step import OpenStep
 from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
 from tlaverify.infer.problem.problem import Problem
@@ -149,12 +150,18 @@ def _lemmas(problem: Problem, outcome: Inference) -> list[dict[str, Any]]:
         return []
     if isinstance(outcome, Inconclusive):
         return [_lemma(problem, named, []) for named in outcome.lemmas]
-    names: dict[Lemma | None, str] = {None: goal_name(problem)}
+    names: dict[Lemma | None, str] = {None: goal_name(problem), TYPES: "the types"}
     names.update((x, n.name) for x, n in outcome.lemmas.items())
     return [
-        _lemma(problem, named, [
-            {"for": names[r.target], "against": r.action} for r in outcome.reasons if r.lemma == lemma
-        ])
+        _lemma(
+            problem,
+            named,
+            [
+                {"for": names[r.target], "against": r.action}
+                for r in outcome.reasons
+                if r.lemma == lemma
+            ],
+        )
         for lemma, named in outcome.lemmas.items()
     ]
 
@@ -181,7 +188,7 @@ def _proof(found: Synthesised) -> dict[str, Any]:
     return {
         "text": found.checked.text,
         "obligations": len(found.checked.results),
-        "unproved": [_unproved(r) for r in found.checked.unproved],
+        "unproved": [{**_unproved(r), "formula": found.checked.statement(r)} for r in found.checked.unproved],
         "missing": found.apart.words() if found.apart else "",
     }
 

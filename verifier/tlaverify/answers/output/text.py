@@ -12,6 +12,7 @@ from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.trace_text import path_lines
 from tlaverify.infer.certify.plan import Conjunct
 from tlaverify.infer.clauses.lemma import Lemma
+from tlaverify.infer.learn.reasons import TYPES
 from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
 from tlaverify.infer.premises.model_assumptions import instantiated
 from tlaverify.infer.problem.problem import Problem
@@ -122,7 +123,7 @@ def _found(
     quiet: bool,
     shown: MutableSet[Term] | None,
 ) -> Iterator[str]:
-    names: dict[Lemma | None, str] = {None: goal_name(problem)}
+    names: dict[Lemma | None, str] = {None: goal_name(problem), TYPES: "the types"}
     names.update((x, n.name) for x, n in found.lemmas.items())
     for lemma, named in () if quiet and not found.checked.unproved else found.lemmas.items():
         if shown is not None and named.formula in shown:
@@ -163,7 +164,7 @@ def _found(
         yield from textwrap.wrap(f"{said}; what keeps it from a proof for every size:", width)
     yield f"not proved: {len(left)} of {steps} obligations"
     for result in left:
-        yield from ("", f"  {result.step}")
+        yield from ("", f"  {found.checked.statement(result) or result.step}")
         if isinstance(result.verdict, Unknown):
             yield from textwrap.wrap(f"unknown: {result.verdict.reason}", width, initial_indent="     ",
                                      subsequent_indent="     ")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final
@@ -15,7 +15,7 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
 from tlaverify.kernel.verdict import Cause, Unknown
-from tlaverify.proofs.draft import Draft
+from tlaverify.proofs.draft import Draft, OpenLeaf, StepsProof
 from tlaverify.schedule.job import Goal
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.result import Result, result_for
@@ -38,6 +38,8 @@ class Checked:
     text, module  the module with the proof, printed and parsed.
     results       in the order of ``obligations``.
     keys          the keys of the steps about conjuncts, by step id.
+    name          the name of the module.
+    statements    the statements of its steps, by step id.
     interrupted   whether Ctrl-C ended the check. Obligations without a result are then unknown.
     """
 
@@ -45,6 +47,8 @@ class Checked:
     text: str
     module: Snapshot
     keys: Mapping[str, StepKey]
+    name: str = ""
+    statements: Mapping[str, str] = field(default_factory=dict)
     results: tuple[Result, ...] = ()
     interrupted: bool = False
 
@@ -64,6 +68,17 @@ class Checked:
     def steps(self, results: Iterable[Result]) -> set[StepKey]:
         """The keys of the whole steps about conjuncts to which the results belong."""
         return {key.whole for r in results if (key := self.keys.get(r.step)) and key.conjunct}
+
+    def statement(self, result: Result) -> str:
+        """The statement of the result's step, as the proof writes it; empty for a QED step."""
+        return self.statements.get(result.step, "")
+
+    def with_open_steps(self) -> str:
+        """The text of the proof, with OMITTED as the proof of each unproved step."""
+        omitted = {r.step: OpenLeaf("not proved") for r in self.unproved}
+        return build_proof(replace(self.plan, searched={**self.plan.searched, **omitted}), self.name)[
+            0
+        ].text()
 
     def is_about_types(self, result: Result) -> bool:
         """Whether the result belongs to the initiation or consecution of the type invariant."""
@@ -166,7 +181,11 @@ class ProofChecker:
     def _elaborate(self, plan: ProofPlan) -> Checked:
         module, keys = build_proof(plan, self.path.stem)
         text = module.text()
-        proof = Checked(plan, text, self.workspace.change(self.path, text, self.roots), keys)
+        snapshot = self.workspace.change(self.path, text, self.roots)
+        steps = (
+            pair for unit in module.units for pair in _statements(unit.proof, f"{module.name}!{unit.name}")
+        )
+        proof = Checked(plan, text, snapshot, keys, module.name, dict(steps))
         for problem in proof.module.diagnostics:
             raise NotSearched(
                 [Diagnostic("not-searched", f"the text of the proof cannot be read: {problem.message}")]
@@ -181,6 +200,13 @@ class ProofChecker:
             return not all(r.proved for r in results)
         split = any(step.split for step in proof.plan.steps.values())
         return self.brief and proof.is_hopeless(r for r in results if not (split and is_cut_short(r)))
+
+
+def _statements(draft: Draft | None, at: str, level: int = 1) -> Iterator[tuple[str, str]]:
+    for step in draft.steps if isinstance(draft, StepsProof) else ():
+        if step.label:
+            yield f"{at}!<{level}>{step.label}", step.statement
+            yield from _statements(step.proof, f"{at}!<{level}>{step.label}", level + 1)
 
 
 def is_cut_short(result: Result) -> bool:

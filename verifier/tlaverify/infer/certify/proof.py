@@ -5,10 +5,11 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
+from itertools import count
 from typing import Final
 
 from tlaverify.infer.certify.finite_sets import corollaries
-from tlaverify.infer.certify.plan import THEOREMS, Conjunct, ProofPlan, StepKey
+from tlaverify.infer.certify.plan import STEP_KINDS, THEOREMS, Conjunct, ProofPlan, StepKey
 from tlaverify.infer.problem.fresh_names import unused_name
 from tlaverify.kernel.binders import instantiate
 from tlaverify.kernel.mentions import reached, symbols_in
@@ -49,6 +50,7 @@ class _Builder:
         self.keys: dict[str, StepKey] = {}
         self._plan, self._name, self._system = plan, name, plan.problem.system
         self._conjuncts = {c.name: c for c in plan.invariant.conjuncts}
+        self._numbers = {c.name: number for number, c in plan.invariant.numbered.items()}
         self._restated = [plan.restated] if plan.restated else []
         self._taken = taken = {
             *self._system.module.scope.names,
@@ -62,9 +64,8 @@ class _Builder:
             family: {unused_name(n, taken): fact for n, fact in facts.items()}
             for family, facts in plan.families.items()
         }
-        self._cited = {f for s in plan.steps.values() for f in s.facts or ()} | {
-            _AT_MOST_ONE for _ in self._restated
-        }
+        steps = (plan.step(StepKey(theorem, name)) for theorem in STEP_KINDS for name in self._conjuncts)
+        self._cited = {f for s in steps for f in s.facts or ()} | {_AT_MOST_ONE for _ in self._restated}
         self._corollaries = {n: unused_name(n, taken) for n in corollaries(taken) if n in self._cited}
         self._names = NamesAt(self._system.module.scope)
         self._outside = dict(self._outsiders())
@@ -113,13 +114,14 @@ class _Builder:
 
     def _initiation_theorem(self) -> ModuleUnit:
         init, steps = self._operand(self._system.init), []
-        for i, conjunct in enumerate(self._conjuncts.values(), 1):
+        for i, conjunct in self._plan.invariant.numbered.items():
             key = self.keys[f"{self._name}!{self._initiation}!<1>{i}"] = StepKey("initiation", conjunct.name)
             names = [*self._definitions([self._system.init]), *self._unfolded([conjunct])]
             steps.append(
                 (f"{init} => {conjunct.name}", self._by(*self._about_quorums([conjunct.formula], names), key))
             )
-        return self._theorem(self._initiation, f"{init} => {self._whole}", _cases(1, steps, [self._whole]))
+        proof = _cases(1, steps, [self._whole], self._numbers.values())
+        return self._theorem(self._initiation, f"{init} => {self._whole}", proof)
 
     def _consecution_theorem(self) -> ModuleUnit:
         whole, subscript = self._whole, self._line(self._system.subscript)
@@ -136,22 +138,23 @@ class _Builder:
                 ByProof(self._pragmas, tuple(dict.fromkeys(names))),
             )
         )
-        for i, (key, (_, proof)) in enumerate(zip(keys, steps, strict=True), 1):
+        numbers = [*self._numbers.values(), max(self._numbers.values()) + 1]
+        for i, key, (_, proof) in zip(numbers, keys, steps, strict=True):
             self.keys[at := f"{self._name}!{self._consecution}!<1>{i}"] = key
             for case in proof.steps if isinstance(proof, StepsProof) else ():
                 self.keys[f"{at}!<2>{case.label or 'QED'}"] = key._replace(case=int(case.label or 0))
         statement = f"{whole} /\\ [{self._operand(self._system.next)}]_{subscript} => {whole}'"
-        return self._theorem(self._consecution, statement, _cases(1, steps, [whole]))
+        return self._theorem(self._consecution, statement, _cases(1, steps, [whole], numbers))
 
     def _consecution_step(self, conjunct: Conjunct, key: StepKey) -> tuple[str, Draft]:
-        plan, types = self._plan, self._plan.invariant.types
+        plan, types = self._plan, self._types(conjunct)
         if plan.implied and conjunct is plan.invariant.goal:
             others = " /\\ ".join(f"{name}'" for name in self._conjuncts if name != conjunct.name)
             return f"{others} => {conjunct.name}'", self._by(
                 [], self._unfolded(self._conjuncts.values()), key
             )
         premises, next_ = self._premises(conjunct, conjunct.needs), self._operand(self._system.next)
-        typed = [] if conjunct is types else ["<1>1"]
+        typed = [] if conjunct is types or _has_premises(types) else [f"<1>{self._numbers[types.name]}"]
         proof: Draft
         if plan.states and typed:
             proof = ByProof(tuple(typed), tuple(dict.fromkeys(self._unfolded([types, conjunct]))))
@@ -164,7 +167,7 @@ class _Builder:
             )
         else:
             proof = self._by(typed, [*self._next, *self._unfolded(premises)], key)
-        return _triple(premises, next_, conjunct), proof
+        return self._triple(premises, next_, conjunct), proof
 
     def _by_action(self, conjunct: Conjunct, key: StepKey, typed: list[str]) -> Iterator[tuple[str, Draft]]:
         for i, action in enumerate((a.closed for a in self._system.actions), 1):
@@ -176,7 +179,7 @@ class _Builder:
             if (only := self._plan.step(key._replace(case=i)).quorum_fact) is not None:
                 facts = facts[only : only + 1]
             proof = self._by(facts if conjunct.by_action else [*typed, *facts], names, key)
-            yield _triple(premises, f"({self._line(action)})", conjunct), proof
+            yield self._triple(premises, f"({self._line(action)})", conjunct), proof
 
     def _safety_theorem(self) -> ModuleUnit:
         """``Spec => []P`` by name, so that the theorem follows later changes of Spec."""
@@ -199,11 +202,21 @@ class _Builder:
         premise = (self._line if is_builtin(specification, "/\\") else self._operand)(specification)
         return self._theorem(self._safe, f"{premise} => []{goal.name}", proof)
 
+    def _types(self, conjunct: Conjunct) -> Conjunct:
+        """The type invariant that the conjunct's steps assume."""
+        return self._conjuncts[conjunct.earlier.types] if conjunct.earlier else self._plan.invariant.types
+
+    def _triple(self, premises: Iterable[Conjunct], action: str, conjunct: Conjunct) -> str:
+        """A step assumes the types in the next state if it cannot cite their step, which needs lemmas."""
+        types = self._types(conjunct)
+        after = [f"{types.name}'"] if _has_premises(types) and conjunct is not types else []
+        return " /\\ ".join([*(p.name for p in premises), action, *after]) + f" => {conjunct.name}'"
+
     def _premises(self, conjunct: Conjunct, names: Iterable[str]) -> list[Conjunct]:
         """The types, the named conjuncts and the conjunct itself, without repetitions."""
         return [
             self._conjuncts[n]
-            for n in dict.fromkeys((self._plan.invariant.types.name, *names, conjunct.name))
+            for n in dict.fromkeys((self._types(conjunct).name, *names, conjunct.name))
         ]
 
     @cached_property
@@ -217,9 +230,9 @@ class _Builder:
     def _by(self, facts: Sequence[str], definitions: Iterable[str], key: StepKey | None = None) -> ByProof:
         """Cite the facts, the assumptions, and the step's theorems about finite sets."""
         step = self._plan.step(key)
-        assumed = (
-            n for n in self._assumed if step.optional or self._repeated.get(n) not in self._plan.optional
-        )
+        earlier = key is not None and self._conjuncts[key.conjunct].earlier
+        optional = self._plan.problem.from_model if earlier else self._plan.optional
+        assumed = (n for n in self._assumed if step.optional or self._repeated.get(n) not in optional)
         about_sets = (self._corollaries.get(f, f) for f in step.facts or ())
         return ByProof((*facts, *assumed, *about_sets, *self._pragmas), tuple(dict.fromkeys(definitions)))
 
@@ -284,12 +297,15 @@ class _Builder:
         return self._line(formula) if named else f"({self._line(formula)})"
 
 
-def _triple(premises: Iterable[Conjunct], action: str, conjunct: Conjunct) -> str:
-    return " /\\ ".join([*(p.name for p in premises), action]) + f" => {conjunct.name}'"
+def _has_premises(types: Conjunct) -> bool:
+    """Whether the consecution step of a type invariant assumes other conjuncts."""
+    return bool(types.needs) or (types.earlier is not None and types.earlier.types != types.name)
 
 
-def _cases(level: int, steps: Sequence[tuple[str, Draft]], definitions: Iterable[str]) -> StepsProof:
-    """Number the steps, and add a QED that cites all of them."""
-    numbered = [DraftStep(str(i), *step) for i, step in enumerate(steps, 1)]
+def _cases(
+    level: int, steps: Sequence[tuple[str, Draft]], definitions: Iterable[str], numbers: Iterable[int] = ()
+) -> StepsProof:
+    """Number the steps, by default from 1, and add a QED that cites all of them."""
+    numbered = [DraftStep(str(i), *step) for i, step in zip(numbers or count(1), steps, strict=False)]
     qed = ByProof(tuple(f"<{level}>{step.label}" for step in numbered), tuple(definitions))
     return StepsProof((*numbered, DraftStep("", "QED", qed)))

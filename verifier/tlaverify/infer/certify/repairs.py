@@ -11,7 +11,6 @@ from tlaverify.infer.certify.finite_sets import OTHER_FACTS, is_about_sizes, men
 from tlaverify.infer.certify.of_elements import of_elements
 from tlaverify.infer.certify.plan import Invariant, ProofPlan, StepKey
 from tlaverify.infer.premises.kept_types import kept_types
-from tlaverify.infer.problem.fresh_names import unused_name
 from tlaverify.infer.problem.types import Typing, typing_of
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Term, conjunction
@@ -23,23 +22,39 @@ _LONG_EFFORT: Final = 0.5
 _QUORUM_EFFORT: Final = 0.2
 """The effort with which a step tries the theorems about quorums one by one."""
 
+_MAX_SINGLE_RETRIES: Final = 2
+"""After this many steps have needed the optional assumptions, all remaining steps cite them."""
+
 StepRepair: TypeAlias = Callable[[Checked, ProofChecker], Checked]
 """Returns a proof of the same invariant with other steps, or the given proof."""
 
 
-def check_first_pass(plan: ProofPlan, checker: ProofChecker) -> Checked:
+def check_first_pass(plan: ProofPlan, checker: ProofChecker, split: bool = False) -> Checked:
     """Run the portfolio's first passes, and stop at the first failure. Raises KeyboardInterrupt.
 
-    A step cites the optional assumptions only after it has failed without them.
+    A step cites the optional assumptions only after it has failed without them. With ``split``, a step that
+    runs out of resources then gets a step for each action.
     """
     plan, checker = with_first_facts(plan), replace(checker, brief=True, first_pass=True)
     may_help = any(not mentions_sizes(plan, [a]) or is_about_sizes(plan) for a in plan.optional)
     while True:
         checked = checker.check(plan)
         failed = checked.steps(checked.failed)
-        if not failed or not may_help or any(plan.step(key).optional for key in failed):
+        long = checked.steps(filter(is_cut_short, checked.failed))
+        if not failed or any(key.conjunct in plan.invariant.proved for key in failed):
             return checked
-        plan = plan.with_steps(failed, optional=True)
+        if may_help and not any(plan.step(key).optional for key in failed):
+            if sum(step.optional for step in plan.steps.values()) >= _MAX_SINGLE_RETRIES:
+                failed |= checked.steps(r for r in checked.unproved)
+            plan = plan.with_steps(failed, optional=True)
+        elif split and long == failed and all(_can_split(plan, key) for key in long):
+            plan = plan.with_steps(long, split=True)
+        else:
+            return checked
+
+
+def _can_split(plan: ProofPlan, key: StepKey) -> bool:
+    return key.theorem == "consecution" and not plan.step(key).split and len(plan.problem.system.actions) > 1
 
 
 def check_with_repairs(plan: ProofPlan, checker: ProofChecker) -> Checked:
@@ -163,10 +178,8 @@ def weaker_types(failed: FailedProof) -> Iterator[Invariant]:
 
 def with_needed_types(plan: ProofPlan) -> Invariant:
     """Keep only the types of the variables that the goal and the lemmas mention."""
-    problem, whole = (
-        plan.problem,
-        conjunction([c.formula for c in (plan.invariant.goal, *plan.invariant.lemmas)]),
-    )
+    problem, invariant = plan.problem, plan.invariant
+    whole = conjunction([c.formula for c in (invariant.goal, *invariant.lemmas)])
     typing = problem.typing.only(variables_in(whole, problem.system.definitions))
     return (
         plan.invariant if len(typing.types) in (0, len(problem.typing.types)) else _with_types(plan, typing)
@@ -174,10 +187,7 @@ def with_needed_types(plan: ProofPlan) -> Invariant:
 
 
 def _with_types(plan: ProofPlan, typing: Typing) -> Invariant:
-    name = unused_name("Types", plan.problem.system.module.scope.names)
-    return replace(
-        plan.invariant, types=replace(plan.invariant.types, name=name, formula=typing.formula, defined=False)
-    )
+    return plan.invariant.with_types(typing.formula, plan.problem.system.module.scope.names)
 
 
 def _lemmas_on_elements(failed: FailedProof) -> Iterator[Invariant]:
@@ -188,7 +198,8 @@ def _lemmas_on_elements(failed: FailedProof) -> Iterator[Invariant]:
     ):
         taken = failed.plan.problem.system.module.scope.names
         lemmas = tuple(
-            replace(c, formula=of_elements(c.formula, failed.holds, taken)) for c in invariant.lemmas
+            c if c.earlier else replace(c, formula=of_elements(c.formula, failed.holds, taken))
+            for c in invariant.lemmas
         )
         if lemmas != invariant.lemmas:
             yield replace(invariant, lemmas=lemmas)

@@ -15,6 +15,9 @@ from tlaverify.solvers.minimal import minimal
 
 _MAX_EFFORT: Final = 0.3
 """An assumption counts as used if a query without it needs more than this share of the prover's budget."""
+_MAX_WORK: Final = 4.0
+_QUERY_WORK: Final = 0.04
+"""Nominal seconds for all queries, and for encoding one. Untested assumptions are kept."""
 
 
 def drop_unused_assumptions(checked: Checked, checker: ProofChecker) -> Checked:
@@ -31,16 +34,32 @@ def drop_unused_assumptions(checked: Checked, checker: ProofChecker) -> Checked:
         f for f in formulas
         if all(s.kind is not Kind.CONSTANT or s in mentioned for s in symbols_in(f, system.definitions))
     ]
+    earlier = {c.name: c.earlier for c in plan.invariant.conjuncts if c.earlier}
+    kept = [f for f in formulas if any(f in proof.assumptions for proof in earlier.values())]
     pairs = zip(checked.obligations, checked.results, strict=True)
-    using = [(o, r) for o, r in pairs if any(h.statement in formulas for h in o.hypotheses)]
+    using = [
+        (o, r) for o, r in pairs
+        if any(h.statement in formulas and h.statement not in kept for h in o.hypotheses)
+        and not ((key := checked.keys.get(o.step)) and key.conjunct in earlier)
+    ]
+    work = 0.0
+
+    def is_proved(pair: tuple[Obligation, Result], dropped: Sequence[Term]) -> bool:
+        nonlocal work
+        work += _QUERY_WORK + pair[1].work
+        return work <= _MAX_WORK * checker.prover.options.budget and _is_proved(*pair, dropped, checker)
 
     def suffice(needed: list[Term], untested: list[Term]) -> list[Term] | None:
-        dropped = [f for f in formulas if f not in needed + untested]
-        return untested if all(_is_proved(*pair, dropped, checker) for pair in using) else None
+        dropped = [f for f in formulas if f not in kept + needed + untested]
+        if (failed := next((pair for pair in using if not is_proved(pair, dropped)), None)) is None:
+            return untested
+        using.sort(key=lambda pair: pair is not failed)  # it probably needs the next assumption, too
+        return None
 
     try:
-        using = [pair for pair in using if len(using) == 1 or not _is_proved(*pair, formulas, checker)]
-        used = minimal(relevant, suffice)
+        new = [f for f in formulas if f not in kept]
+        using = [pair for pair in using if len(using) == 1 or not is_proved(pair, new)]
+        used = kept + minimal((f for f in relevant if f not in kept), suffice)
         left_out = frozenset(formulas).difference(used)
         shorter = checker.check(replace(plan, left_out=left_out)) if left_out else checked
     except KeyboardInterrupt:  # the proof is complete, so it is the answer

@@ -8,11 +8,13 @@ is trusted.
 from collections.abc import Callable
 
 from tlaverify.infer.clauses.statement import implication
+from tlaverify.infer.problem.types import INDICES
 from tlaverify.kernel.binders import forall, map_body, open_bind
 from tlaverify.kernel.rewrite import conjuncts, substitute
 from tlaverify.kernel.term import (
     Bind,
     Binder,
+    Bound,
     Num,
     Symbol,
     Term,
@@ -25,6 +27,32 @@ from tlaverify.kernel.term import (
 
 _Clause = tuple[list[Term], list[Term]]
 """Premises, and conclusions of which one follows from them."""
+
+
+def readable(formula: Term, holds: Callable[[Term], bool]) -> Term:
+    r"""Apply ``without_numbers``, and write ``\A i \in 1..Len(q)`` for an index. See there for ``holds``."""
+    formula = without_numbers(formula, holds)
+    if not isinstance(formula, Bind) or formula.binder is not Binder.FORALL:
+        return formula
+    bounds, body = open_bind(formula)
+    if not is_builtin_of(body, ("=>", "~")):
+        return formula
+    given, plain, indices = list(conjuncts(body.args[0])), list(bounds), list[Bound]()
+    for premise in list(given):
+        if is_builtin(premise, "\\in") and is_builtin(interval := premise.args[1], ".."):
+            bound = next((b for b in plain if ref(b.symbol) == premise.args[0]), None)
+            ranged = {b.symbol for b in bounds if b.domain in (builtin("Nat"), INDICES)}
+            if (
+                bound
+                and bound.symbol in ranged
+                and interval.args[0] == Num(1)
+                and ranged.isdisjoint(interval.free)
+            ):
+                given.remove(premise)
+                plain.remove(bound)
+                indices.append(Bound(bound.symbol, interval))
+    restated = implication(given, list(body.args[1:])) if given or body.args[1:] else builtin("FALSE")
+    return forall([*plain, *indices], restated) if indices else formula
 
 
 def without_numbers(formula: Term, holds: Callable[[Term], bool]) -> Term:

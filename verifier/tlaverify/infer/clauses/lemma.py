@@ -9,7 +9,7 @@ from typing import Any, Final
 from tlaverify.infer.problem.atoms import Atom
 from tlaverify.infer.samples.sample import Sample, ones
 from tlaverify.kernel.dataclass import dataclass
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.term import Symbol, Term, builtin, ref
 
 _OPEN: Final = object()
 """Stands for the value of a variable that has none yet."""
@@ -176,4 +176,25 @@ class Lemma:
                         break
             if states:
                 return False
+        return True
+
+
+class TypeLemma(Lemma):
+    r"""``variable \in type_`` as the target of a consecution query.
+
+    Every query assumes the types before the step, so this lemma excludes no state.
+    """
+
+    def __init__(self, variable: Symbol, type_: Term) -> None:
+        self.variable: Final = variable
+        self.formula: Final = builtin("\\in", ref(variable), type_)
+        super().__init__((), (), ())
+
+    def _key(self) -> tuple[Any, ...]:
+        return (self.variable,)
+
+    def _ground(self, sample: Sample) -> Iterator[tuple[int, int]]:
+        return iter(())
+
+    def holds_in(self, sample: Sample) -> bool:
         return True

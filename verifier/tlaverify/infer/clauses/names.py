@@ -8,10 +8,11 @@ from typing import Final
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.clauses.nouns import camel, first_words, noun
 from tlaverify.infer.problem.fresh_names import unused_name
+from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Apply, Bind, Kind, Term, is_builtin_of
 
 _LONGEST: Final = 28
-"""The preferred largest length of a name.  A longer one is only taken if all shorter ones are in use."""
+"""The largest length of a name, without its number."""
 
 
 def name_lemmas(lemmas: Sequence[Lemma], taken: Iterable[str]) -> dict[Lemma, str]:
@@ -20,13 +21,19 @@ def name_lemmas(lemmas: Sequence[Lemma], taken: Iterable[str]) -> dict[Lemma, st
     out = {}
     for lemma in lemmas:
         found = (n.replace("-", "Minus") for n in _names(lemma))  # a noun may be a negative number
-        names = list(dict.fromkeys(n for n in found if n[0].isalpha()))
-        names.sort(key=lambda n: len(n) > _LONGEST and len(n))
+        names = list(dict.fromkeys(n for n in (*found, *_after_variables(lemma)) if n[0].isalpha()))
+        names = [n for n in names if len(n) <= _LONGEST]
         first = names[0] if names else "Lemma"
         name = next((n for n in names if n not in used), "") or unused_name(first, used)
         used.add(name)
         out[lemma] = name
     return out
+
+
+def _after_variables(lemma: Lemma) -> Iterator[str]:
+    """Names such as ``LogHighestInv``, for a lemma that no short phrase describes."""
+    variables = [camel(v.name) for x in lemma.literals for v in variables_in(x.atom.term, {})]
+    yield from (f"{''.join(first_words(variables, most))}Inv" for most in (2, 3, 1) if variables)
 
 
 def _names(lemma: Lemma) -> Iterator[str]:

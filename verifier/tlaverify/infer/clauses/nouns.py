@@ -15,6 +15,7 @@ from tlaverify.kernel.term import (
     Str,
     Term,
     builtin,
+    conjunction,
     is_builtin,
     is_builtin_of,
 )
@@ -42,11 +43,20 @@ def noun(term: Term, long: bool = False) -> str:
     if is_builtin(term, "~"):
         inner = noun(term.args[0], long)
         return f"Not{inner}" if inner else ""
+    if is_builtin(term, "/\\") and _is_guard(term.args[0]):
+        return noun(conjunction(term.args[1:]), long)
     if is_builtin_of(term, ("/\\", "\\/")):
         return "".join(first_words([noun(t, long) for t in term.args], 2))
     if is_builtin_of(term, _RELATIONS):
         return _related(term.op.name, term.args, long)
     return _head(term, long)
+
+
+def _is_guard(term: Term) -> bool:
+    r"""Whether the formula only says that an element exists: ``i \in 1..Len(q)``, ``q # <<>>``."""
+    if is_builtin(term, "~"):
+        return is_builtin(term.args[0], "=") and term.args[0].args[1] == builtin("<<>>")
+    return is_builtin(term, "\\in") and is_builtin_of(term.args[1], ("..", "DOMAIN"))
 
 
 def _related(relation: str, sides: Sequence[Term], long: bool) -> str:

@@ -6,9 +6,9 @@ import re
 from collections.abc import Iterable
 from typing import Final
 
-from tlaverify.infer.clauses.lemma import Lemma
+from tlaverify.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.kernel.binders import bind, fresh, fresh_like, instantiate
-from tlaverify.kernel.rewrite import map_children
+from tlaverify.kernel.rewrite import conjuncts, map_children
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -33,6 +33,8 @@ def statement(lemma: Lemma, taken: Iterable[str] = ()) -> Term:
 
     taken  names that the bound variables must not have.
     """
+    if isinstance(lemma, TypeLemma):
+        return lemma.formula
     used = set(taken)
     symbols = _variables(lemma, used)
     given: list[Term] = []
@@ -48,7 +50,11 @@ def statement(lemma: Lemma, taken: Iterable[str] = ()) -> Term:
                 given.append(builtin(relation, left, right))
     for literal in lemma.literals:
         formula = literal.atom.at(ref(symbols[v]) for v in literal.variables)
-        (given if literal.positive else shown).append(formula)
+        if literal.positive:
+            given += [part for part in conjuncts(formula) if part not in given]
+        else:
+            shown.append(formula)
+    shown = [conjunction([part for part in conjuncts(t) if part not in given]) for t in shown]
     body = with_plain_names(implication(given, shown), used)
     if not symbols:
         return body

@@ -4,20 +4,24 @@ from __future__ import annotations
 
 import random
 from collections.abc import Iterable, Mapping, Sequence
+from copy import copy
 from dataclasses import dataclass
 from enum import Enum, auto
 from functools import partial
 from itertools import chain
 from typing import Final
 
-from tlaverify.encodings.finite.circuit import Lit
+from tlaverify.encodings.finite.circuit import FALSE, Lit
 from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.step import StatePair
 from tlaverify.evaluate.show import explicit
 from tlaverify.evaluate.values import Value
-from tlaverify.infer.clauses.lemma import Lemma
+from tlaverify.infer.clauses.lemma import Lemma, TypeLemma
+from tlaverify.infer.cti.actions import ActionGrounder, GroundAction
+from tlaverify.infer.cti.refusal import TOO_LARGE
 from tlaverify.infer.cti.sat import SatSolver
 from tlaverify.infer.cti.steps import Unclear, Values, changes_only_others, parts_of_step
+from tlaverify.infer.problem.dependencies import dependencies_of
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.samples.sample import Sample, ones
 from tlaverify.kernel.mentions import mentions_next, variables_in
@@ -72,37 +76,109 @@ class CtiOracle:
 
     steps  the largest number of ground formulas. Raises one of TOO_LARGE if the circuit needs more.
     wider  whether a step may leave the sample's bounds by one number or one element of a sequence.
+
+    While ``escaping`` is true, an assignment that escapes (``actions.py``) may assign any value of the type.
+    The unsat cores then include the lemmas that give the assigned expressions a value.
     """
 
     def __init__(self, problem: Problem, sample: Sample, steps: int, wider: bool = False) -> None:
-        system, goal, required = sample.instance.system, problem.searched, problem.steps
+        system = sample.instance.system
         self.sample: Final = sample
-        self._stated: Final = conjunction((goal, *required))
+        self._types, self._steps = problem.typing.types, steps
         self._step: Final = StatePair(
-            sample.instance.constants, problem.typing.types, system.definitions, sample.bounds.numbers,
+            sample.instance.constants, self._types, system.definitions, sample.bounds.numbers,
             sample.bounds.wider, steps, sample.longest or (sample.bounds.longest if wider else 0),
         )
-        circuit, classes = self._step.circuit, symmetric_values(sample.instance, self._stated)
-        cases = {a.closed: representatives(sample.instance, a, classes) for a in system.actions}
-        actions: dict[Term | None, Lit] = {
-            action: circuit.or_([self._step.formula(*case).holds for case in own])
-            for action, own in cases.items()
-        }
-        actions[None] = circuit.or_(actions.values())
-        before, after = self._step.formula(goal), self._step.formula(goal, after=True)
-        fails = circuit.or_([after.fails, *(self._step.formula(action).fails for action in required)])
+        stated = conjunction((problem.searched, *problem.steps, *problem.related))
+        classes = symmetric_values(sample.instance, stated)
+        self._cases: Final = {a.closed: representatives(sample.instance, a, classes) for a in system.actions}
+        actions: dict[Term | None, Lit] = {a: g.possible for a, g in self._ground_actions({}).items()}
+        actions[None] = self._step.circuit.or_(actions.values())
         true = [-self._step.formula(fact).fails for fact in problem.typing.frozen]
-        self._solver: Final = SatSolver(circuit, true)
+        self._solver: Final = SatSolver(self._step.circuit, true)
         self._literals: Final[dict[tuple[int, bool], Lit]] = {}
         self._assume: Final[dict[Lemma, Lit]] = {}
-        self._goal: Final = [self._switch(before.holds)]
-        self._fails: Final[dict[Lemma | None, Lit]] = {None: fails}
-        self._deny: Final[dict[Lemma | None, Lit]] = {None: self._switch(fails)}
+        self._false: Final[dict[Lemma, Lit]] = {}
+        self._fails: Final[dict[Lemma, Lit]] = {}
+        self._inexpressible: Final[set[Lemma]] = set()
         self._true: Final[dict[Lit, Lit]] = {}
+        self._possible: Final = actions
         self._actions: Final = {action: self._switch(holds) for action, holds in actions.items()}
-        self._cores: Final[dict[tuple[Lemma | None, Term | None], list[frozenset[Lemma]]]] = {}
+        self._escapes: Final[dict[Term, GroundAction]] = {}
         self._typed: Sample | None = None
+        self._aim_at(problem)
+
+    def for_goal(self, problem: Problem) -> CtiOracle:
+        """An oracle for a related goal, with the same circuit and solver. Raises one of TOO_LARGE."""
+        other = copy(self)
+        self._step.grounder.allow(self._steps)
+        other._aim_at(problem)
+        return other
+
+    def _aim_at(self, problem: Problem) -> None:
+        """Ground the goal. Without a value it may be true before a step, and it must not lose its value."""
+        goal, pair = problem.searched, self._step
+        self._stated = conjunction((goal, *problem.steps))
+        before, after = pair.formula(goal), pair.formula(goal, after=True)
+        self._goal = [self._switch(-before.fails)]
+        broken = (pair.formula(action).fails for action in problem.steps)
+        self._goal_fails = pair.circuit.or_(
+            [after.fails, pair.circuit.and_((before.holds, -after.holds)), *broken]
+        )
+        self.escaping = problem.typing.open
+        self._cores: dict[tuple[Lemma | None, Term | None], list[frozenset[Lemma]]] = {}
         self.work = 0  # the number of gates in the circuit, added for each query
+
+    def _ground_actions(self, types: Mapping[Symbol, Term]) -> dict[Term, GroundAction]:
+        grounder = ActionGrounder(self._step, types)
+        return {a: grounder.any_of(grounder.ground(*case) for case in own) for a, own in self._cases.items()}
+
+    def _with_escapes(self) -> dict[Term, GroundAction]:
+        if not self._escapes:
+            self._step.grounder.allow(self._steps)
+            try:
+                self._escapes.update(self._ground_actions(self._types))
+            except TOO_LARGE:  # the prover decides
+                self._escapes.update({a: GroundAction(self._possible[a]) for a in self._cases})
+            self._step.grounder.allow(self._steps)
+        return self._escapes
+
+    def _escaping(self, variable: Symbol) -> dict[Term, Lit]:
+        """For each action, the literal that says that it assigns a value outside the variable's type."""
+        return {action: own.escapes.get(variable, FALSE) for action, own in self._with_escapes().items()}
+
+    def _breaking(self, target: Lemma | None, action: Term | None) -> list[Lit]:
+        """The inputs that say that a step of the action falsifies the target."""
+
+        def taken(cases: Mapping[Term, Lit]) -> Lit:
+            return self._input(cases[action] if action else self._step.circuit.or_(cases.values()))
+
+        if isinstance(target, TypeLemma):
+            return [taken(self._escaping(target.variable))]
+        fails = self._input(self._goal_fails if target is None else self._fails[target])
+        if self.escaping:
+            return [fails, taken({a: own.possible for a, own in self._with_escapes().items()})]
+        return [fails, self._actions[action]]
+
+    def implies(self, lemma: Lemma, other: Lemma) -> bool:
+        """Whether one installed lemma implies another in all states of this instance."""
+        return self._solver.satisfiable([self._assume[lemma], self._input(self._false[other])]) is False
+
+    def resolves(self, cti: CTI, lemmas: Iterable[Lemma]) -> bool:
+        """Whether the lemmas exclude all CTIs that have this CTI's target and action."""
+        action = self.escaping_action(cti) or self._action_of(cti)
+        return self.check(lemmas, cti.target, action) is Consecution.HOLDS
+
+    def _action_of(self, cti: CTI) -> Term | None:
+        cases = (
+            {a: own.possible for a, own in self._with_escapes().items()} if self.escaping else self._possible
+        )
+        return next((a for a in self._cases if self._step.holds(cases[a], cti.model)), None)
+
+    def escaping_action(self, cti: CTI) -> Term | None:
+        """The action of a CTI for a type; None for other CTIs."""
+        cases = self._escaping(cti.target.variable) if isinstance(cti.target, TypeLemma) else {}
+        return next((action for action, lit in cases.items() if self._step.holds(lit, cti.model)), None)
 
     def check(
         self, lemmas: Iterable[Lemma], target: Lemma | None, action: Term | None = None, goal: bool = True
@@ -120,7 +196,8 @@ class CtiOracle:
                 self._install(lemma)
         self.work += self.size
         switches = {self._assume[x]: x for x in lemmas}
-        assumed = [self._deny[target], *switches, self._actions[action], *self._goal * goal]
+        denied, *step = self._breaking(target, action)
+        assumed = [denied, *switches, *step, *self._goal * goal]
         answer = self._solver.satisfiable(assumed, sparse=True)
         if answer is not False:
             return Consecution.FAILS if answer else Consecution.UNKNOWN
@@ -155,6 +232,9 @@ class CtiOracle:
 
         Returns None if the disjunct of the next-state relation cannot be identified.
         """
+        if isinstance(cti.target, TypeLemma):
+            action = self.escaping_action(cti)
+            return self._switch(-self._escaping(cti.target.variable)[action]) if action else None
         guards: list[Lit] = []
         changes: list[Lit] = []
         try:
@@ -165,18 +245,26 @@ class CtiOracle:
         except (Unclear, TooLarge, NotExplored):
             return None
         circuit = self._step.circuit
-        preserves = circuit.and_([*changes, -self._fails[cti.target]])
+        preserves = circuit.and_(
+            [*changes, -(self._goal_fails if cti.target is None else self._fails[cti.target])]
+        )
         return self._switch(circuit.or_([*(-g for g in guards), preserves]))
 
     def slice(self, cti: CTI) -> frozenset[Symbol]:
         """The variables that decide whether the CTI's step falsifies its target (Schultz et al., 2024)."""
         system = self.sample.instance.system
+        if isinstance(cti.target, TypeLemma) and (action := self.escaping_action(cti)):
+            dependencies = dependencies_of(system)
+            return frozenset(dependencies.sources(cti.target.variable) | dependencies.guards[action])
         stated = [self._stated] if cti.target is None else [x.atom.term for x in cti.target.literals]
         own = {v for term in stated for v in variables_in(term, system.definitions)}
         try:
             parts = [term for term, _ in self._conjuncts(cti) if not changes_only_others(term, own)]
-        except (Unclear, NotExplored):
-            return frozenset(system.variables)
+        except (Unclear, NotExplored):  # an expression has no value
+            if (action := self._action_of(cti)) is None:
+                return frozenset(system.variables)
+            dependencies = dependencies_of(system)
+            return frozenset(own.union(dependencies.guards[action], *map(dependencies.sources, own)))
         return frozenset(own.union(*(variables_in(term, system.definitions) for term in parts)))
 
     def _conjuncts(self, cti: CTI) -> list[tuple[Term, Values]]:
@@ -197,9 +285,7 @@ class CtiOracle:
             literal = self._literal(bit, False)
             if abs(literal) != 1:  # 1 is TRUE
                 true = literal if row >> bit & 1 else -literal
-                if true not in self._true:
-                    self._true[true] = self._switch(true)
-                bits.setdefault(self._true[true], bit)
+                bits.setdefault(self._input(true), bit)
 
         def conflict(assumed: list[Lit]) -> list[Lit] | None:
             self.work += self.size
@@ -236,11 +322,13 @@ class CtiOracle:
 
     def can_express(self, lemma: Lemma) -> bool:
         """Whether the circuit can express the lemma for both states."""
-        try:
-            self._install(lemma)
-        except TooLarge:
-            return False
-        return True
+        if lemma not in self._assume and lemma not in self._inexpressible:
+            try:
+                self._install(lemma)
+            except TOO_LARGE:
+                self._inexpressible.add(lemma)
+                self._step.grounder.allow(self._steps)
+        return lemma in self._assume
 
     def misread(self, cti: CTI) -> frozenset[int]:
         """The indices of the atoms on which the circuit and the evaluator disagree before the CTI's step.
@@ -260,8 +348,7 @@ class CtiOracle:
         if self._typed is None:
             states, bounds = self.random_states(_RANDOM_STATES), self.sample.bounds
             self._typed = Sample(self.sample.instance, states, False, bounds, self.sample.longest)
-        new = [atom for atom, _ in self.sample.ground if not self._typed.knows(atom)]
-        self._typed.extend(dict.fromkeys(new))
+        self._typed.extend(atom for atom, _ in self.sample.ground)
         return self._typed
 
     def random_states(self, count: int) -> list[State]:
@@ -270,17 +357,20 @@ class CtiOracle:
         shares = (share for share in _SHARES for _ in range(count // len(_SHARES)))
         return [self._state(self._step.any_state(partial(_chance, choose, share))) for share in shares]
 
-    def breaking(self, state: State, formula: Term) -> str:
-        """Name an action that falsifies the formula in one step from ``state``; "" if none is found."""
-        instance = self.sample.instance
+    def breaking(self, cti: CTI, formula: Term) -> str:
+        """Name an action that falsifies the formula in the CTI's step; "" if none is found."""
+        instance, state = self.sample.instance, cti.before
+        if escaping := self.escaping_action(cti):
+            return next(a.name for a in instance.system.actions if a.closed == escaping)
         try:
             holds = instance.predicate(formula)
             for action, after in instance.steps(state):
                 if not instance.call(holds, after):
                     return instance.system.actions[action].name
-        except NotExplored:
+        except NotExplored:  # an expression has no value
             pass
-        return ""
+        taken = self._action_of(cti)
+        return next((a.name for a in instance.system.actions if a.closed == taken), "")
 
     def _install(self, lemma: Lemma) -> None:
         if lemma in self._assume:
@@ -292,9 +382,9 @@ class CtiOracle:
             for literals, later in ((before, False), (after, True)):
                 cube = [self._literal(b, later) for b in ones(true)]
                 literals.append(circuit.and_(cube + [-self._literal(b, later) for b in ones(false)]))
-        self._assume[lemma] = self._switch(-circuit.or_(before))
+        self._false[lemma] = circuit.or_(before)
+        self._assume[lemma] = self._switch(-self._false[lemma])
         self._fails[lemma] = circuit.or_(after)
-        self._deny[lemma] = self._switch(self._fails[lemma])
 
     def _literal(self, bit: int, after: bool) -> Lit:
         """The circuit's literal for a ground atom, in the first or second state."""
@@ -304,6 +394,12 @@ class CtiOracle:
             values = dict(zip(atom.parameters, elements, strict=True))
             found = self._literals[bit, after] = self._step.formula(atom.term, values, after).holds
         return found
+
+    def _input(self, literal: Lit) -> Lit:
+        """Like ``_switch``, but the same input for the same literal."""
+        if literal not in self._true:
+            self._true[literal] = self._switch(literal)
+        return self._true[literal]
 
     def _switch(self, literal: Lit) -> Lit:
         """A new input that implies the literal."""

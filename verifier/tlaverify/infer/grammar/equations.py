@@ -22,15 +22,17 @@ from tlaverify.infer.problem.atoms import Template
 from tlaverify.infer.problem.counting import counts_state
 from tlaverify.infer.problem.type_structure import TypeStructure
 from tlaverify.infer.samples.sample import Sample
-from tlaverify.kernel.binders import bind, placeholder
+from tlaverify.kernel.binders import bind, open_bind, placeholder
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.rewrite import substitute, subterms
 from tlaverify.kernel.term import (
     Apply,
+    Bind,
     Binder,
     Bound,
     Kind,
     Num,
+    Str,
     Symbol,
     Term,
     builtin,
@@ -71,19 +73,19 @@ def formulas_of_equations(
         Template(builtin("Len", p.term), p.parameters) for p, t in parts
         if is_builtin(structure.unfolded(t), "Seq") and len(p.parameters) < 2
     ]
-    if not numbers:
+    if not numbers and len(lengths) < 2:
         return
     samples = given()
     fixed = [Template(ref(c)) for c in system.constants if not c.arity]
-    count = _cardinality(system)
+    count = cardinality_of(system)
     sets: list[Template] = []
     if count is not None:
         finite = None if counts_state(goal, system.definitions) else _finite(system)
         sets += _counted(count, formulas_of_types(system, types), structure, finite)
-    for sort in dict.fromkeys([None, *(b.domain for p in numbers for b in p.parameters)]):
+    for sort in dict.fromkeys([None, *(b.domain for p in (*numbers, *lengths) for b in p.parameters)]):
         own = _Parameter(sort)
         terms = [Num(1), *(own.terms((*fixed, *numbers, *lengths, *sets)))][:_MAX_TERMS]
-        state = set(own.terms(numbers))
+        state = set(own.terms((*numbers, *lengths)))
         for sides in _equations(terms, own, samples):
             if any(t in state and (sort is None or own.symbol in t.free) for t, _ in sides):
                 yield Template(_equation(sides), own.bounds)
@@ -106,7 +108,7 @@ class _Parameter:
                 yield substitute(formula.term, {formula.parameters[0].symbol: ref(self.symbol)})
 
 
-def _cardinality(system: TransitionSystem) -> Symbol | None:
+def cardinality_of(system: TransitionSystem) -> Symbol | None:
     """The symbol of FiniteSets!Cardinality, or None if the module gives the name another meaning."""
     entry = system.module.scope.lookup(_COUNT.name)
     if entry is None or (isinstance(entry, Defined) and entry.definition.symbol == _COUNT):
@@ -118,6 +120,13 @@ def _finite(system: TransitionSystem) -> frozenset[Term]:
     """The sets that are assumed to be finite."""
     parts = (t for s in system.assumed for t in subterms(s))
     return frozenset(t.args[0] for t in parts if isinstance(t, Apply) and t.op.name == "IsFiniteSet")
+
+
+def _is_finite(sort: Term, finite: frozenset[Term], structure: TypeStructure) -> bool:
+    whole = unfold_head(sort, structure.definitions)
+    if is_builtin(whole, "\\cup"):
+        return all(_is_finite(part, finite, structure) for part in whole.args)
+    return sort in finite or whole in finite or is_builtin_of(whole, ("..", "{}"))
 
 
 def _counted(
@@ -138,8 +147,7 @@ def _counted(
             sort = element.domain
             if sort is None or any(is_builtin(structure.unfolded(sort), s) for s in _LARGE):
                 continue
-            whole = unfold_head(sort, structure.definitions)
-            if finite is None or sort in finite or is_builtin_of(whole, ("..", "{}")):
+            if finite is None or _is_finite(sort, finite, structure):
                 these = bind(Binder.FILTER, (element,), formula.term)
                 others = tuple(b for b in formula.parameters if b is not element)
                 yield Template(Apply(count, (these,)), others)
@@ -162,9 +170,27 @@ def _equations(
             break
         some.append(wrong)
     for solution in found:
-        sides = [(terms[known[i]], factor) for i, factor in enumerate(solution) if factor]
+        sides = _join_counts([(terms[known[i]], factor) for i, factor in enumerate(solution) if factor])
         if len(sides) <= _LONGEST:
             yield sides
+
+
+def _join_counts(sides: Sequence[tuple[Term, int]]) -> list[tuple[Term, int]]:
+    """Replace the sum of the numbers of processes at several labels by one cardinality."""
+    others: list[tuple[Term, int]] = []
+    labels: dict[tuple[Bound, Term, int], list[Term]] = {}
+    for term, factor in sides:
+        counted = term.args[0] if isinstance(term, Apply) and term.op == _COUNT else None
+        if isinstance(counted, Bind):
+            (bound,), body = open_bind(counted, lambda _: placeholder("x0"))
+            if is_builtin(body, "=") and isinstance(body.args[1], Str):
+                labels.setdefault((bound, body.args[0], factor), []).append(body.args[1])
+                continue
+        others.append((term, factor))
+    for (bound, subject, factor), own in labels.items():
+        body = builtin("\\in", subject, builtin("{}", *own)) if own[1:] else builtin("=", subject, own[0])
+        others.append((Apply(_COUNT, (bind(Binder.FILTER, (bound,), body),)), factor))
+    return others
 
 
 def _values(term: Term, own: _Parameter, samples: Sequence[Sample]) -> list[int] | None:

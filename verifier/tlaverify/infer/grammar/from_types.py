@@ -44,7 +44,7 @@ def formulas_of_types(system: TransitionSystem, types: Mapping[Symbol, Term]) ->
         for part, own in structure.parts(ref(variable), type_):
             if structure.is_number(structure.unfolded(own)):
                 numbers.append(part)
-            yield from _about(structure, part, own)
+            yield from formulas_about(structure, part, own)
     for i, one in enumerate(numbers):
         for j, two in enumerate(numbers):
             if i != j or one.parameters:
@@ -65,7 +65,7 @@ def formulas_of_sets(system: TransitionSystem, types: Mapping[Symbol, Term]) -> 
             yield Template(builtin("=", one.term, term), (*one.parameters, *bounds))
 
 
-def _about(structure: TypeStructure, part: Template, type_: Term) -> Iterator[Template]:
+def formulas_about(structure: TypeStructure, part: Template, type_: Term) -> Iterator[Template]:
     r"""Atoms about a part of the state.
 
     For a function whose domain differs between states, they are ``m \in DOMAIN bag`` and
@@ -84,7 +84,7 @@ def _about(structure: TypeStructure, part: Template, type_: Term) -> Iterator[Te
             given = (*part.parameters, *bounds)
             yield Template(inside, given)
             for inner, own in structure.parts(builtin("APPLY", part.term, argument), values, given):
-                for formula in _about(structure, inner, own):
+                for formula in formulas_about(structure, inner, own):
                     yield Template(builtin("/\\", inside, formula.term), formula.parameters)
     else:
         for member, bounds in structure.members(type_):

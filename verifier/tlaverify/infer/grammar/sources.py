@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import Final, TypeAlias
 
-from tlaverify.infer.grammar import from_types, tiers
+from tlaverify.infer.grammar import containers, from_types, nested, tiers
 from tlaverify.infer.grammar.conjuncts import formulas_of_conjuncts
 from tlaverify.infer.grammar.elements import formulas_of_elements, has_sets_of_functions
 from tlaverify.infer.grammar.equations import formulas_of_equations
@@ -34,6 +34,7 @@ class GrammarContext:
         self.problem = problem = instances.problem
         self.system, self.types, self.instance = problem.system, problem.typing.types, samples[0].instance
         self.texts = (problem.system.next, problem.searched, *problem.additions.hints, *problem.steps)
+        self.texts += tuple(goal for goal in problem.related if goal not in self.texts)
         self.structure = TypeStructure(problem.system.definitions)
 
     @cached_property
@@ -94,6 +95,12 @@ SOURCES: Final[Mapping[str, AtomSource]] = {
     "elements-that-are-functions": lambda c: (
         formulas_of_elements(c.system, c.texts) if has_sets_of_functions(c.structure, c.types) else ()
     ),
+    "definedness": lambda c: nested.formulas_of_definedness(c.system, c.texts),
+    "nested-terms": lambda c: nested.formulas_of_nested_terms(c.system, c.texts, c.types),
+    "equal-parts": lambda c: nested.formulas_of_equal_parts(c.structure, c.types),
+    "optional-values": lambda c: containers.formulas_of_optional_values(c.structure, c.types),
+    "queue-ends": lambda c: containers.formulas_of_queue_ends(c.structure, c.types),
+    "projections": lambda c: containers.formulas_of_projections(c.structure, c.types),
     "quorum-members": lambda c: formulas_of_families(c.indexed, families_in(c.instance), c.instance),
     "quantified": lambda c: _bounded(c, tiers.quantified(c.table.varying())),
     "pairs-in-quorums": lambda c: _bounded(

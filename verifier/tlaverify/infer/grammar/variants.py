@@ -22,7 +22,7 @@ def with_parameters(
     """The variants of the formula in which a new parameter replaces a part of the state."""
     for part in dict.fromkeys(subterms(formula.term)):
         if isinstance(part, Apply) and not part.free - {b.symbol for b in formula.parameters}:
-            type_ = _type_of(part, structure, types)
+            type_ = type_of(part, structure, types)
             if type_ is not None and not _compound(structure.unfolded(type_)):
                 new, bounds = structure.variable(type_)
                 term = replace_terms(formula.term, {part: new})
@@ -51,18 +51,20 @@ def with_numerals(formula: Template, structure: TypeStructure, numerals: Iterabl
                 yield Template(substitute(formula.term, {parameter.symbol: numeral}), rest)
 
 
-def _type_of(term: Apply, structure: TypeStructure, types: Mapping[Symbol, Term]) -> Term | None:
+def type_of(term: Apply, structure: TypeStructure, types: Mapping[Symbol, Term]) -> Term | None:
     """The type of a part of the state; None for other terms."""
     if term.op.kind is Kind.VARIABLE:
         return types.get(term.op)
     if not is_builtin(term, "APPLY") or not isinstance(term.args[0], Apply):
         return None
-    whole = _type_of(term.args[0], structure, types)
+    whole = type_of(term.args[0], structure, types)
     found = None if whole is None else structure.unfolded(whole)
     if not isinstance(found, Apply):
         return None
     if is_builtin(found, "[->]"):
         return found.args[1]
+    if is_builtin(found, "Seq"):
+        return found.args[0]
     if is_builtin(found, "RECSET"):
         return dict(zip(found.args[::2], found.args[1::2], strict=True)).get(term.args[1])
     return None

@@ -9,7 +9,8 @@ from itertools import islice, permutations
 from typing import Any, Final
 
 from tlaverify.infer.clauses.lemma import Guard, Lemma, Literal
-from tlaverify.infer.samples.sample import Sample
+from tlaverify.infer.learn.cover import Refute
+from tlaverify.infer.samples.sample import Sample, ones
 from tlaverify.kernel.term import Term
 
 _MAX_VARIABLES: Final = 5
@@ -21,10 +22,12 @@ class Generaliser:
     """Makes the most general lemmas that hold in all samples.
 
     samples  a list to which the search may add samples; it must then call ``forget``.
+    model    the states of the user's model. Atoms are evaluated there only for lemmas that pass all samples.
     """
 
-    def __init__(self, samples: Sequence[Sample]) -> None:
-        self._samples = samples
+    def __init__(self, samples: Sequence[Sample], model: Sample | None = None) -> None:
+        self._samples, self._model = samples, model
+        self.refuted_by_model = 0
         self._known: dict[tuple[Any, ...], Lemma | None] = {}
 
     def forget(self) -> None:
@@ -33,7 +36,13 @@ class Generaliser:
 
     def holds(self, lemma: Lemma) -> bool:
         """Whether the lemma is true in all known states."""
-        return all(lemma.holds_in(s) for s in self._samples)
+        if not all(lemma.holds_in(s) for s in self._samples):
+            return False
+        if self._model is None:
+            return True
+        self._model.extend(x.atom for x in lemma.literals)
+        self.refuted_by_model += not (holds := lemma.holds_in(self._model))
+        return holds
 
     def lemma(self, sample: Sample, row: int, cover: Iterable[int]) -> Lemma | None:
         """Generalise the cube that ``cover`` selects from ``row``. Returns None if a sample refutes it.
@@ -90,6 +99,10 @@ class Generaliser:
         for guard in lemma.guards:
             wider = Lemma(lemma.sorts, [g for g in lemma.guards if g != guard], lemma.literals)
             if len(wider.sorts) == len(lemma.sorts) and self.holds(wider):
+                lemma = wider
+        for guard in (g for g in lemma.guards if g.relation == "<"):  # processes are often numbered
+            guards = [replace(g, relation="#") if g == guard else g for g in lemma.guards]
+            if self.holds(wider := Lemma(lemma.sorts, guards, lemma.literals)):
                 lemma = wider
         while len(lemma.sorts) < _MAX_VARIABLES:
             split = next((x for x in _splits(lemma) if self.holds(x)), None)
@@ -153,3 +166,21 @@ def _splits(lemma: Lemma) -> Iterable[Lemma]:
             literals = list(lemma.literals)
             literals[k] = replace(literals[k], variables=tuple(variables))
             yield Lemma((*lemma.sorts, lemma.sorts[variable]), lemma.guards, literals)
+
+
+def refuter(generaliser: Generaliser, sample: Sample, row: int, usable: int) -> Refute:
+    """Refute a clause in any sample and for any elements. Each refutation is reused for later clauses."""
+    known: list[int] = []
+
+    def refute(chosen: tuple[int, ...]) -> int | None:
+        bits = sum(1 << bit for bit in chosen)
+        alike = next((a for a in reversed(known) if not bits & ~a), None)
+        if alike is None:
+            elements = frozenset().union(*(sample.named[bit] for bit in chosen))
+            others = (bit for bit in ones(usable) if sample.named[bit] <= elements)
+            if (found := generaliser.refutation(sample, row, chosen, others)) is None:
+                return None
+            known.append(alike := sum(1 << bit for bit in found))
+        return alike
+
+    return refute

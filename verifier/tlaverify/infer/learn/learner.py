@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
-from tlaverify.infer.clauses.lemma import Lemma
+from tlaverify.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.infer.cti.oracle import CTI, Consecution, CtiOracle
 from tlaverify.infer.grammar.grammar import Grammar
 from tlaverify.infer.learn.generalise import Generaliser
@@ -21,6 +21,9 @@ class SynthesisState:
     held     more samples in which the lemmas must be true.
     written  candidates from the module's definitions and from hints.
     banned   candidates that must not be proposed again.
+    model    the states of the user's model, if there is one.
+    proved   lemmas from the proofs of related goals. Every query assumes them.
+    types    the types whose consecution the search shows, as far as the goal and the lemmas depend on them.
     misread  the indices of atoms that the circuits evaluate wrongly.
     """
 
@@ -28,6 +31,9 @@ class SynthesisState:
     held: list[Sample]
     grammar: Grammar
     written: list[Lemma]
+    model: Sample | None = None
+    proved: list[Lemma] = field(default_factory=list)
+    types: dict[Symbol, TypeLemma] = field(default_factory=dict)
     lemmas: list[Lemma] = field(default_factory=list)
     banned: set[Lemma] = field(default_factory=set)
     misread: set[int] = field(default_factory=set)
@@ -35,13 +41,17 @@ class SynthesisState:
 
     @property
     def samples(self) -> list[Sample]:
-        return [*(o.sample for o in self.oracles), *self.held]
+        return list(dict.fromkeys([*(o.sample for o in self.oracles), *self.held]))
+
+    @property
+    def assumed(self) -> list[Lemma]:
+        return [*self.proved, *self.lemmas]
 
     def restart(self, lemmas: Iterable[Lemma]) -> None:
         """Continue with these lemmas, after the samples have changed."""
-        self.lemmas = list(lemmas)
-        self.written = [x for x in self.written if all(x.holds_in(o.sample) for o in self.oracles)]
-        self.generaliser = Generaliser(self.samples)
+        self.lemmas = [x for x in lemmas if x not in self.proved]
+        self.generaliser = Generaliser(self.samples, self.model)
+        self.written = [x for x in self.written if self.generaliser.holds(x)]
 
     def written_against(self, cti: CTI) -> list[Lemma]:
         """Return the written candidates that exclude the CTI."""
@@ -52,9 +62,13 @@ class SynthesisState:
         for oracle in self.oracles:  # most candidates fail in the first, and never enter the other circuits
             if not oracle.can_express(lemma):
                 return None
-            if oracle.check((*self.lemmas, lemma), lemma) is not Consecution.HOLDS:
+            if oracle.check((*self.assumed, lemma), lemma) is not Consecution.HOLDS:
                 return False
         return True
+
+    def resolves(self, lemma: Lemma, cti: CTI) -> bool:
+        """Whether the lemma excludes all CTIs with this target and action in the CTI's instance."""
+        return cti.oracle.can_express(lemma) and cti.oracle.resolves(cti, (*self.assumed, lemma))
 
     def usable(self, sample: Sample, tier: int, variables: frozenset[Symbol]) -> int:
         """The bits of the ground atoms up to ``tier`` that mention only these variables."""

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from typing import TypeAlias
 
-from tlaverify.infer.clauses.lemma import Lemma
+from tlaverify.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.infer.cti.oracle import Consecution, CtiOracle
 from tlaverify.kernel.term import Term
 from tlaverify.solvers.minimal import minimal
@@ -18,7 +19,7 @@ class ProofGraph:
 
     lemmas  the needed lemmas, in breadth-first order from the goal.
     needs   for each lemma, and for the goal (None), the other lemmas that must hold before a step so that it
-            holds after the step.
+            holds after the step. A ``TypeLemma`` can be a key, too. Lemmas that were proved before are not.
     """
 
     lemmas: tuple[Lemma, ...]
@@ -37,21 +38,27 @@ class ProofGraph:
         return weakest
 
 
-def proof_graph(oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma]) -> ProofGraph:
-    """A small subset of the lemmas that is inductive together with the goal in all instances."""
+TypesOf: TypeAlias = Callable[[Lemma | None], Iterable[Lemma]]
+"""Returns the types that a lemma or the goal depends on, if they need lemmas themselves."""
+
+
+def proof_graph(
+    oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], proved: Sequence[Lemma] = (),
+    types_of: TypesOf = lambda _: (),
+) -> ProofGraph:
+    """A small subset of the lemmas that is inductive together with the goal in all instances.
+
+    proved  lemmas that need no support. They are preferred.
+    """
     needs: dict[Lemma | None, tuple[Lemma, ...]] = {}
     todo: list[Lemma | None] = [None]
     have: list[Lemma] = []
-    while todo:
-        target = todo.pop(0)
+    for target in todo:  # grows during the iteration
         new = sorted((x for x in lemmas if x not in have), key=lambda x: x.weight, reverse=True)
-        old = sorted(have, key=lambda x: x.weight, reverse=True)
-        kept = _enough(oracles, [x for x in (*new, *old) if x != target], target)
-        needs[target] = kept
-        for lemma in kept:
-            if lemma not in have:
-                have.append(lemma)
-                todo.append(lemma)
+        old = sorted((x for x in have if x not in proved), key=lambda x: x.weight, reverse=True)
+        needs[target] = _enough(oracles, [x for x in (*new, *old, *proved) if x != target], target)
+        have += [x for x in needs[target] if x not in have]
+        todo += [x for x in (*needs[target], *types_of(target)) if x not in todo and x not in proved]
     return ProofGraph(tuple(have), needs)
 
 
@@ -69,7 +76,8 @@ def split_by_action(oracles: Sequence[CtiOracle], graph: ProofGraph) -> ProofGra
 
 
 def needed_so_far(
-    oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], found_for: Mapping[Lemma, Lemma | None]
+    oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], found_for: Mapping[Lemma, Lemma | None],
+    proved: Sequence[Lemma], types_of: TypesOf,
 ) -> list[Lemma]:
     """The lemmas on which the goal depends, while some lemmas are not yet inductive.
 
@@ -77,21 +85,18 @@ def needed_so_far(
 
     found_for  for each lemma, the lemma that it was meant to make inductive; None for the goal.
     """
-    open_ = {x for x in lemmas if has_cti(oracles, lemmas, x)}
+    assumed = [*proved, *lemmas]
+    open_ = {x for x in lemmas if has_cti(oracles, assumed, x)}
     todo: list[Lemma | None] = [None]
-    have: list[Lemma] = []
-    while todo:
-        target = todo.pop(0)
-        if target in open_:  # its premises are not yet all known
-            needs = [x for x in lemmas if found_for.get(x) == target]
+    for target in todo:  # grows during the iteration
+        if target in open_ or (isinstance(target, TypeLemma) and has_cti(oracles, assumed, target)):
+            needs = [x for x in lemmas if found_for.get(x) == target]  # its premises are not yet all known
         else:
             others = sorted((x for x in lemmas if x != target), key=lambda x: x.weight, reverse=True)
-            others.sort(key=lambda x: (x in have, x not in open_))
-            needs = list(_enough(oracles, others, target))
-        new = [x for x in needs if x not in have]
-        have += new
-        todo += new
-    return [x for x in lemmas if x in have]
+            others.sort(key=lambda x: (x in todo, x not in open_))
+            needs = list(_enough(oracles, [*others, *proved], target))
+        todo += [x for x in (*needs, *types_of(target)) if x not in todo and x not in proved]
+    return [x for x in lemmas if x in todo]
 
 
 def _enough(
@@ -116,7 +121,9 @@ def has_cti(oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], target: Lemma
     return any(o.check(lemmas, target) is Consecution.FAILS for o in oracles)
 
 
-def without_ctis(oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma]) -> list[Lemma]:
-    """Return the largest subset of the lemmas that has no CTI relative to the goal."""
-    expressible = (x for x in lemmas if all(o.can_express(x) for o in oracles))
-    return houdini(expressible, lambda kept: [x for x in kept if has_cti(oracles, kept, x)])
+def without_ctis(
+    oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], proved: Sequence[Lemma] = ()
+) -> list[Lemma]:
+    """Return the largest subset of the lemmas that has no CTI relative to the goal and to ``proved``."""
+    expressible = (x for x in lemmas if x not in proved and all(o.can_express(x) for o in oracles))
+    return houdini(expressible, lambda kept: [x for x in kept if has_cti(oracles, [*proved, *kept], x)])

@@ -4,12 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import Final
 
-from tlaverify.infer.clauses.lemma import Lemma
+from tlaverify.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.infer.clauses.statement import statement
 from tlaverify.infer.cti.oracle import CtiOracle
 from tlaverify.infer.learn.proof_graph import ProofGraph
 from tlaverify.kernel.term import Term
+
+TYPES: Final = Lemma((), (), ())
+"""Stands for the type invariant as a target."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,7 +34,7 @@ def reasons(oracles: Sequence[CtiOracle], graph: ProofGraph, goal: Term) -> list
             others = [x for x in needs if x != lemma]
             for oracle in oracles:
                 if cti := oracle.counterexample((*own, *others), target):
-                    action = oracle.breaking(cti.before, goal if target is None else statement(target))
-                    out.append(Reason(lemma, target, action))
+                    action = oracle.breaking(cti, goal if target is None else statement(target))
+                    out.append(Reason(lemma, TYPES if isinstance(target, TypeLemma) else target, action))
                     break
-    return out
+    return list(dict.fromkeys(out))

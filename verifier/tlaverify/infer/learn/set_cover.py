@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.cti.oracle import CTI
 from tlaverify.infer.learn.cover import covers
+from tlaverify.infer.learn.generalise import refuter
 from tlaverify.infer.learn.learner import Learner, SynthesisState
 from tlaverify.kernel.term import Symbol, is_builtin
 
@@ -25,8 +26,9 @@ class SetCover(Learner):
     max_elements: Sequence[int]
 
     def clauses(self, cti: CTI, state: SynthesisState, written: list[Lemma]) -> list[Lemma]:
-        if relevant_written := super().clauses(cti, state, written):
-            return relevant_written
+        # a written predicate may be much harder to prove than the clause that this CTI needs
+        if resolving := [x for x in super().clauses(cti, state, written) if state.resolves(x, cti)]:
+            return resolving
         relevant, every = cti.oracle.slice(cti), frozenset(cti.oracle.sample.instance.system.variables)
         out: dict[Lemma, None] = {}
         for cost in range(1, self.max_cost + 2):
@@ -55,6 +57,15 @@ class SetCover(Learner):
                     return
                 state.generaliser.forget()
             row, usable = sample.row(cti.before), state.usable(sample, tier, variables)
-            found = covers(sample, row, usable, cost - tier_cost, self.max_elements[tier])
+            found = covers(
+                sample,
+                row,
+                usable,
+                cost - tier_cost,
+                self.max_elements[tier],
+                refute=refuter(state.generaliser, sample, row, usable)
+                if state.model in state.held
+                else lambda _: None,
+            )
             lemmas = (state.generaliser.lemma(sample, row, cover) for cover in found)
             yield from cti.excluded_by(x for x in lemmas if x and x not in state.banned)

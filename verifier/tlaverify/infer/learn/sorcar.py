@@ -12,10 +12,9 @@ from dataclasses import dataclass
 
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.cti.oracle import CTI
-from tlaverify.infer.learn.cover import Refute, covers
-from tlaverify.infer.learn.generalise import Generaliser
+from tlaverify.infer.learn.cover import covers
+from tlaverify.infer.learn.generalise import refuter
 from tlaverify.infer.learn.learner import Learner, SynthesisState
-from tlaverify.infer.samples.sample import Sample, ones
 from tlaverify.states.problems import NotExplored
 from tlaverify.states.walks import spread
 
@@ -36,7 +35,7 @@ class Sorcar(Learner):
         sample, row = cti.oracle.sample, cti.row
         for variables in dict.fromkeys((cti.oracle.slice(cti), frozenset(sample.instance.system.variables))):
             usable = state.usable(sample, 1, variables)
-            refute = _refuter(state.generaliser, sample, row, usable)
+            refute = refuter(state.generaliser, sample, row, usable)
             for size in range(1, self.max_atoms + 1):
                 found = covers(sample, row, usable, size, self.max_elements, self.max_candidates, refute)
                 lemmas = dict.fromkeys(state.generaliser.lemma(sample, row, cover) for cover in found)
@@ -52,21 +51,3 @@ class Sorcar(Learner):
         except NotExplored:
             sample.add(*both)
         state.restart(x for x in state.lemmas if x.holds_in(sample))
-
-
-def _refuter(generaliser: Generaliser, sample: Sample, row: int, usable: int) -> Refute:
-    """Refute a clause in any sample and for any elements. Each refutation is reused for later clauses."""
-    known: list[int] = []
-
-    def refute(chosen: tuple[int, ...]) -> int | None:
-        bits = sum(1 << bit for bit in chosen)
-        alike = next((a for a in reversed(known) if not bits & ~a), None)
-        if alike is None:
-            elements = frozenset().union(*(sample.named[bit] for bit in chosen))
-            others = (bit for bit in ones(usable) if sample.named[bit] <= elements)
-            if (found := generaliser.refutation(sample, row, chosen, others)) is None:
-                return None
-            known.append(alike := sum(1 << bit for bit in found))
-        return alike
-
-    return refute

@@ -71,10 +71,13 @@ class InferenceStrategy:
     announcement: str = ""
     requires: Sequence[str] = ()
     first_rounds: float = math.inf
+    first_share: float = 0.0
     max_rounds: float = math.inf
     refinements: int = 0
     quorum_facts: bool = False
     reported: bool = True
+    shared: bool = True
+    prefers_resolving: bool = False
 
     def applies(self, problem: Problem) -> bool:
         """Whether the problem has what the strategy's atoms are about. Raises NotExplored."""

@@ -5,32 +5,37 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from enum import Enum, auto
+from itertools import chain
 from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
-from tlaverify.infer.clauses.lemma import Lemma
+from tlaverify.infer.clauses.lemma import Lemma, TypeLemma
+from tlaverify.infer.clauses.statement import statement
 from tlaverify.infer.cti.oracle import CTI, Consecution, CtiOracle
-from tlaverify.infer.cti.refusal import TOO_LARGE, refusal
-from tlaverify.infer.grammar.grammar import Grammar
-from tlaverify.infer.grammar.sources import GrammarContext
-from tlaverify.infer.grammar.vocabulary import AtomTable
+from tlaverify.infer.cti.refusal import TOO_LARGE
+from tlaverify.infer.grammar.call_stacks import call_stacks
 from tlaverify.infer.learn.directed import violating_state
+from tlaverify.infer.learn.labels import widen_labels
 from tlaverify.infer.learn.learner import SynthesisState
 from tlaverify.infer.learn.proof_graph import ProofGraph, has_cti, needed_so_far, proof_graph, without_ctis
+from tlaverify.infer.learn.space import SearchSpace
 from tlaverify.infer.learn.strategy import InferenceStrategy
 from tlaverify.infer.learn.written import written_lemmas
+from tlaverify.infer.problem.dependencies import dependencies_of
 from tlaverify.infer.problem.problem import Problem
-from tlaverify.infer.samples.instances import Instances
 from tlaverify.infer.samples.sample import Sample
-from tlaverify.states.explore import State
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.term import conjunction
+from tlaverify.states.problems import NotExplored, OutOfSteps
 
 _PRUNE_FROM: Final = 6
 """The number of lemmas at which unneeded ones are first removed; later, after every third new one."""
+_MAX_ROUNDS_FACTOR: Final = 3
+"""Cheap rounds extend a turn to at most this multiple of its rounds."""
 _MAX_TESTED: Final = 15
 """The number of candidates for one CTI that are tested for being inductive."""
-_TRIAL_STATES: Final = 200
-"""The number of random states in which two atoms must agree to count as equivalent."""
 _MAX_TEST_INSTANCES: Final = 700
 """A new test instance is skipped if one atom of the invariant has more ground instances in it."""
 
@@ -48,7 +53,8 @@ class Synthesis:
 
     budget     multiplies the strategy's limits.
     on_stage   is called with a message when the search widens.
-    instances  are reused if given.
+    space      is shared with the searches for related goals, if it is given.
+    proved     see ``assume``.
     last       the most recent CTI.
 
     The constructor and all methods raise Violated if a sampled state violates the goal. The constructor
@@ -57,20 +63,24 @@ class Synthesis:
 
     def __init__(
         self, problem: Problem, strategy: InferenceStrategy, budget: float = 1.0,
-        on_stage: Callable[[str], None] = lambda _: None, instances: Instances | None = None,
+        on_stage: Callable[[str], None] = lambda _: None, space: SearchSpace | None = None,
+        proved: Iterable[Lemma] = (),
     ) -> None:
         self.problem, self.strategy, self.budget, self._on_stage = problem, strategy, budget, on_stage
-        sizes = strategy.sizes
-        self.instances = instances or Instances(problem, sizes.states, sizes.sequences)
-        self.oracles = self._first_oracles(list(sizes.samples(sizes.search, self.instances)))
-        searched = [o.sample for o in self.oracles]
-        trials = [_trial_states(o) if strategy.grammar.first else [] for o in self.oracles]
-        held = list(sizes.samples(sizes.held, self.instances))
-        table = AtomTable([*searched, *held], trials + [[] for _ in held], strategy.grammar.max_instances)
-        grammar = Grammar(strategy.grammar, GrammarContext(self.instances, searched, table), on_stage)
-        written = written_lemmas(problem, table, [*searched, *held])
-        self.state = SynthesisState(self.oracles, held, grammar, written)
-        self.state.restart(without_ctis(self.oracles, written))
+        self._space = space or SearchSpace(problem, strategy)
+        self.instances = self._space.instances(problem)
+        self.oracles = self._space.first_oracles(self.instances)
+        grammar = self._space.grammar(self.instances, self.oracles, on_stage)
+        samples = grammar.table.samples
+        written = written_lemmas(problem, grammar.table, samples, list(call_stacks(problem, samples)))
+        held = [s for s in samples if all(o.sample is not s for o in self.oracles)]
+        self.state = state = SynthesisState(self.oracles, held, grammar, written, self.instances.of_model())
+        if problem.typing.open:
+            state.types = {v: TypeLemma(v, type_) for v, type_ in problem.typing.types.items()}
+        self._offered: set[Lemma] = set()
+        self.assume(proved)
+        state.restart(())
+        state.restart(without_ctis(self.oracles, state.written, state.proved))
         self.rounds = 0
         self.last: CTI | None = None
         self._learners = list(strategy.learners)
@@ -80,30 +90,58 @@ class Synthesis:
         self._joined = 0
         self._undecided = False
 
+    def assume(self, proved: Iterable[Lemma]) -> None:
+        """Assume lemmas that are proved, as far as the circuits can express them."""
+        state, system = self.state, self.problem.system
+        for foreign in (x for x in proved if x not in self._offered):
+            self._offered.add(foreign)
+            if set(system.variables).issuperset(variables_in(statement(foreign), system.definitions)):
+                with suppress(NotExplored, OutOfSteps, *TOO_LARGE):
+                    literals = [replace(x, atom=state.grammar.table.adopt(x.atom)) for x in foreign.literals]
+                    lemma = Lemma(foreign.sorts, foreign.guards, literals)
+                    if all(lemma.holds_in(o.sample) and o.can_express(lemma) for o in self.oracles):
+                        state.proved.append(lemma)
+        state.lemmas = [x for x in state.lemmas if x not in state.proved]
+
+    def types_of(self, target: Lemma | None) -> list[TypeLemma]:
+        """The open types of the target's variables, and of the variables from which these are computed."""
+        if not self.state.types or isinstance(target, TypeLemma):
+            return []
+        system, sample = self.problem.system, self.oracles[0].sample
+        if target is None:
+            variables = variables_in(
+                conjunction([self.problem.searched, *self.problem.steps]), system.definitions
+            )
+        else:
+            variables = tuple(v for x in target.literals for v in sample.variables(x.atom))
+        needed = dependencies_of(system).closure(variables)
+        return [lemma for v, lemma in self.state.types.items() if v in needed]
+
     def run(
         self, rounds: float = math.inf, proved: Callable[[ProofGraph], bool] = lambda _: False,
-        on_round: Callable[[], None] = lambda: None,
+        on_round: Callable[[], None] = lambda: None, share: float = 0.0,
     ) -> ProofGraph | Stop:
         """Return an invariant without a CTI in any instance, or the reason for stopping.
 
         rounds  pause when ``self.rounds`` reaches this number. Another call resumes the search.
+        share   cheap rounds go on until the search has used this share of its budget.
         proved  tries a quick proof of an invariant. If it succeeds, the test instances are skipped.
         """
         state = self.state
         while True:
             on_round()
             if (cti := self._next_cti()) is None:
-                graph = proof_graph(self.oracles, state.lemmas)
+                graph = proof_graph(self.oracles, state.lemmas, state.proved, self.types_of)
                 if proved(graph) or self._passes_tests(graph):
                     return graph
                 continue
             self.last = cti
-            if self.rounds >= rounds:
+            if self.rounds >= rounds and (self.spent >= share or self.rounds >= _MAX_ROUNDS_FACTOR * rounds):
                 return Stop.PAUSED
             if self._is_spent():
                 if not self._next_learner(larger_share=True):
                     return Stop.BUDGET_SPENT
-            elif cti.excluded_by(state.lemmas):
+            elif cti.excluded_by(state.assumed):
                 self._drop_misread(cti)
             elif cti.target is not None and len(state.lemmas) >= self._prune_at:
                 self._prune()
@@ -123,28 +161,51 @@ class Synthesis:
         """Add the instance in which a step of the proof was refuted. Returns False if that is impossible."""
         if (sample := self.instances.like(counterexample)) is not None:
             with suppress(*TOO_LARGE):
-                self._join(self._oracle(sample, self.strategy.sizes.ground_limits[2]), self.state.lemmas)
+                self._join(self._oracle(sample), self.state.lemmas)
                 return True
         return False
 
     def _next_cti(self) -> CTI | None:
-        lemmas = self.state.lemmas
-        ctis = (o.counterexample(lemmas, target) for o in self.oracles for target in (None, *lemmas))
+        lemmas, assumed = self.state.lemmas, self.state.assumed
+        types = dict.fromkeys(t for x in (None, *lemmas) for t in self.types_of(x))
+        ctis = (o.counterexample(assumed, target) for o in self.oracles for target in (*types, None, *lemmas))
         return next(filter(None, ctis), None)
 
     def _learn(self, cti: CTI) -> bool:
         """Exclude the CTI by a new lemma, or abandon its target. Returns False if no learner is left."""
         state, learner = self.state, self._learners[0]
         self.rounds += 1
-        if candidates := learner.candidates(cti, state):
-            if (lemma := self._choose(candidates)) is not None and not self._refute(lemma):
+        candidates = learner.candidates(cti, state)
+        if not candidates and self._hold_model():
+            candidates = learner.candidates(cti, state)
+        if candidates:
+            narrow = self._choose(candidates, cti)
+            if narrow is not None and not self._refute(lemma := self._widen(narrow)):
+                if lemma is not narrow:
+                    state.lemmas = [x for x in state.lemmas if not self._subsumes(lemma, x)]
                 state.lemmas.append(lemma)
                 self._learned_for[lemma] = cti.target
+        elif isinstance(cti.target, TypeLemma):  # the proof will need a weaker type
+            del state.types[cti.target.variable]
+            for oracle in self.oracles:
+                oracle.escaping = False
         elif cti.target is not None:
             learner.abandon(cti.target, cti, state)
         else:
             return self._next_learner()
         return len(state.lemmas) <= self.strategy.max_lemmas or self._next_learner(larger_share=True)
+
+    def _hold_model(self) -> bool:
+        """Let the states of the user's model guide the learners, if they have refuted candidates."""
+        state, table = self.state, self.state.grammar.table
+        if state.model is None or state.model in state.held or not state.generaliser.refuted_by_model:
+            return False
+        if any(state.model.count(atom.sorts) > _MAX_TEST_INSTANCES for atom in table.atoms):
+            return False
+        table.join(state.model, [])
+        state.held.append(state.model)
+        state.restart(state.lemmas)
+        return True
 
     def _next_learner(self, larger_share: bool = False) -> bool:
         """Start afresh with the next learner. Returns False if there is none."""
@@ -161,21 +222,38 @@ class Synthesis:
             or sum(o.size for o in self.oracles) > self.strategy.max_gates
         )
 
-    def _choose(self, candidates: Sequence[Lemma]) -> Lemma | None:
-        """Prefer a relatively inductive candidate. Ban the candidates that a circuit cannot express."""
-        others = []
+    def _choose(self, candidates: Sequence[Lemma], cti: CTI) -> Lemma | None:
+        """Prefer a relatively inductive candidate, and then one that resolves the CTI's action.
+
+        Bans the candidates that a circuit cannot express.
+        """
+        state, others = self.state, []
         for lemma in candidates[:_MAX_TESTED]:
-            if inductive := self.state.is_inductive(lemma):
+            if inductive := state.is_inductive(lemma):
                 return lemma
             if inductive is None:
-                self.state.banned.add(lemma)
+                state.banned.add(lemma)
             else:
                 others.append(lemma)
-        for lemma in others:
+        resolving = (x for x in others if self.strategy.prefers_resolving and state.resolves(x, cti))
+        for lemma in chain(resolving if others[1:] else (), others):
             if all(o.can_express(lemma) for o in self.oracles):
                 return lemma
-            self.state.banned.add(lemma)
+            state.banned.add(lemma)
         return None
+
+    def _widen(self, lemma: Lemma) -> Lemma:
+        """Widen the lemma's labels, unless only the narrow lemma is inductive."""
+        state = self.state
+        wide = widen_labels(lemma, state.grammar.table, state.generaliser.holds)
+        if wide is lemma or wide in state.banned or not all(o.can_express(wide) for o in self.oracles):
+            return lemma
+        return lemma if not state.is_inductive(wide) and state.is_inductive(lemma) else wide
+
+    def _subsumes(self, lemma: Lemma, other: Lemma) -> bool:
+        """Whether the other lemma says the same about fewer labels."""
+        similar = lemma.sorts == other.sorts and len(lemma.literals) == len(other.literals)
+        return similar and all(o.can_express(other) and o.implies(lemma, other) for o in self.oracles)
 
     def _refute(self, lemma: Lemma) -> bool:
         """Search for a reachable state that falsifies the lemma. If there is one, add it to its sample."""
@@ -192,19 +270,18 @@ class Synthesis:
         state = self.state
         state.misread |= cti.oracle.misread(cti)
         wrong = {x for x in state.lemmas if any(y.atom.index in state.misread for y in x.literals)}
-        wrong.update(cti.excluded_by(state.lemmas))
+        wrong.update(cti.excluded_by(state.assumed))
+        state.proved = [x for x in state.proved if x not in wrong]
         state.banned |= wrong
         state.lemmas = [x for x in state.lemmas if x not in wrong]
 
     def _prune(self) -> None:
         """Keep the lemmas that the goal needs. After repeated overfitting, try an inductive subset first."""
         state = self.state
-        if self._joined > 1 and not has_cti(
-            self.oracles, kept := without_ctis(self.oracles, state.lemmas), None
-        ):
-            state.lemmas = kept
-        else:
-            state.lemmas = needed_so_far(self.oracles, state.lemmas, self._learned_for)
+        kept = without_ctis(self.oracles, state.lemmas, state.proved) if self._joined > 1 else None
+        if kept is None or state.types or has_cti(self.oracles, [*state.proved, *kept], None):
+            kept = needed_so_far(self.oracles, state.lemmas, self._learned_for, state.proved, self.types_of)
+        state.lemmas = kept
         self._prune_at = max(_PRUNE_FROM, len(state.lemmas) + _PRUNE_FROM // 2)
 
     def _passes_tests(self, graph: ProofGraph) -> bool:
@@ -217,10 +294,10 @@ class Synthesis:
                 not held and any(sample.count(a.sorts) > _MAX_TEST_INSTANCES for a in atoms)
             ):
                 continue
-            sample.extend([a for a in atoms if not sample.knows(a)])
+            sample.extend(atoms)
             true = all(x.holds_in(sample) for x in graph.lemmas)
             try:
-                oracle = self._oracle(sample, sizes.ground_limits[2])
+                oracle = self._oracle(sample)
                 answer = graph.check(oracle) if true else Consecution.FAILS
             except TOO_LARGE:
                 continue
@@ -238,27 +315,13 @@ class Synthesis:
     def _join(self, oracle: CtiOracle, lemmas: Iterable[Lemma]) -> None:
         """Add an instance to the search, and keep the lemmas that are true in it."""
         self._tested.append(oracle.sample)
-        if oracle.sample not in self.state.samples:
-            self.state.grammar.table.join(oracle.sample, _trial_states(oracle))
+        self._space.join(oracle)
         self._joined += self.strategy.sizes.tests != self.strategy.sizes.held
         self.oracles.append(oracle)
+        self.state.proved = [x for x in self.state.proved if oracle.can_express(x)]
         self.state.restart(x for x in lemmas if x.holds_in(oracle.sample))
 
-    def _first_oracles(self, samples: Sequence[Sample]) -> list[CtiOracle]:
-        first, further, _ = self.strategy.sizes.ground_limits
-        oracles: list[CtiOracle] = []
-        for sample in samples:
-            with suppress(*TOO_LARGE):
-                oracles.append(self._oracle(sample, further if oracles else first))
-        if not oracles:
-            raise refusal(self.problem, samples[-1], first)
-        return oracles
-
-    def _oracle(self, sample: Sample, limit: int) -> CtiOracle:
-        return CtiOracle(self.problem, sample, limit, self.strategy.sizes.wider_steps)
-
-
-def _trial_states(oracle: CtiOracle) -> list[State]:
-    """Some reachable states, and random ones that are probably unreachable."""
-    states = oracle.sample.states
-    return [*states[:: max(1, len(states) // (_TRIAL_STATES // 2))], *oracle.random_states(_TRIAL_STATES)]
+    def _oracle(self, sample: Sample) -> CtiOracle:
+        oracle = self._space.oracle(self.problem, sample, self.strategy.sizes.ground_limits[2])
+        oracle.escaping = self.oracles[0].escaping
+        return oracle

@@ -12,7 +12,7 @@ from tlaverify.infer.problem.atoms import Atom
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.samples.instances import Instances
 from tlaverify.infer.samples.sample import Sample
-from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -36,13 +36,16 @@ _ANSWERS: Final = 100
 _FORMULAS: Final = ("/\\", "\\/", "~", "=>", "<=>", "=", "\\in", "\\subseteq", "<=", "<")
 
 
-def written_lemmas(problem: Problem, vocabulary: AtomTable, samples: Sequence[Sample]) -> list[Lemma]:
-    """A lemma for each state predicate, each of its conjuncts, and each hint that holds in all samples."""
+def written_lemmas(
+    problem: Problem, vocabulary: AtomTable, samples: Sequence[Sample], conjectures: Sequence[Term] = ()
+) -> list[Lemma]:
+    """A lemma for each hint, conjecture and conjunct of a state predicate that holds in all samples."""
     out = []
-    for term in list(dict.fromkeys(_predicates(problem)))[:_MAX_PREDICATES]:
+    for term in [*list(dict.fromkeys(_predicates(problem)))[:_MAX_PREDICATES], *conjectures]:
         try:
-            if all(_always(s, term) for s in samples):
-                out.append(Lemma((), (), (Literal(vocabulary.state_predicate(term), (), False),)))
+            if vocabulary.has(term) or all(_always(s, term) for s in samples):
+                lemma = Lemma((), (), (Literal(vocabulary.state_predicate(term), (), False),))
+                out += [lemma] * all(map(lemma.holds_in, samples))
         except (NotExplored, OutOfSteps, RecursionError):
             continue  # such as ENABLED, or a quantifier over an infinite set
     return out
@@ -86,11 +89,18 @@ def _predicates(problem: Problem) -> Iterator[Term]:
     known: set[Term] = {builtin("\\in", ref(v), t) for v, t in types}
     known |= {builtin("\\subseteq", ref(v), t.args[0]) for v, t in types if is_builtin(t, "SUBSET")}
     known |= {problem.goal, *all_conjuncts(problem.goal, system.definitions)}
-    for term in (*problem.additions.hints, *map(ref, own)):
+    given = (*problem.additions.hints, *problem.related)
+
+    def is_recursive(term: Term) -> bool:
+        """Whether the term uses a recursive operator. Its recursion need not end in an unreachable state."""
+        return any(s in system.own and system.own[s].recursive for s in symbols_in(term, system.definitions))
+
+    for term in (*given, *map(ref, own)):
         parts = list(all_conjuncts(term, system.definitions))
         for part in parts if len(parts) > 1 else (term,):
             in_scope = set(system.variables).issuperset(variables_in(part, system.definitions))
-            if in_scope and part not in known and _is_formula(unfold_head(part, system.definitions)):
+            formula = term in problem.additions.hints or _is_formula(unfold_head(part, system.definitions))
+            if in_scope and part not in known and formula and (term in given or not is_recursive(part)):
                 yield part
 
 

@@ -27,7 +27,7 @@ def conditional_types(typing: Typing, sample: Sample) -> Iterator[Term]:
     system = sample.instance.system
     structure = TypeStructure(system.definitions)
     parts = [
-        (part, [*_alternatives(own, structure)])
+        (part, [*structure.alternatives(own)])
         for variable, type_ in typing.types.items() for part, own in structure.parts(ref(variable), type_)
     ]
     controls = [(p, sets) for p, sets in parts if all(is_builtin(s, "{}") for s in sets)]
@@ -65,17 +65,3 @@ def _facts(
 
 def _member(value: Term, within: Term) -> Term:
     return builtin("=", value, within.args[0]) if is_builtin(within, "{}") else builtin("\\in", value, within)
-
-
-def _alternatives(type_: Term, structure: TypeStructure) -> Iterator[Term]:
-    """The parts of a union; each element of an enumeration is a part of its own."""
-    found = structure.unfolded(type_)
-    if is_builtin(found, "\\cup"):
-        for part in found.args:
-            yield from _alternatives(part, structure)
-    elif is_builtin(found, "{}"):
-        yield from (builtin("{}", element) for element in found.args)
-    elif is_builtin(found, "BOOLEAN"):
-        yield from (builtin("{}", builtin(name)) for name in ("TRUE", "FALSE"))
-    else:
-        yield type_

@@ -7,16 +7,17 @@ likely assumes ``Leader # Follower`` and ``Leader \notin Node`` for all models.
 from __future__ import annotations
 
 from collections.abc import Iterator
-from itertools import combinations, islice, product
+from itertools import combinations, islice, permutations, product
 
 from tlaverify.evaluate.evaluate import Interpretation, truth
 from tlaverify.evaluate.values import Boolean, FiniteFunction, Model, Value, domain, pairs
 from tlaverify.explain.traces.trace import Trace
+from tlaverify.infer.grammar.equations import cardinality_of
 from tlaverify.infer.grammar.families import any_two_meet
 from tlaverify.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.infer.problem.fresh_names import unused_name
 from tlaverify.kernel.binders import bind, forall, fresh
-from tlaverify.kernel.mentions import reached, symbols_in
+from tlaverify.kernel.mentions import reached, symbols_in, variables_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import (
     Apply,
@@ -24,6 +25,7 @@ from tlaverify.kernel.term import (
     Binder,
     Bound,
     Kind,
+    Num,
     Str,
     Symbol,
     Term,
@@ -50,9 +52,14 @@ def model_assumptions(system: SystemWithExamples, goal: Term) -> list[Term]:
     found = [*_types(system, examples), *_operators(system, goal), *_relations(system, examples)]
     found += [f for f in instantiated(system.module) if holds_in_model(system, f)]
     predicates = (ref(s) for s in system.own if not s.arity)  # they may become lemmas
-    if any(s.name == "Cardinality" for p in predicates for s in symbols_in(p, system.definitions)):
-        sets = (c for c, v in examples.items() if isinstance(v, frozenset))
-        found += [Apply(IS_FINITE, (ref(c),)) for c in sets]
+    terms = [t for whole in reached([system.init, system.next, goal], system.own) for t in subterms(whole)]
+    counts_down = any(is_builtin(t, "-") and variables_in(t.args[0], system.own) for t in terms)
+    sets = [ref(c) for c, v in examples.items() if isinstance(v, frozenset)]
+    counted = any(s.name == "Cardinality" for p in predicates for s in symbols_in(p, system.definitions))
+    if counted or (counts_down and cardinality_of(system) is not None):
+        found += [Apply(IS_FINITE, (s,)) for s in sets]
+    chosen = {t.bounds[0].domain for t in terms if isinstance(t, Bind) and t.binder is Binder.CHOOSE}
+    found += [f for s in sets if s in chosen and holds_in_model(system, f := _nonempty(s))]
     return [f for f in dict.fromkeys(found) if f not in stated]
 
 
@@ -78,6 +85,28 @@ def choices(system: TransitionSystem, trace: Trace | None = None) -> list[Term]:
     return out
 
 
+def excluding(system: TransitionSystem, trace: Trace) -> list[Term]:
+    """Assumptions that are true of the model's constants and false of the trace's. None bounds a size.
+
+    They are the ``choices``; if there are none, that sets are not empty; else orders between numbers.
+    """
+    if not isinstance(system, SystemWithExamples):
+        return []
+    own, others = system.examples, trace.instance.constants
+    empty = [_nonempty(ref(c)) for c, v in own.items() if v != frozenset() == others.get(c)]
+    numbers = [
+        (c, v, w) for c, v in own.items() if isinstance(v, int) and isinstance(w := others.get(c), int)
+    ]
+    pairs_ = list(permutations(numbers, 2))
+    weak = [builtin("<=", ref(c), ref(d)) for (c, a, x), (d, b, y) in pairs_ if a <= b and x > y]
+    strict = [builtin("<", ref(c), ref(d)) for (c, a, x), (d, b, y) in pairs_ if a < b and x == y]
+    return [*(choices(system, trace) or empty or weak or strict)]
+
+
+def _nonempty(set_: Term) -> Term:
+    return builtin("~", builtin("=", set_, builtin("{}")))
+
+
 def holds_in_model(system: SystemWithExamples, formula: Term) -> bool:
     """Whether the formula is true for the constants' examples."""
     constants = {**system.examples, **system.atoms}
@@ -93,6 +122,7 @@ def _types(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterato
         term = ref(constant)
         if isinstance(value, int):
             yield builtin("\\in", term, builtin("Nat" if value >= 0 else "Int"))
+            yield from [builtin("<", Num(0), term)] * (value > 0)
         elif isinstance(value, Boolean):
             yield builtin("\\in", term, builtin("BOOLEAN"))
         elif isinstance(value, Model | str) and sorts.of(constant).shape == "Boolean":

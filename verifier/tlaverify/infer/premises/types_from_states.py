@@ -38,11 +38,13 @@ from tlaverify.kernel.term import (
 from tlaverify.semantics.levels import level_of
 from tlaverify.states.constants import small_instances
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotExplored
+from tlaverify.states.problems import NotExplored, OutOfSteps
 from tlaverify.systems.system import TransitionSystem
 
 _SIZES: Final = (2, 3)
 _STATES: Final = 2_000
+_MAX_STEPS: Final = 5_000
+_MAX_ANSWERS: Final = 20
 _KINDS: Final = 4
 """The largest set of values that is written as an enumeration."""
 
@@ -143,8 +145,8 @@ class _Sets:
         self.single: Final[list[tuple[Term, tuple[Value, ...]]]] = []
         for term in dict.fromkeys(_constant_terms(system)):
             try:
-                values = tuple(i.value(term) for i in instances)
-            except NotExplored:
+                values = tuple(_value(i, term) for i in instances)
+            except (NotExplored, OutOfSteps):
                 continue
             name = (Model, str) if term in [*map(ref, system.constants)] else Model
             if all(isinstance(v, frozenset) for v in values):
@@ -177,6 +179,15 @@ class _Sets:
         if any(not isinstance(v, str) for _, v in left):
             return None
         return [*out, builtin("{}", *map(Str, names))] if names else out
+
+
+def _value(instance: Instance, term: Term) -> Value:
+    """The value of a constant term. Raises OutOfSteps for a large set, such as that of all messages."""
+    instance.allow(_MAX_STEPS, _MAX_ANSWERS)
+    try:
+        return instance.value(term)
+    finally:
+        instance.allow(None)
 
 
 def _subtracts(system: TransitionSystem) -> bool:

@@ -2,13 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator
+from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
+from tlaverify.evaluate.values import Value
 from tlaverify.infer.problem.additions import Additions
 from tlaverify.infer.problem.types import Typing
-from tlaverify.kernel.term import Term
+from tlaverify.kernel.term import Symbol, Term
 from tlaverify.systems.system import TransitionSystem
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class ModelStates:
+    """The constants of a TLC model, and some of its states. The search explores it if there are none."""
+
+    constants: Mapping[Symbol, Value]
+    states: Sequence[Mapping[Symbol, Value]] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,6 +30,8 @@ class Problem:
     typing  the type invariant.
     additions  the assumptions and hints that are not in the module's text.
     title   what the user calls the goal, if it is not ``name``.
+    related  the other invariants of the model. All of them share instances and atoms.
+    model   reachable states of the user's TLC model, which every lemma must admit.
     """
 
     system: TransitionSystem
@@ -31,6 +42,8 @@ class Problem:
     plain: Term | None = None
     steps: tuple[Term, ...] = ()
     title: str = ""
+    related: tuple[Term, ...] = ()
+    model: ModelStates | None = None
 
     def assumptions(self, unused: Container[Term] = ()) -> Iterator[tuple[str, Term]]:
         """The assumptions that a proof may use, except ``unused``, each with its name or origin.

@@ -93,6 +93,19 @@ class TypeStructure:
         elif not is_builtin_of(found, ("[->]", "Seq") if inside else ("SUBSET", "[->]", "Seq")):
             yield self.variable(type_)
 
+    def alternatives(self, type_: Term) -> Iterator[Term]:
+        """The parts of a union; each element of an enumeration is a part of its own."""
+        found = self.unfolded(type_)
+        if is_builtin(found, "\\cup"):
+            for part in found.args:
+                yield from self.alternatives(part)
+        elif is_builtin(found, "{}"):
+            yield from (builtin("{}", element) for element in found.args)
+        elif is_builtin(found, "BOOLEAN"):
+            yield from (builtin("{}", builtin(name)) for name in ("TRUE", "FALSE"))
+        else:
+            yield type_
+
     def state_parts(self, types: Mapping[Symbol, Term]) -> list[tuple[Template, Term]]:
         """The ``parts`` of all variables."""
         return [part for variable, type_ in types.items() for part in self.parts(ref(variable), type_)]
@@ -132,6 +145,10 @@ class TypeStructure:
         if is_builtin(found, "\\cup"):
             return any(self.is_number(a) for a in found.args)
         return is_builtin_of(found, ("Nat", "Int", ".."))
+
+    def is_plain_number(self, type_: Term) -> bool:
+        """Whether the set contains only integers, according to its definition."""
+        return is_builtin_of(unfold_head(type_, self.definitions), ("Nat", "Int", ".."))
 
     def constant(self, term: Term) -> bool:
         """Whether the term mentions neither variables nor parameters."""

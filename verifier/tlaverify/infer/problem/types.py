@@ -40,6 +40,7 @@ class Typing:
     name     the name of its definition in the module; empty if there is none.
     frozen   formulas about frozen variables, and conditional types, which always hold.
     missing  the error to raise if a search is needed, because some variables have no type; else None.
+    open     whether the types may need lemmas, because the prover did not find them inductive.
     """
 
     types: Mapping[Symbol, Term]
@@ -47,6 +48,7 @@ class Typing:
     name: str = ""
     frozen: tuple[Term, ...] = ()
     missing: DiagnosticError | None = None
+    open: bool = False
 
     def with_frozen(self, facts: tuple[Term, ...]) -> Typing:
         """The type invariant together with facts about frozen variables; this formula has no name."""
@@ -74,7 +76,7 @@ class Typing:
 
     def with_types(self, types: Mapping[Symbol, Term]) -> Typing:
         """The type invariant with other types, and with the same facts about frozen variables."""
-        return self if types == self.types else _of(types).with_frozen(self.frozen)
+        return self if types == self.types else replace(_of(types).with_frozen(self.frozen), open=self.open)
 
 
 def _of(types: Mapping[Symbol, Term]) -> Typing:

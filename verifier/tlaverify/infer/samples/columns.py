@@ -7,11 +7,13 @@ state, once for all formulas that contain them.  A part need not have a value in
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
+from functools import cache
 from itertools import product
+from math import prod
 from operator import itemgetter
-from typing import Any, Final
+from typing import Any, Final, TypeVar
 
 from tlaverify.evaluate.values import Unlisted
 from tlaverify.infer.problem.atoms import Atom
@@ -30,11 +32,16 @@ Bits = tuple[int, int]
 Column = Callable[[Elements], Bits]
 """The bit vectors of a formula as a function of the values of its free variables."""
 
+Partition = tuple[dict[Any, int], int]
+"""For each value of a term, the states in which it has this value; and the states in which it has none."""
+T = TypeVar("T")
+
+_SIMPLE: Final = ("APPLY", "Len", "Head", "DOMAIN", "..", "+", "-", "=", "<", "<=", "\\in", "\\subseteq")
 _MAX_SET_ELEMENTS: Final = 32
 """The largest number of elements for which a quantifier over a set in the state works on bit vectors."""
 UNDEFINED: Final = (
     TypeError, KeyError, IndexError, NotImplementedError, AttributeError, ValueError, ArithmeticError,
-    Unlisted, NotExplored,
+    RecursionError, Unlisted, NotExplored,
 )
 """The exceptions for a formula without a value in a state."""
 
@@ -74,9 +81,10 @@ class Columns:
         self._definitions = instance.system.definitions
         self._places = {v: i for i, v in enumerate(instance.system.variables)}
         self._alike: dict[tuple[int, ...], list[tuple[State, int]]] = {}
-        self._known: dict[Term, dict[Elements, Bits]] = {}
+        self._used: dict[Term, tuple[int, ...]] = {}
+        self._partitions: dict[Term, Callable[[Elements], Partition]] = {}
         self._few: dict[tuple[object, ...], dict[Any, int] | None] = {}
-        self._members: dict[Apply, dict[Any, int] | None] = {}
+        self._members: dict[Term, Callable[[Elements], dict[Any, int] | None]] = {}
 
     def of(self, atom: Atom) -> list[int]:
         """The bit vectors of an atom, for all arguments in the order of ``product``.
@@ -200,74 +208,118 @@ class Columns:
         return ranged
 
     def _per_state(self, term: Term, slots: dict[Symbol, int]) -> Column:
-        """Evaluate the term once for each combination of values of its variables."""
+        """Evaluate an atomic formula once for each combination of values of its free variables."""
+        return self._shared(term, slots, self._tests, self._test)
+
+    def _shared(
+        self, term: Term, slots: Mapping[Symbol, int], known: dict[Term, Callable[[Elements], T]],
+        compile_: Callable[[Term, Sequence[Symbol]], Callable[[Elements], T]],
+    ) -> Callable[[Elements], T]:
+        """Compile the term once for all names of its free variables, and remember its results."""
         own = [s for s in symbols_in(term) if s in term.free and s in slots]
         names = [placeholder(f"p{i}") for i in range(len(own))]
         normal = replace_terms(term, {ref(old): ref(new) for old, new in zip(own, names, strict=True)})
-        if normal not in self._tests:
-            self._tests[normal] = self._member(normal, names) or self._test(normal, names)
-        test = self._tests[normal]
-        places = [slots[s] for s in own]
-        known = self._known.setdefault(normal, {})
-
-        def asked(row: Elements) -> Bits:
-            values = tuple(row[p] for p in places)
-            column = known.get(values)
-            if column is None:
-                column = known[values] = test(values)
-            return column
-
-        return asked
+        if normal not in known:
+            known[normal] = cache(compile_(normal, names))
+        compiled, places = known[normal], [slots[s] for s in own]
+        return lambda row: compiled(tuple([row[p] for p in places]))
 
     def _test(self, term: Term, names: Sequence[Symbol]) -> Column:
-        holds = self._instance.predicate(term, names)
-        states = self._differing(term)
+        if is_builtin(term, "\\in") and not variables_in(term.args[0], self._definitions):
+            owner = term.args[1]
+            if is_builtin(owner, "APPLY") or (isinstance(owner, Apply) and owner.op in self._places):
+                return self._member(term, names)
+        return self._truth(term, names)
+
+    def _truth(self, term: Term, names: Sequence[Symbol]) -> Column:
+        partition = self._partition(term, names, self._instance.predicate)
 
         def test(values: Elements) -> Bits:
-            true = undefined = 0
-            for state, bits in states:
-                try:
-                    if holds(state, *values):
-                        true |= bits
-                except NotExplored:
-                    raise
-                except UNDEFINED:
-                    undefined |= bits
-            return true, undefined
+            classes, undefined = partition(values)
+            return sum(bits for value, bits in classes.items() if value), undefined
 
         return test
 
-    def _member(self, term: Term, names: Sequence[Symbol]) -> Column | None:
-        r"""For ``e \in v`` with a variable v and a constant e: look up the states whose set v contains e."""
-        if not is_builtin(term, "\\in"):
-            return None
-        element, owner = term.args
-        if not isinstance(owner, Apply) or owner.op not in self._places:
-            return None
-        if variables_in(element, self._definitions):
-            return None
-        if owner not in self._members:
-            self._members[owner] = self._with_each(owner)
-        members = self._members[owner]
-        if members is None:
-            return None
-        value = self._instance.function(element, names)
-        return lambda values: (members.get(value((), *values), 0), 0)
+    def _member(self, term: Apply, names: Sequence[Symbol]) -> Column:
+        r"""For ``e \in s`` with a constant e: look up the states whose set s contains e."""
+        slots = {name: i for i, name in enumerate(names)}
+        members = self._shared(term.args[1], slots, self._members, self._with_each)
+        value = self._instance.function(term.args[0], names)
+        otherwise = cache(lambda: self._truth(term, names))
 
-    def _with_each(self, variable: Apply) -> dict[Any, int] | None:
-        """Map each value to the states whose set contains it. Returns None unless all sets are finite."""
-        members: dict[Any, int] = {}
-        for state, bits in self._differing(variable):
-            whole = state[self._places[variable.op]]
-            if not isinstance(whole, frozenset):
+        def test(values: Elements) -> Bits:
+            found = members(values)
+            return otherwise()(values) if found is None else (found.get(value((), *values), 0), 0)
+
+        return test
+
+    def _with_each(self, term: Term, names: Sequence[Symbol]) -> Callable[[Elements], dict[Any, int] | None]:
+        """Map each value to the states whose set contains it. The map is None unless all sets are finite."""
+        partition = self._values_of(term, names)
+
+        def members(values: Elements) -> dict[Any, int] | None:
+            sets, undefined = partition(values)
+            if undefined or not all(isinstance(whole, frozenset) for whole in sets):
                 return None
-            for member in whole:
-                members[member] = members.get(member, 0) | bits
+            found: dict[Any, int] = {}
+            for whole, bits in sets.items():
+                for member in whole:
+                    found[member] = found.get(member, 0) | bits
+            return found
+
         return members
+
+    def _values_of(self, term: Term, names: Sequence[Symbol]) -> Callable[[Elements], Partition]:
+        return self._partition(term, names, self._instance.function)
+
+    def _partition(
+        self, term: Term, names: Sequence[Symbol], compile_: Callable[[Term, Sequence[Symbol]], Any]
+    ) -> Callable[[Elements], Partition]:
+        """Group the states by the term's value.
+
+        A simple operator is applied to each combination of values of its operands, not in each state.
+        """
+        whole = cache(lambda: compile_(term, names))
+
+        def by_states(values: Elements) -> Partition:
+            function = whole()
+            return _grouped(function, (((state, *values), bits) for state, bits in self._differing(term)), 0)
+
+        if not is_builtin_of(term, _SIMPLE) or not self._is_simple(term):
+            return by_states
+        varying = {
+            a: placeholder(f"v{i}") for i, a in enumerate(term.args) if variables_in(a, self._definitions)
+        }
+        slots = {name: i for i, name in enumerate(names)}
+        operands = [self._shared(a, slots, self._partitions, self._values_of) for a in varying]
+        outer = Apply(term.op, tuple(ref(varying[a]) if a in varying else a for a in term.args))
+        operator = compile_(outer, [*names, *varying.values()])
+
+        def by_operands(values: Elements) -> Partition:
+            parts = [operand(values) for operand in operands]
+            if prod(len(classes) for classes, _ in parts) > 2 * len(self._states):
+                return by_states(values)
+            rows, undefined = [(((), *values), self.all)], 0
+            for classes, missing in parts:
+                undefined |= missing
+                rows = [((*row, v), both) for row, a in rows for v, b in classes.items() if (both := a & b)]
+            return _grouped(operator, rows, undefined)
+
+        return by_operands
+
+    def _is_simple(self, term: Term) -> bool:
+        """Whether the term is constant, or only applies simple operators to variables."""
+        if is_builtin_of(term, _SIMPLE):
+            return all(map(self._is_simple, term.args))
+        return (isinstance(term, Apply) and term.op in self._places) or not variables_in(
+            term, self._definitions
+        )
 
     def _differing(self, term: Term) -> list[tuple[State, int]]:
         """Group the states by the term's variables. Returns pairs (one state, bits of its group)."""
-        used = tuple(sorted(self._places[v] for v in variables_in(term, self._definitions)))
+        if term not in self._used:
+            self._used[term] = tuple(sorted(self._places[v] for v in variables_in(term, self._definitions)))
+        used = self._used[term]
         if used not in self._alike:
             values: Callable[[State], Any] = itemgetter(*used) if used else lambda _: None
             alike: dict[Any, list[int]] = {}
@@ -277,6 +329,21 @@ class Columns:
                 (self._states[numbers[0]], sum(1 << n for n in numbers)) for numbers in alike.values()
             ]
         return self._alike[used]
+
+
+def _grouped(function: Callable[..., Any], rows: Iterable[tuple[Elements, int]], undefined: int) -> Partition:
+    """Apply the function to the arguments of each row, and join the rows' states by the result."""
+    classes: dict[Any, int] = {}
+    for arguments, bits in rows:
+        try:
+            value = function(*arguments)
+        except NotExplored:
+            raise
+        except UNDEFINED:
+            undefined |= bits
+        else:
+            classes[value] = classes.get(value, 0) | bits
+    return classes, undefined
 
 
 def with_columns(rows: Sequence[int], columns: Sequence[int], first: int) -> list[int]:

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from copy import copy
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Final
@@ -34,6 +36,7 @@ _SMALLER_STATES: Final = 300
 _LARGER_STATES: Final = 2500
 _TEST_STATES: Final = 1200
 """The numbers of states sampled in instances that only test lemmas."""
+_MAX_MODEL_NUMBERS: Final = 10
 _ANY_LENGTH: Final = 1_000_000
 
 
@@ -76,7 +79,7 @@ class Instances:
     """
 
     def __init__(self, problem: Problem, limit: int = 4000, sequences: bool = False) -> None:
-        self.problem: Final = problem
+        self.problem = problem
         system = problem.system
         parts = [
             t
@@ -89,7 +92,7 @@ class Instances:
         self.limit: Final = limit
         whole = builtin("/\\", system.init, system.next, *problem.typing.types.values())
         used = {s.name for s in symbols_in(whole, system.definitions) if s.kind is Kind.BUILTIN}
-        texts = (system.init, system.next, problem.goal, *problem.typing.types.values())
+        texts = (system.init, system.next, problem.goal, *problem.related, *problem.typing.types.values())
         written = {n.value for n in numerals_in(system, texts)}
         self._counts: Final = bool(used & {"Nat", "Int", "Seq"}) or any(n > 1 for n in written)
         self._large: Final = frozenset(n for n in written if n >= _MAX_NUMBERS)
@@ -98,10 +101,38 @@ class Instances:
         self._made: Final[dict[Size, Sample | None]] = {}
         self._seen: Final[set[tuple[object, ...]]] = set()
         self._partial: Final[dict[tuple[object, ...], TraceSearch]] = {}
+        self._checked: set[Sample] = set()
+        self._of_model: Final[list[Sample | None]] = []
         self._used: frozenset[Symbol] = frozenset(problem.system.constants)
         self.largest = Size((), 2)
         self.refused: NotExplored | None = None
         self.doubtful: Trace | None = None
+
+    def for_goal(self, problem: Problem) -> Instances:
+        """The same instances and samples, for a problem with another goal."""
+        other = copy(self)
+        other.problem, other.doubtful, other._checked = problem, None, set()
+        return other
+
+    def of_model(self) -> Sample | None:
+        """The states of the user's TLC model that have small numbers. None if there are none."""
+        if not self._of_model:
+            self._of_model.append(None)
+            with suppress(NotExplored):
+                self._of_model[0] = self._model_sample()
+        return self._of_model[0]
+
+    def _model_sample(self) -> Sample | None:
+        model, system = self.problem.model, self.problem.system
+        if model is None:
+            return None
+        states = list(dict.fromkeys(tuple(state[v] for v in system.variables) for state in model.states))
+        seen = {n for state in states for value in state for n in numbers_in(value)}
+        numbers = sorted(seen | set(range(self._lowest, _MAX_NUMBERS)), key=abs)[:_MAX_MODEL_NUMBERS]
+        bounds = StateBounds(tuple(sorted(numbers)), max(numbers))
+        instance = Instance(system, model.constants, reach=Reach(bounds.wider, _MAX_NUMBERS), in_order=True)
+        states = list(filter(bounds, states)) if states else spread(instance, _TEST_STATES, bounds)
+        return Sample(instance, states, False, bounds) if states else None
 
     def first(self) -> list[Sample]:
         """Sample the largest instance that can be explored completely, and some of its neighbours.
@@ -141,6 +172,13 @@ class Instances:
         if not samples:
             raise self.refused or NotExplored("no small instance has a state", self.problem.system.place)
         return samples
+
+    def shrinking(self) -> Iterator[Sample]:
+        """Lazily sample ever smaller instances, for a system whose circuits are too large."""
+        small = self._small
+        ones = tuple((s, n if s in self._sets or s in self._either else min(n, 1)) for s, n in small.sets)
+        for size in dict.fromkeys((small, replace(small, sets=ones))):
+            yield from self._samples([size])
 
     def smallest(self) -> Sample | None:
         """The states of the smallest instance that ``first`` looks at.  Raises as ``first`` does."""
@@ -202,12 +240,15 @@ class Instances:
         initial = (s for s in numbers if s not in read and s not in ends)
         self._first = {s for s in initial if examples.get(s) == 0}
         sizes |= {s: n if s in ends else int(s not in self._first) for s, n in numbers.items()}
+        # a limit such as MaxRetries = 1 would hide most behaviours of the user's model
+        sizes |= {s: 2 for s in numbers if sizes[s] < 2 and isinstance(n := examples.get(s), int) and n > 1}
         self._open = {s for s in sizes if s in self._sets or s in ends}
         self._either = [s for s, v in constants.items() if isinstance(v, Boolean | str)]
         sizes |= dict.fromkeys(self._either, 0)
-        if self._longest:
+        if self._longest or examples:  # a constant may occur only in the model's constraint
             system, types = self.problem.system, self.problem.typing.types.values()
-            texts = conjunction([system.init, system.next, self.problem.goal, *types, *system.assumed])
+            goals = (self.problem.goal, *self.problem.related)
+            texts = conjunction([system.init, system.next, *goals, *types, *system.assumed])
             self._used = frozenset(symbols_in(texts, system.definitions))
         chosen = tuple((s, sizes[s]) for s in constants if s in sizes and s in self._used)
         size = Size(chosen, 2, longest=self._longest)
@@ -271,7 +312,11 @@ class Instances:
         if isinstance(symbol, str):
             return replace(size, longest=size.longest + 1) if size.longest < _MAX_NUMBERS else None
         if symbol is None:
-            return replace(size, numbers=size.numbers + 1) if size.numbers < _MAX_NUMBERS else None
+            sample = self._made.get(size)  # constants and numerals may have added numbers
+            count = max(
+                size.numbers, sum(0 <= n < _MAX_NUMBERS for n in sample.bounds.numbers) if sample else 0
+            )
+            return replace(size, numbers=count + 1) if count < _MAX_NUMBERS else None
         n = dict(size.sets)[symbol]
         return size.with_set(symbol, n + 1) if n < _MAX_ELEMENTS else None
 
@@ -305,7 +350,21 @@ class Instances:
         """
         if size not in self._made:
             self._made[size] = self._sampled(size, limit or self.limit)
-        return self._made[size]
+        if (sample := self._made[size]) is not None and sample not in self._checked:
+            self._check_goal(sample)
+        return sample
+
+    def _check_goal(self, sample: Sample) -> None:
+        """Raise Violated if the goal is false in a sample that was explored for another goal."""
+        self._checked.add(sample)
+        if not sample.always(self.problem.goal):
+            reachable = set(sample.states).__contains__
+            search = search_instance(self.problem.goal, sample.instance, self.limit, sample.bounds)
+            if search.trace is None and not sample.complete:
+                search = search_instance(self.problem.goal, sample.instance, keep=reachable)
+            if search.trace is not None:
+                raise Violated(search.trace)
+            self.doubtful = self.doubtful or search.doubtful
 
     def _sampled(self, size: Size, limit: int, partly: bool = True) -> Sample | None:
         system = self.problem.system
@@ -356,6 +415,7 @@ class Instances:
         instance = search.instance
         assert instance is not None
         if search.trace is not None:
+            self._seen.discard(key)  # a related goal may hold in it
             raise Violated(search.trace)
         if search.doubtful is not None:  # another instance may violate the goal without doubt
             self.doubtful = self.doubtful or search.doubtful
@@ -375,7 +435,8 @@ class Instances:
             smaller = [s for s in self._made.values() if s and s.instance.constants == instance.constants]
             known = smaller[-1].states if smaller else []
             states = list(dict.fromkeys([*known, *walks(instance, reached, limit, bounds)]))
-        return Sample(instance, states, reached.complete, bounds, longest)
+        self._checked.add(sample := Sample(instance, states, reached.complete, bounds, longest))
+        return sample
 
 
 def _unfolded_subterms(type_: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:

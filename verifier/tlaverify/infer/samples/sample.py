@@ -153,10 +153,12 @@ class Sample:
         return prod(len(self.elements(sort)) for sort in sorts)
 
     def extend(self, atoms: Iterable[Atom]) -> None:
-        """Evaluate new atoms in all states."""
+        """Evaluate the atoms in all states, unless they are known."""
         first = len(self.ground)
         places = {v: i for i, v in enumerate(self.instance.system.variables)}
         for atom in atoms:
+            if self.knows(atom):
+                continue
             self._atoms[atom.index] = frozenset(variables_in(atom.term, self.instance.system.definitions))
             self.columns.extend(self._where(atom))
             used = sorted(places[v] for v in self._atoms[atom.index])

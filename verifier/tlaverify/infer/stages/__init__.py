@@ -16,9 +16,16 @@ from tlaverify.infer.premises.assumptions import lacking, require_instance
 from tlaverify.infer.premises.consistency import require_consistent
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.samples.instances import Violated
-from tlaverify.infer.stages.state import InferenceRun
+from tlaverify.infer.stages.state import Cost, InferenceRun, SharedState, Turns, finish
 from tlaverify.infer.stages.with_lemmas import refuted_steps, take_turn
-from tlaverify.infer.stages.without_search import by_enumeration, with_own_predicates, without_lemmas
+from tlaverify.infer.stages.without_search import (
+    by_enumeration,
+    with_hints,
+    with_other_types,
+    with_own_predicates,
+    without_circuit,
+    without_lemmas,
+)
 from tlaverify.states.constants import small_instances
 from tlaverify.states.problems import NotExplored
 
@@ -26,7 +33,7 @@ _UNBOUNDED_SIZES: Final = (2, 3)
 _UNBOUNDED_STATES: Final = 20_000
 """The sizes of sets, and the number of states, for a last exploration without bounds on numbers."""
 
-Stage: TypeAlias = Callable[[InferenceRun], Inference | None]
+Stage: TypeAlias = Callable[[InferenceRun], Turns[Inference | None]]
 """Returns None if the next stage is needed. Raises Violated and KeyboardInterrupt."""
 
 STAGES: Final[tuple[Stage, ...]] = (
@@ -35,17 +42,25 @@ STAGES: Final[tuple[Stage, ...]] = (
     partial(take_turn, name="quorum-sequences", first=True),
     with_own_predicates,
     partial(take_turn, name="general", first=True),
+    with_hints,
+    with_other_types,
+    without_circuit,
     partial(take_turn, name="short-clauses"),
     partial(take_turn, name="quorum-sequences"),
     partial(take_turn, name="general"),
 )
 
 
-def infer(
+def infer(problem: Problem, checker: ProofChecker, on_stage: Callable[[str], None]) -> Inference:
+    """Like ``infer_in_turns``, for a single goal."""
+    return finish(infer_in_turns(problem, checker, on_stage))
+
+
+def infer_in_turns(
     problem: Problem, checker: ProofChecker, on_stage: Callable[[str], None],
     on_status: Callable[[str], None] = lambda _: None, budget: float = 1.0, small: Problem | None = None,
-    on_slow: Callable[[], object] = lambda: None,
-) -> Inference:
+    on_slow: Callable[[], object] = lambda: None, shared: SharedState | None = None,
+) -> Turns[Inference]:
     """Search for an invariant and prove it. After Ctrl-C, return the partial result.
 
     on_stage   is called with a message when a stage begins.
@@ -53,21 +68,24 @@ def infer(
     budget     multiplies the limits of the search. The prover has its own budget.
     small      the same problem with more assumptions. It is solved instead if it has few states.
     on_slow    is called when it becomes clear that there will be no quick proof.
+    shared     is shared by the searches for all goals of the problem's system.
 
     Raises DiagnosticError if no instance can be searched, or if the assumptions are contradictory.
     """
     on_status("trying a proof without lemmas")
     unmet = require_consistent(problem, checker.prover)
-    run = InferenceRun(problem, checker, on_stage, on_status, on_slow, budget, small)
+    run = InferenceRun(problem, checker, on_stage, on_status, on_slow, budget, small, shared or SharedState())
     result: Inference | None = None
     try:
         for stage in (*STAGES, _give_up):
-            if (result := stage(run)) is not None:
+            if (result := (yield from stage(run))) is not None:
                 break
     except Violated as violated:
         return Falsified(violated.trace, tuple(lacking(run.problem, violated.trace)))
     except KeyboardInterrupt:
         return replace(run.partial(), interrupted=True)
+    if isinstance(result, Synthesised) and not result.checked.unproved:
+        run.shared.add(result)
     assert result is not None
     if unmet and isinstance(result, Synthesised) and not result.checked.unproved:
         hardest = max(r.work for r in result.checked.results)  # look for a contradiction with as much effort
@@ -75,7 +93,7 @@ def infer(
     return result
 
 
-def _give_up(run: InferenceRun) -> Inference:
+def _give_up(run: InferenceRun) -> Turns[Inference]:
     """Return the best result, unless a last exploration finds a violation."""
     system = run.problem.system
     if run.best is None and run.refused is not None:
@@ -84,6 +102,7 @@ def _give_up(run: InferenceRun) -> Inference:
         raise run.refused
     best = run.best or Inconclusive((), None)
     run.partial = lambda: best
+    yield Cost.FALLBACK
     if isinstance(best, Synthesised) and (refuted := refuted_steps(best)):
         best = replace(best, apart=apart_from_reachable(system, refuted[0]))
     for size in _UNBOUNDED_SIZES:

@@ -2,24 +2,107 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Generator, Hashable, Sequence
 from dataclasses import dataclass, field, replace
+from enum import IntEnum, auto
 from functools import cached_property
-from typing import Final
+from typing import TypeAlias, TypeVar, cast
 
 from tlaverify.explain.traces.trace import Trace
 from tlaverify.infer.certify.check import ProofChecker
-from tlaverify.infer.learn.strategy import STRATEGIES
+from tlaverify.infer.certify.plan import ProofPlan, ProvedConjuncts, invariant_of
+from tlaverify.infer.learn.proof_graph import ProofGraph
+from tlaverify.infer.learn.space import SearchSpace
+from tlaverify.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.infer.learn.synthesis import Synthesis
 from tlaverify.infer.outcome import Inconclusive, Synthesised
 from tlaverify.infer.premises.types_from_states import read_typing
 from tlaverify.infer.problem.problem import Problem
-from tlaverify.infer.samples.instances import Instances
+from tlaverify.infer.problem.types import Typing
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.term import Term
+from tlaverify.systems.system import TransitionSystem
 from tlaverify.systems.unread import without_unread
 
-FEW_STATES: Final = STRATEGIES["own-predicates"].sizes.states
+T = TypeVar("T")
+
+
+class Cost(IntEnum):
+    """How expensive the next part of a search is. Of several searches, the cheapest part runs first."""
+
+    PLAIN = auto()
+    WRITTEN = auto()
+    SEARCH = auto()
+    PROOF = auto()
+    FALLBACK = auto()
+    FULL_PROOF = auto()
+    LONG_SEARCH = auto()
+
+
+Turns: TypeAlias = Generator[Cost, None, T]
+"""A computation that announces the cost of each of its parts, and pauses before it."""
+
+
+def finish(turns: Turns[T]) -> T:
+    """Run all parts without a pause."""
+    try:
+        while True:
+            next(turns)
+    except StopIteration as end:
+        return cast("T", end.value)
+
+
+@dataclass
+class SharedState:
+    """What the inferences for the goals of one system share.
+
+    open_types  the type invariants that the prover did not find inductive.
+    typing      a proved type invariant for all variables.
+    """
+
+    proved: ProvedConjuncts = field(default_factory=ProvedConjuncts)
+    open_types: set[Term] = field(default_factory=set)
+    typing: Typing | None = None
+    _spaces: dict[Hashable, SearchSpace] = field(default_factory=dict)
+    _cones: dict[Hashable, tuple[TransitionSystem, Typing]] = field(default_factory=dict)
+
+    def add(self, result: Synthesised) -> None:
+        """Record a complete proof."""
+        plan = result.checked.plan
+        self.proved.add(plan, result.lemmas)
+        typing = plan.problem.typing
+        if len(typing.types) == len(plan.problem.system.variables) and self.proved.find(typing.formula):
+            self.typing = self.typing or typing
+
+    def space(self, problem: Problem, strategy: InferenceStrategy) -> SearchSpace:
+        """The instances, circuits and atoms for the problem's variables and types."""
+        if not strategy.shared:
+            return SearchSpace(problem, strategy)
+        typing = problem.typing
+        key = id(strategy), problem.system, tuple(typing.types.items()), typing.frozen, problem.related
+        if key not in self._spaces:
+            self._spaces[key] = SearchSpace(problem, strategy)
+        return self._spaces[key]
+
+    def cone(self, problem: Problem) -> Problem:
+        """The problem without the variables that cannot influence its goal."""
+        typing = problem.typing
+        system = without_unread(problem.system, (problem.goal, *problem.additions.hints, *problem.steps))
+        if system is problem.system:
+            return problem
+        read, key = set(system.variables), (system.variables, typing.formula)
+        if key not in self._cones:
+            types = typing.only(read).types
+            if not typing.name and (sampled := read_typing(system, types)):  # unread variables hid states
+                types = {**sampled.types, **{v: t for v, t in types.items() if v not in sampled.types}}
+            frozen = tuple(f for f in typing.frozen if read.issuperset(variables_in(f, system.definitions)))
+            missing = None if read <= types.keys() else typing.missing
+            reduced = typing.only(()).with_types(types).with_frozen(frozen)
+            self._cones[key] = system, replace(reduced, missing=missing)
+        system, reduced = self._cones[key]
+        related = tuple(g for g in problem.related if read.issuperset(variables_in(g, system.definitions)))
+        return replace(problem, system=system, typing=replace(reduced, open=typing.open), related=related)
 
 
 @dataclass
@@ -27,6 +110,8 @@ class InferenceRun:
     """One inference; ``stages.infer`` explains the first fields. Stages may replace the types of ``problem``.
 
     widened    whether the types had to be widened, because steps may leave their intervals.
+    given_types  the original types, if the stage ``with_other_types`` has yet to try to repair them.
+    unsearched  a problem without a circuit, and the module's predicates that may be its lemmas.
     syntheses  the searches that have started, by strategy and index in ``variants``; None if one has ended.
     closed     the indices of the variants for which no further strategy is started.
     best       the result to report if nothing is proved.
@@ -43,6 +128,7 @@ class InferenceRun:
     on_slow: Callable[[], object]
     budget: float
     small: Problem | None
+    shared: SharedState
     widened: bool = False
     syntheses: dict[tuple[str, int], Synthesis | None] = field(default_factory=dict)
     closed: set[int] = field(default_factory=set)
@@ -51,28 +137,23 @@ class InferenceRun:
     refused: DiagnosticError | None = None
     partial: Callable[[], Synthesised | Inconclusive] = lambda: Inconclusive((), None)
     completed: set[str] = field(default_factory=set)
-    _few: Instances | None = None
+    given_types: Typing | None = None
+    unsearched: tuple[Problem, Sequence[Term]] | None = None
 
-    def few(self) -> Instances:
+    def few(self) -> SearchSpace:
         """Instances of the current problem with a few states each."""
-        if self._few is None or self._few.problem is not self.problem:
-            self._few = Instances(self.problem, FEW_STATES)
-        return self._few
+        return self.shared.space(self.problem, STRATEGIES["own-predicates"])
+
+    def plan(self, problem: Problem | None = None, graph: ProofGraph | None = None) -> ProofPlan:
+        """Plan a proof with the graph's lemmas; by default, for the current problem without lemmas."""
+        problem = problem or self.problem
+        return ProofPlan(problem, invariant_of(problem, graph, self.shared.proved))
 
     @cached_property
     def variants(self) -> tuple[Problem, ...]:
-        """The problems to search: first without the unread variables, if there are any, and then with them.
+        """The problems to search: first the goal's cone of influence, if it is smaller, and then all.
 
         An unread variable multiplies the states and the atoms, but some invariants need a history variable.
         """
-        problem, typing = self.problem, self.problem.typing
-        system = without_unread(problem.system, (problem.goal, *problem.additions.hints, *problem.steps))
-        if system is problem.system:
-            return (problem,)
-        read, types = set(system.variables), typing.only(system.variables).types
-        if not typing.name and (sampled := read_typing(system, types)):  # the unread variables hid states
-            types = {**sampled.types, **{v: t for v, t in types.items() if v not in sampled.types}}
-        frozen = tuple(f for f in typing.frozen if read.issuperset(variables_in(f, system.definitions)))
-        reduced = typing.only(()).with_types(types).with_frozen(frozen)
-        missing = None if read <= types.keys() else typing.missing
-        return replace(problem, system=system, typing=replace(reduced, missing=missing)), problem
+        cone = self.shared.cone(self.problem)
+        return (cone,) if cone is self.problem else (cone, self.problem)

@@ -5,13 +5,14 @@ from __future__ import annotations
 import math
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
 from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.traces.trace import Trace, search_instance
-from tlaverify.infer.certify.check import QUICK, Checked, ProofChecker
-from tlaverify.infer.certify.plan import ProofPlan, invariant_of
+from tlaverify.infer.certify.check import Checked, ProofChecker
+from tlaverify.infer.certify.plan import ProofPlan
 from tlaverify.infer.certify.repairs import (
     FailedProof,
     check_first_pass,
@@ -20,11 +21,11 @@ from tlaverify.infer.certify.repairs import (
     with_needed_types,
 )
 from tlaverify.infer.certify.unused_assumptions import drop_unused_assumptions
-from tlaverify.infer.certify.without_numbers import without_numbers
+from tlaverify.infer.certify.without_numbers import readable
 from tlaverify.infer.clauses.lemma import Lemma
+from tlaverify.infer.clauses.statement import statement
 from tlaverify.infer.cti.refusal import NotSearched
 from tlaverify.infer.grammar.families import facts_of_families, facts_of_operators
-from tlaverify.infer.learn.labels import join_labels
 from tlaverify.infer.learn.proof_graph import ProofGraph, split_by_action
 from tlaverify.infer.learn.reasons import reasons
 from tlaverify.infer.learn.strategy import STRATEGIES, InferenceStrategy
@@ -32,25 +33,31 @@ from tlaverify.infer.learn.synthesis import Stop, Synthesis
 from tlaverify.infer.open_step import open_step
 from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
 from tlaverify.infer.premises.assumptions import false_without
+from tlaverify.infer.problem.dependencies import dependencies_of
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.samples.instances import Violated
-from tlaverify.infer.stages.state import InferenceRun
-from tlaverify.kernel.term import Term
+from tlaverify.infer.stages.state import Cost, InferenceRun, Turns
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.term import Term, conjunction
 from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotExplored
 
 _FIRST_PASS_EFFORT: Final = 0.95
 """The share of the prover's budget for an invariant that has not been tested in other instances yet."""
+_TURN_ROUNDS: Final = 20
+_MAX_TURNS: Final = 5
+"""A long search pauses after so many rounds, then after twice as many, and so on."""
 _MAX_OPEN_STEPS: Final = 4
 """``verify prove`` searches for proofs only if no more obligations than this are unknown."""
 
 
-def take_turn(run: InferenceRun, name: str, first: bool = False) -> Inference | None:
+def take_turn(run: InferenceRun, name: str, first: bool = False) -> Turns[Inference | None]:
     """Start or resume a strategy on each variant of the problem. ``first`` limits it to its first rounds."""
     strategy = STRATEGIES[name]
     for variant in range(len(run.variants)):
         key = name, variant
+        yield Cost.LONG_SEARCH if not first else Cost.FALLBACK if variant else Cost.SEARCH
         try:
             if key not in run.syntheses and variant not in run.closed:
                 run.syntheses[key] = None
@@ -59,11 +66,11 @@ def take_turn(run: InferenceRun, name: str, first: bool = False) -> Inference | 
                     return Falsified(missing[0][1], tuple(formula for formula, _ in missing))
             if (synthesis := run.syntheses.get(key)) is None:
                 continue
-            result = search_and_prove(run, synthesis, strategy.first_rounds if first else math.inf)
+            result = yield from search_and_prove(run, synthesis, strategy.first_rounds if first else math.inf)
             if result is None:
                 continue
             run.syntheses[key] = None
-            result = complete(run, _refine(run, synthesis, result))
+            result = yield from complete(run, (yield from _refine(run, synthesis, result)))
         except Violated as violated:
             if trace := _in_whole_system(run.problem, violated.trace):
                 raise Violated(trace) from None
@@ -97,7 +104,12 @@ def _start(run: InferenceRun, strategy: InferenceStrategy, problem: Problem) -> 
         wider = problem.typing.wider(problem.system.definitions, sets=strategy.sizes.sequences)
         problem = replace(problem, typing=wider)
     run.on_status("exploring small instances")
-    return Synthesis(problem, strategy, run.budget, run.on_stage)
+    return _synthesis(run, problem, strategy)
+
+
+def _synthesis(run: InferenceRun, problem: Problem, strategy: InferenceStrategy) -> Synthesis:
+    space = run.shared.space(problem, strategy)
+    return Synthesis(problem, strategy, run.budget, run.on_stage, space, run.shared.proved.lemmas)
 
 
 def _in_whole_system(problem: Problem, trace: Trace) -> Trace | None:
@@ -115,7 +127,7 @@ def _in_whole_system(problem: Problem, trace: Trace) -> Trace | None:
 
 def _refine(
     run: InferenceRun, synthesis: Synthesis, result: Synthesised | Inconclusive
-) -> Synthesised | Inconclusive:
+) -> Turns[Synthesised | Inconclusive]:
     """While the prover refutes steps, widen the types or add the refuting instance, and search again."""
     for _ in range(synthesis.strategy.refinements):
         if not isinstance(result, Synthesised) or not (refuted := refuted_steps(result)):
@@ -123,13 +135,11 @@ def _refine(
         problem = synthesis.problem
         wider = problem.typing.wider(problem.system.definitions, below=True)
         if result.checked.loses_types and wider != problem.typing:
-            synthesis = Synthesis(
-                replace(problem, typing=wider), synthesis.strategy, run.budget, run.on_stage
-            )
+            synthesis = _synthesis(run, replace(problem, typing=wider), synthesis.strategy)
         elif not any(map(synthesis.add_instance, refuted)):
             break
         run.on_stage("a step of the proof fails with other values: the search continues")
-        result = search_and_prove(run, synthesis) or result
+        result = (yield from search_and_prove(run, synthesis)) or result
     return result
 
 
@@ -140,7 +150,7 @@ def refuted_steps(result: Synthesised) -> list[Counterexample]:
     return [r.counterexample for r in refutations if isinstance(r, Refutation) and r.reading.stepwise]
 
 
-def complete(run: InferenceRun, result: Synthesised | Inconclusive) -> Synthesised | Inconclusive:
+def complete(run: InferenceRun, result: Synthesised | Inconclusive) -> Turns[Synthesised | Inconclusive]:
     """Let the search of ``verify prove`` fill in a few unknown steps."""
     run.partial = lambda: result
     if not isinstance(result, Synthesised) or not is_open(result) or result.checked.text in run.completed:
@@ -149,6 +159,7 @@ def complete(run: InferenceRun, result: Synthesised | Inconclusive) -> Synthesis
     if len(unproved) > _MAX_OPEN_STEPS or not all(isinstance(r.verdict, Unknown) for r in unproved):
         return result
     run.completed.add(result.checked.text)
+    yield Cost.LONG_SEARCH
     run.on_stage("searching for proofs of the open steps")
     if (proofs := run.checker.complete(result.checked)) is None:
         return result
@@ -162,7 +173,7 @@ def complete(run: InferenceRun, result: Synthesised | Inconclusive) -> Synthesis
 
 def search_and_prove(
     run: InferenceRun, synthesis: Synthesis, rounds: float = math.inf
-) -> Synthesised | Inconclusive | None:
+) -> Turns[Synthesised | Inconclusive | None]:
     """Run the loop, and prove its invariant for the whole system. Returns None if the loop pauses."""
     problem, strategy, state = (
         replace(synthesis.problem, system=run.problem.system),
@@ -175,10 +186,14 @@ def search_and_prove(
     by_action = strategy.quorum_facts or bool(families)  # then each action alone is hard enough
     first_passes: dict[tuple[Lemma, ...], Checked] = {}
 
+    def lost_type() -> bool:
+        """Whether a type needs lemmas that only a later strategy can find."""
+        return not strategy.reported and problem.typing.open and len(state.types) < len(problem.typing.types)
+
     def proved(graph: ProofGraph) -> bool:
-        first_passes[graph.lemmas] = _first_pass(
-            ProofPlan(problem, invariant_of(problem, graph)), run.checker
-        )
+        if lost_type():
+            return True
+        first_passes[graph.lemmas] = _first_pass(_plan(run, synthesis, graph), run.checker)
         return not first_passes[graph.lemmas].unproved
 
     def report() -> None:
@@ -189,26 +204,66 @@ def search_and_prove(
 
     def inconclusive(lemmas: Sequence[Lemma], spent: float = 0.0) -> Inconclusive:
         step = open_step(synthesis.last, lemmas, problem.goal) if synthesis.last else None
-        return Inconclusive(invariant_of(problem, ProofGraph(tuple(lemmas), {})).lemmas, step, spent=spent)
+        plan = _plan(run, synthesis, ProofGraph(tuple(lemmas), {}))
+        return Inconclusive(plan.invariant.lemmas, step, spent=spent, plan=plan)
 
     run.partial = lambda: inconclusive(state.lemmas)
-    graph = synthesis.run(rounds, (lambda _: False) if by_action else proved, report)
+    limits: list[tuple[float, float]] = [(rounds, strategy.first_share)]
+    if rounds == math.inf:  # the other goals get their turns in between
+        limits = [(synthesis.rounds + _TURN_ROUNDS * 2**n, 0.0) for n in range(_MAX_TURNS)] + limits
+    graph: ProofGraph | Stop = Stop.PAUSED
+    for turn, (limit, share) in enumerate(limits):
+        if turn:
+            yield Cost.LONG_SEARCH
+        synthesis.assume(run.shared.proved.lemmas)
+        graph = synthesis.run(limit, (lambda _: False) if by_action else proved, report, share)
+        if graph is not Stop.PAUSED:
+            break
     if graph is Stop.PAUSED or (isinstance(graph, Stop) and not strategy.reported):
         return None
     if isinstance(graph, Stop):
         return inconclusive(state.lemmas, synthesis.budget * (graph is Stop.BUDGET_SPENT))
+    if lost_type():
+        return None
     graph = split_by_action(synthesis.oracles, graph) if by_action else graph
-    plan = ProofPlan(problem, invariant_of(problem, graph), families=families)
-    return _prove(run, synthesis, graph, plan, first_passes.get(graph.lemmas))
+    plan = replace(_plan(run, synthesis, graph), families=families)
+    return (yield from _prove(run, synthesis, graph, plan, first_passes.get(graph.lemmas)))
 
 
-def _first_pass(plan: ProofPlan, checker: ProofChecker) -> Checked:
+def _plan(run: InferenceRun, synthesis: Synthesis, graph: ProofGraph) -> ProofPlan:
+    """Plan the proof for the whole system. Of open types, it has those on which the invariant depends."""
+    typing, system, proved = synthesis.problem.typing, run.problem.system, run.shared.typing
+    problem = replace(synthesis.problem, system=system)
+    if proved and typing.types.items() <= proved.types.items() and set(typing.frozen) <= set(proved.frozen):
+        problem = replace(problem, typing=proved)
+    elif typing.open:
+        stated = conjunction([problem.goal, *typing.frozen, *map(statement, graph.lemmas)])
+        needed = dependencies_of(system).closure(variables_in(stated, system.definitions))
+        shown = synthesis.state.types
+        wider = typing.wider(system.definitions, below=True).types
+        types = {v: t if v in shown else wider[v] for v, t in typing.types.items() if v in needed}
+        problem = replace(problem, typing=typing.with_types(types))
+    plan = run.plan(problem, graph)
+    holds = partial(_holds, synthesis)
+    lemmas = (
+        c if c.earlier or c.defined else replace(c, formula=readable(c.formula, holds))
+        for c in plan.invariant.lemmas
+    )
+    return replace(plan, invariant=replace(plan.invariant, lemmas=tuple(lemmas)))
+
+
+def _holds(synthesis: Synthesis, predicate: Term) -> bool:
+    """Whether the state predicate is true in the searched samples."""
+    return all(o.sample.always(predicate) for o in synthesis.oracles)
+
+
+def _first_pass(plan: ProofPlan, checker: ProofChecker, split: bool = False) -> Checked:
     """Run the first pass; again with only the needed types, if the others fail."""
     plan, checker = (
         replace(plan, optional=frozenset(plan.problem.from_model)),
         replace(checker, effort=_FIRST_PASS_EFFORT),
     )
-    checked = check_first_pass(plan, checker)
+    checked = check_first_pass(plan, checker, split)
     if checked.loses_types and (needed := with_needed_types(plan)) != plan.invariant:
         again = check_first_pass(replace(plan, invariant=needed), checker)
         return checked if again.loses_types else again
@@ -217,38 +272,30 @@ def _first_pass(plan: ProofPlan, checker: ProofChecker) -> Checked:
 
 def _prove(
     run: InferenceRun, synthesis: Synthesis, graph: ProofGraph, plan: ProofPlan, first: Checked | None
-) -> Synthesised:
-    def holds(predicate: Term) -> bool:
-        return all(o.sample.always(predicate) for o in synthesis.oracles)
-
+) -> Turns[Synthesised]:
     checker, invariant = run.checker, first.plan.invariant if first else plan.invariant
-    run.partial = lambda: Inconclusive(invariant.lemmas, None)
-    if graph.by_action:
-        lemmas = tuple(replace(c, formula=without_numbers(c.formula, holds)) for c in invariant.lemmas)
-        invariant = replace(invariant, lemmas=lemmas)
-    plan, why = (
-        replace(plan, invariant=invariant),
-        tuple(reasons(synthesis.oracles, graph, plan.problem.goal)),
-    )
+    run.partial = lambda: Inconclusive(invariant.lemmas, None, plan=plan)
+    plan = replace(plan, invariant=invariant)
+    why = tuple(reasons(synthesis.oracles, graph, plan.problem.goal))
     if first is None or first.unproved:
         run.on_slow()
     run.on_stage("proving it for constants of every size")
+    if first is not None and first.unproved:
+        yield Cost.PROOF
+        first = _first_pass(first.plan, checker, split=True)
+        failed = [key.conjunct for key in first.steps(first.failed) if key.theorem == "consecution"]
+        if (whole := first.plan.invariant.with_all_premises(failed)) != first.plan.invariant:
+            again = _first_pass(replace(first.plan, invariant=whole), checker, split=True)
+            first = first if again.unproved else again
     if first is not None and not first.unproved:
         checked = checker.check(first.plan)
     else:  # the steps that the first pass proved stay as they are
+        yield Cost.FULL_PROOF
         resumed = first.plan.with_steps(first.steps(first.unproved), optional=True) if first else plan
         checked = check_with_repairs(resumed, checker)
-    checked = drop_unused_assumptions(repair_invariant(FailedProof(plan, checked, checker, holds)), checker)
-    shorter, fewer = join_labels(graph, why)
-    if not (checked.unproved or checked.interrupted) and len(shorter.lemmas) < len(graph.lemmas):
-        joined = replace(
-            invariant_of(plan.problem, shorter), types=replace(checked.plan.invariant.types, needs=())
-        )
-        again = check_with_repairs(
-            ProofPlan(plan.problem, joined, left_out=checked.plan.left_out), replace(checker, effort=QUICK)
-        )
-        if not again.unproved and not again.interrupted:
-            graph, why, checked = shorter, fewer, again
+    checked = drop_unused_assumptions(
+        repair_invariant(FailedProof(plan, checked, checker, partial(_holds, synthesis))), checker
+    )
     result = Synthesised(checked, dict(zip(graph.lemmas, checked.plan.invariant.lemmas, strict=True)), why)
     if not checked.unproved:
         return result

@@ -10,11 +10,10 @@ from typing import Final
 
 from tlaverify.infer.certify.check import QUICK, Checked, ProofChecker
 from tlaverify.infer.certify.few_states import few_states
-from tlaverify.infer.certify.plan import Conjunct, Invariant, ProofPlan, goal_of, invariant_of
+from tlaverify.infer.certify.plan import Conjunct, Invariant, ProofPlan, goal_of
 from tlaverify.infer.certify.repairs import FailedProof, check_first_pass, check_with_repairs, weaker_types
 from tlaverify.infer.certify.unused_assumptions import drop_unused_assumptions
-from tlaverify.infer.clauses.lemma import Lemma
-from tlaverify.infer.cti.oracle import CtiOracle
+from tlaverify.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.infer.learn.proof_graph import ProofGraph, has_cti
 from tlaverify.infer.learn.strategy import STRATEGIES
@@ -23,36 +22,115 @@ from tlaverify.infer.learn.written import lemma_of, true_definitions
 from tlaverify.infer.outcome import Inconclusive, Synthesised, is_open
 from tlaverify.infer.premises.conditional_types import conditional_types
 from tlaverify.infer.premises.kept_types import with_inductive
+from tlaverify.infer.problem.dependencies import dependencies_of
 from tlaverify.infer.problem.fresh_names import unused_name
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.problem.types import Typing, typing_of
-from tlaverify.infer.stages.state import InferenceRun
+from tlaverify.infer.stages.state import Cost, InferenceRun, Turns
 from tlaverify.infer.stages.with_lemmas import complete, search_and_prove
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.term import Apply, disjunction
+from tlaverify.kernel.term import Term, disjunction
 from tlaverify.states.problems import NotExplored
 from tlaverify.systems.houdini import houdini
+from tlaverify.systems.unfold import all_conjuncts
 
 _PLAIN_EFFORT: Final = 0.1
 _STATES_EFFORT: Final = 0.9
 _WRITTEN_EFFORT: Final = 0.25
-"""Shares of the prover's budget: for a proof without lemmas, by enumeration, and with written predicates."""
+_HINTS_EFFORT: Final = 0.9
+"""Shares of the prover's budget: for a proof without lemmas, by enumeration, with predicates, with hints."""
 _STRATEGY: Final = STRATEGIES["own-predicates"]
 
 
-def without_lemmas(run: InferenceRun) -> Synthesised | None:
+def without_lemmas(run: InferenceRun) -> Turns[Synthesised | None]:
     """Prove the property with its types alone, which suffices for a third of all properties."""
-    checked, original = _check_plainly(run), run.problem
-    for typing in _conditional_types(run) if checked.loses_types else ():
-        run.problem = replace(original, typing=typing)
-        again = _check_plainly(run)
-        if not again.unproved or typing.types == original.typing.types:
-            checked = again
-            break
-        run.problem = original
-    problem, plan = run.problem, ProofPlan(run.problem, invariant_of(run.problem))
-    if checked.loses_types:
+    shared = run.shared
+    problem = run.problem = replace(run.problem, typing=shared.typing or run.problem.typing)
+    if (implied := _from_earlier_proofs(run)) is not None:
+        return implied
+    types = problem.typing.formula
+    # once a goal has needed a circuit, asking the SAT solver is cheaper than a proof that fails
+    doubted = bool(shared.open_types or shared.proved.lemmas) and run.few().has_circuit
+    if not (doubted and _has_cti(run, None)) and (
+        types not in shared.open_types or shared.proved.find(types)
+    ):
+        checked = _first_pass(run)
+        if not checked.unproved:
+            return Synthesised(drop_unused_assumptions(checked, run.checker))
+        if checked.loses_types:
+            shared.open_types.add(types)
+    if types in shared.open_types and not shared.proved.find(types):
         run.on_slow()
+        if (own := _with_own_types(run)) is not None:
+            return own
+    yield Cost.WRITTEN
+    escaping, run.given_types = [], problem.typing
+    if shared.typing is not None:  # a related goal may have proved it in the meantime
+        run.problem = replace(problem, typing=shared.typing)
+    elif types in shared.open_types:
+        escaping = [v for v, type_ in problem.typing.types.items() if _has_cti(run, TypeLemma(v, type_))]
+        run.problem = replace(problem, typing=replace(problem.typing, open=True))
+    if not escaping and _has_cti(run, None) is False:  # no lemma is missing, so the proof needs more effort
+        yield Cost.PROOF
+        return (yield from with_other_types(run, Cost.PROOF))
+    wider = run.problem.typing.wider(problem.system.definitions)
+    if any(wider.types[v] != problem.typing.types[v] for v in escaping):
+        run.problem, run.widened = replace(problem, typing=wider), True
+    return None
+
+
+def _from_earlier_proofs(run: InferenceRun) -> Synthesised | None:
+    """Prove a goal whose conjuncts were lemmas in the proofs of related goals."""
+    problem, proved = run.problem, run.shared.proved
+    whole = proved.find(problem.goal)
+    parts = (
+        [whole]
+        if whole
+        else [proved.find(p) for p in all_conjuncts(problem.goal, problem.system.definitions)]
+    )
+    known = tuple(c for c in parts if c is not None)
+    if len(known) < len(parts) or problem.plain is not None or known[0].earlier is None:
+        return None
+    plan = run.plan()
+    invariant = replace(plan.invariant, types=proved.by_name[known[0].earlier.types], lemmas=known)
+    checked = check_first_pass(
+        replace(plan, invariant=invariant, implied=not invariant.goal.earlier), run.checker
+    )
+    return None if checked.unproved else Synthesised(drop_unused_assumptions(checked, run.checker))
+
+
+def _with_own_types(run: InferenceRun) -> Synthesised | None:
+    """Prove the goal with the types of only those variables on which its values depend."""
+    problem = run.problem
+    needed = dependencies_of(problem.system).closure(variables_in(problem.goal, problem.system.definitions))
+    typing = problem.typing.only(needed)
+    if typing.types == problem.typing.types or typing.formula in run.shared.open_types:
+        return None
+    if run.few().has_circuit and _has_cti(run, None):
+        return None
+    checked = _first_pass(run, replace(problem, typing=typing))
+    if checked.loses_types:
+        run.shared.open_types.add(typing.formula)
+    return None if checked.unproved else Synthesised(drop_unused_assumptions(checked, run.checker))
+
+
+def with_other_types(run: InferenceRun, cost: Cost = Cost.FALLBACK) -> Turns[Synthesised | None]:
+    """Prove the property without lemmas, but with more effort, conditional types or weaker types."""
+    if run.given_types is None or _has_cti(run, None):
+        return None
+    yield cost
+    problem, run.given_types = replace(run.problem, typing=run.given_types), None
+    if not (checked := _check_plainly(run, problem)).unproved:
+        return Synthesised(drop_unused_assumptions(checked, run.checker))
+    if checked.loses_types:
+        yield Cost.FALLBACK
+    for typing in _conditional_types(run, problem) if checked.loses_types else ():
+        again = _check_plainly(run, replace(problem, typing=typing))
+        if not again.unproved or typing.types == problem.typing.types:
+            checked, run.problem = again, replace(problem, typing=typing)
+            problem = run.problem
+            break
+    plan = run.plan(problem)
     weaker = (
         () if checked.is_hopeless(checked.results) else weaker_types(FailedProof(plan, checked, run.checker))
     )
@@ -61,20 +139,18 @@ def without_lemmas(run: InferenceRun) -> Synthesised | None:
     ):
         if not attempt.unproved:
             return Synthesised(drop_unused_assumptions(attempt, run.checker))
-    if (checked.loses_types or checked.plan.invariant.types.needs) and not problem.typing.missing:
-        run.problem, run.widened = (
-            replace(problem, typing=problem.typing.wider(problem.system.definitions)),
-            True,
-        )
     return None
 
 
-def _check_plainly(run: InferenceRun) -> Checked:
-    plan = ProofPlan(run.problem, invariant_of(run.problem))
-    optional = frozenset(run.problem.from_model)
-    checked = check_first_pass(replace(plan, optional=optional), replace(run.checker, effort=_PLAIN_EFFORT))
-    if checked.unproved and (checked.loses_types or not _needs_lemmas(run)):
-        return _check_briefly(plan, run.checker)
+def _first_pass(run: InferenceRun, problem: Problem | None = None) -> Checked:
+    plan = replace(run.plan(problem), optional=frozenset(run.problem.from_model))
+    return check_first_pass(plan, replace(run.checker, effort=_PLAIN_EFFORT))
+
+
+def _check_plainly(run: InferenceRun, problem: Problem) -> Checked:
+    checked = _first_pass(run, problem)
+    if checked.unproved and (checked.loses_types or not _has_cti(run, None, problem)):
+        return _check_briefly(run.plan(problem), run.checker)
     return checked
 
 
@@ -85,21 +161,21 @@ def _check_briefly(plan: ProofPlan, checker: ProofChecker, effort: float = QUICK
     return checked
 
 
-def _needs_lemmas(run: InferenceRun) -> bool:
-    """Whether the goal has a CTI in the smallest instance."""
+def _has_cti(run: InferenceRun, target: Lemma | None, problem: Problem | None = None) -> bool | None:
+    """Whether the goal or a type has a CTI in the smallest instance; None if there is no circuit."""
+    problem = problem or run.problem
+    space = run.shared.space(problem, _STRATEGY)
     with suppress(NotExplored, *TOO_LARGE):
-        if len(run.problem.typing.types) == len(run.problem.system.variables) and (
-            sample := run.few().smallest()
-        ):
-            return has_cti([CtiOracle(run.problem, sample, _STRATEGY.sizes.ground_limits[0])], (), None)
-    return False
+        if problem.typing.missing is None and (sample := space.instances(problem).smallest()):
+            return has_cti([space.oracle(problem, sample, _STRATEGY.sizes.ground_limits[0])], (), target)
+    return None
 
 
-def _conditional_types(run: InferenceRun) -> Iterator[Typing]:
+def _conditional_types(run: InferenceRun, problem: Problem) -> Iterator[Typing]:
     """Yield type invariants that conditional types make inductive: for all variables, then for the goal's."""
-    problem, whole = run.problem, run.problem.typing
+    whole = problem.typing
     try:
-        sample = run.few().smallest()
+        sample = run.shared.space(problem, _STRATEGY).instances(problem).smallest()
     except NotExplored:
         return
     needed = whole.only(variables_in(problem.goal, problem.system.definitions))
@@ -109,12 +185,13 @@ def _conditional_types(run: InferenceRun) -> Iterator[Typing]:
             yield stronger
 
 
-def by_enumeration(run: InferenceRun) -> Synthesised | None:
+def by_enumeration(run: InferenceRun) -> Turns[Synthesised | None]:
     """If there are few reachable states, prove that their disjunction is inductive."""
     run.on_status("looking at each state")
     problem = run.small or run.problem
     if not (states := few_states(problem)):
         return None
+    yield Cost.PROOF
     goal = goal_of(problem)
     every = Conjunct(
         unused_name("States", (*problem.system.module.scope.names, goal.name)), disjunction([*states])
@@ -124,38 +201,59 @@ def by_enumeration(run: InferenceRun) -> Synthesised | None:
     return None if checked.unproved and not checked.interrupted else Synthesised(checked, states=len(states))
 
 
-def with_own_predicates(run: InferenceRun) -> Synthesised | Inconclusive | None:
-    """Select an invariant among the module's predicates: by SAT, or by the prover if there is no circuit."""
+def with_own_predicates(run: InferenceRun) -> Turns[Synthesised | Inconclusive | None]:
+    """Select an invariant among the module's predicates, by SAT or else by the prover."""
+    yield Cost.WRITTEN
     run.on_status("trying the module's own predicates")
-    problem = run.problem
-    if not (predicates := true_definitions(run.few())):
+    problem, space = run.problem, run.few()
+    if not (predicates := true_definitions(space.instances(problem))):
         return None
     own = next(filter(None, (typing_of(problem.system, p, "") for p in predicates)), None)
     if own is not None and not problem.typing.name and len(own.types) < len(problem.system.variables):
-        problem = replace(problem, typing=own)  # the predicates state the other types in other words
-    elif problem.typing.missing is None:
+        run.unsearched = replace(problem, typing=own), predicates  # they state the other types in other words
+        return None
+    if problem.typing.missing is None:
         with suppress(NotExplored, NotSearched):
-            result = search_and_prove(run, Synthesis(problem, _STRATEGY, instances=run.few()))
-            return None if result is None or is_open(result := complete(run, result)) else result
+            synthesis = Synthesis(problem, _STRATEGY, space=space, proved=run.shared.proved.lemmas)
+            result = yield from search_and_prove(run, synthesis)
+            return None if result is None or is_open(result := (yield from complete(run, result))) else result
+    run.unsearched = problem, predicates
+    return None
+
+
+def without_circuit(run: InferenceRun) -> Turns[Synthesised | None]:
+    """Let the prover select among the module's predicates, if the SAT solver could not."""
+    if run.unsearched is None:
+        return None
+    yield Cost.FALLBACK
     run.on_slow()
-    return _houdini_by_prover(problem, run.checker, predicates)
+    return _houdini_by_prover(run, *run.unsearched, _WRITTEN_EFFORT)
+
+
+def with_hints(run: InferenceRun) -> Turns[Synthesised | None]:
+    """Let the prover select among the hints. Circuits cannot express all of them, and may misjudge others."""
+    if not (hints := run.problem.additions.hints):
+        return None
+    yield Cost.PROOF
+    return _houdini_by_prover(run, run.problem, hints, _HINTS_EFFORT)
 
 
 def _houdini_by_prover(
-    problem: Problem, checker: ProofChecker, predicates: Sequence[Apply]
+    run: InferenceRun, problem: Problem, predicates: Sequence[Term], effort: float
 ) -> Synthesised | None:
     attempts: list[Checked] = []
+    checker = run.checker
 
     def failing(lemmas: list[Lemma]) -> list[Lemma]:
-        invariant = invariant_of(problem, ProofGraph(tuple(lemmas), {}))
+        invariant = run.plan(problem, ProofGraph(tuple(lemmas), {})).invariant
         invariant = invariant.with_all_premises(c.name for c in invariant.conjuncts)
         plan = ProofPlan(problem, invariant, implied=not attempts or attempts[-1].plan.implied)
         if plan.implied:
-            first = check_first_pass(plan, replace(checker, effort=_WRITTEN_EFFORT))
+            first = check_first_pass(plan, replace(checker, effort=effort))
             plan = replace(
                 plan, implied=all(k.conjunct != invariant.goal.name for k in first.steps(first.failed))
             )
-        attempts.append(checked := _check_briefly(plan, checker, _WRITTEN_EFFORT))
+        attempts.append(checked := _check_briefly(plan, checker, effort))
         names = {key.conjunct for key in checked.steps(checked.failed)}
         lost = [x for x, c in zip(lemmas, invariant.lemmas, strict=True) if c.name in names]
         return lemmas if checked.unproved and not 0 < len(lost) == len(names) else lost

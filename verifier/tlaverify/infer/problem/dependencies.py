@@ -1,0 +1,76 @@
+"""The variables from which the steps of a system compute each variable: its data dependencies."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
+from typing import Final
+from weakref import WeakKeyDictionary
+
+from tlaverify.kernel.binders import free_variables
+from tlaverify.kernel.mentions import mentions_next, variables_in
+from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term, is_builtin, is_builtin_of
+from tlaverify.systems.system import TransitionSystem
+from tlaverify.systems.unfold import unfold_head
+
+
+def assigned_variable(term: Term) -> Symbol | None:
+    r"""The variable v if the formula is ``v' = e`` or ``v' \in S``; else None."""
+    if not is_builtin_of(term, ("=", "\\in")) or not is_builtin(left := term.args[0], "'"):
+        return None
+    return x.op if isinstance(x := left.args[0], Apply) and x.op.kind is Kind.VARIABLE else None
+
+
+class Dependencies:
+    """``guards`` has, for each action, the variables that decide whether it is enabled."""
+
+    def __init__(self, system: TransitionSystem) -> None:
+        self._definitions: Final = system.definitions
+        self._sources: Final[defaultdict[Symbol, set[Symbol]]] = defaultdict(set)
+        self.guards: Final[dict[Term, set[Symbol]]] = {a.closed: set() for a in system.actions}
+        for action, guards in self.guards.items():
+            self._visit(action, {}, guards)
+
+    def sources(self, variable: Symbol) -> set[Symbol]:
+        """The variable, and the variables in the values that are assigned to it."""
+        return {variable, *self._sources[variable]}
+
+    def closure(self, variables: Iterable[Symbol]) -> set[Symbol]:
+        """The variables with their direct and indirect sources."""
+        found, todo = set[Symbol](), list(variables)
+        while todo:
+            if (variable := todo.pop()) not in found:
+                found.add(variable)
+                todo.extend(self._sources[variable])
+        return found
+
+    def _visit(self, formula: Term, bound: Mapping[Symbol, set[Symbol]], guards: set[Symbol]) -> None:
+        """``bound`` has the variables in the domain of each enclosing quantifier."""
+
+        def read(term: Term) -> set[Symbol]:
+            indirect = (bound.get(s, ()) for s in free_variables(term))
+            return set(variables_in(term, self._definitions)).union(*indirect)
+
+        if not mentions_next(formula, self._definitions):
+            guards |= read(formula)
+            return
+        term = unfold_head(formula, self._definitions)
+        if isinstance(term, Bind):
+            domains = {b.symbol: read(b.domain) for b in term.bounds if b.domain is not None}
+            guards.update(*domains.values())
+            self._visit(term.body, {**bound, **domains}, guards)
+        elif isinstance(term, Apply) and (variable := assigned_variable(term)) is not None:
+            self._sources[variable] |= read(term.args[1])
+        elif is_builtin_of(term, ("/\\", "\\/", "IF", "CASE", "=>")):
+            for part in term.args:
+                self._visit(part, bound, guards)
+
+
+_COMPUTED: Final[WeakKeyDictionary[TransitionSystem, Dependencies]] = WeakKeyDictionary()
+
+
+def dependencies_of(system: TransitionSystem) -> Dependencies:
+    """The dependencies of the system, computed once."""
+    if system not in _COMPUTED:
+        _COMPUTED[system] = Dependencies(system)
+    return _COMPUTED[system]
