@@ -150,3 +150,15 @@ def test_output_formats(capsys: pytest.CaptureFixture[str], name: str) -> None:
         assert len(ElementTree.fromstring(document).findall(".//failure")) == 1
     elif name in ("jsonl", "sarif"):
         assert all(map(json.loads, document.splitlines() if name == "jsonl" else [document]))
+
+
+def test_an_early_exit_of_tlc_has_a_warning(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
+    """TLC of April 2026 stops at x = 2 and finds no error."""
+    (tmp_path / "Early.tla").write_text(
+        "---- MODULE Early ----\nEXTENDS Naturals, TLC\nVARIABLE x\n"
+        "Spec == x = 0 /\\ [][x' = x + 1]_x\nStop == TLCSet(\"exit\", x > 1)\nSmall == x < 9\n====\n"
+    )
+    (tmp_path / "Early.cfg").write_text("SPECIFICATION Spec\nINVARIANTS Stop Small\n")
+    found = asked(capsys, str(tmp_path / "Early.tla"))
+    assert found["exit"] == 10
+    assert [d["message"].split()[0] for d in found["diagnostics"]] == ["TLCSet"]

@@ -9,7 +9,7 @@ from typing import Final
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.clauses.statement import statement
 from tlaverify.infer.learn.proof_graph import ProofGraph, has_cti
-from tlaverify.infer.learn.space import SearchSpace
+from tlaverify.infer.learn.space import SynthesisSpace
 from tlaverify.infer.learn.strategy import STRATEGIES
 from tlaverify.infer.learn.synthesis import Synthesis
 from tlaverify.infer.learn.written import true_definitions
@@ -54,7 +54,7 @@ def definitions_for(system: TransitionSystem, always: Sequence[Term]) -> tuple[T
         if (problem := _problem(system, always)) is None:
             return ()
         strategy = STRATEGIES["own-predicates"]
-        space = SearchSpace(problem, strategy)
+        space = SynthesisSpace(problem, strategy)
         defined, synthesis = (
             true_definitions(space.instances(problem)),
             Synthesis(problem, strategy, space=space),

@@ -22,7 +22,7 @@ _TRIAL_STATES: Final = 200
 """The number of random states in which two atoms must agree to count as equivalent."""
 
 
-class SearchSpace:
+class SynthesisSpace:
     """Serves the problems that differ from ``problem`` only in their goals. Each part is built on demand."""
 
     def __init__(self, problem: Problem, strategy: InferenceStrategy) -> None:

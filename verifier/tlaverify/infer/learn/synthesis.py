@@ -20,7 +20,7 @@ from tlaverify.infer.learn.directed import violating_state
 from tlaverify.infer.learn.labels import widen_labels
 from tlaverify.infer.learn.learner import SynthesisState
 from tlaverify.infer.learn.proof_graph import ProofGraph, has_cti, needed_so_far, proof_graph, without_ctis
-from tlaverify.infer.learn.space import SearchSpace
+from tlaverify.infer.learn.space import SynthesisSpace
 from tlaverify.infer.learn.strategy import InferenceStrategy
 from tlaverify.infer.learn.written import written_lemmas
 from tlaverify.infer.problem.dependencies import dependencies_of
@@ -63,11 +63,11 @@ class Synthesis:
 
     def __init__(
         self, problem: Problem, strategy: InferenceStrategy, budget: float = 1.0,
-        on_stage: Callable[[str], None] = lambda _: None, space: SearchSpace | None = None,
+        on_stage: Callable[[str], None] = lambda _: None, space: SynthesisSpace | None = None,
         proved: Iterable[Lemma] = (),
     ) -> None:
         self.problem, self.strategy, self.budget, self._on_stage = problem, strategy, budget, on_stage
-        self._space = space or SearchSpace(problem, strategy)
+        self._space = space or SynthesisSpace(problem, strategy)
         self.instances = self._space.instances(problem)
         self.oracles = self._space.first_oracles(self.instances)
         grammar = self._space.grammar(self.instances, self.oracles, on_stage)

@@ -21,7 +21,7 @@ def assigned_variable(term: Term) -> Symbol | None:
     return x.op if isinstance(x := left.args[0], Apply) and x.op.kind is Kind.VARIABLE else None
 
 
-class Dependencies:
+class DataDependencies:
     """``guards`` has, for each action, the variables that decide whether it is enabled."""
 
     def __init__(self, system: TransitionSystem) -> None:
@@ -66,11 +66,11 @@ class Dependencies:
                 self._visit(part, bound, guards)
 
 
-_COMPUTED: Final[WeakKeyDictionary[TransitionSystem, Dependencies]] = WeakKeyDictionary()
+_COMPUTED: Final[WeakKeyDictionary[TransitionSystem, DataDependencies]] = WeakKeyDictionary()
 
 
-def dependencies_of(system: TransitionSystem) -> Dependencies:
+def dependencies_of(system: TransitionSystem) -> DataDependencies:
     """The dependencies of the system, computed once."""
     if system not in _COMPUTED:
-        _COMPUTED[system] = Dependencies(system)
+        _COMPUTED[system] = DataDependencies(system)
     return _COMPUTED[system]

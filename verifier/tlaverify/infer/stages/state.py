@@ -12,7 +12,7 @@ from tlaverify.explain.traces.trace import Trace
 from tlaverify.infer.certify.check import ProofChecker
 from tlaverify.infer.certify.plan import ProofPlan, ProvedConjuncts, invariant_of
 from tlaverify.infer.learn.proof_graph import ProofGraph
-from tlaverify.infer.learn.space import SearchSpace
+from tlaverify.infer.learn.space import SynthesisSpace
 from tlaverify.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.infer.learn.synthesis import Synthesis
 from tlaverify.infer.outcome import Inconclusive, Synthesised
@@ -64,7 +64,7 @@ class SharedState:
     proved: ProvedConjuncts = field(default_factory=ProvedConjuncts)
     open_types: set[Term] = field(default_factory=set)
     typing: Typing | None = None
-    _spaces: dict[Hashable, SearchSpace] = field(default_factory=dict)
+    _spaces: dict[Hashable, SynthesisSpace] = field(default_factory=dict)
     _cones: dict[Hashable, tuple[TransitionSystem, Typing]] = field(default_factory=dict)
 
     def add(self, result: Synthesised) -> None:
@@ -75,14 +75,14 @@ class SharedState:
         if len(typing.types) == len(plan.problem.system.variables) and self.proved.find(typing.formula):
             self.typing = self.typing or typing
 
-    def space(self, problem: Problem, strategy: InferenceStrategy) -> SearchSpace:
+    def space(self, problem: Problem, strategy: InferenceStrategy) -> SynthesisSpace:
         """The instances, circuits and atoms for the problem's variables and types."""
         if not strategy.shared:
-            return SearchSpace(problem, strategy)
+            return SynthesisSpace(problem, strategy)
         typing = problem.typing
         key = id(strategy), problem.system, tuple(typing.types.items()), typing.frozen, problem.related
         if key not in self._spaces:
-            self._spaces[key] = SearchSpace(problem, strategy)
+            self._spaces[key] = SynthesisSpace(problem, strategy)
         return self._spaces[key]
 
     def cone(self, problem: Problem) -> Problem:
@@ -140,7 +140,7 @@ class InferenceRun:
     given_types: Typing | None = None
     unsearched: tuple[Problem, Sequence[Term]] | None = None
 
-    def few(self) -> SearchSpace:
+    def few(self) -> SynthesisSpace:
         """Instances of the current problem with a few states each."""
         return self.shared.space(self.problem, STRATEGIES["own-predicates"])
 
