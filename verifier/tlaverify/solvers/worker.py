@@ -132,6 +132,7 @@ def _loop(connection: Connection, factory: str, settings: bytes, memory: int) ->
         failure = _failed(problem)
     gc.freeze()  # no collection first: it would copy the memory pages shared with the parent
     gc.disable()
+    inherited = resident(os.getpid()) or 0  # a forked worker shares the pages of a parent that may be large
     if memory:
         limit_address_space(os.getpid(), memory + _THREAD_RESERVE_MIB)  # room for a solver's own thread
     while True:
@@ -144,7 +145,7 @@ def _loop(connection: Connection, factory: str, settings: bytes, memory: int) ->
                 answer: object = failure
             else:
                 reply = handler(pickle.loads(packed), progress)
-                answer = Done(reply, memory > 0 and (resident(os.getpid()) or 0) > memory // 2)
+                answer = Done(reply, memory > 0 and (resident(os.getpid()) or 0) - inherited > memory // 2)
         except Exception as problem:
             answer = _failed(problem)
         try:

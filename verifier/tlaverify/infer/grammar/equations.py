@@ -148,7 +148,9 @@ def _counted(
             if sort is None or any(is_builtin(structure.unfolded(sort), s) for s in _LARGE):
                 continue
             if finite is None or _is_finite(sort, finite, structure):
-                these = bind(Binder.FILTER, (element,), formula.term)
+                these: Term = bind(Binder.FILTER, (element,), term)
+                if is_builtin(term, "\\in") and term.args[0] == ref(element.symbol):
+                    these = these if element.symbol in term.args[1].free else term.args[1]
                 others = tuple(b for b in formula.parameters if b is not element)
                 yield Template(Apply(count, (these,)), others)
 
