@@ -4,13 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import TypeAlias
+from typing import Final, TypeAlias
 
 from tlaverify.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.infer.cti.oracle import Consecution, CtiOracle
 from tlaverify.kernel.term import Term
 from tlaverify.solvers.minimal import minimal
 from tlaverify.systems.houdini import houdini
+
+_MAX_MINIMISED: Final = 30
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,3 +129,21 @@ def without_ctis(
     """Return the largest subset of the lemmas that has no CTI relative to the goal and to ``proved``."""
     expressible = (x for x in lemmas if x not in proved and all(o.can_express(x) for o in oracles))
     return houdini(expressible, lambda kept: [x for x in kept if has_cti(oracles, [*proved, *kept], x)])
+
+
+def smaller_graph(
+    oracles: Sequence[CtiOracle], graph: ProofGraph, proved: Sequence[Lemma], types_of: TypesOf
+) -> ProofGraph:
+    """Drop lemmas while the rest has an inductive subset that suffices. Each lemma costs the prover a step.
+
+    The support of each node of ``graph`` is minimal, but a chain of lemmas may still be needless as a whole.
+    """
+    lemmas = own = [x for x in graph.lemmas if x not in proved]
+    for lemma in sorted(own, key=lambda x: x.weight, reverse=True) if len(own) <= _MAX_MINIMISED else ():
+        rest = [x for x in lemmas if x != lemma]
+        if len(rest) < len(lemmas) and not has_cti(oracles, [*proved, *rest], None):
+            rest = without_ctis(oracles, rest, proved)
+            roots = dict.fromkeys([None, *(t for x in (None, *rest) for t in types_of(x))])
+            if not any(has_cti(oracles, [*proved, *rest], root) for root in roots):
+                lemmas = rest
+    return graph if lemmas == own else proof_graph(oracles, lemmas, proved, types_of)

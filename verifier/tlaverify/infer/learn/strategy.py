@@ -77,6 +77,7 @@ class InferenceStrategy:
     quorum_facts: bool = False
     reported: bool = True
     shared: bool = True
+    minimises: bool = False
     prefers_resolving: bool = False
 
     def applies(self, problem: Problem) -> bool:

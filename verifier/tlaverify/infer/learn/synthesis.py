@@ -19,7 +19,14 @@ from tlaverify.infer.grammar.call_stacks import call_stacks
 from tlaverify.infer.learn.directed import violating_state
 from tlaverify.infer.learn.labels import widen_labels
 from tlaverify.infer.learn.learner import SynthesisState
-from tlaverify.infer.learn.proof_graph import ProofGraph, has_cti, needed_so_far, proof_graph, without_ctis
+from tlaverify.infer.learn.proof_graph import (
+    ProofGraph,
+    has_cti,
+    needed_so_far,
+    proof_graph,
+    smaller_graph,
+    without_ctis,
+)
 from tlaverify.infer.learn.space import SynthesisSpace
 from tlaverify.infer.learn.strategy import InferenceStrategy
 from tlaverify.infer.learn.written import written_lemmas
@@ -132,6 +139,8 @@ class Synthesis:
             on_round()
             if (cti := self._next_cti()) is None:
                 graph = proof_graph(self.oracles, state.lemmas, state.proved, self.types_of)
+                if self.strategy.minimises:
+                    graph = smaller_graph(self.oracles, graph, state.proved, self.types_of)
                 if proved(graph) or self._passes_tests(graph):
                     return graph
                 continue

@@ -291,7 +291,9 @@ def _prove(
         checked = checker.check(first.plan)
     else:  # the steps that the first pass proved stay as they are
         yield Cost.FULL_PROOF
-        resumed = first.plan.with_steps(first.steps(first.unproved), optional=True) if first else plan
+        resumed = (
+            first.plan.with_steps(first.steps(first.unproved), optional=True, split=False) if first else plan
+        )
         checked = check_with_repairs(resumed, checker)
     checked = drop_unused_assumptions(
         repair_invariant(FailedProof(plan, checked, checker, partial(_holds, synthesis))), checker
