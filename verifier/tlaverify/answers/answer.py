@@ -28,6 +28,7 @@ class ProofAttempt:
     assumptions  what the proof assumes, each with its name, or with ``--assume`` or the configuration's name.
     violation    a behaviour of a small instance that violates the invariant.
     refused      why the search could not begin.
+    partial      an unfinished proof, whose open steps are OMITTED; only if a file is to be written.
     """
 
     problem: Problem | None = None
@@ -39,6 +40,7 @@ class ProofAttempt:
     refused: tuple[Diagnostic, ...] = ()
     interrupted: bool = False
     seconds: float = 0.0
+    partial: str | None = None
 
     @property
     def proved(self) -> bool:

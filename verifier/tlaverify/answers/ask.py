@@ -16,7 +16,8 @@ from tlaverify.answers.subject import Question, Subject
 from tlaverify.evaluate.values import Value
 from tlaverify.infer.certify.check import Checked, ProofChecker
 from tlaverify.infer.cti.refusal import TOO_LARGE, NotSearched
-from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
+from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
+from tlaverify.infer.partial_proof import partial_proof
 from tlaverify.infer.premises.missing_assumptions import likely_assumptions
 from tlaverify.infer.premises.model_assumptions import choices, excluding, holds_in_model, model_assumptions
 from tlaverify.infer.problem.additions import Additions, open_module, with_assumptions
@@ -110,6 +111,8 @@ class InvariantSearch:
             goal = goal_of(self.subject.program.main, formula)
             problem, outcome = yield from self._searched(goal, budget, true_in_model, progress)
             attempt = self._certified(formula, replace(problem, title=name), outcome)
+            if self.proof_file is not None and is_open(outcome):
+                attempt = replace(attempt, partial=partial_proof(outcome, self.checker))
         except (NotExplored, NotSearched, *TOO_LARGE) as error:
             attempt = ProofAttempt(refused=_reasons(error))
         except KeyboardInterrupt:

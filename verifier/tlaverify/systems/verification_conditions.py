@@ -38,6 +38,11 @@ def initiation(
     return _obligation(system, "Init", system.place, (), (system.init,), invariant, visible)
 
 
+def implication(system: TransitionSystem, premise: Term, conclusion: Term) -> Obligation:
+    """``P => Q`` for two state predicates."""
+    return _obligation(system, "implication", system.place, (), (premise,), conclusion, None)
+
+
 def consecution(
     system: TransitionSystem, action: Action, invariant: Term, given: Sequence[Term] = (),
     visible: Set[Symbol] | None = None,

@@ -82,6 +82,11 @@ class Grounder:
         self._formulas.clear()
         self._values.clear()
 
+    @property
+    def is_spent(self) -> bool:
+        """Whether the limit on formulas is exceeded."""
+        return self._left < 0
+
     def allow(self, steps: int) -> None:
         """Reset the number of formulas that may still be grounded."""
         self._left = steps

@@ -29,6 +29,7 @@ class Conjunct:
     needs      the names of the conjuncts that its consecution step assumes.
     defined    whether the specification's module already defines the name.
     by_action  like ``needs``, for each action. If it is not empty, each action gets a step of its own.
+    corollary  whether the types imply it, so that it needs no induction.
     earlier    how the proof of a related goal proved it; None if the conjunct is new.
     """
 
@@ -37,6 +38,7 @@ class Conjunct:
     needs: tuple[str, ...] = ()
     defined: bool = False
     by_action: tuple[tuple[str, ...], ...] = ()
+    corollary: bool = False
     earlier: EarlierProof | None = field(default=None, compare=False)
 
 
@@ -66,11 +68,12 @@ class Invariant:
     goal: Conjunct
     lemmas: tuple[Conjunct, ...] = ()
     proved: Mapping[str, Conjunct] = field(default_factory=dict, compare=False)
+    corollaries: tuple[Conjunct, ...] = ()
 
     @cached_property
     def numbered(self) -> dict[int, Conjunct]:
         """All conjuncts, by the numbers of their steps. Earlier conjuncts keep their numbers."""
-        found = {c.name: c for c in (self.types, self.goal, *self.lemmas)}
+        found = {c.name: c for c in (self.types, self.goal, *self.lemmas, *self.corollaries)}
         todo = list(found.values())
         for c in todo:  # grows during the iteration
             for name in (*c.needs, *([c.earlier.types] if c.earlier else ())):
@@ -99,7 +102,7 @@ class Invariant:
             replace(c, needs=tuple(n for n in every if n != self.types.name))
             if c.name in chosen and not c.earlier else c for c in (self.types, self.goal, *self.lemmas)
         )
-        return Invariant(types, goal, tuple(lemmas), self.proved)
+        return replace(self, types=types, goal=goal, lemmas=tuple(lemmas))
 
 
 class StepKey(NamedTuple):
@@ -211,7 +214,7 @@ class ProvedConjuncts:
             earlier = EarlierProof(number, invariant.types.name, steps, assumptions)
             known = self.by_name[conjunct.name] = replace(conjunct, earlier=earlier)
             self._by_statement.setdefault(conjunct.formula, known)
-            if conjunct is not invariant.types:
+            if conjunct is not invariant.types and not conjunct.corollary:
                 self.lemmas.append(sources.get(conjunct.name) or lemma_of(conjunct.formula, -number))
                 self._by_statement.setdefault(statement(self.lemmas[-1]), known)
 
@@ -239,9 +242,15 @@ def invariant_of(
     if problem.plain is None and goal.name in proved.by_name:
         goal = proved.by_name[goal.name]
 
+    corollaries = tuple(
+        proved.find(formula) or Conjunct(unused_name(f"HasExtremum{i}", taken), formula, corollary=True)
+        for i, formula in enumerate(problem.typing.corollaries, 1)
+    )
+
     def supported(conjunct: Conjunct, *targets: Lemma | None) -> Conjunct:
         def named(lemmas: Iterable[Lemma | None]) -> tuple[str, ...]:
-            return tuple(dict.fromkeys(goal.name if x is None else names[x] for x in lemmas))
+            own = dict.fromkeys(goal.name if x is None else names[x] for x in lemmas)
+            return (*own, *(c.name for c in corollaries))
 
         needs = [x for t in targets for x in (*([] if t is None else [None]), *graph.needs.get(t, ()))]
         actions = graph.by_action.get(targets[0], ()) if targets else ()
@@ -258,4 +267,4 @@ def invariant_of(
         earlier.get(x) or supported(Conjunct(names[x], statement(x, taken), (), x in defined), x)
         for x in graph.lemmas
     )
-    return Invariant(types, supported(goal, None), tuple(lemmas), dict(proved.by_name))
+    return Invariant(types, supported(goal, None), tuple(lemmas), dict(proved.by_name), corollaries)

@@ -117,9 +117,11 @@ class _Builder:
         for i, conjunct in self._plan.invariant.numbered.items():
             key = self.keys[f"{self._name}!{self._initiation}!<1>{i}"] = StepKey("initiation", conjunct.name)
             names = [*self._definitions([self._system.init]), *self._unfolded([conjunct])]
-            steps.append(
-                (f"{init} => {conjunct.name}", self._by(*self._about_quorums([conjunct.formula], names), key))
-            )
+            facts, names = self._about_quorums([conjunct.formula], names)
+            if conjunct.corollary:
+                types = self._types(conjunct)
+                facts, names = [f"<1>{self._numbers[types.name]}"], self._unfolded([types, conjunct])
+            steps.append((f"{init} => {conjunct.name}", self._by(facts, names, key)))
         proof = _cases(1, steps, [self._whole], self._numbers.values())
         return self._theorem(self._initiation, f"{init} => {self._whole}", proof)
 
@@ -148,6 +150,8 @@ class _Builder:
 
     def _consecution_step(self, conjunct: Conjunct, key: StepKey) -> tuple[str, Draft]:
         plan, types = self._plan, self._types(conjunct)
+        if conjunct.corollary:
+            return f"{types.name}' => {conjunct.name}'", self._by([], self._unfolded([types, conjunct]), key)
         if plan.implied and conjunct is plan.invariant.goal:
             others = " /\\ ".join(f"{name}'" for name in self._conjuncts if name != conjunct.name)
             return f"{others} => {conjunct.name}'", self._by(

@@ -10,12 +10,13 @@ from tlaverify.infer.certify.check import QUICK, Checked, ProofChecker
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Kind, Term, conjunction
+from tlaverify.schedule.job import Goal
 from tlaverify.schedule.result import Result
 from tlaverify.solvers.minimal import minimal
 
 _MAX_EFFORT: Final = 0.3
 """An assumption counts as used if a query without it needs more than this share of the prover's budget."""
-_MAX_WORK: Final = 4.0
+_MAX_WORK: Final = 2.5
 _QUERY_WORK: Final = 0.04
 """Nominal seconds for all queries, and for encoding one. Untested assumptions are kept."""
 
@@ -46,8 +47,11 @@ def drop_unused_assumptions(checked: Checked, checker: ProofChecker) -> Checked:
 
     def is_proved(pair: tuple[Obligation, Result], dropped: Sequence[Term]) -> bool:
         nonlocal work
-        work += _QUERY_WORK + pair[1].work
-        return work <= _MAX_WORK * checker.prover.options.budget and _is_proved(*pair, dropped, checker)
+        if work > _MAX_WORK * checker.prover.options.budget:
+            return False
+        result = _without(*pair, dropped, checker)
+        work += result.work + _QUERY_WORK * len(result.attempts)
+        return result.proved
 
     def suffice(needed: list[Term], untested: list[Term]) -> list[Term] | None:
         dropped = [f for f in formulas if f not in kept + needed + untested]
@@ -63,15 +67,17 @@ def drop_unused_assumptions(checked: Checked, checker: ProofChecker) -> Checked:
         left_out = frozenset(formulas).difference(used)
         shorter = checker.check(replace(plan, left_out=left_out)) if left_out else checked
     except KeyboardInterrupt:  # the proof is complete, so it is the answer
-        return checked
-    return checked if shorter.unproved else shorter
+        return replace(checked, interrupted=True)
+    return replace(checked, interrupted=shorter.interrupted) if shorter.unproved else shorter
 
 
-def _is_proved(
+def _without(
     obligation: Obligation, before: Result, dropped: Sequence[Term], checker: ProofChecker
-) -> bool:
-    """Whether the obligation, whose result was ``before``, is proved quickly without these hypotheses."""
+) -> Result:
+    """Try briefly to prove the obligation, whose result was ``before``, without these hypotheses."""
     fewer = tuple(h for h in obligation.hypotheses if h.statement not in dropped)
     easy = len({a.name for a in before.attempts}) <= 1
     quick = replace(checker, effort=max(QUICK, min(_MAX_EFFORT, 2 * before.work)), first_pass=easy)
-    return checker.prover.proved([replace(obligation, hypotheses=fewer)], quick.options(sizes=False))[0]
+    goal = Goal(replace(obligation, hypotheses=fewer))
+    ((_, result),) = checker.prover.results([goal], quick.options(sizes=False))
+    return result

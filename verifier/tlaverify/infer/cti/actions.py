@@ -19,7 +19,7 @@ from tlaverify.evaluate.values import Value
 from tlaverify.infer.problem.definedness import Definedness
 from tlaverify.infer.problem.dependencies import assigned_variable
 from tlaverify.kernel.mentions import mentions_next
-from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, is_builtin
+from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.systems.unfold import unfold_head
 
 _MAX_CASES: Final = 20_000
@@ -52,8 +52,25 @@ class ActionGrounder:
         """Ground the action for these values of its free variables."""
         key = action, frozenset((s, values[s]) for s in action.free)
         if key not in self._grounded:
-            self._grounded[key] = self._ground(action, values)
+            try:
+                self._grounded[key] = self._ground(action, values)
+            except TooLarge:
+                if self._pair.grounder.is_spent:
+                    raise
+                self._grounded[key] = self._guess(action)
         return self._grounded[key]
+
+    def _guess(self, action: Term) -> GroundAction:
+        """Stand in for a formula with too many values, so that the rest of the system can be searched.
+
+        A guard may hold, an assignment changes nothing, and any other formula is false. The prover decides
+        whether the real formula preserves the invariant.
+        """
+        if (term := self._unfolded[action]) is None:
+            return GroundAction(TRUE)
+        if (variable := assigned_variable(term)) is None:
+            return GroundAction(FALSE)
+        return GroundAction(self._pair.formula(builtin("UNCHANGED", ref(variable))).holds)
 
     def any_of(self, cases: Iterable[GroundAction]) -> GroundAction:
         cases = list(cases)

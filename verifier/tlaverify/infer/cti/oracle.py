@@ -106,6 +106,7 @@ class CtiOracle:
         self._actions: Final = {action: self._switch(holds) for action, holds in actions.items()}
         self._escapes: Final[dict[Term, GroundAction]] = {}
         self._typed: Sample | None = None
+        self.first_size: Final = self.size
         self._aim_at(problem)
 
     def for_goal(self, problem: Problem) -> CtiOracle:

@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from itertools import islice, permutations
+from math import inf
 from typing import Any, Final
 
 from tlaverify.infer.clauses.lemma import Guard, Lemma, Literal
@@ -168,13 +169,18 @@ def _splits(lemma: Lemma) -> Iterable[Lemma]:
             yield Lemma((*lemma.sorts, lemma.sorts[variable]), lemma.guards, literals)
 
 
-def refuter(generaliser: Generaliser, sample: Sample, row: int, usable: int) -> Refute:
-    """Refute a clause in any sample and for any elements. Each refutation is reused for later clauses."""
+def refuter(generaliser: Generaliser, sample: Sample, row: int, usable: int, limit: float = inf) -> Refute:
+    """Refute a clause in any sample and for any elements. Each refutation is reused for later clauses.
+
+    limit  after this many refutations, all further clauses count as refuted.
+    """
     known: list[int] = []
 
     def refute(chosen: tuple[int, ...]) -> int | None:
         bits = sum(1 << bit for bit in chosen)
         alike = next((a for a in reversed(known) if not bits & ~a), None)
+        if alike is None and len(known) >= limit:
+            return usable
         if alike is None:
             elements = frozenset().union(*(sample.named[bit] for bit in chosen))
             others = (bit for bit in ones(usable) if sample.named[bit] <= elements)

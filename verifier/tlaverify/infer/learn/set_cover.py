@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from typing import Final
 
 from tlaverify.infer.clauses.lemma import Lemma
 from tlaverify.infer.cti.oracle import CTI
@@ -11,6 +12,8 @@ from tlaverify.infer.learn.cover import covers
 from tlaverify.infer.learn.generalise import refuter
 from tlaverify.infer.learn.learner import Learner, SynthesisState
 from tlaverify.kernel.term import Symbol, is_builtin
+
+_MAX_REFUTATIONS: Final = 60
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -63,7 +66,7 @@ class SetCover(Learner):
                 usable,
                 cost - tier_cost,
                 self.max_elements[tier],
-                refute=refuter(state.generaliser, sample, row, usable)
+                refute=refuter(state.generaliser, sample, row, usable, _MAX_REFUTATIONS)
                 if state.model in state.held
                 else lambda _: None,
             )

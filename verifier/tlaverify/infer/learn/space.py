@@ -30,6 +30,8 @@ class SynthesisSpace:
         self._instances = Instances(problem, strategy.sizes.states, strategy.sizes.sequences)
         self._oracles: Final[dict[Sample, CtiOracle]] = {}
         self._exceeded: Final[dict[Sample, int]] = {}
+        self.deferred: Final[dict[Sample, None]] = {}
+        """The searched samples whose circuits are built only to test an invariant."""
         self._refusal: Exception | None = None
         self._grammar: Grammar | None = None
 
@@ -59,6 +61,9 @@ class SynthesisSpace:
         first, further, _ = sizes.ground_limits
         samples, oracles = list(sizes.samples(sizes.search, instances)), list[CtiOracle]()
         for sample in samples:
+            if oracles and oracles[0].first_size > self.strategy.max_eager_gates:
+                self.deferred.setdefault(sample)
+                continue
             with suppress(*TOO_LARGE):
                 oracles.append(self.oracle(problem, sample, further if oracles else first))
         for sample in () if oracles else instances.shrinking():
@@ -75,7 +80,10 @@ class SynthesisSpace:
         """The grammar, whose table evaluates the atoms in the oracles' samples and in the held samples."""
         if self._grammar is None:
             rules, sizes = self.strategy.grammar, self.strategy.sizes
-            searched, held = [o.sample for o in oracles], list(sizes.samples(sizes.held, instances))
+            searched, held = (
+                [o.sample for o in oracles],
+                [*self.deferred, *sizes.samples(sizes.held, instances)],
+            )
             trials = [trial_states(o) if rules.first else [] for o in oracles]
             table = AtomTable([*searched, *held], trials + [[] for _ in held], rules.max_instances)
             self._grammar = Grammar(rules, GrammarContext(instances, searched, table), on_stage)

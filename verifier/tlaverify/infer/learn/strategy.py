@@ -66,6 +66,7 @@ class InferenceStrategy:
     learners: tuple[Learner, ...]
     max_work: float
     max_gates: float
+    max_eager_gates: int
     max_lemmas: int
     quick_share: float
     announcement: str = ""

@@ -207,7 +207,7 @@ class Synthesis:
     def _hold_model(self) -> bool:
         """Let the states of the user's model guide the learners, if they have refuted candidates."""
         state, table = self.state, self.state.grammar.table
-        if state.model is None or state.model in state.held or not state.generaliser.refuted_by_model:
+        if state.model is None or state.model in state.samples or not state.generaliser.refuted_by_model:
             return False
         if any(state.model.count(atom.sorts) > _MAX_TEST_INSTANCES for atom in table.atoms):
             return False
@@ -297,7 +297,7 @@ class Synthesis:
         """Test the invariant in other instances. The first one that refutes it joins the search."""
         sizes, self._undecided = self.strategy.sizes, False
         atoms = dict.fromkeys(x.atom for lemma in graph.lemmas for x in lemma.literals)
-        for sample in sizes.samples(sizes.tests, self.instances):
+        for sample in chain(self._space.deferred, sizes.samples(sizes.tests, self.instances)):
             held = sample in self.state.held
             if sample in self._tested or (
                 not held and any(sample.count(a.sorts) > _MAX_TEST_INSTANCES for a in atoms)
@@ -331,6 +331,7 @@ class Synthesis:
         self.state.restart(x for x in lemmas if x.holds_in(oracle.sample))
 
     def _oracle(self, sample: Sample) -> CtiOracle:
-        oracle = self._space.oracle(self.problem, sample, self.strategy.sizes.ground_limits[2])
+        limit = self.strategy.sizes.ground_limits[1 if sample in self._space.deferred else 2]
+        oracle = self._space.oracle(self.problem, sample, limit)
         oracle.escaping = self.oracles[0].escaping
         return oracle

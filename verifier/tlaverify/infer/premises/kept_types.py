@@ -47,9 +47,9 @@ def kept_types(problem: Problem, prover: Prover) -> Typing:
     dropped = {v: t for v, t in problem.typing.types.items() if v not in typing.types}
     facts = list(_domains(problem, dropped))
     formula = builtin("/\\", typing.formula, *facts)
-    steps = _unproved(induction(problem.system, formula), prover) if facts else []
+    steps = unproved(induction(problem.system, formula), prover) if facts else []
     single = [_about(step, fact, str(i)) for step in steps for i, fact in enumerate(facts)]
-    open_ = {o.id.rpartition("/")[2] for o in _unproved(single, prover)}
+    open_ = {o.id.rpartition("/")[2] for o in unproved(single, prover)}
     kept = [fact for i, fact in enumerate(facts) if str(i) not in open_]
     return replace(typing, formula=builtin("/\\", typing.formula, *kept)) if kept else typing
 
@@ -59,10 +59,10 @@ def with_inductive(problem: Problem, facts: Sequence[Term], prover: Prover) -> T
     typing = problem.typing
 
     def failing(kept: list[Term]) -> list[Term]:
-        steps = _unproved(induction(problem.system, typing.with_frozen(tuple(kept)).formula), prover)
-        if not steps or _unproved([_about(step, typing.formula, "types") for step in steps], prover):
+        steps = unproved(induction(problem.system, typing.with_frozen(tuple(kept)).formula), prover)
+        if not steps or unproved([_about(step, typing.formula, "types") for step in steps], prover):
             return kept if steps else []
-        return [f for f in kept if _unproved([_about(step, f, "fact") for step in steps], prover)] or kept
+        return [f for f in kept if unproved([_about(step, f, "fact") for step in steps], prover)] or kept
 
     inductive = houdini(facts, failing)
     return typing.with_frozen(tuple(inductive)) if inductive else None
@@ -83,9 +83,9 @@ def _lost(problem: Problem, typing: Typing, prover: Prover) -> set[Symbol]:
     steps = induction(problem.system, typing.formula)
     parts = [
         (variable, _about(step, builtin("\\in", ref(variable), type_), variable.name))
-        for step in _unproved(steps, prover) for variable, type_ in typing.types.items()
+        for step in unproved(steps, prover) for variable, type_ in typing.types.items()
     ]
-    open_ = {o.id for o in _unproved([o for _, o in parts], prover)}
+    open_ = {o.id for o in unproved([o for _, o in parts], prover)}
     return {variable for variable, o in parts if o.id in open_}
 
 
@@ -95,7 +95,8 @@ def _about(step: Obligation, formula: Term, name: str) -> Obligation:
     return replace(step, id=f"{step.id}/{name}", goal=goal)
 
 
-def _unproved(obligations: Sequence[Obligation], prover: Prover) -> list[Obligation]:
+def unproved(obligations: Sequence[Obligation], prover: Prover) -> list[Obligation]:
+    """The obligations that a short attempt does not prove."""
     budget = _MAX_BUDGET_SHARE * prover.options.budget
     options = replace(prover.options, budget=budget, refuter="", parts=False)
     options = probing(options)

@@ -10,7 +10,7 @@ from functools import cached_property
 from typing import Final
 
 from tlaverify.evaluate.reach import Reach
-from tlaverify.evaluate.values import Boolean, Value
+from tlaverify.evaluate.values import Boolean, FiniteFunction, Value, pairs
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.explain.traces.trace import Trace, TraceSearch, search_instance
 from tlaverify.infer.problem.problem import Problem
@@ -37,6 +37,8 @@ _LARGER_STATES: Final = 2500
 _TEST_STATES: Final = 1200
 """The numbers of states sampled in instances that only test lemmas."""
 _MAX_MODEL_NUMBERS: Final = 10
+_POOR_SAMPLE: Final = 20
+"""If the user's model has this many times the states of each small instance, it is searched first."""
 _ANY_LENGTH: Final = 1_000_000
 
 
@@ -127,9 +129,15 @@ class Instances:
         if model is None:
             return None
         states = list(dict.fromkeys(tuple(state[v] for v in system.variables) for state in model.states))
-        seen = {n for state in states for value in state for n in numbers_in(value)}
-        numbers = sorted(seen | set(range(self._lowest, _MAX_NUMBERS)), key=abs)[:_MAX_MODEL_NUMBERS]
-        bounds = StateBounds(tuple(sorted(numbers)), max(numbers))
+        values = {*model.constants.values(), *(value for state in states for value in state)}
+        seen = {n for value in values for n in numbers_in(value)}
+        numbers = sorted(seen | set(range(self._lowest, 2 if states else _MAX_NUMBERS)), key=abs)[
+            :_MAX_MODEL_NUMBERS
+        ]
+        lengths = (len(x) for value in values for x in _sequences_in(value))
+        bounds = StateBounds(
+            tuple(sorted(numbers)), min(max((2, *lengths)), _MAX_NUMBERS) if states else _MAX_NUMBERS
+        )
         instance = Instance(system, model.constants, reach=Reach(bounds.wider, _MAX_NUMBERS), in_order=True)
         states = list(filter(bounds, states)) if states else spread(instance, _TEST_STATES, bounds)
         return Sample(instance, states, False, bounds) if states else None
@@ -158,6 +166,9 @@ class Instances:
         samples = self._samples(dict.fromkeys(chosen))
         if not samples and self.doubtful is not None:
             raise Violated(self.doubtful)
+        model, most = self.of_model(), max((len(s.states) for s in samples), default=0)
+        if model is not None and most * _POOR_SAMPLE < min(len(model.states), self.limit):
+            samples = [model, *(s for s in samples if len(s.states) > 1)]
         return self._required(samples)
 
     def largest_complete(self) -> list[Sample]:
@@ -446,6 +457,14 @@ def _unfolded_subterms(type_: Term, definitions: Mapping[Symbol, Definition]) ->
         yield found
         if found != term:
             yield from _unfolded_subterms(found, definitions)
+
+
+def _sequences_in(value: Value) -> Iterator[tuple[Value, ...]]:
+    if isinstance(value, tuple):
+        yield value
+    if isinstance(value, FiniteFunction):
+        for part in pairs(value).values():
+            yield from _sequences_in(part)
 
 
 def _has_sets(value: frozenset[Value]) -> bool:

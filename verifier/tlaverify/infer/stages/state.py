@@ -58,12 +58,14 @@ class SharedState:
     """What the inferences for the goals of one system share.
 
     open_types  the type invariants that the prover did not find inductive.
+    failed      whether a proof without lemmas has failed.
     typing      a proved type invariant for all variables.
     """
 
     proved: ProvedConjuncts = field(default_factory=ProvedConjuncts)
     open_types: set[Term] = field(default_factory=set)
     typing: Typing | None = None
+    failed: bool = False
     _spaces: dict[Hashable, SynthesisSpace] = field(default_factory=dict)
     _cones: dict[Hashable, tuple[TransitionSystem, Typing]] = field(default_factory=dict)
 

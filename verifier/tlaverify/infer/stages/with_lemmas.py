@@ -208,13 +208,12 @@ def search_and_prove(
         return Inconclusive(plan.invariant.lemmas, step, spent=spent, plan=plan)
 
     run.partial = lambda: inconclusive(state.lemmas)
-    limits: list[tuple[float, float]] = [(rounds, strategy.first_share)]
-    if rounds == math.inf:  # the other goals get their turns in between
-        limits = [(synthesis.rounds + _TURN_ROUNDS * 2**n, 0.0) for n in range(_MAX_TURNS)] + limits
+    pauses = (synthesis.rounds + _TURN_ROUNDS * 2**n for n in range(_MAX_TURNS))  # for the other goals
+    limits = [*((pause, 0.0) for pause in pauses if pause < rounds), (rounds, strategy.first_share)]
     graph: ProofGraph | Stop = Stop.PAUSED
     for turn, (limit, share) in enumerate(limits):
         if turn:
-            yield Cost.LONG_SEARCH
+            yield Cost.FALLBACK if synthesis.rounds <= _TURN_ROUNDS else Cost.LONG_SEARCH
         synthesis.assume(run.shared.proved.lemmas)
         graph = synthesis.run(limit, (lambda _: False) if by_action else proved, report, share)
         if graph is not Stop.PAUSED:
@@ -272,7 +271,8 @@ def _first_pass(plan: ProofPlan, checker: ProofChecker, split: bool = False) -> 
 
 def _prove(
     run: InferenceRun, synthesis: Synthesis, graph: ProofGraph, plan: ProofPlan, first: Checked | None
-) -> Turns[Synthesised]:
+) -> Turns[Synthesised | Inconclusive | None]:
+    """Check the plan with growing effort. Plan again if a related goal was proved during a pause."""
     checker, invariant = run.checker, first.plan.invariant if first else plan.invariant
     run.partial = lambda: Inconclusive(invariant.lemmas, None, plan=plan)
     plan = replace(plan, invariant=invariant)
@@ -282,6 +282,8 @@ def _prove(
     run.on_stage("proving it for constants of every size")
     if first is not None and first.unproved:
         yield Cost.PROOF
+        if plan.invariant.proved.keys() != run.shared.proved.by_name.keys():
+            return (yield from search_and_prove(run, synthesis))
         first = _first_pass(first.plan, checker, split=True)
         failed = [key.conjunct for key in first.steps(first.failed) if key.theorem == "consecution"]
         if (whole := first.plan.invariant.with_all_premises(failed)) != first.plan.invariant:
@@ -291,6 +293,8 @@ def _prove(
         checked = checker.check(first.plan)
     else:  # the steps that the first pass proved stay as they are
         yield Cost.FULL_PROOF
+        if plan.invariant.proved.keys() != run.shared.proved.by_name.keys():
+            return (yield from search_and_prove(run, synthesis))
         resumed = (
             first.plan.with_steps(first.steps(first.unproved), optional=True, split=False) if first else plan
         )

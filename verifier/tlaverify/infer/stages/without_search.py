@@ -21,6 +21,7 @@ from tlaverify.infer.learn.synthesis import Synthesis
 from tlaverify.infer.learn.written import lemma_of, true_definitions
 from tlaverify.infer.outcome import Inconclusive, Synthesised, is_open
 from tlaverify.infer.premises.conditional_types import conditional_types
+from tlaverify.infer.premises.extrema import extremum_corollaries
 from tlaverify.infer.premises.kept_types import with_inductive
 from tlaverify.infer.problem.dependencies import dependencies_of
 from tlaverify.infer.problem.fresh_names import unused_name
@@ -55,6 +56,9 @@ def without_lemmas(run: InferenceRun) -> Turns[Synthesised | None]:
         types not in shared.open_types or shared.proved.find(types)
     ):
         checked = _first_pass(run)
+        if checked.loses_types and (corollaries := extremum_corollaries(problem, run.checker.prover)):
+            problem = run.problem = replace(problem, typing=replace(problem.typing, corollaries=corollaries))
+            checked = _first_pass(run)
         if not checked.unproved:
             return Synthesised(drop_unused_assumptions(checked, run.checker))
         if checked.loses_types:
@@ -70,8 +74,7 @@ def without_lemmas(run: InferenceRun) -> Turns[Synthesised | None]:
     elif types in shared.open_types:
         escaping = [v for v, type_ in problem.typing.types.items() if _has_cti(run, TypeLemma(v, type_))]
         run.problem = replace(problem, typing=replace(problem.typing, open=True))
-    if not escaping and _has_cti(run, None) is False:  # no lemma is missing, so the proof needs more effort
-        yield Cost.PROOF
+    if not escaping and len(problem.related) < 2 and _has_cti(run, None) is False:  # no lemma seems missing
         return (yield from with_other_types(run, Cost.PROOF))
     wider = run.problem.typing.wider(problem.system.definitions)
     if any(wider.types[v] != problem.typing.types[v] for v in escaping):
@@ -100,18 +103,21 @@ def _from_earlier_proofs(run: InferenceRun) -> Synthesised | None:
 
 
 def _with_own_types(run: InferenceRun) -> Synthesised | None:
-    """Prove the goal with the types of only those variables on which its values depend."""
-    problem = run.problem
-    needed = dependencies_of(problem.system).closure(variables_in(problem.goal, problem.system.definitions))
-    typing = problem.typing.only(needed)
-    if typing.types == problem.typing.types or typing.formula in run.shared.open_types:
+    """Prove the goal with the types of its variables and their sources, of its variables, or with none."""
+    problem, failed = run.problem, run.shared.open_types
+    if _has_cti(run, None):
         return None
-    if run.few().has_circuit and _has_cti(run, None):
-        return None
-    checked = _first_pass(run, replace(problem, typing=typing))
-    if checked.loses_types:
-        run.shared.open_types.add(typing.formula)
-    return None if checked.unproved else Synthesised(drop_unused_assumptions(checked, run.checker))
+    own = variables_in(problem.goal, problem.system.definitions)
+    for variables in (dependencies_of(problem.system).closure(own), own, ()):
+        typing = problem.typing.only(variables)
+        if typing.types != problem.typing.types and typing.formula not in failed:
+            checked = _first_pass(run, replace(problem, typing=typing))
+            if not checked.unproved:
+                return Synthesised(drop_unused_assumptions(checked, run.checker))
+            if checked.is_hopeless(checked.failed):  # it would fail with fewer types, too
+                return None
+            failed.add(typing.formula)
+    return None
 
 
 def with_other_types(run: InferenceRun, cost: Cost = Cost.FALLBACK) -> Turns[Synthesised | None]:
@@ -119,7 +125,7 @@ def with_other_types(run: InferenceRun, cost: Cost = Cost.FALLBACK) -> Turns[Syn
     if run.given_types is None or _has_cti(run, None):
         return None
     yield cost
-    problem, run.given_types = replace(run.problem, typing=run.given_types), None
+    problem, run.given_types = replace(run.problem, typing=run.shared.typing or run.given_types), None
     if not (checked := _check_plainly(run, problem)).unproved:
         return Synthesised(drop_unused_assumptions(checked, run.checker))
     if checked.loses_types:
@@ -143,8 +149,11 @@ def with_other_types(run: InferenceRun, cost: Cost = Cost.FALLBACK) -> Turns[Syn
 
 
 def _first_pass(run: InferenceRun, problem: Problem | None = None) -> Checked:
-    plan = replace(run.plan(problem), optional=frozenset(run.problem.from_model))
-    return check_first_pass(plan, replace(run.checker, effort=_PLAIN_EFFORT))
+    """Once a proof has failed, the next ones cite all assumptions at once, so that each fails only once."""
+    plan = replace(run.plan(problem), optional=frozenset(() if run.shared.failed else run.problem.from_model))
+    checked = check_first_pass(plan, replace(run.checker, effort=_PLAIN_EFFORT))
+    run.shared.failed |= bool(checked.unproved)
+    return checked
 
 
 def _check_plainly(run: InferenceRun, problem: Problem) -> Checked:
