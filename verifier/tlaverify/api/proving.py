@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
 from functools import partial
 from itertools import takewhile
@@ -12,6 +12,7 @@ from tlaverify.api.job import Job, Module
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.sequent import Place, Sequent
 from tlaverify.kernel.term import Level
+from tlaverify.kernel.verdict import Unknown
 from tlaverify.obligations.generate import ProofContext, proof_contexts
 from tlaverify.proof_search.find import SearchResult, find_proof
 from tlaverify.proof_search.insert import insert_proof
@@ -20,7 +21,7 @@ from tlaverify.proof_search.rules import cited_modules, extended, missing_rules
 from tlaverify.proofs.draft import OpenLeaf, level_below, lines
 from tlaverify.proofs.elaborate import obligations_of_draft
 from tlaverify.schedule.cache import Cache
-from tlaverify.schedule.options import Options
+from tlaverify.schedule.options import REFUTER, Options
 from tlaverify.schedule.run import run_or_raise
 from tlaverify.schedule.worker_pool import WorkerPool
 from tlaverify.semantics.levels import level_of
@@ -28,6 +29,7 @@ from tlaverify.semantics.program import TheoremUnit
 from tlaverify.session.certificate import Conjecture, certify
 from tlaverify.session.contexts import consistency_of_proof
 from tlaverify.session.project import Project, SelectedModule, SelectedTheorem
+from tlaverify.session.results import covers
 from tlaverify.session.standing import FactChecker
 from tlaverify.session.usage import UsageProblem
 
@@ -115,7 +117,8 @@ def prove_project(
     options = replace(options, fail_fast=False)
     standing = FactChecker(project, options, pool)
     for module in project.modules:
-        for theorem, step in _theorems(module):
+        selected = _theorems(module)
+        for theorem, step in _failing_leaves(selected, options, pool) if write else selected:
             prover = BudgetedProver(options, pool, BUDGET_S * options.budget, cache)
             request = ProofRequest(
                 module, step, options, pool, standing, prover, partial(_status, on_status, prover)
@@ -130,6 +133,24 @@ def prove_project(
             yield found
             if found.attempt.interrupted:
                 return
+
+
+def _failing_leaves(
+    selected: Iterable[tuple[ProofContext, str]], options: Options, pool: WorkerPool
+) -> Iterator[tuple[ProofContext, str]]:
+    """In place of a structured proof that fails, its failing steps, so that the other steps stay.
+
+    If one of them is false or cannot be read, no proof of it helps, and the whole proof is selected.
+    """
+    for theorem, step in selected:
+        made = theorem.obligations()[0]
+        own = [o for o in (made.obligations if made else ()) if covers(step, o.step) and not o.omitted]
+        results = run_or_raise(own, replace(options, refuter=REFUTER), pool=pool) if len(own) > 1 else ()
+        failed = [r for r in results if not r.proved]
+        mendable = failed and all(isinstance(r.verdict, Unknown) for r in failed)
+        yield from (
+            (theorem, name) for name in (dict.fromkeys(r.step for r in failed) if mendable else [step])
+        )
 
 
 def _status(on_status: Callable[[str], None], prover: BudgetedProver, step: str) -> None:

@@ -24,7 +24,8 @@ class FindFlags(ProofFlags):
     """The flags of ``verify prove``."""
 
     write: Annotated[
-        bool, typer.Option("--write", help="Write the proofs into the files, replacing OBVIOUS and OMITTED.")
+        bool,
+        typer.Option("--write", help="Write the proofs into the files, in place of missing or failing ones."),
     ] = False
     depth: Annotated[
         int, typer.Option(metavar="N", help="How deep steps may nest: 1 for a mere decomposition, 0 for BY.")

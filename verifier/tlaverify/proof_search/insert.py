@@ -3,16 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.proofs.draft import Draft
-from tlaverify.proofs.write import has_proof, node_of, with_proof
+from tlaverify.proofs.edit import ModuleEditor, proof_text
+from tlaverify.proofs.write import has_proof, node_of
 from tlaverify.semantics.program import TheoremUnit
 from tlaverify.session.module_files import edited, replace_file
 from tlaverify.session.project import SelectedModule
+from tlaverify.session.results import covers
 from tlaverify.session.snapshot import Snapshot, TheoremSnapshot
 from tlaverify.session.workspace import Workspace
+from tlaverify.syntax import ast
 from tlaverify.syntax.extends import extending
 from tlaverify.syntax.source import source_of
 
@@ -23,6 +27,7 @@ def insert_proof(
 ) -> str:
     """Insert the proof of the theorem, or of the step with the given id, into the module's file.
 
+    A proof that fails is replaced; its steps stay as a comment.
     Returns an empty string, or the reason why nothing was written.  The file may have changed since
     ``module`` was read. So the proof is checked again in the current text before anything is written.
 
@@ -40,9 +45,16 @@ def insert_proof(
         return "the theorem was changed in the meantime"
     assert isinstance(found.context.unit, TheoremUnit)
     node = node_of(found.context.unit.node, names)
-    if node is None or has_proof(node):
+    old = [o for o in found.obligations if covers("!".join((found.id, *names)), o.step) and not o.omitted]
+    if node is None or isinstance(node.proof, ast.Unreadable) or (has_proof(node) and proved(old)):
         return "it already has a proof"
-    text = extending(now.program.main.node, with_proof(source, node, draft), extends)
+    editor = ModuleEditor(source.text, now.program.main.node)
+    edit = editor.prove(node, draft)
+    if isinstance(node.proof, ast.Steps):  # a person may still want these steps
+        earlier = source.text[edit.start : edit.end].lstrip("\n")
+        new = proof_text(node, draft)
+        edit = replace(edit, text=f"\n(* The earlier proof, which fails:\n{earlier}\n*)\n{new}")
+    text = extending(now.program.main.node, editor.apply([edit]), extends)
     then = workspace.change(module.path, text, module.roots)
     stands = _counterpart(found.context, now, then)
     at = "!".join((stands.id, *names)) if stands is not None else ""

@@ -9,7 +9,8 @@ from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Kind, Level, Term, builtin
 from tlaverify.obligations.outline import step_names
-from tlaverify.proofs.draft import Draft, StepsProof, lines
+from tlaverify.proofs.draft import Draft
+from tlaverify.proofs.edit import proof_text
 from tlaverify.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.syntax import ast
 from tlaverify.syntax.extends import extending
@@ -38,10 +39,7 @@ def with_proof(source: Source, theorem: ast.Theorem | ast.Step, draft: Draft) ->
     """
     if has_proof(theorem):
         raise ValueError("the theorem or step already has a proof")
-    indent, level = theorem.span.column - 1, 1
-    if isinstance(theorem, ast.Step):
-        indent, level = indent + 2 * isinstance(draft, StepsProof), theorem.id.level + 1
-    return _with_proof_text(source, theorem, "\n".join(lines(draft, level, indent)))
+    return _with_proof_text(source, theorem, proof_text(theorem, draft))
 
 
 def with_proof_module(module: ModuleInfo, theorem: TheoremUnit, generated: str, claimed: bool) -> str:
