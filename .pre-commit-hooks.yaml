@@ -3,6 +3,6 @@
   description: Compares all modules with their ledgers (verify ledger check); the cache keeps it quick.
   entry: verify ledger check --trust-cache --quiet
   language: python
-  files: '\.tla$|tlaverify\.toml$|pyproject\.toml$|\.json$'
+  files: '\.tla$|\.cfg$|tlaverify\.toml$|pyproject\.toml$|\.json$'
   pass_filenames: false
   require_serial: true

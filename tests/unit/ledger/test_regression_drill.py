@@ -93,14 +93,14 @@ FAIL = {
     "guard weakened": (
         replacing(LOCK, ("held < Limit", "held <= Limit")),
         [
-            "error[ledger-unproved]: Lock!Keep!<1>1/goal is",
-            "changed definitions: Lock!Take",
-            "error[ledger-statement]: theorem Lock!Safe",
+            "error[violated]: the property Bounded is now false",
+            "specs/Lock.tla:8:1",
+            "a property is false: the specification needs a fix",
         ],
     ),
     "conjunct dropped": (
         replacing(LOCK, ("Drop == /\\ held > 0\n        /\\ held'", "Drop == /\\ held'")),
-        ["error[ledger-unproved]: Lock!Keep!<1>2/goal is", "changed definitions: Lock!Drop"],
+        ["the property Bounded is now false, after 1 step", "specs/Lock.tla:10:1", "1. Drop: held' = -1"],
     ),
     "guard strengthened, all still proved": (
         replacing(LOCK, ("held < Limit", "held + 1 < Limit")),
@@ -142,7 +142,7 @@ FAIL = {
     ),
     "proof lost": (
         replacing(LOCK, (BY_LIMIT, "  OBVIOUS\n")),
-        ["error[ledger-unproved]: Lock!Keep!<1>1/goal is"],
+        ["error[ledger-unproved]: Lock!Keep: no violation was found", "= Lock!Keep!<1>1/goal is"],
     ),
     "ledger truncated": (truncate, ["error[ledger]: the ledger record/Lock.json is not JSON", "= hint:"]),
     "ledger of another kind": (
@@ -222,7 +222,7 @@ def test_a_changed_definition_is_no_regression_where_all_is_proved(workspace):
     done = workspace.verify("ledger", "check")
     assert done.returncode == 13, "whether that is meant, only a person can tell"
     assert "regressions against" not in done.stdout and "regression against" not in done.stdout
-    assert "statements say something else than the ledger lists" in done.stdout
+    assert "all is proved, and a meaning has changed" in done.stdout
     assert "verify ledger update accepts" in done.stdout
     assert workspace.verify("ledger", "update").returncode == 0
     assert workspace.verify("ledger", "check").returncode == 0
@@ -232,7 +232,7 @@ def test_update_does_not_record_a_bug_and_the_gate_does_not_advise_it(workspace)
     before = workspace.state()
     workspace.edit(LOCK, "held < Limit", "held <= Limit")
     gate = workspace.verify("ledger", "check")
-    assert gate.returncode == 13 and "says something else" in gate.stdout
+    assert gate.returncode == 13 and "is now false" in gate.stdout
     assert "ledger update" not in gate.stdout + gate.stderr
     done = workspace.verify("ledger", "update")
     assert done.returncode == 13 and "no ledger was written" in done.stdout
@@ -247,9 +247,9 @@ def test_an_annotation_stands_at_the_changed_action_with_the_counterexample(work
     workspace.edit(LOCK, "held < Limit", "held <= Limit")
     done = workspace.verify("ledger", "check", "--output-format", "github", TLAVERIFY_BUDGET="1")
     assert done.returncode == 13
-    line = next(one for one in done.stdout.splitlines() if "title=ledger-unproved" in one)
+    line = next(one for one in done.stdout.splitlines() if "title=violated" in one)
     assert line.startswith("::error file=specs/Lock.tla,line=8,"), line
-    assert "Lock!Keep!<1>1/goal is refuted" in line
+    assert "the property Bounded is now false" in line
     assert "held' = " in line and "%0A" in line
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, replace
 
@@ -74,10 +74,10 @@ def check(
 
 def check_project(
     project: Project, options: Options, pool: WorkerPool, observer: Observer, caches: Caches | None = None,
-    confirm: bool = False, started: float | None = None,
+    confirm: bool = False, started: float | None = None, known: Mapping[str, Result] | None = None,
 ) -> CheckResult:
     """Like ``check``, for any number of modules; ``session.run.run_project`` explains the arguments."""
-    run = run_project(project, options, pool, caches, observer, started)
+    run = run_project(project, options, pool, caches, observer, started, known)
     if confirm and not run.interrupted:
         confirmed = confirmed_run(
             run, project.obligations, options, pool, caches.outcomes if caches else None

@@ -18,6 +18,7 @@ __all__ = ["FORMATS", "Settings", "UsageProblem", "find_configuration", "read_se
 
 FORMATS = ("text", "json", "jsonl", "github", "junit", "sarif", "markdown")
 """The values of ``--output-format``."""
+_PATH_LISTS = ("paths", "roots", "skip_models")
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,6 +42,8 @@ class Settings:
     recheck        the share (0 to 1) of the cached results that are computed again.
     cluster        the address of a Dask scheduler whose workers prove; empty for local workers.
     ledgers        the folder of the committed ledgers; None for ``ledgers`` in ``base``.
+    max_states     the number of states that the gate and a repair explore in a TLC model.
+    skip_models    TLC configurations, or folders with them, that the gate ignores.
     strict         whether a theorem that depends on a contradiction makes the run fail, instead of giving a
                    warning.
     confirm        whether to prove each obligation a second time, with another solver and another encoding.
@@ -63,6 +66,8 @@ class Settings:
     recheck: float = 0.0
     cluster: str = ""
     ledgers: Path | None = None
+    max_states: int = 1_000_000
+    skip_models: tuple[Path, ...] = ()
     fail_fast: bool = False
     strict: bool = False
     confirm: bool = False
@@ -134,7 +139,7 @@ def _from_file(settings: Settings, file: Path, table: Mapping[str, Any]) -> Sett
     if not isinstance(table, Mapping):
         raise UsageProblem(f"{file}: tool.tlaverify is not a table", code="configuration")
     values = {key.replace("-", "_"): value for key, value in table.items()}
-    for key in ("paths", "roots"):
+    for key in _PATH_LISTS:
         if key in values:
             values[key] = _inside(file, key, values[key])
     for key in ("cache_dir", "ledgers"):
@@ -166,7 +171,7 @@ def _from_environment(settings: Settings, environment: Mapping[str, str]) -> Set
     for field in fields(Settings):
         text = environment.get(f"TLAVERIFY_{field.name.upper()}", "")
         if text and field.name != "base":
-            values[field.name] = text.split(os.pathsep) if field.name in ("paths", "roots") else text
+            values[field.name] = text.split(os.pathsep) if field.name in _PATH_LISTS else text
     return _apply(settings, values, lambda key: f"TLAVERIFY_{key.upper()}")
 
 
@@ -300,6 +305,8 @@ _CONVERT: dict[str, Callable[[Any], object]] = {
     "recheck": _share,
     "cluster": _address,
     "ledgers": _path,
+    "max_states": _integer(1),
+    "skip_models": _paths,
     "fail_fast": _flag,
     "strict": _flag,
     "confirm": _flag,

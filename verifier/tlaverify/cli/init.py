@@ -18,7 +18,8 @@ def command() -> int:
     """
     from importlib import resources
 
-    from tlaverify.cli.config import UsageProblem
+    from tlaverify.cli.config import UsageProblem, read_settings
+    from tlaverify.cli.configurations import configurations
     from tlaverify.cli.console import make_console
     from tlaverify.report.files import write_new
 
@@ -41,7 +42,15 @@ def command() -> int:
             console.text("      it does not mention verify yet; what to add:\n")
             console.text("".join(f"    {line}\n" for line in text.splitlines()))
     console.text("\nnext:")
-    console.text("  verify ledger update   as soon as a module has a theorem; commit what it writes")
+    if models := len(configurations([str(top)], read_settings({}, {}, top))):
+        console.text(
+            f"  verify infer . --write writes a proof beside each TLC model ({models} found); optional"
+        )
+        console.text("  verify ledger update   records the models and the proofs; commit what it writes")
+    else:
+        console.text(
+            "  verify ledger update   as soon as there is a theorem or a .cfg; commit what it writes"
+        )
     console.text("  pre-commit install     turns the hook on, once in each clone")
     if _UNSAID in texts[_WORKFLOW]:
         console.text(f"  in {_WORKFLOW}, say where tlaverify's own repository is: {_UNSAID}")

@@ -4,12 +4,14 @@ regression."""
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
+from dataclasses import asdict, replace
 from typing import TYPE_CHECKING, Any, Final
 
 from tlaverify.cli.ledger_flags import CheckFlags, LedgerFlags, refuse_keywords
 
 if TYPE_CHECKING:
+    from tlaverify.cli.ledger_run import LedgerRun
+    from tlaverify.kernel.diagnostic import Diagnostic
     from tlaverify.ledger.compare import Change
 
 
@@ -17,6 +19,7 @@ def ledger_check(selectors: Sequence[str], flags: CheckFlags) -> int:
     """Prove everything afresh and compare it with the ledgers.
 
     Exit code 0 if nothing is worse than they list it, 13 if something is, or says something else.
+    A check of a TLC model that no theorem covers is tested: a violation or an unfinished test fails.
     """
     return compare_with_ledgers(selectors, flags, all_changes=False)
 
@@ -29,16 +32,19 @@ def compare_with_ledgers(selectors: Sequence[str], flags: LedgerFlags, all_chang
     from tlaverify.cli.config import read_settings
     from tlaverify.cli.console import make_console
     from tlaverify.cli.last_run import keep_record, transcript_of
-    from tlaverify.cli.ledger_run import changes, diagnostic_of, exit_of, ledger_run, open_theorems
+    from tlaverify.cli.ledger_run import changes, exit_of, ledger_run, repair_commands, violations
+    from tlaverify.ledger.outcomes import condensed, diagnostic_of
     from tlaverify.report.tree import plural, summary_line
 
     settings = read_settings(flags.settings())
     refuse_keywords(flags, ("text", "json", "github"), settings.output_format)
     machine = settings.output_format == "json"
     console = make_console(machine, settings.quiet, settings.color)
-    work = ledger_run(selectors, replace(settings, quiet=True), console)
+    work = ledger_run(selectors, replace(settings, quiet=True), console, brief=True)
     found = [] if work.run.interrupted else changes(work)
-    failing = [diagnostic_of(c) for c in found if c.fails]
+    violated, false = ([], []) if work.run.interrupted else violations(work, found)
+    unfinished = work.models.unfinished()
+    failing = [*violated, *condensed(found, repair_commands(work), false, not unfinished), *unfinished]
     news = [c.message for c in found if not c.fails]
     code = exit_of(work, found, settings.strict)
     transcript = transcript_of(work.run, work.project, settings, code)
@@ -51,6 +57,9 @@ def compare_with_ledgers(selectors: Sequence[str], flags: LedgerFlags, all_chang
             return [{"name": c.name, **diagnostic_object(diagnostic_of(c))} for c in changes]
 
         listed = {
+            "outcome": "interrupted" if work.run.interrupted else _outcome(found, violated, unfinished),
+            "violations": [diagnostic_object(d) for d in violated],
+            "models": {m.name: [asdict(c) for c in m.ledger.checks] for m in work.models.recorded.values()},
             "regressions": as_json(c for c in found if c.regression),
             "restated": as_json(c for c in found if c.restated),
             "changes": [{"name": c.name, "message": c.message} for c in found if not c.fails],
@@ -72,28 +81,49 @@ def compare_with_ledgers(selectors: Sequence[str], flags: LedgerFlags, all_chang
         console.text(summary_line(transcript.summary, transcript.modules))
     if work.run.interrupted:
         console.text("interrupted: nothing is said about what was not finished")
-    console.lines(
-        () if work.run.interrupted else _verdict_lines(found, open_theorems(work), len(work.listed))
-    )
+    else:
+        console.lines(_verdict_lines(work, found, _outcome(found, violated, unfinished)))
     return code
 
 
-def _verdict_lines(found: Sequence[Change], unproved: Sequence[str], ledgers: int) -> Iterator[str]:
-    """The result of the comparison, with a line for each kind of difference."""
+def _outcome(
+    found: Sequence[Change], violated: Sequence[Diagnostic], unfinished: Sequence[Diagnostic]
+) -> str:
+    """What has happened, as the word in JSON."""
+    from tlaverify.ledger.outcomes import needs_repair
+
+    if violated:
+        return "false"
+    if any(map(needs_repair, found)):
+        return "needs repair"
+    if any(c.regression for c in found):
+        return "regressed"
+    return "unfinished" if unfinished else "restated" if any(c.restated for c in found) else "passed"
+
+
+def _verdict_lines(work: LedgerRun, found: Sequence[Change], outcome: str) -> Iterator[str]:
+    """The state of the models, and the result of the comparison."""
+    from tlaverify.cli.ledger_run import open_theorems
+    from tlaverify.ledger.outcomes import NEEDS_REPAIR, RESTATED
     from tlaverify.report.tree import plural
 
-    against = plural(ledgers, "ledger")
-    worse, restated = sum(c.regression for c in found), [c.name for c in found if c.restated]
+    against = plural(len(work.listed) + len(work.models.listed), "ledger")
+    worse, unproved = sum(c.regression for c in found), open_theorems(work)
+    yield from work.models.summary()
     if not worse and unproved:
         more = ", ..." if len(unproved) > _MAX_NAMED else ""
         names = ", ".join(unproved[:_MAX_NAMED])
         yield f"{plural(len(unproved), 'theorem')} not proved, as the ledgers say: {names}{more}"
-    if restated:
-        subject = f"{restated[0]} says" if len(restated) == 1 else f"{len(restated)} statements say"
-        advice = "" if worse else ": verify ledger update accepts that"
-        yield f"{subject} something else than the ledger lists{advice}"
-    if worse:
+    if outcome == "false":
+        yield "a property is false: the specification needs a fix, not the proof"
+    elif outcome == "needs repair":
+        yield f"{NEEDS_REPAIR}: verify repair"
+    elif outcome == "regressed":
         yield f"{plural(worse, 'regression')} against {against}"
+    elif outcome == "unfinished":
+        yield "an unfinished test does not count as passed"
+    elif outcome == "restated":
+        yield f"{'a meaning has changed' if unproved else RESTATED}: verify ledger update accepts that"
     elif not found:
         yield f"nothing differs from {against}"
 

@@ -26,6 +26,10 @@ class LedgerFlags(ConfirmFlags):
         typer.Option(metavar="DIR", help="The folder of the ledgers (default: the setting ledgers)."),
     ] = None
 
+    max_states: Annotated[
+        int | None, typer.Option("--max-states", metavar="N", help="Explore this many states of a model.")
+    ] = None
+
     def settings(self) -> dict[str, Any]:
         return ConfirmFlags.settings(self) | {"ledgers": self.ledgers}
 

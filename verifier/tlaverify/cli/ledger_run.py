@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import time
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
@@ -10,21 +11,29 @@ from pathlib import Path
 from tlaverify.cli.config import Settings, UsageProblem
 from tlaverify.cli.console import Console
 from tlaverify.cli.exits import Exit, first_of
-from tlaverify.cli.prove import exit_code, run_project
+from tlaverify.cli.ledger_models import ModelSelection, check_models, select_models
+from tlaverify.cli.prove import exit_code, options_of, run_project
 from tlaverify.cli.suggest_infer import without_theorems
-from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Place
-from tlaverify.ledger.compare import Change, compare, new_module
+from tlaverify.ledger.compare import Change, changed_definitions, compare, new_module, theorem_of
+from tlaverify.ledger.coverage import theorems_of
 from tlaverify.ledger.files import LedgerProblem, ledger_files, read_ledger
 from tlaverify.ledger.model import Ledger, Recorded
+from tlaverify.ledger.outcomes import NEEDS_REPAIR
 from tlaverify.ledger.record import record
+from tlaverify.ledger.triage import NOT_TRIED, changed_obligations, triage
+from tlaverify.ledger.violations import falsified, violation_diagnostic
 from tlaverify.report.diagnostics import shown_path
 from tlaverify.session.cited import with_cited
 from tlaverify.session.find_modules import find_modules
 from tlaverify.session.project import Project, open_project
+from tlaverify.session.prove import Prover
 from tlaverify.session.results import Run
+from tlaverify.session.run import usage_problems
 from tlaverify.session.selectors import PathSelector, parse_selector
-from tlaverify.session.suggestions import write_ledgers
+from tlaverify.session.suggestions import repair_proofs, show_behaviour, write_ledgers
+from tlaverify.states.tlc.find import module_for
 
 
 @dataclass(frozen=True)
@@ -50,12 +59,17 @@ class LedgerRun:
     project: Project
     run: Run
     missing: list[Listed] = field(default_factory=list)
+    models: ModelSelection = field(default_factory=ModelSelection)
 
 
-def ledger_run(texts: Sequence[str], settings: Settings, console: Console) -> LedgerRun:
-    """Read the ledgers, and prove the selected modules with those that they cite.
+def ledger_run(
+    texts: Sequence[str], settings: Settings, console: Console, brief: bool = False, thorough: bool = False
+) -> LedgerRun:
+    """Read the ledgers, prove the selected modules with those that they cite, and check the TLC models.
 
     texts  the selected paths; if empty, the configured paths and all modules in the ledgers.
+    brief  whether to print nothing of failing steps, and only the first errors of each file.
+    thorough  whether all steps of a newly broken theorem get the whole portfolio.
 
     Raises UsageProblem if a part of a module is selected.
     """
@@ -64,7 +78,12 @@ def ledger_run(texts: Sequence[str], settings: Settings, console: Console) -> Le
     if any(not isinstance(parse_selector(text), PathSelector) for text in texts):
         raise UsageProblem("a ledger is of whole modules", "name files or folders, or nothing for all")
     listed = [_listed(file) for file in ledger_files(folder)]
-    words = list(texts) or _everything(listed, settings)
+    models = select_models(texts, settings)
+    words = [str(module_for(Path(t))) if t.endswith(".cfg") else t for t in texts] or _everything(
+        listed, settings
+    )
+    covering = (one.module for one in listed if texts and one.ledger and one.ledger.module in models.provers)
+    words += [shown_path(str(file)) for file in covering if file is not None and file.is_file()]
     project = with_cited(open_project(words, settings.folders), words, settings.folders)
     if texts:
         read = {m.path.resolve() for m in project.modules}
@@ -80,11 +99,39 @@ def ledger_run(texts: Sequence[str], settings: Settings, console: Console) -> Le
             f"there are two modules {twice[0]}: a ledger is found by its module's name",
             "name one of the two files, and keep its ledger apart with --ledgers DIR",
         )
-    console.diagnostics(project.diagnostics)
-    run = run_project(project, replace(settings, fail_fast=False), console, started)
+    console.diagnostics(_first_errors(project.diagnostics) if brief else project.diagnostics)
+    settings, known = replace(settings, fail_fast=False), {}
+    ledgers = (one.ledger for one in listed if one.ledger is not None)
+    if (
+        not thorough
+        and settings.portfolio == "default"
+        and (changed := changed_obligations(project.obligations, ledgers))
+    ):
+        with usage_problems(), Prover(options_of(settings, parts=True)) as prover:
+            known = triage(changed, prover)
+    if any(result.verdict == NOT_TRIED for result in known.values()):
+        settings = replace(settings, cache=False)  # these are no verdicts to keep
+    run = run_project(project, settings, console, started, silent=brief, known=known)
+    try:
+        if not run.interrupted:
+            check_models(models, project, run, settings, console)
+    except KeyboardInterrupt:
+        run = replace(run, interrupted=True)
     readable = {m.path.resolve() for m in project.modules if m.info is not None}
     missing = [one for one in listed if one.module is not None and one.module not in readable]
-    return LedgerRun(folder, listed, project, run, missing)
+    return LedgerRun(folder, listed, project, run, missing, models)
+
+
+def _first_errors(diagnostics: Sequence[Diagnostic]) -> list[Diagnostic]:
+    """The diagnostics, with only the first unknown name of each file: a renaming causes one in every step."""
+    seen: set[str] = set()
+    kept = []
+    for diagnostic in diagnostics:
+        path = diagnostic.annotations[0].place.path if diagnostic.annotations else ""
+        if diagnostic.code != "unknown-identifier" or path not in seen:
+            kept.append(diagnostic)
+        seen |= {path} if diagnostic.code == "unknown-identifier" else set()
+    return kept
 
 
 def _listed(file: Path) -> Listed:
@@ -139,8 +186,9 @@ def regressions(work: LedgerRun) -> list[Change]:
     """
     kept = {module.name for module in work.run.modules if module.refused or not module.readable}
     confirmed = any(o.confirmed for one in work.listed if one.ledger for o in one.ledger.obligations)
+    lost = (c for c in work.models.changes() if c.code == "ledger-missing")
     return [
-        c for c in _against_ledgers(work, list(recorded(work)))
+        c for c in (*_against_ledgers(work, list(recorded(work))), *lost)
         if c.regression and c.name.partition("!")[0] not in kept
         and (confirmed or c.code != "ledger-unconfirmed")
     ]
@@ -155,8 +203,10 @@ def changes(work: LedgerRun) -> list[Change]:
             hints = (one.problem.hint,)
             message = f"the ledger {shown_path(str(one.file))} {one.problem}"
             out.append(Change("ledger", one.file.stem, message, (), where, hints=hints))
-    if not work.listed:
-        nothing = () if work.project.unreadable else without_theorems(work.project.modules)
+    out += work.models.changes()
+    if not work.listed and not work.models.listed:
+        out = [c for c in out if c.code != "ledger-model"]
+        nothing = () if work.project.unreadable or work.models else without_theorems(work.project.modules)
         out.append(_none(work.folder, tuple(nothing) or (write_ledgers(),)))
     found = list(recorded(work))
     out += _against_ledgers(work, found)
@@ -182,7 +232,15 @@ def _against_ledgers(work: LedgerRun, found: Sequence[Recorded]) -> list[Change]
             message = f"module {one.ledger.module} {how}: {shown_path(str(one.module))}"
             count = len(one.ledger.theorems)
             notes = (f"{shown_path(str(one.file))} lists {count} theorem{'s' if count != 1 else ''} of it",)
-            out.append(Change("ledger-missing", one.ledger.module, message, notes))
+            name_errors = (
+                d for d in work.project.diagnostics if d.code in ("unknown-identifier", "redefinition")
+            )
+            places = [a.place for d in name_errors for a in d.annotations[:1]]
+            place = next((p for p in places if Path(p.path).resolve() == one.module), None)
+            hints = (
+                () if place is None else (f"{NEEDS_REPAIR}: {repair_proofs(shown_path(str(one.module)))}",)
+            )
+            out.append(Change("ledger-missing", one.ledger.module, message, notes, place, hints=hints))
     for now in found:
         if (before := _ledger_of(work, now)) is not None:
             out.extend(compare(before, now))
@@ -204,14 +262,6 @@ def open_theorems(work: LedgerRun) -> list[str]:
     return [t.outline.id for m in work.run.modules for t in m.theorems if t.verdict != "proved"]
 
 
-def diagnostic_of(change: Change) -> Diagnostic:
-    """The diagnostic for a change that makes the check fail."""
-    places = [Annotation(change.place)] if change.place is not None else []
-    if change.cause is not None:  # it comes first, because a pull request shows the annotation at this place
-        places.insert(0, Annotation(change.cause, "this has changed"))
-    return Diagnostic(change.code, change.message, tuple(places), notes=change.notes, hints=change.hints)
-
-
 def exit_of(work: LedgerRun, found: Sequence[Change], strict: bool = False) -> Exit:
     """The exit code.  It is 13 instead of 4 if a listed module cannot be found or read.
 
@@ -224,6 +274,8 @@ def exit_of(work: LedgerRun, found: Sequence[Change], strict: bool = False) -> E
         m.refused and m.name in listed for m in work.run.modules
     )
     plain = exit_code(work.run, work.project)
+    if plain is Exit.NOTHING and work.models.recorded and not work.project.unmatched:
+        plain = Exit.PROVED
     if lost and plain in (Exit.UNREADABLE, Exit.NOTHING):
         plain = Exit.REGRESSED
     fails = any(c.fails for c in found)
@@ -231,4 +283,46 @@ def exit_of(work: LedgerRun, found: Sequence[Change], strict: bool = False) -> E
     listed_as_open = not (fails or strict or defective)
     if listed_as_open and plain in (Exit.FAILED, Exit.INCOMPLETE):
         plain = Exit.PROVED
-    return first_of([plain, *([Exit.REGRESSED] if fails else [])])
+    return first_of([plain, *([Exit.REGRESSED] if fails else []), models_exit(work)])
+
+
+def models_exit(work: LedgerRun) -> Exit:
+    """The exit code for the checks of the models.  No ledger excuses a violation or an unfinished test."""
+    if any(work.models.with_verdict("violated")):
+        return Exit.FAILED
+    return Exit.INCOMPLETE if any(work.models.with_verdict("unfinished")) else Exit.PROVED
+
+
+def violations(work: LedgerRun, found: Sequence[Change]) -> tuple[list[Diagnostic], list[str]]:
+    """The false properties with their behaviours, and the modules whose proofs they make hopeless.
+
+    A newly unproved theorem that no model checks is explored in small instances.
+    """
+    shown: list[Diagnostic] = []
+    files: set[str] = set()
+    for now, outcomes in work.models.with_verdict("violated"):
+        old = work.models.listed.get(now.model.file.resolve())
+        changed = [] if old is None else changed_definitions(old[1], now.ledger)
+        places = {n.partition("!")[2]: now.places[n] for n in changed if n in now.places}
+        held = set() if old is None else {c.check for c in old[1].checks if c.verdict != "violated"}
+        hints = (show_behaviour(now.name),)
+        shown += (violation_diagnostic(o, places, hints, o.check.name in held) for o in outcomes)
+        files |= now.model.files
+    false = [m.name for m in work.project.modules if files & {os.path.realpath(f) for f in m.files}]
+    lost = {theorem_of(c.name) for c in found if c.regression}
+    doubtful = [t for t in theorems_of(work.project, work.run) if t.id in lost and t.run.verdict != "proved"]
+    ledgers = {now.ledger.module: now for now in recorded(work)} if doubtful else {}
+    for theorem in doubtful:
+        if theorem.module.name not in false and (outcome := falsified(theorem.module, theorem.unit)):
+            own = ledgers[theorem.module.name]
+            before = _ledger_of(work, own)
+            changed = [] if before is None else changed_definitions(before, own.ledger)
+            places = {n.partition("!")[2]: own.places[n] for n in changed if n in own.places}
+            shown.append(violation_diagnostic(outcome, places, known=bool(changed)))
+            false.append(theorem.module.name)
+    return shown, false
+
+
+def repair_commands(work: LedgerRun) -> dict[str, str]:
+    """The command that repairs each module, by its name."""
+    return {m.name: repair_proofs(shown_path(str(m.path))) for m in work.project.modules}

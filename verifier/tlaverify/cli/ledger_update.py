@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 
 def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
-    """Prove the modules and write their ledgers; those of modules that are gone are removed.
+    """Prove the modules, check the TLC models, and write their ledgers; remove those of deleted files.
 
     If the run is worse than a ledger, nothing is written and the exit code is 13, unless
     --accept-regressions is given.  Otherwise the exit code is that of verify all: a ledger can list unproved
@@ -25,34 +25,50 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     from tlaverify.cli.console import make_console
     from tlaverify.cli.exits import Exit, first_of
     from tlaverify.cli.last_run import keep_record, transcript_of
-    from tlaverify.cli.ledger_run import diagnostic_of, ledger_run, recorded, regressions
+    from tlaverify.cli.ledger_run import (
+        ledger_run,
+        models_exit,
+        recorded,
+        regressions,
+        repair_commands,
+        violations,
+    )
     from tlaverify.cli.prove import exit_code
     from tlaverify.cli.suggest_infer import without_theorems
     from tlaverify.ledger.files import write_hints, write_ledger
+    from tlaverify.ledger.outcomes import condensed
     from tlaverify.report.diagnostics import shown_path
     from tlaverify.report.tree import plural, summary_line
 
     settings = read_settings(flags.settings())
     refuse_keywords(flags, ("text",), settings.output_format)
     console = make_console(False, settings.quiet, settings.color)
-    work = ledger_run(selectors, settings, console)
+    work = ledger_run(selectors, settings, console, thorough=flags.accept_regressions)
     newer = {one.file.name: one for one in work.listed if one.problem is not None and one.problem.newer}
     code = exit_code(work.run, work.project)
+    if code is Exit.NOTHING and work.models and not work.project.unmatched:
+        code = Exit.PROVED
+    code = first_of([code, models_exit(work)])
     keep_record(transcript_of(work.run, work.project, settings, code), settings, console)
     figures = work.run.summary()
-    console.text(summary_line(figures, work.run.modules) if work.run.results else "nothing was checked")
+    proofs = [summary_line(figures, work.run.modules)] if work.run.results else []
+    console.lines([*proofs, *work.models.summary()] or ["nothing was checked"])
     for command in () if work.project.unreadable else without_theorems(work.project.modules):
         console.text(f"hint: {command}")
     if code in (Exit.INTERRUPTED, Exit.INTERNAL):
         console.text("no ledger was written")
         return code
-    if not flags.accept_regressions and (worse := regressions(work)):
-        for text in console.rendered([diagnostic_of(change) for change in worse]):
-            console.text(text)
-        console.text(f"no ledger was written: {plural(len(worse), 'regression')}")
-        console.text("hint: mend the proofs; only --accept-regressions records a ledger that promises less")
+    worse = regressions(work)
+    violated, false = violations(work, () if flags.accept_regressions else worse)
+    console.lines(console.rendered([*violated, *work.models.unfinished()]))
+    if not flags.accept_regressions and (worse or violated):
+        console.lines(console.rendered(condensed(worse, repair_commands(work), false)))
+        why = "a property is false" if violated else plural(len(worse), "regression")
+        what = "fix the specification" if violated else "mend the proofs"
+        console.text(f"no ledger was written: {why}")
+        console.text(f"hint: {what}; only --accept-regressions records a ledger that promises less")
         return first_of([code, Exit.REGRESSED])
-    if settings.hints and not settings.quiet:
+    if settings.hints and work.run.results and not settings.quiet:
         console.text("finding out what each proof needs, so that it is found faster next time")
     try:
         hints = _hints(work, settings)
@@ -78,6 +94,7 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
             file = work.folder / f"{name}.json"
             console.text(f"not written: {shown_path(str(file))}, for proofs of {name} have errors")
         _remove_gone(work, {f"{ledger.module}.json" for ledger in ledgers}, console.text)
+        _write_models(work, console.text)
     except OSError as error:
         raise UsageProblem(f"cannot write the ledgers: {error}", f"they stand in {work.folder}") from None
     return code
@@ -94,6 +111,22 @@ def _hints(work: LedgerRun, settings: Settings) -> dict[str, list[str]]:
         for name, line in learn_hints(work.project.obligations, work.run.results, options).items():
             lines.setdefault(name.partition("!")[0], []).append(line)
     return lines
+
+
+def _write_models(work: LedgerRun, say: Callable[[str], None]) -> None:
+    """Write the ledgers of the TLC models, and remove those of models that are gone."""
+    from tlaverify.ledger.files import model_ledger_file, write_ledger
+    from tlaverify.report.diagnostics import shown_path
+    from tlaverify.report.tree import plural
+
+    for file, _ in work.models.gone:
+        file.unlink()
+        say(f"removed {shown_path(str(file))}: its model is gone")
+    for model in work.models.recorded.values():
+        file, checks = model_ledger_file(work.folder, model.ledger), model.ledger.checks
+        did = "wrote" if write_ledger(file, model.ledger) else "unchanged:"
+        proved = sum(check.verdict == "proved" for check in checks)
+        say(f"{did} {shown_path(str(file))}: {plural(len(checks), 'check')}, {proved} proved")
 
 
 def _remove_gone(work: LedgerRun, written: set[str], say: Callable[[str], None]) -> None:

@@ -4,7 +4,7 @@ code."""
 from __future__ import annotations
 
 import time
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import fields, replace
 from pathlib import Path
 from typing import Any
@@ -13,6 +13,7 @@ from tlaverify.api.checking import check_project
 from tlaverify.audit.dependencies import DependencyGraph
 from tlaverify.cli.advice import Advice
 from tlaverify.cli.config import Settings
+from tlaverify.cli.configurations import configurations
 from tlaverify.cli.console import Console, make_console
 from tlaverify.cli.exits import Exit, exit_for
 from tlaverify.cli.flags import Flags
@@ -77,6 +78,8 @@ def prove(
         hints = advice.lines(run, project, options, pool) if readers else []
         if readers and not (run.interrupted or project.unreadable or project.unmatched):
             hints += [f"hint: {command}" for command in without_theorems(project.modules)]
+            if known is None and run.results and not project.partial:
+                hints += _uncovered(texts, project, run, settings, caches)
     if caches is not None:
         caches.outcomes.checkpoint()
     _conclude(run, transcript, settings, console, hints)
@@ -84,6 +87,29 @@ def prove(
     for name, file in wanted:
         write_report(name, file, transcript, lambda: sequents_of(project, settings), console.document)
     return code
+
+
+def _uncovered(
+    texts: Sequence[str], project: Project, run: Run, settings: Settings, caches: Caches | None
+) -> list[str]:
+    """The line about the checks of TLC models that no theorem covers.  It is cached, like the results."""
+    if not (files := configurations(texts, settings)):
+        return []
+    from tlaverify.semantics.files import state_of
+
+    verdicts = (t.outline.id + t.verdict for t in run.theorems)
+    question = ("uncovered", str(Path.cwd()), *map(str, files), *verdicts)
+    beside = (m for file in files for m in file.parent.glob("*.tla"))
+    paths = [*files, *beside, *(Path(f) for m in project.modules for f in m.files)]
+    state = "" if caches is None else " ".join(state_of(path) for path in dict.fromkeys(paths))
+    if caches is not None and (kept := caches.modules.advice(question)) is not None and kept[0] == state:
+        return kept[1]
+    from tlaverify.cli.ledger_models import uncovered_line
+
+    lines = uncovered_line(list(files.values()), project, run, settings)
+    if caches is not None:
+        caches.modules.keep_advice(question, state, lines)
+    return lines
 
 
 def _finding(caches: Caches | None, pool: WorkerPool) -> Find:
@@ -133,23 +159,25 @@ def exit_code(run: Run, project: Project, strict: bool = False) -> Exit:
 
 def run_project(
     project: Project, settings: Settings, console: Console, started: float, caches: Caches | None = None,
-    pool: WorkerPool | None = None,
+    pool: WorkerPool | None = None, silent: bool = False, known: Mapping[str, Result] | None = None,
 ) -> Run:
     """Prove the selected steps and show the progress; see ``api.checking.check_project``.
 
     caches  the caches in which the modules were looked up; by default those of the settings.
     pool    workers with the settings' options and these caches; by default they are started for this run.
+    silent  whether to show nothing of the results.
+    known   results that are not computed again, by id.
     """
     options = options_of(settings, parts=True)
     caches = caches or caches_of(settings, options, console)
     if pool is None:
         with WorkerPool(options, None if caches is None else caches.outcomes) as own:
-            run = run_project(project, settings, console, started, caches, own)
+            run = run_project(project, settings, console, started, caches, own, silent, known)
         if caches is not None:
             caches.outcomes.checkpoint()
         return run
-    shown = _Shown(settings, console, should_fold(project.modules))
-    return check_project(project, options, pool, shown, caches, settings.confirm, started).run
+    shown = _Warnings(console) if silent else _Shown(settings, console, should_fold(project.modules))
+    return check_project(project, options, pool, shown, caches, settings.confirm, started, known).run
 
 
 def caches_of(settings: Settings, options: Options, console: Console) -> Caches | None:
@@ -178,7 +206,17 @@ def options_of(settings: Settings, parts: bool = False) -> Options:
     )
 
 
-class _Shown(session.Observer):
+class _Warnings(session.Observer):
+    """Shows only the new diagnostics of a run."""
+
+    def __init__(self, console: Console) -> None:
+        self._console = console
+
+    def warn(self, diagnostics: Iterable[Diagnostic]) -> None:
+        self._console.diagnostics(diagnostics)
+
+
+class _Shown(_Warnings):
     """Shows a run on the console."""
 
     def __init__(self, settings: Settings, console: Console, folded: bool) -> None:
@@ -187,9 +225,6 @@ class _Shown(session.Observer):
 
     def watch(self, batch: Sequence[SelectedModule]) -> Progress:
         return _progress(batch, self._settings, self._console, self._dependency_graph, self._folded)
-
-    def warn(self, diagnostics: Iterable[Diagnostic]) -> None:
-        self._console.diagnostics(diagnostics)
 
 
 def _progress(

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from tlaverify.kernel.sequent import Place
-from tlaverify.ledger.model import Ledger, ObligationLine, Recorded
+from tlaverify.ledger.model import Ledger, ModelLedger, ObligationLine, Recorded
 
 MAX_NAMED: Final = 6
 
@@ -37,11 +37,11 @@ class Change:
 
     @property
     def restated(self) -> bool:
-        """Whether a theorem or an assumption has a new statement.
+        """Whether a theorem, an assumption or a model has a new meaning.
 
         That is no regression: only a person can decide whether the change is intended.
         """
-        return self.code == "ledger-statement"
+        return self.code in ("ledger-statement", "ledger-model")
 
     @property
     def regression(self) -> bool:
@@ -77,7 +77,7 @@ class _Comparison:
         self.old: Final = old
         self.now: Final = now
         self.new: Final = now.ledger
-        self._changed: Final = _changed_definitions(old, now.ledger)
+        self._changed: Final = changed_definitions(old, now.ledger)
 
     def assumptions(self) -> Iterator[Change]:
         before = {a.assumption: a for a in self.old.assumptions}
@@ -100,6 +100,14 @@ class _Comparison:
         for name, line in before.items():
             if name in after:
                 continue
+            if line.role:  # the ledger of the model says whether its check is still covered
+                message = f"the generated theorem {name} is gone"
+                yield (
+                    self._bad("ledger-statement", name, message)
+                    if line.role == "generated"
+                    else Change("", name, message)
+                )
+                continue
             fresh = (t for t in after.values() if t.theorem not in before)
             same = [t.theorem for t in fresh if t.statement == line.statement != ""]
             hint = (f"{same[0]} states the same: renamed?",) if same else ()
@@ -108,6 +116,10 @@ class _Comparison:
             listed = before.get(name)
             if listed is None:
                 yield Change("", name, f"new theorem {name}: {line.verdict}")
+                continue
+            if listed.role == line.role == "auxiliary":  # the theorems that cite it say what counts
+                if listed.statement != line.statement:
+                    yield Change("", name, f"the auxiliary lemma {name} has changed")
                 continue
             if listed.statement != line.statement:
                 causes = self._causes(self.now.reaches.get(name, ()))
@@ -120,9 +132,11 @@ class _Comparison:
                     chain = self.now.chains.get((name, rest), ())
                     kind, _, what = rest.partition(" ")
                     through = " -> ".join([*chain, *([what] if what not in chain else [])])
+                    known = kind == "trusted-library" or what in {a.assumption for a in self.old.assumptions}
+                    repaired = known and listed.statement != line.statement  # a person must accept it anyway
                     yield self._bad(
-                        "ledger-assumption", name, f"theorem {name} now rests on {what} ({kind})",
-                        (f"by way of {through}",),
+                        "ledger-statement" if repaired else "ledger-assumption", name,
+                        f"theorem {name} now rests on {what} ({kind})", (f"by way of {through}",),
                     )  # fmt: skip
             dependencies = {_without_state(rest) for rest in line.rests_on}
             for rest in listed.rests_on:
@@ -135,7 +149,7 @@ class _Comparison:
 
         Theorems for which ``changes`` already has a regression are left out.
         """
-        failing = {_theorem(c.name) for c in changes if c.regression}
+        failing = {theorem_of(c.name) for c in changes if c.regression}
         before = {t.theorem: t.verdict for t in self.old.theorems}
         out = []
         for line in self.new.theorems:
@@ -217,12 +231,12 @@ class _Comparison:
     def _bad(self, code: str, name: str, message: str, notes: tuple[str, ...] = ()) -> Change:
         changed = [n for n in self._changed if n in self._reached(name)]
         cause = next((self.now.places[n] for n in changed if n in self.now.places), None)
-        hints = (_ACCEPT,) if code == "ledger-statement" else ()
+        hints = (ACCEPT,) if code == "ledger-statement" else ()
         return Change(code, name, message, notes, self.now.places.get(name), cause, hints)
 
     def _reached(self, name: str) -> tuple[str, ...]:
         """The definitions that the statement of a theorem uses; for a step, those of its theorem."""
-        return self.now.reaches.get(_theorem(name), ())
+        return self.now.reaches.get(theorem_of(name), ())
 
     def _why(self, name: str) -> tuple[str, ...]:
         reason = self.now.reasons.get(name, "")
@@ -237,17 +251,17 @@ class _Comparison:
         return (f"changed definitions: {', '.join(names[:MAX_NAMED])}{more}",)
 
 
-def _changed_definitions(old: Ledger, new: Ledger) -> list[str]:
+def changed_definitions(old: Ledger | ModelLedger, new: Ledger | ModelLedger) -> list[str]:
     """The definitions whose text changed, the new ones, and those that are gone."""
     before = {d.definition: d.statement for d in old.definitions}
     after = {d.definition: d.statement for d in new.definitions}
     return [n for n in after if before.get(n) != after[n]] + [f"{n} (gone)" for n in before if n not in after]
 
 
-_ACCEPT: Final = "if that is meant, verify ledger update accepts it"
+ACCEPT: Final = "if that is meant, verify ledger update accepts it"
 
 
-def _theorem(name: str) -> str:
+def theorem_of(name: str) -> str:
     """The theorem of a step's or an obligation's name: ``M!T`` of ``M!T!<1>2/goal``."""
     return "!".join(name.split("/")[0].split("!")[:2])
 

@@ -1,12 +1,14 @@
 """Ledgers as JSON files.  Each entry has its own line, and the lines are sorted, so that diffs are readable.
 
-``ledger.schema.json`` in this folder describes format 1 (JSON Schema 2020-12).
+``ledger.schema.json`` in this folder describes format 1 (JSON Schema 2020-12) for modules.  The ledgers of
+TLC models are in the subfolder ``models``.
 """
 
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Mapping
+from collections.abc import Callable, Collection, Mapping
+from contextlib import suppress
 from dataclasses import fields
 from pathlib import Path
 from typing import Any, Final, TypeVar
@@ -14,9 +16,12 @@ from typing import Any, Final, TypeVar
 from tlaverify.ledger.model import (
     FORMAT,
     AssumptionRecord,
+    CheckLine,
     DefinitionRecord,
     Ledger,
+    ModelLedger,
     ObligationLine,
+    SettingLine,
     TheoremLine,
 )
 from tlaverify.report.files import write_atomically
@@ -25,7 +30,10 @@ from tlaverify.session.results import VERDICTS
 
 REWRITE: Final = "verify ledger update writes it anew: look at the diff before you commit it"
 
-_Line = TypeVar("_Line", AssumptionRecord, DefinitionRecord, TheoremLine, ObligationLine)
+_Line = TypeVar(
+    "_Line", AssumptionRecord, DefinitionRecord, TheoremLine, ObligationLine, SettingLine, CheckLine
+)
+_Ledger = TypeVar("_Ledger", Ledger, ModelLedger)
 
 
 class LedgerProblem(Exception):
@@ -42,17 +50,49 @@ def ledger_files(folder: Path) -> list[Path]:
     return sorted(folder.glob("*.json"))
 
 
+def model_ledger_files(folder: Path) -> list[Path]:
+    """The ledgers of TLC models that belong to the ledgers in ``folder``, sorted by name."""
+    return ledger_files(folder / "models")
+
+
+def model_ledger_file(folder: Path, ledger: ModelLedger) -> Path:
+    """The file for a model's ledger: ``models/specs.Queue.cfg.json`` for ``../specs/Queue.cfg``."""
+    return folder / "models" / (".".join(p for p in ledger.path.split("/") if p != "..") + ".json")
+
+
 def read_ledger(file: Path) -> Ledger:
-    """The ledger in ``file``.  Raises LedgerProblem."""
+    """The ledger of a module in ``file``.  Raises LedgerProblem."""
+    return parse_ledger(_read(file))
+
+
+def read_model_ledger(file: Path) -> ModelLedger:
+    """The ledger of a TLC model in ``file``.  Raises LedgerProblem."""
+    return _parse(_read(file), _model_ledger)
+
+
+def definition_digests(folder: Path) -> dict[str, str]:
+    """The digests of the definitions in all readable ledgers of the folder, by ``Module!Name``."""
+    found: dict[str, str] = {}
+    for files, read in ((ledger_files(folder), read_ledger), (model_ledger_files(folder), read_model_ledger)):
+        for file in files:
+            with suppress(LedgerProblem):
+                found.update((d.definition, d.statement) for d in read(file).definitions)
+    return found
+
+
+def _read(file: Path) -> str:
     try:
-        text = file.read_text(encoding="utf-8")
+        return file.read_text(encoding="utf-8")
     except (OSError, UnicodeDecodeError) as error:
         raise LedgerProblem(f"cannot be read: {error}") from None
-    return parse_ledger(text)
 
 
 def parse_ledger(text: str) -> Ledger:
     """Parse a ledger.  Raises LedgerProblem for anything but a complete ledger of this format."""
+    return _parse(text, _ledger)
+
+
+def _parse(text: str, build: Callable[[Mapping[str, Any]], _Ledger]) -> _Ledger:
     try:
         data = json.loads(text)
     except ValueError as error:
@@ -73,15 +113,27 @@ def parse_ledger(text: str) -> Ledger:
     if number < FORMAT:
         raise LedgerProblem(f"has format {number}, which is older than this version's {FORMAT}")
     try:
-        return _ledger(data)
+        return build(data)
     except (KeyError, TypeError, ValueError) as error:
         raise LedgerProblem(f"does not fit format {FORMAT}: {error}") from None
 
 
-def _ledger(data: Mapping[str, Any]) -> Ledger:
-    keys = {"format", *(f.name for f in fields(Ledger))}
+def _require_keys(data: Mapping[str, Any], kind: type[Ledger | ModelLedger]) -> None:
+    keys = {"format", *(f.name for f in fields(kind))}
     if set(data) != keys:
         raise ValueError(f"wrong or missing keys {sorted(set(data) ^ keys)}")
+
+
+def _model_ledger(data: Mapping[str, Any]) -> ModelLedger:
+    _require_keys(data, ModelLedger)
+    return ModelLedger(
+        _text(data["module"]), _text(data["path"]), _lines(SettingLine, data["settings"]),
+        _lines(DefinitionRecord, data["definitions"]), _lines(CheckLine, data["checks"]),
+    )
+
+
+def _ledger(data: Mapping[str, Any]) -> Ledger:
+    _require_keys(data, Ledger)
     ledger = Ledger(
         _text(data["module"]),
         _text(data["path"]),
@@ -128,11 +180,11 @@ def _texts(value: object) -> tuple[str, ...]:
     return tuple(_text(v) for v in value)
 
 
-def render_ledger(ledger: Ledger) -> str:
+def render_ledger(ledger: Ledger | ModelLedger) -> str:
     """The ledger as text.  Equal ledgers have the same text."""
     head = [f'"format": {FORMAT}', f'"module": {_json(ledger.module)}', f'"path": {_json(ledger.path)}']
     sections = []
-    for name in ("assumptions", "definitions", "theorems", "obligations"):
+    for name in (f.name for f in fields(ledger)[2:]):
         lines = [
             "  {" + ", ".join(
                 f"{_json(f.name)}: {_json(getattr(line, f.name))}"
@@ -148,7 +200,7 @@ def _json(value: object) -> str:
     return json.dumps(value, ensure_ascii=False)
 
 
-def write_ledger(file: Path, ledger: Ledger) -> bool:
+def write_ledger(file: Path, ledger: Ledger | ModelLedger) -> bool:
     """Write the ledger atomically.  Returns whether the file changed.  Raises OSError."""
     return _write(file, render_ledger(ledger).encode())
 

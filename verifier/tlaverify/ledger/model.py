@@ -30,12 +30,17 @@ class DefinitionRecord:
 
 @dataclass(frozen=True, slots=True)
 class TheoremLine:
-    """A theorem with the digest of its statement and its dependencies, as ``kind name``, sorted."""
+    """A theorem with the digest of its statement and its dependencies, as ``kind name``, sorted.
+
+    role  in a module that ``verify infer`` has written, "generated" for the theorem of a check and
+          "auxiliary" for a lemma.  Otherwise empty, and not in the file.
+    """
 
     theorem: str
     statement: str
     verdict: str
     rests_on: tuple[str, ...] = ()
+    role: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,6 +70,38 @@ class Ledger:
     definitions: tuple[DefinitionRecord, ...] = ()
     theorems: tuple[TheoremLine, ...] = ()
     obligations: tuple[ObligationLine, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class SettingLine:
+    """A part of a TLC configuration, such as ``CONSTANT N``, with its value or the digest of its meaning."""
+
+    setting: str
+    value: str
+
+
+@dataclass(frozen=True, slots=True)
+class CheckLine:
+    """A check of a TLC model, with the digest of its formula and its ``CheckOutcome.verdict``.
+
+    theorem  the theorem that covers it.  Empty, and not in the file, if there is none.
+    """
+
+    check: str
+    statement: str
+    verdict: str
+    theorem: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class ModelLedger:
+    """The ledger of a TLC model; ``path`` is the configuration's file, relative to the ledgers' folder."""
+
+    module: str
+    path: str
+    settings: tuple[SettingLine, ...] = ()
+    definitions: tuple[DefinitionRecord, ...] = ()
+    checks: tuple[CheckLine, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,7 +11,7 @@ from typing import Final
 
 from tlaverify.audit.dependencies import Dependencies
 from tlaverify.kernel.sequent import Definition, Obligation, Place
-from tlaverify.kernel.term import Symbol, free_name
+from tlaverify.kernel.term import Level, Symbol, Term, free_name
 from tlaverify.kernel.verdict import word
 from tlaverify.ledger.model import (
     AssumptionRecord,
@@ -21,8 +21,10 @@ from tlaverify.ledger.model import (
     Recorded,
     TheoremLine,
 )
+from tlaverify.proofs.module import is_generated
 from tlaverify.report.transcribe import checked, provenance
 from tlaverify.schedule.result import Confirmation, Result
+from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.meaning import definition_digest, obligation_digest, reached, statement_digest
 from tlaverify.semantics.program import AssumedUnit, DefinedUnit, ModuleInfo, Program, TheoremUnit
 from tlaverify.session.results import ModuleRun, rank, reason
@@ -53,6 +55,7 @@ def record(
     units = {f"{module.name}!{unit.id}": unit for module in info.in_file for unit in module.theorems}
     digests = {r.id: obligation_digest(obligations[r.id]) for t in run.theorems for r in t.results}
     names = _stable_names(run, units, lookup, digests)
+    roles = _roles(run, info)
     places: dict[str, Place] = {}
     reasons: dict[str, str] = {}
     reaches: dict[str, tuple[str, ...]] = {}
@@ -77,6 +80,7 @@ def record(
                 statement_digest(unit.statement, lookup) if unit is not None else "",
                 theorem.verdict,
                 tuple(sorted(rests, key=natural)),
+                roles.get(own, ""),
             )
         )
         for result in theorem.results:
@@ -93,7 +97,7 @@ def record(
             assumed = _unused(f"{module.name}!{stated.name or f'unnamed {digest[:8]}'}", assumptions)
             places[assumed] = stated.place
             assumptions[assumed] = AssumptionRecord(assumed, stated.keyword, digest)
-    definitions = _definitions(info, program)
+    definitions = definition_records(info, program)
     places.update((name, unit.place) for name, (_, unit) in definitions.items())
     ledger = Ledger(
         run.name,
@@ -104,6 +108,21 @@ def record(
         tuple(sorted(lines, key=lambda o: natural(o.step))),
     )
     return Recorded(ledger, places, reasons, reaches, chains)
+
+
+def _roles(run: ModuleRun, info: ModuleInfo) -> dict[str, str]:
+    """The roles of the theorems of a generated module, by id.  A person's own theorem in it has none."""
+    if not is_generated(info.source.text):
+        return {}
+    cited = {c.fact for theorem in run.theorems for result in theorem.results for c in result.rests_on}
+    roles: dict[str, str] = {}
+    for unit in info.theorems:
+        own, statement = f"{info.name}!{unit.id}", unit.statement
+        if isinstance(statement, Term) and level_of(statement, info.definitions) is Level.TEMPORAL:
+            roles |= {own: "generated"} if unit.id == "Safe" or unit.id.endswith("Holds") else {}
+        elif own in cited:
+            roles[own] = "auxiliary"
+    return roles
 
 
 def relative_path(file: Path, folder: Path) -> str:
@@ -194,7 +213,9 @@ def _own_and_extended(info: ModuleInfo, program: Program) -> Iterator[ModuleInfo
     return (module for module in (extended | own).values() if module is not None and not module.library)
 
 
-def _definitions(info: ModuleInfo, program: Program) -> dict[str, tuple[DefinitionRecord, DefinedUnit]]:
+def definition_records(
+    info: ModuleInfo, program: Program
+) -> dict[str, tuple[DefinitionRecord, DefinedUnit]]:
     """The definitions of a module and of those that it extends, by their names in the ledger."""
     definitions: dict[str, tuple[DefinitionRecord, DefinedUnit]] = {}
     for module in _own_and_extended(info, program):

@@ -76,8 +76,13 @@ def certify(
 
     standing, selected  the audit of cited theorems, and the module from which it reaches them.
     """
-    mismatch = _Comparison(asked, module).mismatch(statement)
-    return Certificate(mismatch, {} if mismatch else standing.unproved(selected, obligations))
+    why = mismatch(asked, module, statement)
+    return Certificate(why, {} if why else standing.unproved(selected, obligations))
+
+
+def mismatch(asked: Conjecture, module: ModuleInfo, statement: Term | Sequent) -> str | None:
+    """Why a statement in ``module`` does not say what was asked; None if it does."""
+    return _Comparison(asked, module).mismatch(statement)
 
 
 def certify_module(

@@ -54,12 +54,13 @@ def usage_problems() -> Iterator[None]:
 
 def run_project(
     project: Project, options: Options, pool: WorkerPool, caches: Caches | None = None,
-    observer: Observer | None = None, started: float | None = None,
+    observer: Observer | None = None, started: float | None = None, known: Mapping[str, Result] | None = None,
 ) -> Run:
     """Prove the selected obligations, and those of the theorems that they depend on.
 
     caches   the caches that were used for reading the modules; ``pool`` uses their solver outcomes.
     started  the start of the run, from ``time.perf_counter``; by default, now.
+    known    results of these options that the caller has, by id.  A proof counts only for its own obligation.
 
     The run has the project's diagnostics and new ones, such as errors for wrong cache entries that
     ``options.recheck`` finds.
@@ -78,7 +79,7 @@ def run_project(
             if options.fail_fast and not halted and not all(r.proved for r in results):
                 halted = STOPPED
             before = time.perf_counter() - started
-            found, halted = _run(batch, options, show, caches, pool, halted)
+            found, halted = _run(batch, options, show, caches, pool, halted, known or {})
         results += (_shifted(r, before) for r in found)
         lies: list[Diagnostic] = []
         if caches is not None:
@@ -119,6 +120,7 @@ def _run(
     caches: Caches | None,
     pool: WorkerPool,
     halted: str,
+    known: Mapping[str, Result],
 ) -> tuple[list[Result], str]:
     """Results for the obligations that are not cached, and the reason if the run has stopped."""
     obligations = [o for m in batch for t in m.known for o in t.obligations]

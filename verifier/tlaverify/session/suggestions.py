@@ -9,7 +9,7 @@ import shlex
 
 __all__ = [
     "check_fact", "explain_failure", "explain_in_full", "find_proof", "find_smaller_steps", "infer_lemmas",
-    "infer_property", "new_module", "write_ledgers",
+    "infer_property", "new_module", "repair_proofs", "show_behaviour", "write_ledgers",
 ]
 
 
@@ -60,6 +60,16 @@ def infer_property(module: str, predicate: str = "") -> str:
 def new_module() -> str:
     """Suggest creating a module in a folder that has none."""
     return "verify new Tickets writes a small module to begin with"
+
+
+def repair_proofs(module: str) -> str:
+    """For proofs that fail after a change; ``module`` is the path of their file."""
+    return f"{shlex.join(['verify', 'repair', module])} shows the edits, and --write makes them"
+
+
+def show_behaviour(configuration: str) -> str:
+    """For a violation in a TLC model that is shown in short."""
+    return f"{shlex.join(['verify', 'infer', configuration])} shows the behaviour in full"
 
 
 def write_ledgers() -> str:

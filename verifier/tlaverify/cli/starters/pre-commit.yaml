@@ -5,6 +5,6 @@ repos:
         name: TLA+ proofs are as good as their ledgers
         entry: verify ledger check --trust-cache --quiet
         language: system
-        files: '\.tla$|tlaverify\.toml$|pyproject\.toml$|\.json$'
+        files: '\.tla$|\.cfg$|tlaverify\.toml$|pyproject\.toml$|\.json$'
         pass_filenames: false
         require_serial: true

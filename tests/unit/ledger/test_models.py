@@ -1,0 +1,166 @@
+"""The gate knows the TLC models: it is green only if each check is covered by a theorem or tested in full."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+COUNTER = r"""---- MODULE Counter ----
+EXTENDS Integers
+CONSTANT Limit
+VARIABLE n
+Top == Limit
+Init == n = 0
+Up == n < Top /\ n' = n + 1
+Reset == n' = 0
+Next == Up \/ Reset
+Spec == Init /\ [][Next]_n
+Wild == Init /\ [][n' = n + 1]_n
+More == Limit + 1
+Small == n <= 5
+Bounded == n \in 0..Limit
+====
+"""
+PROOF = r"""---- MODULE CounterProof ----
+EXTENDS Counter, TLAPS
+ASSUME Few == Limit \in 0..5
+Inv == Bounded /\ Small
+LEMMA Step == Inv /\ [Next]_n => Inv'
+  BY Few DEF Inv, Bounded, Small, Next, Up, Reset, Top
+THEOREM Safe == Spec => []Inv
+<1>1. Init => Inv
+  BY Few DEF Init, Inv, Bounded, Small
+<1> QED
+  BY <1>1, Step, PTL DEF Spec
+====
+"""
+CONFIGURATION = "SPECIFICATION Spec\nCONSTANT Limit = 3\nINVARIANTS Bounded Small\n"
+CFG, SPEC = "specs/Counter.cfg", "specs/Counter.tla"
+
+
+@pytest.fixture(scope="module")
+def committed(new_project):
+    project = new_project(Counter=COUNTER, CounterProof=PROOF)
+    project.file(CFG).write_text(CONFIGURATION)
+    assert project.verify("ledger", "check").returncode == 13, "the model is new"
+    assert project.verify("ledger", "update").returncode == 0
+    return project
+
+
+@pytest.fixture
+def project(committed, tmp_path):
+    return committed.copy(tmp_path / "project")
+
+
+def gate(project, *flags):
+    document = json.loads(project.verify("ledger", "check", "--json", *flags).stdout)
+    verdicts = {check["check"]: check["verdict"] for check in document["models"].get(CFG, ())}
+    return document["exit"], document["outcome"], verdicts
+
+
+def test_conjuncts_of_a_theorem_cover_checks_and_the_rest_is_tested(project):
+    verdicts = {"Bounded": "proved", "Small": "proved", "no deadlock": "tested"}
+    assert gate(project) == gate(project, SPEC) == (0, "passed", verdicts)
+    for _ in ("cold", "from the cache"):
+        assert "tests: specs/Counter.cfg: no deadlock\n" in project.verify("all").stdout
+
+
+UNCOVERED = {
+    "an assumption is false for the constants": ("Limit = 3", "Limit = 7", "Small"),
+    "a definition is replaced": ("Limit = 3", "Limit = 3 Top <- More", "Bounded"),
+    "a definition gets a value": ("Limit = 3", "Limit = 3 Top = 4", "Bounded"),
+    "another specification": ("SPECIFICATION Spec", "SPECIFICATION Wild", "Bounded"),
+    "the property is replaced": ("Limit = 3", "Limit = 3 Small <- Init", "Small"),
+}
+
+
+@pytest.mark.parametrize("name", UNCOVERED)
+def test_a_theorem_that_does_not_cover_a_check_hides_no_violation(project, name):
+    old, new, false = UNCOVERED[name]
+    project.edit(CFG, old, new)
+    code, outcome, verdicts = gate(project)
+    assert (code, outcome, verdicts[false]) == (13, "false", "violated")
+
+
+@pytest.mark.slow
+def test_an_assumption_that_only_a_replacement_makes_true_covers_nothing(project):
+    project.edit(SPEC, "Small ==", "Allowed == 0..5\nAny == Nat\nSmall ==")
+    project.edit("specs/CounterProof.tla", "Limit \\in 0..5", "Limit \\in Allowed\nUSE DEF Allowed")
+    project.edit(CFG, "Limit = 3", "Limit = 7 Allowed <- Any")
+    assert gate(project)[2]["Small"] == "violated"
+
+
+@pytest.mark.slow
+def test_a_theorem_about_a_copy_of_the_specification_covers_nothing(project):
+    project.file("specs/old").mkdir()
+    project.file("specs/CounterProof.tla").rename(project.file("specs/old/CounterProof.tla"))
+    project.file("specs/old/Counter.tla").write_text(COUNTER)
+    project.edit(SPEC, "n < Top", "n <= Top")
+    assert gate(project)[2]["Bounded"] == "violated"
+
+
+@pytest.mark.slow
+def test_no_ledger_excuses_a_violation(project):
+    project.edit(CFG, "Bounded", "Bounded Init")
+    before = project.state()
+    assert project.verify("ledger", "update").returncode == 13 and project.state() == before
+    assert project.verify("ledger", "update", "--accept-regressions").returncode == 10
+    assert gate(project)[:2] == (10, "false")
+
+
+@pytest.mark.slow
+def test_an_unfinished_test_never_passes(project):
+    project.edit(SPEC, "====", "Positive == n >= 0\n====")
+    project.file(CFG).write_text("SPECIFICATION Wild\nCONSTANT Limit = 3\nINVARIANT Positive\n")
+    assert project.verify("ledger", "update", "--max-states", "50").returncode == 11
+    assert gate(project, "--max-states", "50")[:2] == (11, "unfinished")
+    project.edit("tlaverify.toml", "ledgers =", f'skip_models = ["{CFG}"]\nledgers =')
+    assert gate(project)[:2] == (13, "restated"), "skipping a model needs a person's word, too"
+
+
+ACCEPTED = {
+    "new check": ("INVARIANTS", "PROPERTY Spec\nINVARIANTS"),
+    "removed check": (" Small", ""),
+    "constant": ("Limit = 3", "Limit = 2"),
+    "constraint": ("INVARIANTS", "CONSTRAINT Init\nINVARIANTS"),
+    "no deadlock check": ("INVARIANTS", "CHECK_DEADLOCK FALSE\nINVARIANTS"),
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", [*ACCEPTED, "deleted"])
+def test_a_change_of_the_model_gives_13_until_it_is_accepted(project, name):
+    project.file(CFG).unlink() if name == "deleted" else project.edit(CFG, *ACCEPTED[name])
+    assert gate(project)[:2] == (13, "restated")
+    assert project.verify("ledger", "update").returncode == 0
+    assert gate(project)[:2] == (0, "passed")
+
+
+@pytest.mark.slow
+def test_the_three_outcomes_are_short_and_stand_at_the_changed_action(project):
+    def said(*flags):
+        done = project.verify("ledger", "check", *flags)
+        assert done.returncode == 13 and len((done.stdout + done.stderr).splitlines()) <= 25 * 2
+        return done.stdout
+
+    project.edit(SPEC, "n < Top", "n <= Top")
+    assert "the property Bounded is now false, after 4 steps" in said()
+    assert said("--output-format", "github").startswith(f"::error file={SPEC},line=7,")
+    project.edit(SPEC, "n <= Top", "n < Top")
+    project.edit(SPEC, "Next == Up", "Down == n > 0 /\\ n' = n - 1\nNext == Down \\/ Up")
+    assert said().endswith("no violation was found, and the proof needs repair: verify repair\n")
+    ledgers = {name: data for name, data in project.state().items() if name.startswith("record")}
+    assert project.verify("repair", "--write").returncode == 0
+    assert ledgers.items() <= project.state().items()
+    assert said().endswith("all is proved, and a meaning has changed: verify ledger update accepts that\n")
+    assert project.verify("ledger", "update").returncode == 0
+    assert gate(project)[:2] == (0, "passed")
+
+
+def test_a_repository_without_theorems_gets_a_gate(project):
+    for name in ("specs/CounterProof.tla", "tlaverify.toml"):
+        project.file(name).unlink()
+    assert "verify infer . --write" in project.verify("init").stdout
+    assert project.verify("ledger", "update").returncode == 0
+    assert gate(project) == (0, "passed", dict.fromkeys(("Bounded", "Small", "no deadlock"), "tested"))
