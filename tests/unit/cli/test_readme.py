@@ -27,11 +27,13 @@ def typed(installed: str, folder: Path, line: str) -> tuple[int, str]:
 
 
 def follow(
-    installed: str, folder: Path, heading: str, edits: dict[int, tuple[str, str]], golden: bool
+    installed: str, folder: Path, heading: str, edits: dict[int, tuple[str, str]], golden: bool,
+    first: tuple[str, ...] = (),
 ) -> list[int]:
     """Do what a section says; returns the exit codes of its commands.
 
     edits   what the section says in words: before which command, and what is replaced by what in all modules.
+    first   the commands that it names in words, after its module.
     """
     readme = README.read_text(encoding="utf-8")
     section = new = readme.partition(f"## {heading}\n")[2].partition("\n## ")[0]
@@ -39,10 +41,12 @@ def follow(
     for kind, text in re.findall(r"```(\w*)\n(.*?)```", section, re.DOTALL):
         if kind == "tla":
             (folder / f"{text.split()[2]}.tla").write_text(text, encoding="utf-8")
+            for command in first:
+                assert typed(installed, folder, command)[0] == 0
             continue
         if len(codes) in edits:
             before, after = edits[len(codes)]
-            (module,) = folder.glob("*.tla")
+            (module,) = (file for file in folder.glob("*.tla") if not file.stem.endswith("Proof"))
             assert module.read_text(encoding="utf-8").count(before) == 1
             module.write_text(module.read_text(encoding="utf-8").replace(before, after), encoding="utf-8")
         command, _, shown = text.partition("\n")
@@ -63,6 +67,18 @@ def write_golden(request: pytest.FixtureRequest) -> bool:
 def test_three_minutes_from_an_empty_folder(installed: str, tmp_path: Path, write_golden: bool) -> None:
     mended = {2: (r"\* /\ s \in free", r"/\ s \in free")}  # "take away the `\*`"
     assert follow(installed, tmp_path, "In three minutes", mended, write_golden) == [0, 10, 0, 0]
+
+
+@pytest.mark.slow
+def test_a_change_the_gate_and_the_repair(installed: str, tmp_path: Path, write_golden: bool) -> None:
+    (tmp_path / "Lock.cfg").write_text("SPECIFICATION Spec\nCONSTANT Proc = {a, b}\nINVARIANT Mutex\n")
+    edits = {
+        0: ("Next == ", "Reset == free' = TRUE /\\ UNCHANGED inside\nNext == Reset \\/ "),
+        1: ("UNCHANGED inside", "inside' = {}"),
+    }
+    first = ("infer . --write", "ledger update")
+    heading = "A change, the gate, and the repair"
+    assert follow(installed, tmp_path, heading, edits, write_golden, first) == [13, 0]
 
 
 def test_a_proof_and_why_it_fails(installed: str, tmp_path: Path, write_golden: bool) -> None:

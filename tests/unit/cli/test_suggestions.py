@@ -32,6 +32,13 @@ THEOREM Kept == Big /\ Next => Big'
   BY DEF Big, Next
 """
 
+PROOF = "THEOREM First == Init => x = 0\n  BY DEF Init\n"
+CHANGES = {
+    "repair_proofs": ("Init == x = 0", "Start == 0\nInit == x = Start"),
+    "show_behaviour": ("+ 1", "- 1"),
+}
+"""The edits after which the gate makes a suggestion."""
+
 LEADS_ON = {
     "explain_in_full": (REFUTED, "all", "explain", "n = "),
     "explain_failure": (UNKNOWN, "all", "explain", "Unknown/goal: not proved"),
@@ -41,6 +48,8 @@ LEADS_ON = {
     "infer_lemmas": (NOT_INDUCTIVE, "all", "infer", "Big is proved for constants of every size"),
     "infer_property": (COUNTER, "all", "infer", "Pos is proved for constants of every size"),
     "new_module": (None, "all", "new", "wrote Tickets.tla"),
+    "repair_proofs": (COUNTER + PROOF, "ledger check", "repair", "+  BY DEF Init, Start"),
+    "show_behaviour": (COUNTER, "ledger check", "infer", "Pos is false in a reachable state"),
     "write_ledgers": (OMITTED, "ledger check", "ledger update", "wrote ledgers"),
 }
 """For each suggestion: a module's text, the command that makes the suggestion, the suggested command, and a
@@ -65,6 +74,10 @@ def test_a_suggested_command_leads_on(name: str, loaded: str, tmp_path: Path) ->
         )  # fmt: skip
         return done.stdout + done.stderr
 
+    if name in CHANGES:
+        (tmp_path / "M.cfg").write_text("SPECIFICATION Spec\nCONSTRAINT Init\nINVARIANT Pos\n")
+        say("ledger", "update")
+        (tmp_path / "M.tla").write_text((tmp_path / "M.tla").read_text().replace(*CHANGES[name]))
     output = say(*command.split(), "--budget", "0.1")
     found = re.search(rf"verify ({suggested}(?: [^\n]*?)?) (?:shows|looks|finds|searches|writes)\b", output)
     assert found, output

@@ -86,8 +86,8 @@ def test_infer_replaces_only_what_it_wrote(loaded: str, tmp_path: Path) -> None:
         assert verify(loaded, tmp_path, "all", "TicksProof.tla").returncode == 0
     mine = proof.read_text(encoding="utf-8").replace("THEOREM", "\\* my own words\nTHEOREM", 1)
     proof.write_text(mine, encoding="utf-8")
-    refused = verify(loaded, tmp_path, *ask, "TicksProof.tla")
-    assert refused.returncode == 2 and "was changed since verify wrote it" in refused.stderr
+    kept = verify(loaded, tmp_path, *ask, "TicksProof.tla")
+    assert kept.returncode == 0 and "unchanged: TicksProof.tla" in kept.stdout
     assert proof.read_text(encoding="utf-8") == mine
 
 

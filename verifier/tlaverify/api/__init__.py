@@ -1,4 +1,4 @@
-r"""The Python interface: ``check``, ``infer``, ``prove`` and ``explain`` (docs/api.md).
+r"""The Python interface: ``check``, ``infer``, ``prove``, ``repair`` and ``explain`` (docs/api.md).
 
 Each function takes a path or a ``ModuleText``, prints nothing, and returns a frozen result. Errors in a
 module are among the result's ``diagnostics``. A ``Job`` gives the options, receives progress, and cancels.
@@ -20,12 +20,14 @@ if TYPE_CHECKING:
     from tlaverify.api.inferring import InferResult, infer
     from tlaverify.api.job import Job, ModuleText
     from tlaverify.api.proving import FoundProof, ProveResult, prove
+    from tlaverify.api.repairing import repair
+    from tlaverify.repair.run import ModuleRepair
     from tlaverify.schedule.cancel import Cancellation
     from tlaverify.schedule.options import Options
 
 __all__ = [
-    "Cancellation", "CheckResult", "ExplainResult", "FoundProof", "InferResult", "Job", "ModuleText",
-    "Options", "ProveResult", "check", "explain", "infer", "prove",
+    "Cancellation", "CheckResult", "ExplainResult", "FoundProof", "InferResult", "Job", "ModuleRepair",
+    "ModuleText", "Options", "ProveResult", "check", "explain", "infer", "prove", "repair",
 ]
 
 _HOMES = {
@@ -34,6 +36,8 @@ _HOMES = {
     "api.inferring": ("InferResult", "infer"),
     "api.job": ("Job", "ModuleText"),
     "api.proving": ("FoundProof", "ProveResult", "prove"),
+    "api.repairing": ("repair",),
+    "repair.run": ("ModuleRepair",),
     "schedule.cancel": ("Cancellation",),
     "schedule.options": ("Options",),
 }

@@ -59,7 +59,7 @@ def infer(
     path, workspace = job.workspace(module)
     question = Question(path, properties, specification, types, tuple(assume), tuple(hints), configuration)
     settings = InferOptions(tuple(job.roots), job.options.budget, max_states)
-    with _CancellableProver(replace(job.options, refuter=REFUTER)) as prover:
+    with CancellableProver(replace(job.options, refuter=REFUTER)) as prover:
         prover.pool.token = job.token
         return infer_question(question, prover, settings, Listener(job.report, job.report), workspace)
 
@@ -81,7 +81,7 @@ def infer_question(
     return InferResult(report, report.warnings)
 
 
-class _CancellableProver(Prover):
+class CancellableProver(Prover):
     """Turns the cancellation of its pool's token into a KeyboardInterrupt, which ends the inference."""
 
     def results(self, goals: Iterable[Goal], options: Options | None = None) -> Iterator[tuple[int, Result]]:

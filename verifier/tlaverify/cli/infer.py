@@ -15,13 +15,15 @@ def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
     from tlaverify.cli.config import UsageProblem, read_settings
     from tlaverify.cli.console import make_console
     from tlaverify.cli.infer_model import answer_model, print_document
+    from tlaverify.cli.infer_write import is_generated_file
     from tlaverify.cli.reports import ENDINGS, PICTURE, formats_of
 
     if not selectors:
         raise UsageProblem("a module's file or a folder is wanted", "verify infer specs/Lock.tla")
     if flags.max_states < 1:
         raise UsageProblem("--max-states must be at least 1")
-    check_module_file(flags.write, "--write")
+    if flags.write is not None and not flags.write.is_dir() and not is_generated_file(flags.write):
+        check_module_file(flags.write, "--write")
     check_module_file(flags.tla, "--tla")
     formats_of(flags.reports or (), ENDINGS | PICTURE)
     settings = read_settings(flags.settings())

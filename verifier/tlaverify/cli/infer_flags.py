@@ -52,7 +52,10 @@ class InferFlags(ProofFlags):
     ] = None
     write: Annotated[
         Path | None,
-        typer.Option("--write", metavar="FILE", help="Write the module with the proof, once it is proved."),
+        typer.Option(
+            "--write", metavar="[FILE]",
+            help="Write one module with a theorem for each proved check (default: one beside each model).",
+        ),
     ] = None
     reports: Annotated[
         list[Path] | None,

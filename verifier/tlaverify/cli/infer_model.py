@@ -12,11 +12,12 @@ from tlaverify.answers.answer import CheckAnswer, Conclusion, InferReport
 from tlaverify.answers.output.answer_text import attempt_lines, violation_lines
 from tlaverify.answers.output.table import summary, table_lines, title
 from tlaverify.answers.run import InferOptions, Listener
-from tlaverify.answers.subject import Question, read_subject
+from tlaverify.answers.subject import Question
 from tlaverify.api.inferring import infer_question
-from tlaverify.cli.config import Settings, UsageProblem
+from tlaverify.cli.config import Settings
 from tlaverify.cli.console import Console
 from tlaverify.cli.exits import Exit, first_of
+from tlaverify.cli.infer_write import proof_file, proofs_of, write_proofs
 from tlaverify.cli.prove import options_of
 from tlaverify.cli.traces import write_trace
 from tlaverify.explain.render.trace_text import trace_lines
@@ -24,7 +25,6 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.term import Apply, Term
 from tlaverify.modelcheck.results import CheckKind, Status
 from tlaverify.report.checks import CheckRow, CheckTable
-from tlaverify.session.module_files import write_generated
 from tlaverify.session.prove import Prover
 from tlaverify.session.workspace import Workspace
 
@@ -57,14 +57,16 @@ def answer_model(file: Path, flags: InferFlags, settings: Settings, console: Con
         tuple(flags.hint or ()), flags.config,
     )
     printer, workspace = _Printer(question, flags.verbose, console), Workspace()
+    target = proof_file(file, flags)
     try:
-        if flags.write is not None:
-            _require_one_invariant(question, workspace, settings)
         with Prover(options_of(settings)) as prover:
-            options = InferOptions(settings.folders.roots, settings.budget, flags.max_states, flags.write)
+            options = InferOptions(settings.folders.roots, settings.budget, flags.max_states, target)
             result = infer_question(question, prover, options, printer.listener(), workspace)
-        if (report := result.report) is None:
-            raise DiagnosticError(result.diagnostics)
+            if (report := result.report) is None:
+                raise DiagnosticError(result.diagnostics)
+            printer.section(table_lines(report, printer.width))
+            _write_trace(report, flags, console)
+            written = None if target is None else write_proofs(report, target, prover, settings, console)
     except DiagnosticError as error:
         from tlaverify.session.consistency import CONTRADICTORY
 
@@ -76,8 +78,8 @@ def answer_model(file: Path, flags: InferFlags, settings: Settings, console: Con
     finally:
         console.status()
     code = _EXITS[report.conclusion]
-    printer.section(table_lines(report, printer.width))
-    written = _write(report, flags, console)
+    if target is not None and written is None and code is Exit.PROVED and proofs_of(report):
+        code = Exit.INCOMPLETE
     if flags.reports:
         from tlaverify.cli.infer_report import write_reports
 
@@ -108,14 +110,6 @@ def check_table(report: InferReport) -> CheckTable:
         )
 
     return CheckTable(title(report), tuple(map(row, report.answers)), report.warnings)
-
-
-def _require_one_invariant(question: Question, workspace: Workspace, settings: Settings) -> None:
-    checks = read_subject(question, workspace, settings.folders.roots).checks
-    names = [c.name for c in checks if c.kind is CheckKind.INVARIANT]
-    if len(names) > 1:
-        hint = f"name it with --property: {', '.join(names)}"
-        raise UsageProblem("a file holds the proof or behaviour of one property", hint)
 
 
 class _Printer:
@@ -159,8 +153,8 @@ class _Printer:
         return shlex.join(["verify", "infer", str(question.file), *words])
 
 
-def _write(report: InferReport, flags: InferFlags, console: Console) -> str | None:
-    """Write the first violation and the proof, if they are requested.  Returns the proof's path."""
+def _write_trace(report: InferReport, flags: InferFlags, console: Console) -> None:
+    """Write the first violation, if that is requested."""
     if flags.itf is not None or flags.tla is not None:
         if (violation := report.first_violation) is None:
             console.text("the property is not refuted: no trace was written")
@@ -168,15 +162,6 @@ def _write(report: InferReport, flags: InferFlags, console: Console) -> str | No
             module = violation.trace.instance.system.module
             extended = "" if Path(module.path).is_file() else report.subject.system.module.name
             write_trace(violation.trace, flags.itf, flags.tla, console, extended)
-    if flags.write is None:
-        return None
-    proofs = (a.attempt.proof for a in report.answers if a.attempt and a.check.kind is CheckKind.INVARIANT)
-    if (text := next(proofs, None)) is None:
-        console.text(f"{flags.write} is not written, because the property is not proved")
-        return None
-    write_generated(flags.write, text)
-    console.text(f"written to {flags.write}")
-    return str(flags.write)
 
 
 def print_document(

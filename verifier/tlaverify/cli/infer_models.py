@@ -53,7 +53,10 @@ def answer_models(
 
     Raises UsageProblem for flags that are about a single model, and if the cluster cannot be used.
     """
-    for flag in ("write", "config", "itf", "tla", "reports"):
+    if flags.write is not None and (settings.cluster or not flags.write.is_dir()):
+        hint = "--write without a file, and without --cluster, writes a module beside each model"
+        raise UsageProblem("--write FILE is about one model", hint)
+    for flag in ("config", "itf", "tla", "reports"):
         if getattr(flags, flag):
             raise UsageProblem(f"--{flag.removesuffix('s')} is about one model", "name one module's file")
     models = list(dict.fromkeys(model for path in paths for model in _models(path)))

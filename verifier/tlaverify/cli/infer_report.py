@@ -19,8 +19,9 @@ from tlaverify.explain.traces.trace import Trace
 from tlaverify.infer.clauses.sentence import sentence
 from tlaverify.infer.outcome import Synthesised
 from tlaverify.infer.problem.problem import Problem
-from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.modelcheck.results import CheckKind
+from tlaverify.report.behaviour import behaviour_transcript
 from tlaverify.report.checks import (
     CheckTable,
     all_diagnostics,
@@ -116,14 +117,8 @@ def write_behaviour_reports(
 
     For the other arguments see ``write_infer_reports``.
     """
-    system, picture = trace.instance.system, picture_of(trace)
-    source = system.module.source
-    diagnostic = Diagnostic(
-        "refuted", picture.headline, (Annotation(system.place),), notes=("\n".join(picture.text),)
-    )
-    run = Run((ModuleRun(system.module.name, source.path, ()),), (diagnostic,), wall_s=seconds)
-    made = replace(circumstances(seconds, settings, code), command=command)
-    transcript = transcribe(run, made, texts={source.path: source.text})
+    picture, made = picture_of(trace), replace(circumstances(seconds, settings, code), command=command)
+    transcript = behaviour_transcript(trace, picture, made, seconds)
     for name, file in wanted:
         write_report(name, file, transcript, dict, console.document, picture=picture)
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import logging
-import sys
 from pathlib import Path
 from typing import Annotated
 
@@ -30,6 +29,9 @@ def command(
     log.setLevel(logging.DEBUG if log_io else logging.WARNING)
     settings = read_settings({})
     cache = (settings.cache_dir or user_cache_folder()) if settings.cache else None
-    command = (sys.executable, "-c", "from tlaverify.cli.start import attended; attended()")
-    serve(Setup(options_of(settings, parts=True), cache, settings.folders.roots, command, version()))
+    serve(
+        Setup(
+            options_of(settings, parts=True), cache, settings.folders.roots, settings.ledger_folder, version()
+        )
+    )
     return 0

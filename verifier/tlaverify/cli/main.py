@@ -24,6 +24,8 @@ from tlaverify.cli import (
     lsp,
     minimise,
     new,
+    repair,
+    repair_flags,
     report,
     show,
     stability,
@@ -64,6 +66,10 @@ app.command("prove")(with_flags(
 ))  # fmt: skip
 app.command("infer")(with_flags(
     infer_flags.InferFlags, infer.verify_infer, "MODULE.tla", "The module with the specification."
+))  # fmt: skip
+app.command("repair")(with_flags(
+    repair_flags.RepairFlags, repair.verify_repair, "PATH",
+    "Modules and folders; without any, the configured paths, else the working directory.",
 ))  # fmt: skip
 app.command("minimise")(minimise.command)
 app.command("audit")(audit.command)

@@ -29,6 +29,7 @@ _COMMANDS: Final = {
     ("check",): ("verify", "verify_check"),
     ("infer",): ("infer", "verify_infer"),
     ("prove",): ("find_proof", "verify_find"),
+    ("repair",): ("repair", "verify_repair"),
     ("ledger", "check"): ("ledger_check", "ledger_check"),
 }
 """The module and the function of each command.  These modules must not import typer."""

@@ -6,6 +6,7 @@ import os
 import sys
 from collections.abc import Sequence
 from itertools import pairwise
+from pathlib import Path
 
 from tlaverify.cli.guard import guarded
 from tlaverify.cli.quick import run_quickly
@@ -21,22 +22,6 @@ def main() -> None:
         sys.exit(run(sys.argv[1:]))
 
 
-def attended() -> None:
-    """Like ``main``, but the process ends together with the one that started it.
-
-    The other process holds the write end of standard input, and writes nothing to it.
-    """
-    import threading
-
-    def watch() -> None:
-        while os.read(0, 1):
-            pass
-        os._exit(1)
-
-    threading.Thread(target=watch, daemon=True).start()
-    main()
-
-
 def run(arguments: Sequence[str]) -> int:
     """Run a command and return its exit code.  It prints errors instead of raising them."""
     machine = _wants_json(arguments)
@@ -44,12 +29,24 @@ def run(arguments: Sequence[str]) -> int:
 
 
 def _dispatch(arguments: Sequence[str], machine: bool) -> int:
+    arguments = _with_default_file(arguments)
     code = run_quickly(arguments)
     if code is not None:
         return code
     from tlaverify.cli.main import dispatch
 
     return dispatch(arguments, machine)
+
+
+def _with_default_file(arguments: Sequence[str]) -> Sequence[str]:
+    """``infer --write`` may lack its value, which typer cannot express.  A folder stands for the default."""
+    if [*arguments[:1]] != ["infer"] or "--write" not in arguments:
+        return arguments
+    at = arguments.index("--write")
+    value = arguments[at + 1] if at + 1 < len(arguments) else "-"
+    others = (*arguments[1:at], *arguments[at + 2 :])
+    bare = value.startswith("-") or not any(w.endswith((".tla", ".cfg")) or Path(w).is_dir() for w in others)
+    return [*arguments[:at], "--write=.", *arguments[at + 1 :]] if bare else arguments
 
 
 def _open_streams() -> None:

@@ -1,0 +1,48 @@
+"""Edits of a module's text keep its comments and its meaning."""
+
+from __future__ import annotations
+
+from itertools import combinations
+
+import pytest
+
+from tlaverify.proofs.edit import ModuleEditor
+from tlaverify.repair.statements import names_in, renaming
+from tlaverify.syntax import ast
+
+
+def module(body: str) -> ModuleEditor:
+    return ModuleEditor(f"---- MODULE M ----\n{body}\n====\n")
+
+
+@pytest.mark.parametrize(
+    "proof",
+    [
+        "BY A, B DEF C, D",
+        "BY A, \\* a\n   B (* b *) DEF (* c *) C, \\* d\n D \\* e",
+        "BY ONLY A,\n B\n DEFS C,\n D",
+    ],
+)
+def test_any_citations_can_be_removed(proof: str) -> None:
+    editor = module(f"THEOREM TRUE\n  {proof}")
+    (theorem,) = editor.tree.units
+    assert isinstance(theorem, ast.Theorem) and isinstance(theorem.proof, ast.By)
+    items = (*theorem.proof.facts, *theorem.proof.defs)
+    for gone in (chosen for n in range(1, 5) for chosen in combinations(items, n)):
+        after = ModuleEditor(editor.apply(editor.uncite(theorem.proof, set(map(id, gone)))))
+        assert not after.tree.problems and after.comments == editor.comments
+        assert names_in(after.tree) == {"TRUE"} | names_in(*items) - names_in(*gone)
+
+
+@pytest.mark.parametrize("new", ["x", "a_much_longer_name"])
+def test_a_renaming_keeps_the_structure_of_lists_and_spares_fields_and_comments(new: str) -> None:
+    body = (
+        'D == old => /\\ old.old = "old" \\* old\n'
+        "            /\\ old \\/ \\/ A\n"
+        "                      \\/ [old |-> old]\n"
+        "            /\\ WF_old(B)"
+    )
+    editor = module(body)
+    after = ModuleEditor(editor.apply(renaming(editor, {"old": new})))
+    assert after.comments == editor.comments
+    assert repr(after.tree) == repr(editor.tree).replace("Name(name='old'", f"Name(name='{new}'")

@@ -1,0 +1,47 @@
+"""Repair the proofs of a module after a change of its specification, as ``verify repair`` does."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from pathlib import Path
+
+from tlaverify.api.inferring import CancellableProver
+from tlaverify.api.job import Job, Module, ModuleText
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.ledger.coverage import MAX_STATES
+from tlaverify.ledger.files import definition_digests
+from tlaverify.repair.run import ModuleRepair, Repairer, RepairOptions
+from tlaverify.schedule.options import REFUTER
+from tlaverify.syntax.source import read_source, source_of
+
+
+def repair(
+    module: Module, *, rename: Mapping[str, str] | None = None, assume: Sequence[str] = (),
+    max_states: int = MAX_STATES, ledgers: Path | None = None, job: Job | None = None,
+) -> ModuleRepair:
+    """Mend the proofs of the module, and check the new text. No file is written.
+
+    The arguments are those of ``verify repair``. If the job is cancelled, the result has the old text.
+
+    ledgers  the folder of the ledgers, whose digests identify renamed definitions.
+    """
+    job = job or Job()
+    path, workspace = job.workspace(module)
+    try:
+        source = source_of(path, module.text) if isinstance(module, ModuleText) else read_source(path)
+    except DiagnosticError as error:
+        return ModuleRepair(path, "", "", errors=error.diagnostics, unreadable=True)
+    digests = {} if ledgers is None else definition_digests(ledgers)
+    options = RepairOptions(rename or {}, tuple(assume), digests, max_states=max_states)
+    texts = {Path(other.path): other.text for other in job.texts}
+    with CancellableProver(replace(job.options, refuter=REFUTER)) as prover:
+        prover.pool.token = job.token
+        try:
+            return Repairer(workspace, prover, options, None, job.report, texts).repair(
+                path, source.text, job.roots
+            )
+        except KeyboardInterrupt:
+            if not job.token.cancelled:
+                raise
+    return ModuleRepair(path, source.text, source.text, notes=("the repair was cancelled",))

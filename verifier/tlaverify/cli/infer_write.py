@@ -1,0 +1,123 @@
+"""``verify infer --write``: write the proof module of a model, or update it in place."""
+
+from __future__ import annotations
+
+import os
+import re
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from tlaverify.answers.answer import InferReport
+from tlaverify.cli.config import Settings, UsageProblem
+from tlaverify.cli.console import Console
+from tlaverify.modelcheck.results import CheckKind, Status
+from tlaverify.session.module_files import edited, replace_file, require_generated, write_generated
+from tlaverify.session.prove import Prover
+from tlaverify.session.workspace import Workspace
+from tlaverify.states.tlc.find import configurations_of
+from tlaverify.syntax.source import read_source
+
+if TYPE_CHECKING:
+    from tlaverify.cli.infer_flags import InferFlags
+
+
+def proof_file(module: Path, flags: InferFlags) -> Path | None:
+    """The file to write.  The default is ``QueueProof.tla`` beside ``Queue.cfg``, unless that is taken."""
+    if flags.write is None or not flags.write.is_dir():
+        return flags.write
+    model = flags.config or next(configurations_of(module), module)
+    stem = re.sub(r"\W", "_", model.stem)
+    file = model.with_name(f"{stem}Proof.tla")
+    return file if not file.exists() or is_generated_file(file) else file.with_name(f"{stem}ModelProof.tla")
+
+
+def is_generated_file(file: Path) -> bool:
+    from tlaverify.proofs.module import is_generated
+
+    return file.is_file() and is_generated(file.read_text(encoding="utf-8", errors="replace"))
+
+
+def proofs_of(report: InferReport) -> dict[str, str]:
+    """The module with the proof of each proved check, by the check's name."""
+    return {a.check.name: a.attempt.proof for a in report.answers if a.attempt and a.attempt.proof}
+
+
+def write_proofs(
+    report: InferReport, file: Path, prover: Prover, settings: Settings, console: Console
+) -> str | None:
+    """Write one module with all proofs, after checking it.  Returns its path, or None.  Raises UsageProblem.
+
+    A generated module that has been edited is repaired in place, and gets the theorems that it lacks.
+    """
+    from tlaverify.repair.generate import Recipe, checked_module
+    from tlaverify.repair.workbench import Workbench
+
+    proofs = proofs_of(report)
+    if not proofs:
+        console.text(f"{file} is not written, because the property is not proved")
+        return None
+    roots = (Path(report.subject.program.main.path).parent, report.question.file.parent, *settings.roots)
+    try:
+        require_generated(file)
+    except UsageProblem:
+        if not is_generated_file(file):
+            raise
+        return _update(report, file, roots, prover, console)
+    bench = Workbench(file, roots, Workspace(), prover, status=console.status)
+    for answer in report.answers:
+        if (checked := getattr(answer.attempt and answer.attempt.outcome, "checked", None)) is not None:
+            bench.learn(checked.obligations, checked.results)
+    failed = (a for a in report.answers if a.selected and a.attempt and a.status is not Status.VIOLATED)
+    unproved = {a.check.name for a in failed if a.check.kind is CheckKind.INVARIANT} - proofs.keys()
+    text = checked_module(bench, proofs, Recipe(_command(report, file), frozenset(unproved)))
+    console.status()
+    if text is None:
+        console.text(f"{file} is not written, because the proofs fail in one module; --property selects one")
+        return None
+    write_generated(file, text)
+    console.text(
+        f"written to {file}" + (f", with theorems for {', '.join(proofs)}" if len(proofs) > 1 else "")
+    )
+    return str(file)
+
+
+def _update(
+    report: InferReport, file: Path, roots: tuple[Path, ...], prover: Prover, console: Console
+) -> str | None:
+    from tlaverify.repair.run import Repairer, RepairOptions
+
+    before = file.read_bytes()
+    options = RepairOptions(assumed=report.question.assumed, proofs=proofs_of(report), max_states=0)
+    result = Repairer(Workspace(), prover, options, status=console.status).repair(
+        file, read_source(file).text, roots
+    )
+    console.status()
+    if not result.proved:
+        console.text(f"{file} is not written, because it was edited and stays unproved: verify repair {file}")
+        return None
+    if result.after != result.before:
+        replace_file(file, before, edited(before, result.after))
+    console.lines(
+        [f"{'updated' if result.changes else 'unchanged:'} {file}", *(f"  {c}" for c in result.changes)]
+    )
+    return str(file)
+
+
+def _command(report: InferReport, file: Path) -> tuple[str, ...]:
+    """The command that writes the module again, in its folder."""
+
+    def near(path: Path | str) -> str:
+        return Path(os.path.relpath(path, file.parent)).as_posix()
+
+    question, model = report.question, report.subject.model
+    given = (
+        ("config", model and near(model.place.path)),
+        *(("property", name) for name in question.properties),
+        ("spec", question.specification),
+        ("types", question.typing),
+        *(("assume", f) for f in question.assumed),
+        *(("hint", f) for f in question.hints),
+        ("write", file.name),
+    )
+    words = (word for flag, value in given if value for word in (f"--{flag}", value))
+    return "verify", "infer", near(question.file), *words

@@ -1,0 +1,17 @@
+"""``verify repair [PATH...]``: mend the proofs that fail after a change of a specification."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from tlaverify.cli.repair_flags import RepairFlags
+
+
+def verify_repair(selectors: Sequence[str], flags: RepairFlags) -> int:
+    """Mend the proofs that fail, with small edits in place; show a trace if a property is false.
+
+    Exit code 0 if all is proved then, 10 if a property is false, 11 if a step stays open.
+    """
+    from tlaverify.cli.repair_run import repair_paths
+
+    return repair_paths(selectors, flags)

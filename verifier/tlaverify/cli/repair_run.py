@@ -1,0 +1,197 @@
+"""Run ``verify repair``: select the modules, print or write their repairs, and give the exit code."""
+
+from __future__ import annotations
+
+import difflib
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Final
+
+from tlaverify.cli.config import Settings, UsageProblem, read_settings
+from tlaverify.cli.console import Console, make_console
+from tlaverify.cli.exits import Exit, first_of
+from tlaverify.cli.prove import caches_of, options_of
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
+from tlaverify.ledger.files import definition_digests
+from tlaverify.ledger.violations import violation_diagnostic
+from tlaverify.repair.protected import code_of, dependents
+from tlaverify.repair.run import ModuleRepair, Repairer, RepairOptions
+from tlaverify.report.diagnostics import shown_path, source_lines
+from tlaverify.report.failures import failure
+from tlaverify.report.transcribe import checked
+from tlaverify.report.tree import plural
+from tlaverify.session.find_modules import ModuleFile, find_modules
+from tlaverify.session.module_files import edited, replace_file
+from tlaverify.session.prove import Prover
+from tlaverify.session.results import failing
+from tlaverify.session.selectors import PathSelector
+from tlaverify.session.workspace import Workspace
+from tlaverify.syntax.source import read_source
+
+if TYPE_CHECKING:
+    from tlaverify.cli.repair_flags import RepairFlags
+
+_MAX_SHOWN: Final = 3
+"""The number of open steps, and of errors, that are shown in full for one module."""
+_THEOREM: Final = re.compile(r"\b(?:THEOREM|LEMMA|PROPOSITION|COROLLARY)\b")
+
+
+def repair_paths(selectors: Sequence[str], flags: RepairFlags) -> int:
+    """Repair the selected modules and those that extend them.  Raises UsageProblem."""
+    settings = read_settings(flags.settings())
+    if flags.keywords is not None or settings.output_format not in ("text", "json"):
+        raise UsageProblem("a repair is of whole modules, and its formats are text and json")
+    if bad := [pair for pair in flags.rename or () if not re.fullmatch(r"\w+=\w+", pair)]:
+        raise UsageProblem(f"--rename {bad[0]}: two names are wanted", "--rename OLD=NEW")
+    console = make_console(settings.output_format == "json", settings.quiet, settings.color)
+    every = (
+        [f.path for f in find_modules([], settings.folders).files] if settings.paths or not selectors else []
+    )
+    files = _proof_files(selectors, settings, every)
+    options = RepairOptions(
+        dict(pair.split("=") for pair in flags.rename or ()), tuple(flags.assume or ()),
+        definition_digests(settings.ledger_folder), tuple(every), settings.max_states,
+    )
+    proving = replace(options_of(settings), fail_fast=False)
+    caches = caches_of(settings, proving, console)
+    results: list[tuple[ModuleRepair, bytes]] = []
+    with Prover(proving, None if caches is None else caches.outcomes) as prover:
+        repairer = Repairer(
+            Workspace(), prover, options, None if caches is None else caches.modules, console.status
+        )
+        try:
+            results += (_repaired(repairer, file) for file in files)
+        finally:
+            console.status()
+    if caches is not None:
+        caches.outcomes.checkpoint()
+    shown: set[str] = set()
+    for result, before in results:
+        _print(result, console, flags.write, shown)
+        if flags.write and result.after != result.before:
+            replace_file(result.path, before, edited(before, result.after))
+            console.text(f"written to {shown_path(str(result.path))}")
+    repairs = [result for result, _ in results]
+    code = first_of(map(_exit_of, repairs)) if repairs else Exit.NOTHING
+    console.lines(_summary(repairs, flags.write, settings))
+    if console.machine:
+        from tlaverify.report.json_report import document_with
+
+        objects = [_object(result, flags.write) for result in repairs]
+        console.document(
+            document_with([d for r in repairs for d in r.errors], exit=int(code), modules=objects)
+        )
+    return code
+
+
+def _proof_files(selectors: Sequence[str], settings: Settings, every: Sequence[Path]) -> list[ModuleFile]:
+    """The selected modules with theorems, and those that depend on named files; each after those it uses."""
+    found = {
+        f.path.resolve(): f for f in find_modules([*map(PathSelector, selectors)], settings.folders).files
+    }
+    for file in list(found.values()):
+        if not file.path.is_file():
+            raise UsageProblem(f"there is no file or folder {file.path}")
+        for other in dependents(file.path, every) if str(file.path) in map(str, map(Path, selectors)) else ():
+            found.setdefault(other.resolve(), ModuleFile(other, True, file.roots))
+    files = [f for f in found.values() if _THEOREM.search(code_of(f.path))]
+    paths = [f.path for f in files]
+    return sorted(files, key=lambda f: -len(dependents(f.path, paths)))
+
+
+def _repaired(repairer: Repairer, file: ModuleFile) -> tuple[ModuleRepair, bytes]:
+    try:
+        before = file.path.read_bytes()
+        text = read_source(file.path).text
+    except OSError as error:
+        raise UsageProblem(f"cannot read {file.path}: {error.strerror}") from None
+    except DiagnosticError as error:
+        return ModuleRepair(file.path, "", "", errors=error.diagnostics, unreadable=True), b""
+    return repairer.repair(file.path, text, file.roots), before
+
+
+def _exit_of(result: ModuleRepair) -> Exit:
+    if result.violations or (result.run is not None and result.run.contradictory):
+        return Exit.FAILED
+    return Exit.UNREADABLE if result.unreadable else Exit.PROVED if result.proved else Exit.INCOMPLETE
+
+
+def _diff(result: ModuleRepair) -> Iterator[str]:
+    name = shown_path(str(result.path))
+    old, new = result.before.split("\n"), result.after.split("\n")
+    return difflib.unified_diff(old, new, f"a/{name}", f"b/{name}", n=2, lineterm="")
+
+
+def _open_steps(result: ModuleRepair) -> list[Diagnostic]:
+    theorems = () if result.run is None else result.run.theorems
+    pairs = ((t, r) for t in theorems for r in failing(t.results))
+    return [d for t, r in pairs if (d := failure(checked(t.outline, r))) is not None]
+
+
+def _print(result: ModuleRepair, console: Console, write: bool, shown: set[str]) -> None:
+    """Print the violations that are not in ``shown``, the changes, and what stays open."""
+
+    def lines(path: str) -> Sequence[str]:
+        return result.after.split("\n") if path == str(result.path) else source_lines(path)
+
+    for violation in result.violations:
+        diagnostic = violation_diagnostic(violation, {}, known=False)
+        if diagnostic.message not in shown:
+            shown.add(diagnostic.message)
+            console.lines(console.rendered([diagnostic]))
+    if result.changes:
+        console.lines(
+            [f"{shown_path(str(result.path))}:", *(f"  {c}" for c in dict.fromkeys(result.changes))]
+        )
+    if not write and result.after != result.before:
+        console.lines(["", *_diff(result), ""])
+    for found in (list({d.message: d for d in reversed(result.errors)}.values()), _open_steps(result)):
+        console.lines(console.rendered(found[:_MAX_SHOWN], source=lines if result.run else source_lines))
+        if rest := found[_MAX_SHOWN:]:
+            console.text(f"and {len(rest)} more, at lines {', '.join(_line(d.annotations) for d in rest)}")
+    console.lines(f"note: {note}" for note in result.notes)
+
+
+def _line(annotations: Sequence[Annotation]) -> str:
+    return str(annotations[0].place.line) if annotations else "?"
+
+
+def _summary(results: Sequence[ModuleRepair], write: bool, settings: Settings) -> Iterator[str]:
+    changed = [r for r in results if r.after != r.before]
+    if not results:
+        yield "nothing to repair: no module has a theorem"
+    for result in results:
+        name = shown_path(str(result.path))
+        theorems = () if result.run is None else result.run.theorems
+        if result.violations:
+            yield f"{name}: not repaired, because a property is false"
+        elif result.run is None:
+            yield f"{name}: not repaired, because it has errors"
+        elif not result.proved:
+            left = [t.outline.name for t in theorems if t.verdict != "proved"]
+            mended = "partly repaired" if result in changed else "not repaired"
+            yield f"{name}: {mended}; not proved: {', '.join(left) or 'the parts with errors'}"
+        elif result in changed:
+            yield f"{name}: repaired, {plural(len(theorems), 'theorem')} proved"
+    if results and not changed and all(r.proved for r in results):
+        yield f"nothing to repair: all proofs in {plural(len(results), 'module')} hold"
+    if changed and not write:
+        yield "hint: verify repair --write makes these changes"
+    elif changed and all(r.proved for r in results) and any(settings.ledger_folder.glob("*.json")):
+        yield "hint: if the new meaning is intended, verify ledger update accepts it"
+
+
+def _object(result: ModuleRepair, write: bool) -> dict[str, Any]:
+    from tlaverify.explain.render.trace_text import trace_object
+
+    theorems = () if result.run is None else result.run.theorems
+    found = ((v.check.name, v.finding.violation if v.finding else None) for v in result.violations)
+    return {
+        "path": shown_path(str(result.path)), "proved": result.proved, "changes": list(result.changes),
+        "diff": "\n".join(_diff(result)), "written": write and result.after != result.before,
+        "open": list(dict.fromkeys(r.step for t in theorems for r in t.results if not r.proved)),
+        "violations": [{"check": name, "trace": v and trace_object(v.trace)} for name, v in found],
+        "notes": list(result.notes),
+    }

@@ -1,0 +1,163 @@
+"""The proof module of a model: one theorem for each proved check, and the command that makes it again."""
+
+from __future__ import annotations
+
+import re
+import shlex
+import textwrap
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence, Set
+from dataclasses import dataclass, replace
+from typing import Final
+
+from tlaverify.kernel.term import Level
+from tlaverify.proofs.draft import ByProof
+from tlaverify.proofs.edit import Edit, ModuleEditor
+from tlaverify.proofs.module import GENERATED, WIDTH
+from tlaverify.repair.citations import add_citations, expand_new_definitions
+from tlaverify.repair.merge import with_theorem, with_units
+from tlaverify.repair.protected import digest
+from tlaverify.repair.statements import inductions, name_of, names_in, renaming, substeps
+from tlaverify.repair.workbench import Version, Workbench
+from tlaverify.semantics.scope import Defined
+from tlaverify.session.certificate import Conjecture, mismatch
+from tlaverify.syntax import ast
+
+_SHARED: Final = 3
+_UNPROVED: Final = "\\* No proof was found for: "
+
+
+@dataclass(frozen=True, slots=True)
+class Recipe:
+    """What the comments of a generated module say.
+
+    words     the command that has written it.
+    unproved  the checks for which no proof was found.  A repair does not search for them again.
+    """
+
+    words: tuple[str, ...] = ()
+    unproved: frozenset[str] = frozenset()
+
+    def values(self, flag: str) -> tuple[str, ...]:
+        """The values of a flag such as ``--hint``."""
+        return tuple(value for word, value in zip(self.words, self.words[1:], strict=False) if word == flag)
+
+
+def recipe_of(text: str) -> Recipe:
+    """The recipe in the comments of a module; an empty one for a module that a person has written."""
+    lines = text.split("\n")
+    command = next((line.removeprefix(GENERATED) for line in lines if line.startswith(GENERATED)), "")
+    listed = (line.removeprefix(_UNPROVED) for line in lines if line.startswith(_UNPROVED))
+    try:
+        words = tuple(shlex.split(command))
+    except ValueError:
+        words = ()
+    return Recipe(words, frozenset(name.strip() for line in listed for name in line.split(",")))
+
+
+def theorem_name(check: str) -> str:
+    """``MutexHolds`` for ``Mutex``, and ``NoDeadlockHolds`` for ``no deadlock``."""
+    words = re.findall(r"\w+", check)
+    return "".join(words if len(words) == 1 else (word[0].upper() + word[1:] for word in words)) + "Holds"
+
+
+def checked_module(bench: Workbench, proofs: Mapping[str, str], recipe: Recipe) -> str | None:
+    """One module from the modules that prove single checks; ``proofs`` has their texts by the checks' names.
+
+    Returns None unless all its steps are proved, it states each check, and it assumes no more than they do.
+    """
+    version, found = _joined(bench, proofs, recipe), [bench.read(text) for text in proofs.values()]
+    if not version.readable or version.errors or bench.failures(version):
+        return None
+    own, *given = ({digest(a.statement, v.module) for a in v.module.assumes} for v in (version, *found))
+    same = own <= set().union(*given) and all(has_theorem_of(version, proof) for proof in found)
+    return version.text if same else None
+
+
+def _joined(bench: Workbench, proofs: Mapping[str, str], recipe: Recipe) -> Version:
+    (first, text), *others = sorted(proofs.items(), key=lambda pair: -len(pair[1]))  # it has most lemmas
+    editor = ModuleEditor(text)
+    last, line = editor.tree.units[-1], editor.offset(editor.tree.span.line + 1)
+    command = " ".join(shlex.join(recipe.words).split("\n"))
+    edits = [Edit(line, line, f"{GENERATED}{command}\n")]
+    if "--property" not in recipe.words or others:
+        assert isinstance(last, ast.Theorem) and last.name is not None
+        wanted = theorem_name(first)
+        taken = bench.read(text).module.scope.lookup(wanted) is not None
+        edits += () if taken else renaming(editor, {last.name: wanted})
+    version = bench.read(editor.apply(edits))
+    for check, proof in others:
+        version = add_theorem(bench, version, check, proof)
+    return _note_unproved(bench, _with_actions_listed_once(bench, version), recipe.unproved)
+
+
+def _with_actions_listed_once(bench: Workbench, version: Version) -> Version:
+    """Move the actions from the DEF lists of the consecution to one USE.  A change then edits one line."""
+    editor, edits = version.editor, list[Edit]()
+    for induction in inductions(editor.tree) if version.readable else ():
+        steps = substeps(induction.consecution)
+        proofs = [(step, step.proof) for step in steps if isinstance(step.proof, ast.By)]
+        stated = names_in(*(step.body for step in steps))
+        listed = Counter(name_of(d) for _, proof in proofs for d in proof.defs)
+        actions = [
+            n
+            for n, count in listed.items()
+            if count >= _SHARED and n not in stated and _is_action(version, n)
+        ]
+        if not actions or len(proofs) < len(steps):  # a QED over cases must not see the actions
+            continue
+        edits.append(
+            editor.before(
+                steps[0],
+                "\n".join(
+                    textwrap.wrap(
+                        f"<{steps[0].id.level}> USE DEF {', '.join(actions)}",
+                        WIDTH,
+                        subsequent_indent=" " * 12,
+                    )
+                ),
+            )
+        )
+        for step, proof in proofs:
+            rest = tuple(editor.source(d) for d in proof.defs if name_of(d) not in actions)
+            edits.append(editor.prove(step, ByProof(tuple(map(editor.source, proof.facts)), rest)))
+    shorter = bench.edited(version, edits) if edits else version
+    return shorter if shorter.readable and not bench.failures(shorter) else version
+
+
+def _is_action(version: Version, name: str) -> bool:
+    entry = version.module.scope.lookup(name)
+    return isinstance(entry, Defined) and entry.info.level is Level.ACTION
+
+
+def add_theorem(
+    bench: Workbench, version: Version, check: str, proof: str, protected: Set[str] = frozenset()
+) -> Version:
+    """Add the theorem for a check to a generated module; ``proof`` is a module that proves it."""
+    name = theorem_name(check)
+    text, added = with_theorem(version, proof, name, protected)
+    changes = [f"added the theorem {name} for the check {check}"]
+    lemmas = (f"auxiliary invariant: added {lemma}" for lemma in added if lemma != check)
+    shared = bench.read(text, (*version.changes, *changes, *lemmas))
+    if shared.readable and len(shared.errors) <= len(version.errors):
+        mended = expand_new_definitions(bench, shared, added)
+        mended = add_citations(bench, mended) if bench.suspects(mended) else mended
+        if len(bench.failures(mended)) <= len(bench.failures(version)):
+            return Version(mended.text, mended.snapshot, shared.changes)
+    return bench.read(with_units(version, proof, name), (*version.changes, *changes))
+
+
+def has_theorem_of(version: Version, proof: Version) -> bool:
+    """Whether a theorem of ``version`` means the same as the last theorem of ``proof``."""
+    wanted = Conjecture(proof.module, proof.module.theorems[-1].statement)
+    bare = replace(version.module, assumes=())
+    return any(mismatch(wanted, bare, theorem.statement) is None for theorem in version.module.theorems)
+
+
+def _note_unproved(bench: Workbench, version: Version, checks: Iterable[str]) -> Version:
+    """Record in a comment below the command that no proof was found for these checks."""
+    new: Sequence[str] = sorted(set(checks) - recipe_of(version.text).unproved)
+    if not new:
+        return version
+    at = version.text.index("\n", version.text.index(f"\n{GENERATED}") + 1)
+    return bench.edited(version, [Edit(at, at, f"\n{_UNPROVED}{', '.join(new)}")])

@@ -1,0 +1,298 @@
+"""Make a module readable again after names of its specification were changed, removed or added."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from difflib import SequenceMatcher
+from itertools import islice
+from typing import Final
+
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import free_name
+from tlaverify.proofs.edit import Edit
+from tlaverify.repair.protected import cited_in, is_final, protected_names
+from tlaverify.repair.removal import without_citations, without_conjuncts, without_lemmas, without_steps
+from tlaverify.repair.statements import conjuncts, name_of, named_units, names_in, premises, renaming
+from tlaverify.repair.workbench import Version, Workbench
+from tlaverify.semantics.load import library_modules
+from tlaverify.semantics.meaning import definition_digest
+from tlaverify.semantics.scope import Declared, Defined, Entry, FactEntry, InstanceEntry
+from tlaverify.syntax import ast
+from tlaverify.syntax.walk import nodes
+
+_MAX_CANDIDATES: Final = 4
+_SIMILAR: Final = 0.6
+"""The least similarity (``difflib``) of two names that suggests a renaming."""
+_IDENTIFIER: Final = re.compile(r"\w+")
+
+
+@dataclass(frozen=True, slots=True)
+class Evidence:
+    """What is known of renamings.
+
+    stated   the renamings that the user has named, from old to new names.
+    digests  the digests of the definitions in the ledgers, by name.
+    checked  the names in the TLC configurations.
+    outside  the words in other files that can name the module's definitions.
+    """
+
+    stated: Mapping[str, str] = field(default_factory=dict)
+    digests: Mapping[str, str] = field(default_factory=dict)
+    checked: frozenset[str] = frozenset()
+    outside: frozenset[str] = frozenset()
+
+
+def follow_names(bench: Workbench, version: Version, evidence: Evidence) -> Version:
+    """Rename or remove each unknown name, and rename what clashes with a new name of the specification."""
+    return _Follower(bench, version, evidence).follow(version, compare=True)
+
+
+def unknown_name(version: Version, error: Diagnostic) -> str:
+    """The identifier at which the error is, if a renaming in the module can mend the error."""
+    place = error.annotations[0].place if error.annotations else None
+    if error.code not in ("unknown-identifier", "redefinition") or place is None:
+        return ""
+    quoted = re.search(r"`(\w+)`", error.message)
+    return quoted[1] if quoted and place.path == str(version.snapshot.path) else ""
+
+
+class _Follower:
+    def __init__(self, bench: Workbench, version: Version, evidence: Evidence) -> None:
+        self._bench, self._evidence = bench, evidence
+        self._own = set(named_units(version.editor.tree))
+        """The module's own names.  If one is unknown, its unit was removed or cannot be read."""
+
+    def follow(self, version: Version, compare: bool, tried: frozenset[str] = frozenset()) -> Version:
+        """compare: whether the prover chooses among candidates; otherwise the likeliest is taken."""
+        while error := next(
+            (e for e in version.errors if unknown_name(version, e) not in ("", *tried)), None
+        ):
+            name = unknown_name(version, error)
+            tried |= {name}
+            if error.code == "redefinition":
+                version = self._made_room(version, name, error) or version
+            else:
+                version = self._followed(version, name, error, compare, tried) or version
+        return version
+
+    def _followed(
+        self, version: Version, name: str, error: Diagnostic, compare: bool, tried: frozenset[str]
+    ) -> Version | None:
+        usage, evidence = _Usage(version, name, self._evidence), self._evidence
+        if name in named_units(version.editor.tree):  # its own error comes first
+            return None
+        if name in evidence.stated:
+            return self._renamed(version, name, evidence.stated[name])
+        pool = self._candidates(version, usage, error) if name not in self._own else {}
+        same = [
+            n for n, e in pool.items() if name in evidence.digests and _digest(e) == evidence.digests[name]
+        ]
+        if len(same) == 1:
+            return self._renamed(version, name, same[0])
+        if usage.frozen:
+            pool = {n: e for n, e in pool.items() if self._is_credible(version, usage, n, e)}
+        renamed = (self._renamed(version, name, new) for new in pool)
+        options = list(islice((v for v in renamed if _kinds(v) <= _kinds(version)), _MAX_CANDIDATES))
+        if usage.frozen and len(options) > 1 and usage.expanded:
+            options = []
+        if options and usage.expanded and (len(options) == 1 or not usage.stated):
+            return options[0]
+        removed = self._removed(version, usage)
+        if not options or not compare:
+            return options[0] if options else removed
+        scores = []
+        for option in (*options, *filter(None, [removed])):
+            whole = self.follow(option, False, tried)
+            count = len(self._bench.suspects(whole)) if whole.readable else 1_000_000
+            scores.append((count + len(whole.errors), option))
+            if not scores[-1][0] and not usage.frozen:
+                break
+        best = [option for score, option in scores if score == min(s for s, _ in scores)]
+        if usage.frozen and (len(best) > 1 or (removed is None and min(s for s, _ in scores))):
+            return removed  # only the proof speaks for the candidate, and not clearly
+        return best[0]
+
+    def _candidates(self, version: Version, usage: _Usage, error: Diagnostic) -> dict[str, Entry]:
+        """The names that may be the new one, the likeliest first: those that no proof mentions yet."""
+        editor, line = version.editor, error.annotations[0].place.line
+        unit = [u for u in editor.tree.units if u.span.line <= line][-1]
+        before = (
+            version if version.readable else self._bench.read(f"{editor.text[: editor.start(unit)]}\n====")
+        )
+        if not before.readable:
+            return {}
+        scope, library = before.module.scope, library_modules()
+        entries: Mapping[str, Entry] = {n: e for n in scope.names if (e := scope.lookup(n)) is not None}
+        listed = (entries.get(n) for n in usage.listed)
+        exposed = {s.name for e in listed if isinstance(e, Defined) for s in symbols_in(e.definition.body)}
+        if isinstance(instance := entries.get(usage.qualifier), InstanceEntry):
+            entries, exposed = instance.members, set(instance.members)
+        found: dict[str, Entry] = {}
+        for name, entry in entries.items():
+            if name in usage.mentioned or name in self._evidence.digests or not _IDENTIFIER.fullmatch(name):
+                continue
+            if isinstance(entry, Defined) and entry.definition.symbol.scope not in library:
+                fits = (name in exposed or usage.declared_with) and usage.arity in (None, len(entry.arities))
+            elif isinstance(entry, FactEntry):
+                fits = usage.cited and not entry.library
+            else:
+                fits = isinstance(entry, Declared | InstanceEntry) and not (usage.expanded or usage.cited)
+            found |= {name: entry} if fits else {}
+
+        def rank(name: str) -> tuple[bool, float]:
+            likely = name in exposed if usage.expanded else isinstance(found[name], Declared)
+            return not likely, -_similarity(usage.name, name)
+
+        return {name: found[name] for name in sorted(found, key=rank)}
+
+    def _is_credible(self, version: Version, usage: _Usage, new: str, entry: Entry) -> bool:
+        """Whether a name in an assumption, a property or a final theorem may become ``new``."""
+        place = entry.definition.place if isinstance(entry, Defined) else getattr(entry, "place", None)
+        if usage.in_specification and place is not None and place.path == str(version.snapshot.path):
+            return False  # the specification itself is wrong, for example by a typing error
+        if isinstance(entry, Declared):
+            return usage.name not in self._evidence.digests
+        known = usage.name in self._evidence.digests  # then its meaning has changed, too
+        return not known and (new in self._evidence.checked or _similarity(usage.name, new) >= _SIMILAR)
+
+    def _renamed(self, version: Version, old: str, new: str) -> Version:
+        edits = renaming(version.editor, {old: new})
+        return self._bench.edited(version, edits, f"followed the renaming of {old} to {new}")
+
+    def _made_room(self, version: Version, name: str, error: Diagnostic) -> Version | None:
+        """Rename an identifier of the proofs if the specification now has its name."""
+        editor, places = version.editor, [a.place for a in error.annotations]
+        root: ast.Node = editor.tree
+        if len(places) < 2 or places[1].path == places[0].path:  # the specification is in this module
+            theorems = (u for u in editor.tree.units if isinstance(u, ast.Theorem) and u.name != name)
+            root = ast.Module("", (), tuple(u for u in theorems if _binds(u, name)))
+        elif name in named_units(editor.tree) and name in protected_names(
+            editor.tree, self._evidence.outside
+        ):
+            return None
+        new = free_name(name, set(_IDENTIFIER.findall(editor.text)).__contains__, "")
+        edits = list(renaming(editor, {name: new}, root))
+        change = f"renamed {name} to {new}, because the specification now uses that name"
+        return self._bench.edited(version, edits, change) if edits else None
+
+    def _removed(self, version: Version, usage: _Usage) -> Version | None:
+        """The module without what mentions the name; None if something of it must stay."""
+        editor, name, edits, changes = version.editor, usage.name, list[Edit](), list[str]()
+        for unit in editor.tree.units:
+            if name not in names_in(unit):
+                continue
+            if isinstance(unit, ast.UseHide):
+                edits += without_citations(editor, unit, unit, {name})
+            elif isinstance(unit, ast.Theorem) and name not in names_in(unit.statement):
+                if usage.conjunct:
+                    edits += without_lemmas(editor, unit, {name})
+                else:
+                    edits += without_steps(editor, unit, lambda step: _is_case(step, name), {name})
+            elif isinstance(unit, ast.OpDef) and unit.name not in usage.protected:
+                items = conjuncts(unit.body)
+                gone = [i for i, item in enumerate(items) if name in names_in(item)]
+                whole = len(gone) == len(items)
+                edits += [editor.remove(unit)] if whole else without_conjuncts(editor, items, gone)
+                what = unit.name if whole else f"a conjunct of {unit.name}"
+                changes.append(f"auxiliary invariant: dropped {what}, which mentions {name}")
+            elif isinstance(unit, ast.Theorem | ast.Assumption) and _is_generated_for(version, unit, name):
+                edits.append(editor.remove(unit))
+                changes.append(f"removed the generated {unit.keyword} {unit.name}, which mentions {name}")
+            else:
+                return None
+        smaller = self._bench.edited(version, edits, f"removed the uses of {name}, which is gone", *changes)
+        return smaller if edits else None
+
+
+class _Usage:
+    """How a module uses an unknown name.
+
+    expanded          whether a DEF list has it, so that it was a definition.
+    cited             whether it is only cited as a fact.
+    stated            whether a step or a theorem states something about it.
+    declared_with     whether a definition, an assumption or the statement of a theorem has it.
+    conjunct          whether it is a conjunct of a definition.
+    in_specification  whether a protected definition or an assumption has it.
+    frozen            the same, or whether a final theorem states something about it.
+    listed            the names in all DEF lists.
+    mentioned         the names in all proofs and auxiliary definitions.
+    qualifier         ``I`` for ``I!name``.
+    """
+
+    def __init__(self, version: Version, name: str, evidence: Evidence) -> None:
+        tree = version.editor.tree
+        every, cited = list(nodes(tree)), cited_in(tree)
+        citations = [n for n in every if isinstance(n, ast.By | ast.UseHide)]
+        bare = {id(x.path[-1]) for c in citations for x in c.defs}
+        facts = {id(x.path[-1]) for c in citations for x in c.facts if isinstance(x, ast.OpApp)}
+        uses = [n for n in every if isinstance(n, ast.Name) and n.name == name]
+        applied = [n for n in uses if id(n) not in bare]
+        heads = {u.statement if isinstance(u, ast.Theorem) else u: u for u in tree.units}
+        holders = [
+            u for head, u in heads.items() if not isinstance(u, ast.UseHide) and name in names_in(head)
+        ]
+        self.name, self.protected = name, protected_names(tree, evidence.outside)
+        self.expanded, self.stated, self.declared_with = (
+            len(applied) < len(uses),
+            bool(applied),
+            bool(holders),
+        )
+        self.cited = not self.expanded and all(id(n) in facts for n in uses)
+        self.arity = len(applied[0].args) if applied else None
+        definitions = (u for u in holders if isinstance(u, ast.OpDef))
+        self.conjunct = any(name in map(name_of, conjuncts(u.body)) for u in definitions)
+        self.in_specification = any(
+            not isinstance(u, ast.Theorem) and (not isinstance(u, ast.OpDef) or u.name in self.protected)
+            for u in holders
+        )
+        self.frozen = self.in_specification or any(
+            isinstance(u, ast.Theorem) and is_final(u, cited) for u in holders
+        )
+        self.listed = names_in(*(x for c in citations for x in c.defs))
+        auxiliary = (u for u in tree.units if isinstance(u, ast.OpDef) and u.name not in self.protected)
+        self.mentioned = cited | names_in(*(u for u in auxiliary if u.name in cited))
+        paths = (n.path for n in every if isinstance(n, ast.OpApp) and len(n.path) == 2)
+        self.qualifier = next((getattr(a, "name", "") for a, b in paths if b in uses), "")
+
+
+def _is_case(step: ast.Step, name: str) -> bool:
+    """Whether the step is the case of the action ``name``: it assumes the action, and expands it."""
+    if isinstance(step.body, ast.Suffices) or name not in names_in(*premises(step)):
+        return False
+    return any(name in names_in(*n.defs) for n in nodes(step) if isinstance(n, ast.By | ast.UseHide))
+
+
+def _is_generated_for(version: Version, unit: ast.Theorem | ast.Assumption, name: str) -> bool:
+    """Whether ``verify infer`` has written the unit, as an assumption or as the theorem for a check."""
+    if not version.generated:
+        return False
+    if isinstance(unit, ast.Assumption):
+        return re.fullmatch(r"Assumption\d+", unit.name or "") is not None
+    return unit.name in ("Safe", f"{name}Holds") and name not in names_in(*premises(unit))
+
+
+def _binds(unit: ast.Node, name: str) -> bool:
+    bound = (n.names if isinstance(n, ast.BindGroup) else (getattr(n, "name", ""),) for n in _binders(unit))
+    return any(name in names for names in bound)
+
+
+def _binders(unit: ast.Node) -> Iterator[ast.Node]:
+    return (n for n in nodes(unit) if isinstance(n, ast.BindGroup | ast.Arity | ast.OpDef))
+
+
+def _kinds(version: Version) -> set[str]:
+    """The kinds of errors, except those of names: a wrong candidate has another level or arity."""
+    return {e.code for e in version.errors} - {"unknown-identifier", "redefinition"}
+
+
+def _digest(entry: Entry) -> str:
+    return definition_digest(entry.definition) if isinstance(entry, Defined) else ""
+
+
+def _similarity(old: str, new: str) -> float:
+    one, other = old.lower(), new.lower()
+    ratio = SequenceMatcher(None, one, other).ratio()
+    return max(ratio, _SIMILAR) if len(one) > 2 and (one in other or other in one) else ratio

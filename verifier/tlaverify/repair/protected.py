@@ -1,0 +1,129 @@
+"""What no repair may change: the specification, the assumptions, the properties, and a person's words."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Final
+
+from tlaverify.kernel.sequent import Sequent
+from tlaverify.kernel.term import Term
+from tlaverify.proofs.edit import ModuleEditor
+from tlaverify.repair.statements import named_units, names_in, used_by
+from tlaverify.repair.workbench import Version
+from tlaverify.semantics.meaning import statement_digest
+from tlaverify.semantics.program import ModuleInfo
+from tlaverify.states.tlc.find import module_for
+from tlaverify.syntax import ast
+from tlaverify.syntax.walk import nodes
+
+_TEMPORAL: Final = frozenset(("[]", "<>", "~>", "-+->"))
+_ACTION: Final = frozenset(("'", "UNCHANGED", "ENABLED"))
+_IMPORT: Final = re.compile(r"\b(?:EXTENDS|INSTANCE)\s+(\w+(?:\s*,\s*\w+)*)")
+
+
+def code_of(file: Path) -> str:
+    """The text of a module or a configuration without its comments; empty if it cannot be read."""
+    try:
+        return ModuleEditor(file.read_text(encoding="utf-8-sig", errors="replace")).code
+    except OSError:
+        return ""
+
+
+def dependents(file: Path, others: Iterable[Path] = ()) -> list[Path]:
+    """The modules that extend or instantiate the one in ``file``, directly or not.
+
+    They are sought in its folder and among ``others``.
+    """
+    files = {f.resolve(): f for f in (*others, *sorted(file.parent.glob("*.tla")))}.values()
+    imports = {f: set(re.findall(r"\w+", " ".join(_IMPORT.findall(code_of(f))))) for f in files}
+    found = [file]
+    for used in found:  # grows during the iteration
+        found += [f for f, names in imports.items() if used.stem in names and f not in found]
+    return found[1:]
+
+
+def words_outside(file: Path, others: Iterable[Path] = ()) -> frozenset[str]:
+    """The words in the modules and the TLC configurations that can name the definitions in ``file``."""
+    modules = dependents(file, others)
+    stems = {file.stem, *(m.stem for m in modules)}
+    folders = dict.fromkeys(m.parent for m in (file, *modules))
+    configurations = [c for folder in folders for c in folder.glob("*.cfg") if module_for(c).stem in stems]
+    embedded = code_of(file).partition("CONFIG")[2]
+    return frozenset(re.findall(r"\w+", " ".join((embedded, *map(code_of, (*modules, *configurations))))))
+
+
+def is_final(theorem: ast.Theorem, cited: set[str]) -> bool:
+    """Whether the theorem is a result in itself: no proof cites it, or it has a temporal operator."""
+    return theorem.name not in cited or not _TEMPORAL.isdisjoint(names_in(theorem.statement))
+
+
+def cited_in(module: ast.Module) -> set[str]:
+    """The names in the module's theorems and proofs."""
+    return names_in(*(u for u in module.units if isinstance(u, ast.Theorem | ast.UseHide)))
+
+
+def protected_names(module: ast.Module, outside: Iterable[str]) -> set[str]:
+    """The names whose meaning must stay.  All other definitions are auxiliary.
+
+    They are the names in assumptions, actions, temporal formulas, instances and final theorems, those that
+    ``outside`` has, and all names that their definitions use.
+    """
+    roots, cited = set(outside), cited_in(module)
+    for unit in module.units:
+        if isinstance(unit, ast.Theorem):
+            roots |= names_in(unit.statement) if is_final(unit, cited) else set()
+        elif isinstance(unit, ast.OpDef | ast.FnDef):
+            stepwise = any(isinstance(n, ast.Box | ast.Angle | ast.Fairness) for n in nodes(unit))
+            roots |= {unit.name} if stepwise or names_in(unit) & (_TEMPORAL | _ACTION) else set()
+        elif not isinstance(unit, ast.UseHide):
+            roots |= names_in(unit)
+    return used_by(roots, {n: u for n, u in named_units(module).items() if not isinstance(u, ast.Theorem)})
+
+
+def digest(statement: Term | Sequent, module: ModuleInfo) -> str:
+    return statement_digest(statement, module.definitions.get)
+
+
+@dataclass(frozen=True)
+class Protection:
+    """Compares the versions of a module with ``baseline``, the first version that can be read.
+
+    names    the protected names.
+    allowed  the digests of the formulas that the user has asked to assume.
+    """
+
+    baseline: Version
+    names: frozenset[str]
+    allowed: frozenset[str] = frozenset()
+
+    def objection(self, version: Version) -> str:
+        """What the version changes that it must not change; empty if there is nothing."""
+        if not version.readable or len(version.errors) > len(self.baseline.errors):
+            return "it has new errors"
+        return next(self._objections(version), "")
+
+    def _objections(self, version: Version) -> Iterator[str]:
+        before, after = self.baseline.module, version.module
+        if Counter(self.baseline.editor.comments) - Counter(version.editor.comments):
+            yield "it loses a comment"
+        old, new = ({digest(a.statement, m) for a in m.assumes if not a.library} for m in (before, after))
+        if old - new or new - old - self.allowed:
+            yield "it changes the assumptions"
+        if _omitted(version) > _omitted(self.baseline):
+            yield "it omits a proof"
+        units = named_units(after.node)
+        for name, unit in named_units(before.node).items():
+            if name in self.names and not isinstance(unit, ast.Theorem) and units.get(name) != unit:
+                yield f"it changes {name}"
+        stated = Counter((t.name, t.node.statement) for t in after.theorems)
+        for theorem in before.theorems:
+            if not stated[theorem.name, theorem.node.statement]:
+                yield f"it changes the statement of {theorem.id}"
+
+
+def _omitted(version: Version) -> int:
+    return sum(o.omitted for t in version.snapshot.theorems.values() for o in t.obligations)

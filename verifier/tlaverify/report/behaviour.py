@@ -1,0 +1,20 @@
+"""The transcript of a behaviour that violates a property, for the reports that show its picture."""
+
+from __future__ import annotations
+
+from tlaverify.explain.render.picture import Picture
+from tlaverify.explain.traces.trace import Trace
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.report.transcribe import transcribe
+from tlaverify.report.transcript import Circumstances, Transcript
+from tlaverify.session.results import ModuleRun, Run
+
+
+def behaviour_transcript(trace: Trace, picture: Picture, made: Circumstances, seconds: float) -> Transcript:
+    """A transcript whose only diagnostic is the violation; ``seconds`` is the duration of the search."""
+    system = trace.instance.system
+    source = system.module.source
+    notes = ("\n".join(picture.text),)
+    diagnostic = Diagnostic("refuted", picture.headline, (Annotation(system.place),), notes=notes)
+    run = Run((ModuleRun(system.module.name, source.path, ()),), (diagnostic,), wall_s=seconds)
+    return transcribe(run, made, texts={source.path: source.text})
