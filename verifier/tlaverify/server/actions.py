@@ -20,6 +20,7 @@ from tlaverify.server.fixes import added_citations, changed_lines, edits_of_name
 from tlaverify.server.invariants import question_at
 from tlaverify.server.names import renumbered
 from tlaverify.server.proposals import written
+from tlaverify.server.repair import can_repair
 from tlaverify.server.state import EditorStatus, ModuleState, StepState
 from tlaverify.server.text import TextLines, text_of
 from tlaverify.syntax import ast
@@ -33,8 +34,10 @@ FIND: Final = "tlaverify.findProof"
 SPLIT: Final = "tlaverify.splitStep"
 DROP_UNUSED: Final = "tlaverify.dropSpareCitations"
 INVARIANT: Final = "tlaverify.findInvariant"
+REPAIR: Final = "tlaverify.repair"
 DECOMPOSE: Final = "tlaverify.decompose"
 
+_REPAIR_TITLE: Final = "Repair the proofs of this module"
 _MAX_DEFINITIONS: Final = 5
 """The largest number of definitions that are offered for expansion."""
 
@@ -71,14 +74,18 @@ def offers(ls: Server, state: ModuleState, uri: str, where: types.Range) -> Iter
     yield check_command(f"Check {what}", uri, state.version, where)
     if ls.checker.busy:
         yield types.Command("Stop checking", STOP)
+    given = [{"uri": uri, "version": state.version}, where]
+    repair = types.Command(_REPAIR_TITLE, REPAIR, arguments=given)
+    fixes = [types.CodeAction(_REPAIR_TITLE, types.CodeActionKind.QuickFix, command=repair)]
     theorem = theorem_at(state, first)
     if theorem is None or step is None:
+        yield from fixes * can_repair(state, first)
         return
     text = text_of(state.text)
     for title, kind, preferred, edits in (*_citations(text, theorem, step), *_opened(state, theorem, first)):
         edit = edit_of(ls, uri, state.version, edits)
         yield types.CodeAction(title, kind, is_preferred=preferred, edit=edit)
-    given = [{"uri": uri, "version": state.version}, where]
+    yield from fixes * can_repair(state, first)
     yield from _searches(state, theorem, step, first, given)
     proof = next((s for s in _steps(state, theorem.id) if first in _lines(s) and s.children), None)
     names = renumbered(text, proof.outline) if proof is not None else {}

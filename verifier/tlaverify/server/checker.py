@@ -9,10 +9,12 @@ import gc
 import logging
 import threading
 from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import dataclass, field
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final
 
+from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.obligations.step_outline import StepOutline
@@ -25,9 +27,11 @@ from tlaverify.server.checks import ModuleTask, hints_for
 from tlaverify.server.glance import first_state
 from tlaverify.server.grounds import Contradictions, find_contradictions
 from tlaverify.server.reading import ModuleReader, ReadText, keep_whole, whole_module
+from tlaverify.server.repair import outcomes_of
 from tlaverify.server.results import RememberingProver, Results
 from tlaverify.server.state import Known, ModuleState, States
 from tlaverify.session.prove import Cancellation, Prover
+from tlaverify.session.snapshot import Snapshot
 
 _LOG: Final = logging.getLogger(__name__)
 
@@ -41,6 +45,7 @@ class _Document:
 
     first  the state from the text alone, until there is a better one.
     due    whether the module must be read again.
+    outcomes  what the gate would say, and the snapshot of which it is said.
     """
 
     text: str
@@ -49,6 +54,7 @@ class _Document:
     reading: ReadText | None = None
     first: ModuleState | None = None
     states: States = field(default_factory=States)
+    outcomes: tuple[Snapshot | None, tuple[Diagnostic, ...]] = (None, ())
 
 
 class Checker:
@@ -59,14 +65,16 @@ class Checker:
 
     def __init__(
         self, publish: Callable[[Path], None], options: Options, cache: Path | None,
-        roots: Sequence[Path] = (),
+        roots: Sequence[Path] = (), ledgers: Path = Path("ledgers"),
     ) -> None:
         """Start the threads.
 
         cache  the folder of the cache; None for no cache.
         roots  folders in which to look for modules, in addition to those that the editor names.
+        ledgers  the folder of the ledgers.
         """
         self._publish: Final = publish
+        self.ledgers: Final = ledgers
         self._options: Final = options
         self._cache: Final = cache
         self._changed: Final = threading.Condition()
@@ -192,7 +200,9 @@ class Checker:
             document = self._documents.get(path)
             if document is None or document.reading is None:
                 return None if document is None else document.first
-            return self._state(document.states, document.reading)
+            state, (snapshot, outcomes) = self._state(document.states, document.reading), document.outcomes
+            current = outcomes and snapshot is state.snapshot
+            return replace(state, problems=(*state.problems, *outcomes)) if current else state
 
     def at_first(self, path: Path) -> ModuleState | None:
         """The state from the module's text alone, when it was opened; None if this was skipped."""
@@ -385,6 +395,7 @@ class Checker:
             cache.keep_verdicts(run.path, [o for _, o in goals if o.id in found], found)
         reading, roots = self._end(prover, run.path, run.token, [*found.values()])
         if reading is not None and not run.token.cancelled:
+            self._compare_with_ledger(run)
             failed = [(d, o) for d, o in goals if o.id in found and not found[o.id].proved]
             hints = hints_for(failed, reading, roots, prover)
             with self._changed:
@@ -392,6 +403,16 @@ class Checker:
             if failed:
                 # modules that were read for hints contain reference cycles, and would stay in memory
                 gc.collect()
+
+    def _compare_with_ledger(self, run: ModuleTask) -> None:
+        """Find out whether a property is false, a proof needs repair, or only a meaning has changed."""
+        if (state := self.state(run.path)) is None:
+            return
+        with suppress(KeyboardInterrupt):
+            outcomes = tuple(outcomes_of(state, self.texts, self.ledgers, run.token))
+            with self._changed:
+                if (document := self._documents.get(run.path)) is not None:
+                    document.outcomes = state.snapshot, outcomes
 
     def _end(
         self, prover: Prover, path: Path, token: Cancellation, results: Sequence[Result]

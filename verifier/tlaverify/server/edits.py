@@ -13,6 +13,7 @@ from tlaverify.server.actions import (
     DROP_UNUSED,
     FIND,
     INVARIANT,
+    REPAIR,
     SPLIT,
     Offer,
     offers,
@@ -23,6 +24,7 @@ from tlaverify.server.apply import TextChange, apply_change
 from tlaverify.server.arguments import line_of, path_of, uri_of
 from tlaverify.server.invariants import Surroundings, found_invariant, question_at
 from tlaverify.server.proposals import NothingFound, Proposal, decomposed, found_proof, shorter_proofs
+from tlaverify.server.repair import repaired
 from tlaverify.server.state import ModuleState
 from tlaverify.server.text import text_of
 from tlaverify.session.prove import Cancellation, Prover
@@ -44,18 +46,23 @@ def register_edits(server: Server) -> None:
         async def run(ls: Any, document: Any, place: Any) -> None:
             await _propose(ls, uri_of(document), line_of(place), propose)
 
+    def around() -> Surroundings:
+        return Surroundings(server.checker.texts, server.checker.roots, server.checker.found_lemmas)
+
     def invariant(state: ModuleState, theorem: ProofContext, line: int) -> Proposal | None:
         step = state.at(line)
         question = None if step is None else question_at(state, theorem, step)
-        around = Surroundings(
-            server.command_line, server.checker.texts, server.checker.roots, server.checker.found_lemmas
-        )
-        return None if question is None else found_invariant(state, question, around)
+        return None if question is None else found_invariant(state, question, around())
 
     offer(FIND, lambda state, theorem, line: _for_step(state, theorem, line, 4))
     offer(SPLIT, lambda state, theorem, line: _for_step(state, theorem, line, 1))
     offer(DROP_UNUSED, lambda state, theorem, _: shorter_proofs(state, theorem))
     offer(INVARIANT, invariant)
+
+    @server.command(REPAIR)
+    async def repair(ls: Any, document: Any, place: Any) -> None:
+        if (state := await ls.newest(uri := uri_of(document))) is not None:
+            _begin(ls, uri, state, repaired(state, around(), server.checker.ledgers), range(1))
 
     @server.command(DECOMPOSE)
     async def decompose(ls: Any, document: Any, place: Any, title: str) -> None:
@@ -83,7 +90,13 @@ async def _propose(ls: Server, uri: str, line: int, propose: _Propose) -> None:
         ls.say("this command does not apply here")
         return
     assert isinstance(theorem.unit, TheoremUnit)
-    read, place = text_of(state.text), theorem.unit.node.span
+    place = theorem.unit.node.span
+    _begin(ls, uri, state, proposal, range(place.line - 1, place.end_line))
+
+
+def _begin(ls: Server, uri: str, state: ModuleState, proposal: Proposal, lines: range) -> None:
+    """Start the proposal's work.  Its edit is dropped if these lines (from 0) change in the meantime."""
+    read = text_of(state.text)
 
     def work(prover: Prover, token: Cancellation) -> None:
         def unless_stopped(then: Callable[[], None]) -> None:
@@ -95,7 +108,7 @@ async def _propose(ls: Server, uri: str, line: int, propose: _Propose) -> None:
             said, shown, page = str(nothing), nothing.shown, nothing.page
             unless_stopped(lambda: ls.say(said, shown, page))
         else:
-            change = TextChange(proposal.title, read, new, range(place.line - 1, place.end_line))
+            change = TextChange(proposal.title, read, new, lines)
             unless_stopped(lambda: ls.begin(apply_change(ls, uri, change)))
 
     ls.checker.work(path_of(uri), work)

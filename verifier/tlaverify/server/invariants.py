@@ -1,17 +1,14 @@
-"""The quick fix that finds an inductive invariant.  It runs ``verify infer`` in another process."""
+"""The quick fix that finds an inductive invariant."""
 
 from __future__ import annotations
 
-import json
-import subprocess
-import tempfile
-import threading
-import time
+import shlex
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any
 
+from tlaverify.api.job import Job, ModuleText
 from tlaverify.kernel.term import Apply, Kind, Term, is_builtin
 from tlaverify.obligations.generate import ProofContext
 from tlaverify.proofs.write import with_proof_module
@@ -25,9 +22,8 @@ from tlaverify.session.workspace import Workspace
 from tlaverify.syntax import ast
 from tlaverify.systems.read import read_claim
 
-_LONGEST: Final = 900.0
-"""The time limit for a search in seconds.  The command line has no such limit."""
-_LOOK: Final = 0.1
+if TYPE_CHECKING:
+    from tlaverify.explain.traces.trace import Trace
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,16 +45,22 @@ class InvariantRequest:
 class Surroundings:
     """What a search needs.
 
-    command  the command that starts this program such that it ends when its standard input is closed.
     texts    the texts of the open modules.
     roots    the folders in which to look for modules.
     lemmas   called with the digests of obligations and the lemmas found for them, as definitions.
     """
 
-    command: Sequence[str]
     texts: Mapping[Path, str]
     roots: Sequence[Path]
     lemmas: Callable[[Sequence[str], Sequence[str]], None] = field(default=lambda digests, lemmas: None)
+
+    def job(
+        self, state: ModuleState, prover: Prover, token: Cancellation, on_progress: Callable[[str], None]
+    ) -> tuple[ModuleText, Job]:
+        """The module and the job for a function of ``tlaverify.api``."""
+        others = [ModuleText(path, text) for path, text in self.texts.items() if path != state.path]
+        options = replace(prover.options, parts=False)
+        return ModuleText(state.path, state.text), Job(options, self.roots, others, on_progress, token)
 
 
 def question_at(state: ModuleState, theorem: ProofContext, step: StepState) -> InvariantRequest | None:
@@ -110,14 +112,13 @@ def found_invariant(state: ModuleState, question: InvariantRequest, around: Surr
 
     def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
         assert state.snapshot is not None and state.snapshot.program is not None
-        answer = _ask(state.path, question.name, around, token, on_progress)
+        answer, trace = _ask(question.name, *around.job(state, prover, token, on_progress))
         lemmas = [f"{lemma['name']} == {lemma['formula']}" for lemma in answer["lemmas"]]
         around.lemmas(question.failing, lemmas)
         if answer["result"] != "proved":
-            trace = answer["trace"] if answer["result"] == "false" else None
-            if trace is None:
+            if answer["result"] != "false" or trace is None:
                 raise NothingFound(_why(answer))
-            raise NothingFound(_why(answer), behaviour_text(trace), answer["page"])
+            raise shown_behaviour(_why(answer), trace, state.path, "--property", question.name)
         main = state.snapshot.program.main
         text = with_proof_module(main, question.theorem, answer["proof"]["text"], question.claimed)
         on_progress("checking the proof where it will stand")
@@ -151,55 +152,40 @@ def _texts(snapshot: Snapshot, text: str) -> Iterator[str]:
         yield "\n".join(lines[place.line - 1 : place.end_line]).strip()
 
 
-def _ask(
-    path: Path, name: str, around: Surroundings, token: Cancellation, on_progress: Callable[[str], None]
-) -> dict[str, Any]:
-    """The answer of ``verify infer``, with its report as ``page``.
+def _ask(name: str, module: ModuleText, job: Job) -> tuple[dict[str, Any], Trace | None]:
+    """The answer of ``verify infer`` as in its JSON, and the violating behaviour if there is one.
 
-    Raises NothingFound with its error message if there is no answer.
+    Raises NothingFound if there is no answer.
     """
-    with tempfile.TemporaryDirectory(prefix="tlaverify-infer-", ignore_cleanup_errors=True) as made:
-        folder = Path(made)
-        for other, text in around.texts.items():
-            if other == path or other.name != path.name:
-                (folder / other.name).write_text(text, encoding="utf-8")
-        roots = [word for root in (path.parent, *around.roots) for word in ("-I", str(root))]
-        page = folder / "behaviour.html"
-        words = ["infer", str(folder / path.name), "--property", name, *roots]
-        words += ["--json", "--report", str(page)]
-        said: list[str] = []
-        with (folder / "answer.json").open("wb") as out, subprocess.Popen(
-            [*around.command, *words], stdin=subprocess.PIPE, stdout=out, stderr=subprocess.PIPE
-        ) as process:
-            assert process.stderr is not None
-            lines = (line.decode("utf-8", "replace").strip() for line in process.stderr)
-            listener = threading.Thread(target=_listen, args=(lines, said, on_progress), daemon=True)
-            listener.start()
-            end = time.monotonic() + _LONGEST
-            while process.poll() is None:
-                if token.cancelled or time.monotonic() > end:
-                    process.kill()
-                    raise NothingFound("the search for an invariant was stopped")
-                time.sleep(_LOOK)
-            listener.join()
-        try:
-            answer: dict[str, Any] = json.loads((folder / "answer.json").read_bytes())
-            made = page.read_text(encoding="utf-8") if page.exists() else ""
-            answer["page"] = made.replace(str(folder / path.name), path.name)
-        except ValueError:
-            raise NothingFound("\n".join(said).strip() or "the search for an invariant failed") from None
-    if "result" not in answer:
-        problems = [problem["message"] for problem in answer.get("diagnostics", ())]
+    from tlaverify import api
+    from tlaverify.answers.output.json_object import report_object
+
+    result = api.infer(module, name, job=job)
+    if result.interrupted:
+        raise NothingFound("the search for an invariant was stopped")
+    if result.report is None or "result" not in (answer := report_object(result.report)):
+        problems = (problem.message for problem in result.diagnostics)
         raise NothingFound("\n".join(problems) or "the search for an invariant failed")
-    return answer
+    violation = result.report.first_violation
+    return answer, None if violation is None else violation.trace
 
 
-def _listen(lines: Iterator[str], said: list[str], on_progress: Callable[[str], None]) -> None:
-    """Keep all lines.  Those before the first empty line report the progress."""
-    for line in lines:
-        if line and "" not in said:
-            on_progress(line)
-        said.append(line)
+def shown_behaviour(why: str, trace: Trace, path: Path, *flags: str) -> NothingFound:
+    """The refusal for a false property, with its behaviour as text and as a page.
+
+    path, flags  the arguments with which ``verify infer`` finds the behaviour.
+    """
+    from tlaverify.explain.render.picture import picture_of
+    from tlaverify.explain.render.trace_text import trace_object
+    from tlaverify.report.behaviour import behaviour_transcript
+    from tlaverify.report.formats import document
+    from tlaverify.report.transcript import Circumstances
+    from tlaverify.session.internal import version
+
+    picture = picture_of(trace)
+    made = Circumstances(version(), shlex.join(["verify", "infer", path.name, *flags]), exit=10)
+    page = document("html", behaviour_transcript(trace, picture, made, 0.0), dict, None, picture)
+    return NothingFound(why, behaviour_text(trace_object(trace)), page)
 
 
 def _why(answer: Mapping[str, Any]) -> str:

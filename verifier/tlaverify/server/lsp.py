@@ -65,15 +65,12 @@ class _Protocol(LanguageServerProtocol):
 
 @dataclass(frozen=True, slots=True)
 class Setup:
-    """The server's settings; options, cache and roots are as for a ``Checker``.
-
-    command  the command that starts this program such that it ends when its standard input is closed.
-    """
+    """The server's settings; options, cache, roots and ledgers are as for a ``Checker``."""
 
     options: Options
     cache: Path | None
     roots: Sequence[Path]
-    command: Sequence[str]
+    ledgers: Path
     version: str
 
 
@@ -92,8 +89,7 @@ class Server(LanguageServer):
         self.paths: Final = SearchPaths(folder / "paths")
         self._shown: Final = folder / "behaviour.txt"
         self._page: Final = folder / "behaviour.html"
-        self.command_line: Final = setup.command
-        self.checker: Final = Checker(self._news, setup.options, setup.cache, setup.roots)
+        self.checker: Final = Checker(self._news, setup.options, setup.cache, setup.roots, setup.ledgers)
         self.display: Final = ProgressDisplay(self, self.checker)
         self.uris: Final[dict[Path, str]] = {}
         self._loop: asyncio.AbstractEventLoop | None = None
