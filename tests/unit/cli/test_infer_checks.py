@@ -162,3 +162,36 @@ def test_an_early_exit_of_tlc_has_a_warning(capsys: pytest.CaptureFixture[str], 
     found = asked(capsys, str(tmp_path / "Early.tla"))
     assert found["exit"] == 10
     assert [d["message"].split()[0] for d in found["diagnostics"]] == ["TLCSet"]
+
+
+REPLACED = r"""---- MODULE Count ----
+EXTENDS Naturals
+CONSTANT N
+VARIABLE x
+Next == (x < N /\ x' = x + 1) \/ x' = 0
+Steps == [][Next]_x
+Spec == x = 0 /\ Steps
+Bounded == x <= N
+Safe == []Bounded
+Strict == [](x < 2)
+Wild == [][x' = 9]_x
+Late == x = 7 /\ Steps
+====
+"""
+
+
+@pytest.mark.parametrize(
+    "lines",
+    ["Safe <- Strict PROPERTY Safe", "Spec <- Late INVARIANT Bounded", "Steps <- Wild INVARIANT Bounded"],
+)
+def test_replacements_of_temporal_formulas_count(capsys: pytest.CaptureFixture[str], lines: str) -> None:
+    """TLC finds a violation in each of these models."""
+    Path("Count.tla").write_text(REPLACED, encoding="utf-8")
+    Path("Count.cfg").write_text(f"SPECIFICATION Spec CONSTANT N = 3 {lines}\n", encoding="utf-8")
+    assert asked(capsys, "Count.tla")["exit"] == 10
+
+
+def test_an_assumption_that_the_model_violates_gives_no_success(capsys: pytest.CaptureFixture[str]) -> None:
+    Path("Count.tla").write_text(REPLACED.replace("x <= N", "x <= 5"), encoding="utf-8")
+    Path("Count.cfg").write_text("SPECIFICATION Spec CONSTANT N = 9 INVARIANT Bounded CHECK_DEADLOCK FALSE\n")
+    assert asked(capsys, "Count.tla", "--assume", r"N \in 0..5")["exit"] == 11

@@ -28,7 +28,7 @@ class ProofAttempt:
     assumptions  what the proof assumes, each with its name, or with ``--assume`` or the configuration's name.
     violation    a behaviour of a small instance that violates the invariant.
     refused      why the search could not begin.
-    partial      an unfinished proof, whose open steps are OMITTED; only if a file is to be written.
+    partial      an unfinished proof, whose open steps are OMITTED; only if the options ask for it.
     """
 
     problem: Problem | None = None

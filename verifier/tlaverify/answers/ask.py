@@ -14,6 +14,7 @@ from typing import Final
 from tlaverify.answers.answer import ProofAttempt
 from tlaverify.answers.subject import Question, Subject
 from tlaverify.evaluate.values import Value
+from tlaverify.explain.refute import Refutation
 from tlaverify.infer.certify.check import Checked, ProofChecker
 from tlaverify.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
@@ -28,6 +29,7 @@ from tlaverify.infer.stages import infer_in_turns
 from tlaverify.infer.stages.state import SharedState, Turns, finish
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.term import Symbol, Term, builtin, conjunction
+from tlaverify.kernel.verdict import Refuted
 from tlaverify.modelcheck.results import CheckKind, Violation
 from tlaverify.proofs.draft import Draft
 from tlaverify.session.certificate import Conjecture, certify_module
@@ -52,6 +54,7 @@ class InvariantSearch:
     """Searches for proofs of the invariants of one subject. They share types, assumptions and lemmas.
 
     roots, proof_file, complete  as in ``run.InferOptions``.
+    partial                      likewise.
     status                       as in ``run.Listener``.
     explored                     returns states of the TLC model; none if replacements have changed them, and
                                  None if the model's constants do not fit the question.
@@ -68,6 +71,7 @@ class InvariantSearch:
     complete: Callable[[Checked], Mapping[str, Draft] | None]
     status: Callable[[str], None]
     explored: Callable[[], Sequence[Mapping[Symbol, Value]] | None] = lambda: None
+    partial: bool = False
     _typing: Typing | None = None
     _systems: dict[tuple[Term, ...], tuple[TransitionSystem, Additions]] = field(default_factory=dict)
     _shared: dict[TransitionSystem, SharedState] = field(default_factory=dict)
@@ -111,7 +115,7 @@ class InvariantSearch:
             goal = goal_of(self.subject.program.main, formula)
             problem, outcome = yield from self._searched(goal, budget, true_in_model, progress)
             attempt = self._certified(formula, replace(problem, title=name), outcome)
-            if self.proof_file is not None and is_open(outcome):
+            if self.partial and is_open(outcome):
                 attempt = replace(attempt, partial=partial_proof(outcome, self.checker))
         except (NotExplored, NotSearched, *TOO_LARGE) as error:
             attempt = ProofAttempt(refused=_reasons(error))
@@ -176,8 +180,8 @@ class InvariantSearch:
         outcome = yield from search(problem, small)
         if small is not None and isinstance(outcome, Synthesised) and outcome.states:
             problem = small
-        while isinstance(outcome, Falsified) and true_in_model():
-            more = [f for f in excluding(problem.system, outcome.trace) if f not in problem.from_model]
+        while (others := _refuting_constants(outcome)) is not None and true_in_model():
+            more = [f for f in excluding(problem.system, others) if f not in problem.from_model]
             if not more:
                 break
             progress(_OTHER_CHOICES)
@@ -240,6 +244,15 @@ class InvariantSearch:
                 model.examples(system), additions, from_model, model.name
             )
         return self._systems[from_model]
+
+
+def _refuting_constants(outcome: Inference) -> Mapping[Symbol, Value] | None:
+    """The constants for which the property or a step of its proof is false; None if none are known."""
+    if isinstance(outcome, Falsified):
+        return outcome.trace.instance.constants
+    unproved = outcome.checked.unproved if isinstance(outcome, Synthesised) and is_open(outcome) else ()
+    refutations = (r.verdict.counterexample for r in unproved if isinstance(r.verdict, Refuted))
+    return next((r.counterexample.constants for r in refutations if isinstance(r, Refutation)), None)
 
 
 def _reasons(error: Exception) -> tuple[Diagnostic, ...]:

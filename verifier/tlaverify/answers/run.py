@@ -87,6 +87,7 @@ class InferOptions:
     budget      multiplies the limits of the search for lemmas; the prover has its own budget.
     max_states  the number of states after which only random walks follow.
     prove       whether to search for proofs, or only to explore the model.
+    partial     whether an attempt that fails gets the text of its unfinished proof.
     proof_file  where the module with the proof would stand; it is not written.  None: beside the module.
     complete    searches proofs of the open steps of a proof; returns them by the steps' ids, or None.
     """
@@ -97,6 +98,7 @@ class InferOptions:
     proof_file: Path | None = None
     complete: Callable[[Checked], Mapping[str, Draft] | None] = lambda _: None
     prove: bool = True
+    partial: bool = False
 
 
 def answer_question(
@@ -223,6 +225,8 @@ class _Session:
                 f"the constants in {model.name} do not fit: {assumed.false.replace('ASSUME', '--assume', 1)}"
             )
             self._unexplored = Finding(Status.NOT_CHECKED, coverage, reason=why)
+            if not self._question.properties:  # a proof under this assumption says nothing of the model
+                self._premises[MODEL] = self._unexplored
             return
         self._explorer = ModelChecker(
             finite, self._checks, (*stated.undecided, *assumed.undecided), self._violated,
@@ -262,7 +266,7 @@ class _Session:
         options, listener = self._options, self._listener
         return InvariantSearch(
             self._question, self._subject, self._workspace, self._prover, options.roots, options.proof_file,
-            options.complete, listener.status, self._explored_states,
+            options.complete, listener.status, self._explored_states, options.partial,
         )
 
     def _explored_states(self) -> list[dict[Symbol, Value]] | None:

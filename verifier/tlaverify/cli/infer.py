@@ -24,6 +24,8 @@ def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
         raise UsageProblem("--max-states must be at least 1")
     if flags.write is not None and not flags.write.is_dir() and not is_generated_file(flags.write):
         check_module_file(flags.write, "--write")
+    if flags.partial and flags.write is None:
+        raise UsageProblem("--partial needs --write", "verify infer specs/Lock.tla --write --partial")
     check_module_file(flags.tla, "--tla")
     formats_of(flags.reports or (), ENDINGS | PICTURE)
     settings = read_settings(flags.settings())

@@ -57,6 +57,9 @@ class InferFlags(ProofFlags):
             help="Write one module with a theorem for each proved check (default: one beside each model).",
         ),
     ] = None
+    partial: Annotated[
+        bool, typer.Option("--partial", help="With --write: also keep unfinished proofs, with steps OMITTED.")
+    ] = False
     reports: Annotated[
         list[Path] | None,
         typer.Option(

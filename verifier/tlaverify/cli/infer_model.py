@@ -17,7 +17,7 @@ from tlaverify.api.inferring import infer_question
 from tlaverify.cli.config import Settings
 from tlaverify.cli.console import Console
 from tlaverify.cli.exits import Exit, first_of
-from tlaverify.cli.infer_write import proof_file, proofs_of, write_proofs
+from tlaverify.cli.infer_write import proof_file, proofs_of, write_partial_proofs, write_proofs
 from tlaverify.cli.prove import options_of
 from tlaverify.cli.traces import write_trace
 from tlaverify.explain.render.trace_text import trace_lines
@@ -60,13 +60,17 @@ def answer_model(file: Path, flags: InferFlags, settings: Settings, console: Con
     target = proof_file(file, flags)
     try:
         with Prover(options_of(settings)) as prover:
-            options = InferOptions(settings.folders.roots, settings.budget, flags.max_states, target)
+            options = InferOptions(
+                settings.folders.roots, settings.budget, flags.max_states, target, partial=flags.partial
+            )
             result = infer_question(question, prover, options, printer.listener(), workspace)
             if (report := result.report) is None:
                 raise DiagnosticError(result.diagnostics)
             printer.section(table_lines(report, printer.width))
             _write_trace(report, flags, console)
             written = None if target is None else write_proofs(report, target, prover, settings, console)
+            if target is not None:
+                write_partial_proofs(report, target, console)
     except DiagnosticError as error:
         from tlaverify.session.consistency import CONTRADICTORY
 

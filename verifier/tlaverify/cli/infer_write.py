@@ -81,6 +81,17 @@ def write_proofs(
     return str(file)
 
 
+def write_partial_proofs(report: InferReport, file: Path, console: Console) -> None:
+    """Write each unfinished proof to a module of its own, so that no finished proof is replaced."""
+    for answer in report.answers:
+        if answer.attempt is not None and answer.attempt.partial and answer.status is not Status.VIOLATED:
+            name = re.sub(r"\W", "_", f"{file.stem}_{answer.check.name}")
+            head, _, rest = answer.attempt.partial.partition("\n")
+            own = file.with_name(f"{name}.tla")
+            write_generated(own, f"{head.replace(f'MODULE {file.stem}', f'MODULE {name}')}\n{rest}")
+            console.text(f"the unfinished proof of {answer.check.name} is in {own}; next: verify prove {own}")
+
+
 def _update(
     report: InferReport, file: Path, roots: tuple[Path, ...], prover: Prover, console: Console
 ) -> str | None:

@@ -35,7 +35,7 @@ from tlaverify.states.tlc.configuration import Configuration
 from tlaverify.states.tlc.configured import formula_named, instance_of, modelled, system_of_model
 from tlaverify.states.tlc.find import configurations_of, load_configuration, module_of
 from tlaverify.systems.actions import disjuncts
-from tlaverify.systems.read import in_module
+from tlaverify.systems.read import in_module, with_replacements
 from tlaverify.systems.system import TransitionSystem
 from tlaverify.systems.unfold import unfold_head
 
@@ -169,7 +169,7 @@ class TlcModel:
         """
         named = [
             *(check_of(self.module, n, f) for n, f in self._formulas("invariants", Level.STATE)),
-            *(check_of(self.module, n, f, True) for n, f in self._formulas("properties", Level.TEMPORAL)),
+            *(self._property(n, f) for n, f in self._formulas("properties", Level.TEMPORAL)),
             *(Check(CheckKind.POSSIBLE, n, f) for n, f in self._formulas("possible", Level.ACTION)),
             *(
                 Check(CheckKind.POSTCONDITION, n, f)
@@ -189,6 +189,14 @@ class TlcModel:
         asserts = any((s.scope, s.name) == ("TLC", "Assert") or s.name.endswith("!Assert") for s in used)
         return (*named, *[DEADLOCK] * deadlock, *[ASSERTIONS] * asserts)
 
+    def _property(self, name: str, formula: Term) -> Check:
+        """``[]P`` is checked as the invariant P, unless that would skip a definition that is replaced."""
+        replaced = {n.rpartition("!")[2] for n in (*self.configuration.replaced, *self.configuration.values)}
+        used = symbols_under([formula], self.module.definitions)
+        if any(s.level is Level.TEMPORAL and s.name.rpartition("!")[2] in replaced for s in used):
+            return Check(CheckKind.PROPERTY, name, formula)
+        return check_of(self.module, name, formula, True)
+
     def finite(self, system: TransitionSystem) -> FiniteModel:
         """The model of the system under this configuration.  Raises DiagnosticError."""
         if system.variables != self.module.variables:
@@ -197,6 +205,13 @@ class TlcModel:
         symmetry, view = (dict(self._formulas(section, Level.STATE)) for section in ("symmetry", "view"))
         system = in_module(system, self.module)
         instance = instance_of(system, self.configuration, self.place)
+        if valued := next((s for s in instance.constants if s.level is Level.TEMPORAL), None):
+            raise error_at(
+                "configuration", f"the temporal formula {valued.name} cannot have a value", self.place
+            )
+        if any(s.level >= Level.ACTION for s in instance.replaced):  # ``Spec <- Other``, ``Step <- Other``
+            system = with_replacements(system, instance.replaced)
+            instance = instance_of(system, self.configuration, self.place)
         if any(s.level is Level.ACTION for s in (*instance.replaced, *instance.constants)):
             actions = disjuncts(system.next, instance.definitions, system.place)  # those of the replacements
             instance = instance_of(replace(system, actions=actions), self.configuration, self.place)

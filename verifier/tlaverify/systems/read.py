@@ -5,18 +5,19 @@ Source of the form ``Init /\\ [][Next]_v /\\ Fairness``: L. Lamport, "Specifying
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.sequent import Place, Sequent
+from tlaverify.kernel.sequent import Definition, Place, Sequent
 from tlaverify.kernel.term import (
     Apply,
     Bind,
     Binder,
     Kind,
     Level,
+    Symbol,
     Term,
     builtin,
     conjunction,
@@ -32,6 +33,7 @@ from tlaverify.semantics.printing import show
 from tlaverify.semantics.problems import did_you_mean
 from tlaverify.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.semantics.scope import Defined, Entry, InstanceEntry
+from tlaverify.semantics.table import Table
 from tlaverify.systems.actions import actions_of
 from tlaverify.systems.system import TransitionSystem
 from tlaverify.systems.unfold import unfold_head
@@ -87,6 +89,19 @@ def system_of(module: ModuleInfo, init: Term, relation: Term) -> TransitionSyste
 def in_module(system: TransitionSystem, module: ModuleInfo) -> TransitionSystem:
     """The same specification in a module that extends its own, with that module's ASSUMEs."""
     return replace(system, module=module, assumptions=_assumptions(module))
+
+
+def with_replacements(system: TransitionSystem, replaced: Mapping[Symbol, Definition]) -> TransitionSystem:
+    """Split the specification again, with other definitions for its temporal parts. The module stays the same.
+
+    Raises DiagnosticError if the result specifies no transition system.
+    """
+    scope = replace(system.module.scope, definitions=Table(({**system.definitions, **replaced},)))
+    split = _read(replace(system.module, scope=scope), system.name, system.specification, system.place)
+    return replace(
+        system, init=split.init, next=split.next, subscript=split.subscript, fairness=split.fairness,
+        actions=split.actions,
+    )
 
 
 def _assumptions(module: ModuleInfo) -> tuple[ContextFact, ...]:

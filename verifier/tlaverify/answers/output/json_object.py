@@ -177,7 +177,7 @@ def _open(problem: Problem, stuck: Inconclusive) -> dict[str, Any]:
     return {
         "constants": way["constants"],
         "states": way["states"],
-        "action": way["actions"][0],
+        "action": way["actions"][0] if way["actions"] else {"name": found.action, "arguments": []},
         "breaks": _flat(found.way.goal),
         "together": [v.name for v in found.apart.values],
         "missing": found.apart.words(),

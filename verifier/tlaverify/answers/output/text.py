@@ -98,11 +98,15 @@ def _stuck(problem: Problem, stuck: Inconclusive, command: str, width: int) -> I
         return
     count = len(stuck.lemmas)
     found = f"these {count} lemmas hold" if count > 1 else "this lemma holds" if count else f"{name} holds"
-    broken = name if stuck.open.broken is None else "one of them"
-    yield from textwrap.wrap(
-        f"{why}; {found} in this state, and the next step makes {broken} false:", width
-    )
+    broken, step = stuck.open.broken or name, stuck.open
+    effect = f"the next step makes {broken} false"
+    if not step.way.actions:
+        effect = f"{step.action} or {broken} evaluates an expression without a value"
+    yield from textwrap.wrap(f"{why}; {found} in this state, and {effect}:", width)
     yield from path_lines(stuck.open.way, "state", width)
+    yield ""
+    yield f"the open step: Inv /\\ {step.action} => P', where Inv is the invariant so far, and P is"
+    yield "  " + show(unfold_head(step.way.goal, problem.system.definitions), width, 2)
     yield ""
     yield from textwrap.wrap(stuck.open.apart.words(), width)
     if stuck.spent:

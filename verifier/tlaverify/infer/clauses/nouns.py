@@ -113,6 +113,8 @@ def _head(term: Term, long: bool) -> str:
         return str(term.value)
     if not isinstance(term, Apply):
         return ""
+    if is_builtin(term, "%"):
+        return f"{_head(term.args[0], long)}Mod{_head(term.args[1], long)}"
     if is_builtin(term, "APPLY"):
         place = _head(term.args[1], long)
         return _head(term.args[0], long) + (place if long or isinstance(term.args[1], Str) else "")

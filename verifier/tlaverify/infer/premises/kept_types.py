@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
+from tlaverify.infer.problem.dependencies import dependencies_of
 from tlaverify.infer.problem.fresh_names import unused_name
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.problem.types import Typing
@@ -81,9 +82,15 @@ def _domains(problem: Problem, types: Mapping[Symbol, Term]) -> Iterator[Term]:
 def _lost(problem: Problem, typing: Typing, prover: Prover) -> set[Symbol]:
     """The variables whose type fails initiation or consecution."""
     steps = induction(problem.system, typing.formula)
+    failed, actions = (
+        unproved(steps, prover),
+        dict(zip((o.id for o in steps[1:]), problem.system.actions, strict=False)),
+    )
+    assigned = dependencies_of(problem.system).assigned
     parts = [
         (variable, _about(step, builtin("\\in", ref(variable), type_), variable.name))
-        for step in unproved(steps, prover) for variable, type_ in typing.types.items()
+        for step in failed for variable, type_ in typing.types.items()
+        if step.id not in actions or variable in (assigned[actions[step.id].closed] or typing.types)
     ]
     open_ = {o.id for o in unproved([o for _, o in parts], prover)}
     return {variable for variable, o in parts if o.id in open_}

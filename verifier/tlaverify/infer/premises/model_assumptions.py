@@ -6,12 +6,11 @@ likely assumes ``Leader # Follower`` and ``Leader \notin Node`` for all models.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from itertools import combinations, islice, permutations, product
 
 from tlaverify.evaluate.evaluate import Interpretation, truth
 from tlaverify.evaluate.values import Boolean, FiniteFunction, Model, Value, domain, pairs
-from tlaverify.explain.traces.trace import Trace
 from tlaverify.infer.grammar.equations import cardinality_of
 from tlaverify.infer.grammar.families import any_two_meet
 from tlaverify.infer.premises.missing_assumptions import IS_FINITE
@@ -59,6 +58,7 @@ def model_assumptions(system: SystemWithExamples, goal: Term) -> list[Term]:
     if counted or (counts_down and cardinality_of(system) is not None):
         found += [Apply(IS_FINITE, (s,)) for s in sets]
     chosen = {t.bounds[0].domain for t in terms if isinstance(t, Bind) and t.binder is Binder.CHOOSE}
+    chosen.update(sets if any(is_builtin(t, "ENABLED") for t in terms) else ())
     found += [f for s in sets if s in chosen and holds_in_model(system, f := _nonempty(s))]
     return [f for f in dict.fromkeys(found) if f not in stated]
 
@@ -70,29 +70,29 @@ def instantiated(module: ModuleInfo) -> dict[Term, FactEntry]:
     return {e.statement: e for e in others if isinstance(e.statement, Term)}
 
 
-def choices(system: TransitionSystem, trace: Trace | None = None) -> list[Term]:
+def choices(system: TransitionSystem, others: Mapping[Symbol, Value] | None = None) -> list[Term]:
     """Fix each Boolean or string constant to its value in the model: ``Mode = "fast"``.
 
-    trace  leave out the constants that have the same value in this behaviour.
+    others  leave out the constants that have the same value here.
     """
     examples = system.examples.items() if isinstance(system, SystemWithExamples) else ()
     out: list[Term] = []
     for constant, value in examples:
-        other = None if trace is None else trace.instance.constants.get(constant, value)
+        other = None if others is None else others.get(constant, value)
         if isinstance(value, Boolean | str) and other != value:
             stated = Str(value) if isinstance(value, str) else builtin(str(value.value).upper())
             out.append(builtin("=", ref(constant), stated))
     return out
 
 
-def excluding(system: TransitionSystem, trace: Trace) -> list[Term]:
-    """Assumptions that are true of the model's constants and false of the trace's. None bounds a size.
+def excluding(system: TransitionSystem, others: Mapping[Symbol, Value]) -> list[Term]:
+    """Assumptions that are true of the model's constants and false of ``others``. None bounds a size.
 
     They are the ``choices``; if there are none, that sets are not empty; else orders between numbers.
     """
     if not isinstance(system, SystemWithExamples):
         return []
-    own, others = system.examples, trace.instance.constants
+    own = system.examples
     empty = [_nonempty(ref(c)) for c, v in own.items() if v != frozenset() == others.get(c)]
     numbers = [
         (c, v, w) for c, v in own.items() if isinstance(v, int) and isinstance(w := others.get(c), int)
@@ -100,7 +100,7 @@ def excluding(system: TransitionSystem, trace: Trace) -> list[Term]:
     pairs_ = list(permutations(numbers, 2))
     weak = [builtin("<=", ref(c), ref(d)) for (c, a, x), (d, b, y) in pairs_ if a <= b and x > y]
     strict = [builtin("<", ref(c), ref(d)) for (c, a, x), (d, b, y) in pairs_ if a < b and x == y]
-    return [*(choices(system, trace) or empty or weak or strict)]
+    return [*(choices(system, others) or empty or weak or strict)]
 
 
 def _nonempty(set_: Term) -> Term:

@@ -9,7 +9,7 @@ from weakref import WeakKeyDictionary
 
 from tlaverify.kernel.binders import free_variables
 from tlaverify.kernel.mentions import mentions_next, variables_in
-from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term, is_builtin, is_builtin_of, ref
 from tlaverify.systems.system import TransitionSystem
 from tlaverify.systems.unfold import unfold_head
 
@@ -22,14 +22,18 @@ def assigned_variable(term: Term) -> Symbol | None:
 
 
 class DataDependencies:
-    """``guards`` has, for each action, the variables that decide whether it is enabled."""
+    """``guards`` has, for each action, the variables that decide whether it is enabled.
+
+    ``assigned`` has the variables to which it assigns a value other than their old one.
+    """
 
     def __init__(self, system: TransitionSystem) -> None:
         self._definitions: Final = system.definitions
         self._sources: Final[defaultdict[Symbol, set[Symbol]]] = defaultdict(set)
         self.guards: Final[dict[Term, set[Symbol]]] = {a.closed: set() for a in system.actions}
-        for action, guards in self.guards.items():
-            self._visit(action, {}, guards)
+        self.assigned: Final[dict[Term, set[Symbol]]] = {action: set() for action in self.guards}
+        for action in self.guards:
+            self._visit(action, {}, action)
 
     def sources(self, variable: Symbol) -> set[Symbol]:
         """The variable, and the variables in the values that are assigned to it."""
@@ -44,13 +48,14 @@ class DataDependencies:
                 todo.extend(self._sources[variable])
         return found
 
-    def _visit(self, formula: Term, bound: Mapping[Symbol, set[Symbol]], guards: set[Symbol]) -> None:
+    def _visit(self, formula: Term, bound: Mapping[Symbol, set[Symbol]], action: Term) -> None:
         """``bound`` has the variables in the domain of each enclosing quantifier."""
 
         def read(term: Term) -> set[Symbol]:
             indirect = (bound.get(s, ()) for s in free_variables(term))
             return set(variables_in(term, self._definitions)).union(*indirect)
 
+        guards = self.guards[action]
         if not mentions_next(formula, self._definitions):
             guards |= read(formula)
             return
@@ -58,12 +63,14 @@ class DataDependencies:
         if isinstance(term, Bind):
             domains = {b.symbol: read(b.domain) for b in term.bounds if b.domain is not None}
             guards.update(*domains.values())
-            self._visit(term.body, {**bound, **domains}, guards)
+            self._visit(term.body, {**bound, **domains}, action)
         elif isinstance(term, Apply) and (variable := assigned_variable(term)) is not None:
             self._sources[variable] |= read(term.args[1])
+            if term.args[1] != ref(variable):
+                self.assigned[action].add(variable)
         elif is_builtin_of(term, ("/\\", "\\/", "IF", "CASE", "=>")):
             for part in term.args:
-                self._visit(part, bound, guards)
+                self._visit(part, bound, action)
 
 
 _COMPUTED: Final[WeakKeyDictionary[TransitionSystem, DataDependencies]] = WeakKeyDictionary()

@@ -1,0 +1,135 @@
+"""Models as engineers write them: definedness, shared lemmas, procedures, queues and unfinished proofs."""
+
+from __future__ import annotations
+
+import json
+import re
+import shutil
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from tlaverify import api
+from tlaverify.cli.start import run
+from tlaverify.schedule.options import Options
+
+MODELS = Path(__file__).parents[2] / "data" / "everyday"
+
+PAIRS = r"""---- MODULE Pairs ----
+EXTENDS Naturals
+VARIABLES here, away, steps
+Init == here = 0 /\ away = 0 /\ steps = 0
+Come == here' = here + 2 /\ away' = away /\ steps' = 1
+Go == here > 0 /\ here' = here - 2 /\ away' = away + 2 /\ steps' = steps
+Next == Come \/ Go
+Spec == Init /\ [][Next]_<<here, away, steps>>
+NobodyAlone == here # away + 1
+Counted == away > 0 => steps > 0
+====
+"""
+
+
+@pytest.fixture(autouse=True)
+def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    shutil.copytree(MODELS, tmp_path, dirs_exist_ok=True)
+    (tmp_path / "Pairs.tla").write_text(PAIRS, encoding="utf-8")
+    monkeypatch.chdir(tmp_path)
+
+
+def infer(capsys: pytest.CaptureFixture[str], module: str, *words: str) -> dict[str, Any]:
+    run(["infer", f"{module}.tla", "--jobs", "1", "--max-states", "3000", "--json", *words])
+    found: dict[str, Any] = json.loads(capsys.readouterr().out)
+    return found
+
+
+def statuses(found: dict[str, Any]) -> dict[str, str]:
+    return {c["name"]: c["status"] for c in found["checks"] if c["kind"] == "invariant" and c["selected"]}
+
+
+def replace_in(file: str, old: str, new: str) -> None:
+    text = Path(file).read_text(encoding="utf-8")
+    assert old in text
+    Path(file).write_text(text.replace(old, new), encoding="utf-8")
+
+
+@pytest.mark.parametrize(
+    ("module", "name", "needed", "right", "wrong"),
+    [
+        ("Relay", "TypeOK", "q = <<>>", r"/\ q # <<>> /\ busy'", r"/\ busy'"),
+        ("Lookup", "TypeOK", '"blank"', r'/\ card.owner # "blank"', r"/\ TRUE"),
+        ("Shelf", "StillThere", "mark", "marked' = row[i]", "marked' = row[1]"),
+        ("Calls", "Alone", 'stack[p][1].pc = "work"', r"/\ ~held /\ held'", r"/\ held'"),
+        ("Plain2", "Right", "defaultInitValue", "k' = 3", "k' = 4"),
+        ("Boxes", "Rest", "0 < Size", "THEN 0 ELSE", "THEN 1 ELSE"),
+        ("Newest", "TypeOK", "CHOOSE", "IF old = {} THEN S", "IF S = {} THEN S"),
+        ("Turnstile", "NeverStuck", "Proc # {}", "holder' = None /\\ pc'", "holder' = p /\\ pc'"),
+        ("Unrelated", "Alone", "busy", r"~busy /\ at[d]", "at[d]"),
+    ],
+)
+def test_a_proof_and_its_false_twin(
+    capsys: pytest.CaptureFixture[str], module: str, name: str, needed: str, right: str, wrong: str
+) -> None:
+    found = infer(capsys, module, "-p", name)
+    assert statuses(found) == {name: "proved"}
+    assert needed in found["proof"]["text"]
+    replace_in(f"{module}.tla", right, wrong)
+    twin = infer(capsys, module, "-p", name, "--budget", "0.02")
+    assert statuses(twin)[name] != "proved"
+    assert "violated" in {c["status"] for c in twin["checks"]}
+
+
+@pytest.mark.slow
+def test_invariants_share_lemmas_and_one_module_has_all_proofs(capsys: pytest.CaptureFixture[str]) -> None:
+    names = ("TypeOK", "AtMostOnce", "NoPhantomCharge", "NothingLost")
+    found = infer(
+        capsys, "Outbox", *(word for name in names for word in ("-p", name)), "--write", "Proof.tla"
+    )
+    assert statuses(found) == dict.fromkeys(names, "proved")
+    (shared,) = found["answers"][0]["lemmas"]
+    assert all(f"\n{shared['name']} ==" in answer["proof"]["text"] for answer in found["answers"])
+    lemmas = [lemma for answer in found["answers"] for lemma in answer["lemmas"]]
+    assert not any(r"\in Nat" in lemma["formula"] or len(lemma["name"]) > 30 for lemma in lemmas)
+    assert run(["all", "Proof.tla", "--jobs", "1"]) == 0
+
+
+@pytest.mark.drill
+@pytest.mark.parametrize("module", ["Fencing", "RWLock"])
+def test_all_invariants_are_proved(capsys: pytest.CaptureFixture[str], module: str) -> None:
+    assert set(statuses(infer(capsys, module)).values()) == {"proved"}
+
+
+def test_a_hard_invariant_does_not_delay_an_easy_one() -> None:
+    events: list[str] = []
+    job = api.Job(Options(jobs=1, budget=0.2), on_progress=events.append)
+    result = api.infer(Path("Pairs.tla"), "NobodyAlone", "Counted", job=job)
+    assert [a.status.value == "proved" for a in result.answers.values()] == [False, True]
+    last = max(i for i, event in enumerate(events) if event.startswith("Counted: "))
+    assert "NobodyAlone: trying short lemmas only" in events[last:]
+
+
+def test_an_order_between_constants_is_taken_from_the_model(capsys: pytest.CaptureFixture[str]) -> None:
+    Path("Pool.tla").write_text(
+        "---- MODULE Pool ----\nEXTENDS Naturals\nCONSTANTS Soft, Hard\nVARIABLE used\n"
+        "Spec == used = 0 /\\ [][used < Soft /\\ used' = used + 1]_used\nFits == used <= Hard\n====\n"
+    )
+    Path("Pool.cfg").write_text("SPECIFICATION Spec\nCONSTANTS Soft = 2 Hard = 5\nINVARIANT Fits\n")
+    found = infer(capsys, "Pool", "-p", "Fits")
+    assert statuses(found) == {"Fits": "proved"}
+    assumed = {a["formula"] for a in found["assumptions"]}
+    assert "Soft <= Hard" in assumed and not any(re.search(r"\d", formula) for formula in assumed)
+
+
+def test_an_unfinished_proof_is_kept_and_never_counts_as_proved(capsys: pytest.CaptureFixture[str]) -> None:
+    words = ["infer", "Pairs.tla", "-p", "NobodyAlone", "--jobs", "1", "--budget", "0.05"]
+    assert run([*words, "--write", "Proof.tla", "--partial"]) == 11
+    assert re.search(r"the open step: Inv /\\ (Come|Go) => P'", capsys.readouterr().out)
+    assert not Path("Proof.tla").exists()
+    text = Path("Proof_NobodyAlone.tla").read_text(encoding="utf-8")
+    assert re.search(r"\((Come|Go)\).* => \w+'\n +OMITTED", text)
+    assert run(["all", "Proof_NobodyAlone.tla", "--jobs", "1"]) not in (0, 2, 3, 4)
+
+
+def test_a_hint_that_no_circuit_can_express_is_used(capsys: pytest.CaptureFixture[str]) -> None:
+    hint = r"\E m, n \in Nat : here = 2 * m /\ away = 2 * n"
+    assert statuses(infer(capsys, "Pairs", "-p", "NobodyAlone", "--hint", hint)) == {"NobodyAlone": "proved"}
