@@ -14,11 +14,12 @@ from tlaverify.modelcheck.results import Check, CheckKind, Finding, Status, Viol
 if TYPE_CHECKING:  # the search is slow to import, and a violation does not need it
     from tlaverify.infer.outcome import Inference
     from tlaverify.infer.problem.problem import Problem
+    from tlaverify.properties.outcome import PropertyOutcome
 
 
 @dataclass(frozen=True, slots=True)
 class ProofAttempt:
-    """The result of the search for a proof of one invariant.
+    """The result of the search for a proof of one invariant or temporal property.
 
     problem      the problem that was searched; None if the search could not begin.
     outcome      the result of the search; None without a problem.
@@ -28,6 +29,7 @@ class ProofAttempt:
     assumptions  what the proof assumes, each with its name, or with ``--assume`` or the configuration's name.
     violation    a behaviour of a small instance that violates the invariant.
     refused      why the search could not begin.
+    temporal     for a temporal property, its reduction. ``problem`` and ``outcome`` are then about its premises.
     """
 
     problem: Problem | None = None
@@ -39,6 +41,7 @@ class ProofAttempt:
     refused: tuple[Diagnostic, ...] = ()
     interrupted: bool = False
     seconds: float = 0.0
+    temporal: PropertyOutcome | None = None
 
     @property
     def proved(self) -> bool:

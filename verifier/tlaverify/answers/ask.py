@@ -38,7 +38,7 @@ from tlaverify.states.problems import NotExplored
 from tlaverify.systems.read import in_module
 from tlaverify.systems.system import TransitionSystem
 
-_NO_GOAL: Final = SafetyGoal(builtin("TRUE"), "")
+NO_GOAL: Final = SafetyGoal(builtin("TRUE"), "")
 _OTHER_CHOICES: Final = "false for other choices than those of the model: looking for a proof for these"
 
 
@@ -108,10 +108,10 @@ class InvariantSearch:
         started = time.perf_counter()
         try:
             goal = goal_of(self.subject.program.main, formula)
-            problem, outcome = yield from self._searched(goal, budget, true_in_model, progress)
+            problem, outcome = yield from self.search(goal, budget, true_in_model, progress)
             attempt = self._certified(formula, replace(problem, title=name), outcome)
         except (NotExplored, NotSearched, *TOO_LARGE) as error:
-            attempt = ProofAttempt(refused=_reasons(error))
+            attempt = ProofAttempt(refused=refusal_reasons(error))
         except KeyboardInterrupt:
             attempt = ProofAttempt(interrupted=True)
         return replace(attempt, seconds=time.perf_counter() - started)
@@ -154,22 +154,25 @@ class InvariantSearch:
         objection = certify_module(asked, checked.module, checked.results, self.prover).objection
         return replace(attempt, objection=objection) if objection else replace(attempt, proof=checked.text)
 
-    def _searched(
+    def search(
         self,
         goal: SafetyGoal,
         budget: float,
         true_in_model: Callable[[], bool],
         progress: Callable[[str], None],
+        assumed: tuple[Term, ...] = (),
     ) -> Turns[tuple[Problem, Inference]]:
+        """Search for an invariant, as for ``attempt``. ``assumed`` are further assumptions from the model."""
+
         def search(problem: Problem, small: Problem | None = None) -> Turns[Inference]:
             shared = self._shared.setdefault(problem.system, SharedState())
             return infer_in_turns(
                 problem, self.checker, progress, self.status, budget, small, true_in_model, shared
             )
 
-        problem = self._problem(goal, self._assumptions)
+        problem = self.problem(goal, (*self.assumptions, *assumed))
         fixed = choices(problem.system)
-        small = self._problem(goal, (*self._assumptions, *fixed)) if fixed else None
+        small = self.problem(goal, tuple(dict.fromkeys((*problem.from_model, *fixed)))) if fixed else None
         outcome = yield from search(problem, small)
         if small is not None and isinstance(outcome, Synthesised) and outcome.states:
             problem = small
@@ -178,7 +181,7 @@ class InvariantSearch:
             if not more:
                 break
             progress(_OTHER_CHOICES)
-            problem = self._problem(goal, (*problem.from_model, *more))
+            problem = self.problem(goal, (*problem.from_model, *more))
             outcome = yield from search(problem)
         return problem, outcome
 
@@ -189,20 +192,21 @@ class InvariantSearch:
         return tuple(goal_of(self.subject.program.main, formula) for formula in formulas)
 
     @cached_property
-    def _assumptions(self) -> tuple[Term, ...]:
+    def assumptions(self) -> tuple[Term, ...]:
         """The assumptions that the TLC model suggests for all its invariants."""
         system = self.system()
         if not isinstance(system, SystemWithExamples):
             return ()
-        stated = tuple(model_assumptions(system, conjunction([g.term for g in self._goals])))
+        checked = conjunction([c.formula for c in self.subject.checks if c.formula is not None])
+        stated = tuple(model_assumptions(system, checked))
         system, additions = self._opened(stated)
         assert isinstance(system, SystemWithExamples)
         self._typing = typed(system, self.question.typing, additions, partial=True)
-        problems = (problem_of(system, goal, self._typing, additions) for goal in self._goals or [_NO_GOAL])
+        problems = (problem_of(system, goal, self._typing, additions) for goal in self._goals or [NO_GOAL])
         likely = dict.fromkeys(f for problem in problems for f in likely_assumptions(problem))
         return (*stated, *(f for f in likely if f not in stated and holds_in_model(system, f)))
 
-    def _problem(self, goal: SafetyGoal, from_model: tuple[Term, ...]) -> Problem:
+    def problem(self, goal: SafetyGoal, from_model: tuple[Term, ...]) -> Problem:
         """The problem for a goal, with these assumptions from the TLC model."""
         system, additions = self._opened(from_model)
         if self._typing is None:  # all properties share it
@@ -239,7 +243,7 @@ class InvariantSearch:
         return self._systems[from_model]
 
 
-def _reasons(error: Exception) -> tuple[Diagnostic, ...]:
+def refusal_reasons(error: Exception) -> tuple[Diagnostic, ...]:
     """What to say of an error that ended the search."""
     if isinstance(error, DiagnosticError):
         return tuple(error.diagnostics)

@@ -130,6 +130,7 @@ class _Session:
         """The finding of every check as long as there is no explorer."""
         self._premises: dict[Check, Finding] = {}
         """The findings about the model, its ASSUMEs and its initial states, where they need mention."""
+        self._explored = False
         self._small: dict[Check, Finding] = {}
         self._faults: dict[Check, None] = {}
         self._attempts: dict[Check, ProofAttempt] = {}
@@ -165,14 +166,12 @@ class _Session:
         invariants = [c for c in self._checks if c.kind is CheckKind.INVARIANT]
         only_named = self._question.properties and len(invariants) == len(self._checks)
         self._explore(_STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS)
-        self._prove(invariants)
+        self._prove([*invariants, *(c for c in self._checks if c.kind is CheckKind.PROPERTY)])
         explorer = self._explorer
         unsettled = explorer is not None and explorer.is_open(DEADLOCK) and explorer.needs_states
         if unsettled and self._proof_covers_model(DEADLOCK):
             self._prove([DEADLOCK])
-        self._explore(self._options.max_states)
-        if self._explorer is not None:
-            self._explorer.walk(self._options.max_states // _STATES_PER_WALK_STEP)
+        self._explore_all()
         for check in self._checks:
             self._check_small(check)
         self._check_replacements()
@@ -247,6 +246,13 @@ class _Session:
             why = "the model has none, so it satisfies every property"
             self._premises[INITIAL] = Finding(Status.NOT_CHECKED, coverage, reason=why)
 
+    def _explore_all(self) -> None:
+        """Explore the model up to the limit, and then by random walks. A second call does nothing."""
+        if self._explorer is not None and not self._explored:
+            self._explored = True
+            self._explore(self._options.max_states)
+            self._explorer.walk(self._options.max_states // _STATES_PER_WALK_STEP)
+
     def _finding(self, check: Check) -> Finding:
         if check in self._small:
             return self._small[check]
@@ -304,9 +310,17 @@ class _Session:
         def progress(message: str) -> None:
             self._listener.progress(f"{check.name}: {message}" if named else message)
 
-        stop_if_refuted()
+        if check.kind is CheckKind.PROPERTY:
+            from tlaverify.answers.properties import FIRST_TURN, PropertySearch
+
+            yield FIRST_TURN
+            self._explore_all()  # so that no violation waits for this search
+        else:
+            stop_if_refuted()
         finding, budget = self._finding(check), self._options.budget
-        if check.formula is None or finding.status is Status.VIOLATED:
+        if check.kind is CheckKind.PROPERTY:
+            attempt = yield from PropertySearch(self._search, check, finding, budget, progress).attempt()
+        elif check.formula is None or finding.status is Status.VIOLATED:
             formula = check.formula or builtin("ENABLED", self._subject.system.next)
             attempt = self._search.attempt_briefly(check.name, formula, _BRIEF_BUDGET * budget)
         else:

@@ -135,7 +135,7 @@ class _Printer:
         )
 
     def _attempt(self, answer: CheckAnswer) -> None:
-        if answer.check.kind is CheckKind.INVARIANT:
+        if answer.check.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY):
             command = self.command(answer.check.name)
             self.section(attempt_lines(answer, command, self.width, self._console.quiet, self._lemmas))
 

@@ -21,17 +21,22 @@ from tlaverify.systems.system import TransitionSystem
 
 @dataclass(frozen=True, slots=True)
 class SafetyGoal:
-    """A state predicate to prove, and its name in the module; the name is empty if it has none."""
+    """A state predicate to prove, and its name in the module; the name is empty if it has none.
+
+    steps  actions that all steps must satisfy, too.
+    """
 
     term: Term
     name: str
+    steps: tuple[Term, ...] = ()
 
 
 def problem_of(
     system: TransitionSystem, goal: SafetyGoal, typing: Typing, additions: Additions | None = None
 ) -> Problem:
     plain = without_counting(goal.term, system.definitions)
-    return Problem(system, goal.term, goal.name, typing, additions or Additions(system.module.name), plain)
+    additions = additions or Additions(system.module.name)
+    return Problem(system, goal.term, goal.name, typing, additions, plain, goal.steps)
 
 
 def typed(

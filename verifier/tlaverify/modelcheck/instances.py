@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import Final
@@ -69,13 +69,14 @@ def evaluate_assumptions(instance: Instance, assumptions: Iterable[Hypothesis]) 
     return AssumptionValues(undecided=tuple(undecided), about_run=tuple(about_run))
 
 
-def check_small_instances(system: TransitionSystem, check: Check, limit: int) -> Finding:
+def check_small_instances(system: TransitionSystem, check: Check, limit: int, instances: Sequence[Instance] = ()) -> Finding:
     """The first violation in a small instance, or else the finding in the last one.
 
     limit  the number of states to explore in each instance.
+    instances  those to explore instead of the smallest ones.
     """
     try:
-        instances = small_instances(system, 2)
+        instances = instances or small_instances(system, 2)
     except NotExplored as error:
         return Finding(Status.NOT_CHECKED, reason=error.reason, place=error.place, hints=error.hints)
     finding = Finding(Status.NOT_CHECKED, reason="there is no small instance")

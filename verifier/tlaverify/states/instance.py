@@ -28,7 +28,7 @@ from tlaverify.states.explore import Reached, State, explore
 from tlaverify.states.problems import AssertionFailed, Fault, NotExplored
 from tlaverify.systems.system import Action, TransitionSystem
 
-_FAILURES = (
+FAILURES = (
     Unlisted, KeyError, IndexError, TypeError, ValueError, AttributeError, ArithmeticError, RecursionError,
     MemoryError, NameError,
 )
@@ -114,7 +114,7 @@ class Instance:
             for i, action in enumerate(self._actions):
                 for after in action(state):
                     yield i, after
-        except _FAILURES as error:
+        except FAILURES as error:
             raise self.failure(error) from None
 
     def action(self, number: int) -> Callable[[State], list[State]]:
@@ -141,12 +141,12 @@ class Instance:
         def states(state: State) -> list[State]:
             try:
                 return list(generator(state))
-            except _FAILURES:
+            except FAILURES:
                 # Quantifiers take elements in any order.  Only a failure in TLC's order counts.
                 unordered, names["items"] = names["items"], names["each"]
                 try:
                     return list(generator(state))
-                except _FAILURES as error:
+                except FAILURES as error:
                     raise self.failure(error) from None
                 finally:
                     names["items"] = unordered
@@ -276,23 +276,23 @@ class Instance:
         """Call a function that this instance has made.  Raises NotExplored with the place of a failure."""
         try:
             return function(*args)
-        except _FAILURES as error:
+        except FAILURES as error:
             asked = self._questions.get(function)
             if asked is not None and not isinstance(error, AssertionFailed):
-                with suppress(*_FAILURES):  # the evaluator can decide FALSE /\ e even if e has no value
+                with suppress(*FAILURES):  # the evaluator can decide FALSE /\ e even if e has no value
                     return asked(*args)
             raise self.failure(error) from None
 
     def _guarded(self, states: Iterator[State]) -> Iterator[State]:
         try:
             yield from states
-        except _FAILURES as error:
+        except FAILURES as error:
             raise self.failure(error) from None
 
     def _compiling(self, write: Callable[[], Any]) -> Any:
         try:
             return write()
-        except _FAILURES as error:
+        except FAILURES as error:
             raise self.failure(error) from None
 
     def failure(self, error: BaseException) -> NotExplored:

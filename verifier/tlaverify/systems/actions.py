@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 
 from tlaverify.kernel.binders import open_bind, placeholder
-from tlaverify.kernel.mentions import mentions_next
+from tlaverify.kernel.mentions import mentions_next, symbols_in
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import (
@@ -24,7 +24,7 @@ from tlaverify.kernel.term import (
 from tlaverify.semantics.places import Places
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.semantics.unfold import without_let
-from tlaverify.systems.system import Action
+from tlaverify.systems.system import Action, TransitionSystem
 from tlaverify.systems.unfold import unfold_head
 
 
@@ -53,6 +53,24 @@ def disjuncts(
         if is_builtin(body, "\\/") or (isinstance(body, Bind) and body.binder is Binder.EXISTS):
             return tuple(splitter.split(body, (), relation.op))
     return tuple(splitter.split(relation, (), None))
+
+
+def above_actions(
+    relation: Term, actions: Iterable[Action], definitions: Mapping[Symbol, Definition]
+) -> list[Symbol]:
+    """The definitions to unfold in order to see that the relation is the disjunction of its actions."""
+    named = {a.formula.op for a in actions if isinstance(a.formula, Apply)}
+    above = {s: d for s, d in definitions.items() if s.level is Level.ACTION and s not in named}
+    return [s for s in symbols_in(relation, above) if s in above]
+
+
+def is_about_one_action(formula: Term, system: TransitionSystem) -> bool:
+    """Whether the formula has the form ``\\A p : A(p) => ...`` for a named action A of the system."""
+    while isinstance(formula, Bind) and formula.binder is Binder.FORALL:
+        formula = formula.body
+    step = formula.args[0] if is_builtin(formula, "=>") else None
+    named = (a.formula.op for a in system.actions if isinstance(a.formula, Apply))
+    return isinstance(step, Apply) and step.op.kind is Kind.DEFINED and step.op in named
 
 
 class _Splitter:

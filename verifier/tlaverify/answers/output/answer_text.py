@@ -78,17 +78,21 @@ def attempt_lines(
 
     For ``command``, ``quiet`` and ``shown`` see ``outcome_lines``.
     """
+    from tlaverify.answers.output.property_text import missing_lines, property_lines
     from tlaverify.answers.output.text import outcome_lines
 
     name, finding, attempt = answer.check.name, answer.finding, answer.attempt
     assert attempt is not None
     if finding.violation is not None and not attempt.proved:
+        yield from missing_lines(name, attempt, command, width)
         return
     if attempt.violation is not None and finding.coverage.states and finding.coverage.model:
         yield from textwrap.wrap(f"{name} is {finding.phrase}; with other constants it is not:", width)
         yield ""
     if attempt.objection:
         yield from textwrap.wrap(f"{name} is not proved: {attempt.objection}", width)
+    elif attempt.temporal is not None:
+        yield from property_lines(name, attempt, command, width, quiet, shown)
     elif attempt.problem is not None and attempt.outcome is not None:
         yield from outcome_lines(attempt.problem, attempt.outcome, command, width, quiet, shown)
     elif attempt.interrupted:

@@ -22,7 +22,7 @@ def title(report: InferReport) -> str:
 
 
 def table_lines(report: InferReport, width: int) -> Iterator[str]:
-    """The title, a row for each check, and a hint if a property is true in the model but has no proof."""
+    """The title, a row for each check, and hints."""
     yield title(report) + (" (interrupted)" if report.interrupted else "")
     column = min(max((len(a.check.name) for a in report.answers), default=0), _MAX_NAME_WIDTH)
     for answer in report.answers:
@@ -31,13 +31,6 @@ def table_lines(report: InferReport, width: int) -> Iterator[str]:
             summary(answer), width, initial_indent=head, subsequent_indent=" " * (column + 4),
             break_long_words=False, break_on_hyphens=False,
         )
-    unproved = (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR, Status.WITHIN_CONSTRAINT)
-    names = [
-        a.check.name for a in report.answers if a.check.kind is CheckKind.PROPERTY and a.status in unproved
-    ]
-    if names:
-        theorem = f"THEOREM {report.subject.system.name} => {names[0]}"
-        yield from textwrap.wrap(f"hint: for every size, state {theorem} and run verify prove on it", width)
     yield from dict.fromkeys(
         f"hint: {hint}" for a in report.answers if not a.holds for hint in a.finding.hints
     )
@@ -51,7 +44,7 @@ def summary(answer: CheckAnswer) -> str:
         case Status.VIOLATED if answer.violation is None:
             return f"violated: {finding.reason}{where}"
         case Status.VIOLATED:
-            return _violated(answer)
+            return _violated(answer) + _missing(answer, ";")
         case Status.PROVED:
             assert attempt is not None
             assumed = ", ".join(show(formula, ONE_LINE) for _, formula in attempt.assumptions)
@@ -68,6 +61,7 @@ def summary(answer: CheckAnswer) -> str:
         case Status.WITHIN_CONSTRAINT:
             return (
                 f"no violation within the constraint {' and '.join(coverage.constraints)} ({coverage.count})"
+                + _no_proof(answer)
             )
     if answer.check == ASSUMPTIONS:
         return "true for the constants of the model"
@@ -105,4 +99,10 @@ def _no_proof(answer: CheckAnswer) -> str:
     if answer.attempt is not None and answer.attempt.objection:
         return f"; not proved: {answer.attempt.objection}"
     needs_proof = answer.check.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY)
-    return "; not proved" if needs_proof and (answer.attempt or answer.finding.coverage.states) else ""
+    tried = needs_proof and (answer.attempt or answer.finding.coverage.states)
+    return f"; not proved{_missing(answer, ':')}" if tried else ""
+
+
+def _missing(answer: CheckAnswer, separator: str) -> str:
+    temporal = answer.attempt and answer.attempt.temporal
+    return f"{separator} {temporal.missing}" if temporal and temporal.missing else ""

@@ -73,7 +73,7 @@ def false_lines(name: str, outcome: Falsified, command: str, width: int) -> Iter
         yield f"  {command} {options}"
 
 
-def _lemma(problem: Problem, named: Conjunct, width: int) -> Iterator[str]:
+def lemma_lines(problem: Problem, named: Conjunct, width: int) -> Iterator[str]:
     yield ""
     yield f"{named.name} =="
     yield "  " + show(said(problem, named), width, 2)
@@ -86,7 +86,7 @@ def said(problem: Problem, named: Conjunct) -> Term:
 
 def _stuck(problem: Problem, stuck: Inconclusive, command: str, width: int) -> Iterator[str]:
     for named in stuck.lemmas[:_MAX_SHOWN]:
-        yield from _lemma(problem, named, width)
+        yield from lemma_lines(problem, named, width)
     if len(stuck.lemmas) > _MAX_SHOWN:
         yield from ("", f"and {len(stuck.lemmas) - _MAX_SHOWN} more, which --json lists")
     yield ""
@@ -131,7 +131,7 @@ def _found(
             continue
         if shown is not None:
             shown.add(named.formula)
-        yield from _lemma(problem, named, width)
+        yield from lemma_lines(problem, named, width)
         for reason in found.reasons:
             if reason.lemma == lemma:
                 against = f", against {reason.action}" if reason.action else ""

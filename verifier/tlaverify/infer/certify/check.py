@@ -16,6 +16,7 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
 from tlaverify.kernel.verdict import Cause, Unknown
 from tlaverify.proofs.draft import Draft, OpenLeaf, StepsProof
+from tlaverify.proofs.module import ProofModule
 from tlaverify.schedule.job import Goal
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.result import Result, result_for
@@ -132,12 +133,12 @@ class ProofChecker:
             return first
         return replace(first, budget=self.effort * options.budget / _TYPED_SHARE, encodings=("typed-def",))
 
-    def check(self, plan: ProofPlan) -> Checked:
-        """Check the proof exactly as planned.
+    def check(self, plan: ProofPlan, extended: ProofModule | None = None) -> Checked:
+        """Check the proof exactly as planned, or a module that has further theorems after it.
 
         Raises NotSearched if its text is invalid. A first pass raises KeyboardInterrupt after Ctrl-C.
         """
-        proof = self._elaborate(plan)
+        proof = self._elaborate(plan, extended)
         obligations = proof.obligations
         cites_sizes = plan.restated or any(step.facts is not None for step in plan.steps.values())
         options = self.options(bool(cites_sizes) or is_about_sizes(plan))
@@ -178,8 +179,9 @@ class ProofChecker:
         every = tuple(results.get(i) or result_for(o, rest) for i, o in enumerate(obligations))
         return replace(proof, results=every, interrupted=any(r.verdict == _INTERRUPTED for r in every))
 
-    def _elaborate(self, plan: ProofPlan) -> Checked:
+    def _elaborate(self, plan: ProofPlan, extended: ProofModule | None) -> Checked:
         module, keys = build_proof(plan, self.path.stem)
+        module = extended or module
         text = module.text()
         snapshot = self.workspace.change(self.path, text, self.roots)
         steps = (

@@ -76,7 +76,7 @@ def corollaries(taken: Container[str]) -> dict[str, tuple[str, Draft]]:
 
 def with_first_facts(plan: ProofPlan) -> ProofPlan:
     """Choose the facts of each step that cites none yet."""
-    conjuncts, definitions = plan.invariant.conjuncts, plan.problem.system.definitions
+    conjuncts, definitions = (*plan.invariant.conjuncts, *plan.step_goals), plan.problem.system.definitions
     counting = {c.name for c in conjuncts if counts_state(c.formula, definitions)}
     equations = (t for s in plan.problem.system.assumed for t in subterms(s) if is_builtin(t, "="))
     pair = ("TwoElements",) * any(Num(2) in t.args and mentions_sizes(plan, t.args) for t in equations)
@@ -97,7 +97,7 @@ def is_about_sizes(plan: ProofPlan) -> bool:
     system = plan.problem.system
     sizes = (a for a in plan.problem.system.assumed if any(counted_sets(a, system.definitions)))
     return mentions_sizes(
-        plan, [system.init, system.next, *(c.formula for c in plan.invariant.conjuncts), *sizes]
+        plan, [system.init, system.next, *plan.formulas, *sizes]
     )
 
 

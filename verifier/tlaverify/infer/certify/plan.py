@@ -94,7 +94,8 @@ class Invariant:
 
     def with_all_premises(self, names: Iterable[str]) -> Invariant:
         """Let the consecution steps of the named conjuncts assume the whole invariant."""
-        every, chosen = tuple(c.name for c in self.conjuncts), set(names)
+        every = tuple(c.name for c in self.conjuncts)
+        chosen = {n if n in every else self.goal.name for n in names}  # step goals have the goal's premises
         types, goal, *lemmas = (
             replace(c, needs=tuple(n for n in every if n != self.types.name))
             if c.name in chosen and not c.earlier else c for c in (self.types, self.goal, *self.lemmas)
@@ -164,6 +165,22 @@ class ProofPlan:
     def with_steps(self, keys: Iterable[StepKey], **changes: Any) -> ProofPlan:
         """Change fields of the plans of these steps."""
         return replace(self, steps={**self.steps, **{k: replace(self.step(k), **changes) for k in keys}})
+
+    @property
+    def step_goals(self) -> tuple[Conjunct, ...]:
+        """The actions of ``problem.steps``. They are proved with the invariant, but are not part of it."""
+        invariant = self.invariant
+        taken = {*self.problem.system.module.scope.names, *invariant.proved, *(c.name for c in invariant.conjuncts)}
+        lemmas = tuple(c.name for c in invariant.lemmas) if self.implied else invariant.goal.needs
+        return tuple(
+            Conjunct(unused_name(f"Premise{i}", taken), step, (invariant.goal.name, *lemmas))
+            for i, step in enumerate(dict.fromkeys(self.problem.steps), 1)
+        )
+
+    @property
+    def formulas(self) -> list[Term]:
+        """The conjuncts of the invariant, and the step goals."""
+        return [*(c.formula for c in self.invariant.conjuncts), *self.problem.steps]
 
     @property
     def restated(self) -> Conjunct | None:

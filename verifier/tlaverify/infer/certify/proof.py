@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
-from itertools import count
+from itertools import count, islice
 from typing import Final
 
 from tlaverify.infer.certify.finite_sets import corollaries
@@ -31,6 +31,7 @@ from tlaverify.proofs.draft import ByProof, Draft, DraftStep, StepsProof, replac
 from tlaverify.proofs.module import WIDTH, ModuleUnit, ProofModule
 from tlaverify.semantics.naming import NamesAt
 from tlaverify.semantics.printing import ONE_LINE, called, show
+from tlaverify.systems.actions import above_actions, is_about_one_action
 
 _AT_MOST_ONE: Final = "AtMostOneElement"
 _AXIOMATISED: Final = (("FiniteSets", "Cardinality"), ("FiniteSets", "IsFiniteSet"))
@@ -41,35 +42,47 @@ _ADDED: Final = "Additional assumptions, and copies of assumptions that have no 
 
 def build_proof(plan: ProofPlan, name: str) -> tuple[ProofModule, dict[str, StepKey]]:
     """Return the module ``name`` with the proof, and the keys of the steps about conjuncts by step id."""
-    builder = _Builder(plan, name)
+    builder = ProofBuilder(plan, name)
     return builder.module(), builder.keys
 
 
-class _Builder:
+class ProofBuilder:
+    """Builds the proof of a plan. Theorems that extend the proof need the public names.
+
+    whole, goal                    the names of the invariant and of the property.
+    initiation, consecution, safe  the names of the theorems.
+    assumed                        the names of the assumptions.
+    specification, opening         the specification, and the definitions that hide its conjuncts.
+    taken                          the names that the module has, apart from those of its theorems.
+    """
+
     def __init__(self, plan: ProofPlan, name: str) -> None:
         self.keys: dict[str, StepKey] = {}
-        self._plan, self._name, self._system = plan, name, plan.problem.system
+        self.plan, self._name, self._system = plan, name, plan.problem.system
         self._conjuncts = {c.name: c for c in plan.invariant.conjuncts}
         self._numbers = {c.name: number for number, c in plan.invariant.numbered.items()}
         self._restated = [plan.restated] if plan.restated else []
-        self._taken = taken = {
+        self._steps = {c.name: c for c in plan.step_goals}
+        self.goal = (plan.restated or plan.invariant.goal).name
+        self.taken = taken = {
+            *self._steps,
             *self._system.module.scope.names,
             *self._conjuncts,
             *(c.name for c in self._restated),
         }
-        self._whole, self._initiation, self._consecution, self._safe = (
+        self.whole, self.initiation, self.consecution, self.safe = (
             unused_name(n, taken) for n in THEOREMS
         )
         self._quorum_facts = {
             family: {unused_name(n, taken): fact for n, fact in facts.items()}
             for family, facts in plan.families.items()
         }
-        steps = (plan.step(StepKey(theorem, name)) for theorem in STEP_KINDS for name in self._conjuncts)
+        steps = (plan.step(StepKey(theorem, name)) for theorem in STEP_KINDS for name in (*self._conjuncts, *self._steps))
         self._cited = {f for s in steps for f in s.facts or ()} | {_AT_MOST_ONE for _ in self._restated}
         self._corollaries = {n: unused_name(n, taken) for n in corollaries(taken) if n in self._cited}
         self._names = NamesAt(self._system.module.scope)
         self._outside = dict(self._outsiders())
-        self._next = self._definitions([self._system.next])
+        self._next = self.definitions([self._system.next])
         assumed = [
             f.hypothesis for f in self._system.assumptions if f.hypothesis.statement not in plan.left_out
         ]
@@ -82,10 +95,11 @@ class _Builder:
             unused_name(f"Assumption{i}", taken): h.statement
             for i, h in enumerate(assumed, 1) if h.name not in citable and isinstance(h.statement, Term)
         }
-        self._assumed = [*citable, *self._repeated, *(n for n, _ in self._outside.values())]
+        self.assumed = [*citable, *self._repeated, *(n for n, _ in self._outside.values())]
+        self.specification, self.opening = self._specification()
 
     def module(self) -> ProofModule:
-        added = self._plan.problem.additions
+        added = self.plan.problem.additions
         library = ("TLAPS", *added.extends, *("FiniteSetTheorems",) * bool(self._cited))
         extends = dict.fromkeys((added.module or self._system.module.name, *library))
         return ProofModule(self._name, tuple(extends), tuple(self._units()))
@@ -93,80 +107,88 @@ class _Builder:
     def _units(self) -> Iterator[ModuleUnit]:
         for i, (name, formula) in enumerate(self._repeated.items()):
             yield ModuleUnit("ASSUME", name, self._block(formula), comment="" if i else _ADDED)
-        for conjunct in (*self._conjuncts.values(), *self._restated):
+        for conjunct in (*self._conjuncts.values(), *self._restated, *self._steps.values()):
             if not conjunct.defined:
                 yield ModuleUnit("", conjunct.name, self._block(conjunct.formula))
-        yield ModuleUnit("", self._whole, "\n".join(f"/\\ {name}" for name in self._conjuncts))
+        yield ModuleUnit("", self.whole, "\n".join(f"/\\ {name}" for name in self._conjuncts))
         for corollary, name in self._corollaries.items():
-            yield self._theorem(name, *corollaries(self._taken)[corollary])
+            yield self._theorem(name, *corollaries(self.taken)[corollary])
         for symbol, (name, fact) in self._outside.items():
             yield self._theorem(
-                name, self._block(fact), ByProof(("NoSetContainsEverything",), self._called([symbol]))
+                name, self._block(fact), ByProof(("NoSetContainsEverything",), self.called([symbol]))
             )
         for name, fact in (pair for facts in self._quorum_facts.values() for pair in facts.items()):
-            yield self._theorem(name, self._block(fact), self._by([], self._definitions([fact])))
+            yield self._theorem(name, self._block(fact), self._by([], self.definitions([fact])))
         yield from (self._initiation_theorem(), self._consecution_theorem(), self._safety_theorem())
 
     def _theorem(self, name: str, statement: str, proof: Draft) -> ModuleUnit:
         return ModuleUnit(
-            "THEOREM", name, statement, replaced(proof, self._plan.searched, f"{self._name}!{name}")
+            "THEOREM", name, statement, replaced(proof, self.plan.searched, f"{self._name}!{name}")
         )
 
     def _initiation_theorem(self) -> ModuleUnit:
         init, steps = self._operand(self._system.init), []
-        for i, conjunct in self._plan.invariant.numbered.items():
-            key = self.keys[f"{self._name}!{self._initiation}!<1>{i}"] = StepKey("initiation", conjunct.name)
-            names = [*self._definitions([self._system.init]), *self._unfolded([conjunct])]
+        for i, conjunct in self.plan.invariant.numbered.items():
+            key = self.keys[f"{self._name}!{self.initiation}!<1>{i}"] = StepKey("initiation", conjunct.name)
+            names = [*self.definitions([self._system.init]), *self.unfolded([conjunct])]
             steps.append(
                 (f"{init} => {conjunct.name}", self._by(*self._about_quorums([conjunct.formula], names), key))
             )
-        proof = _cases(1, steps, [self._whole], self._numbers.values())
-        return self._theorem(self._initiation, f"{init} => {self._whole}", proof)
+        proof = _cases(1, steps, [self.whole], self._numbers.values())
+        return self._theorem(self.initiation, f"{init} => {self.whole}", proof)
 
     def _consecution_theorem(self) -> ModuleUnit:
-        whole, subscript = self._whole, self._line(self._system.subscript)
-        keys = [StepKey("consecution", name) for name in (*self._conjuncts, "")]
-        steps = [self._consecution_step(self._conjuncts[key.conjunct], key) for key in keys[:-1]]
+        whole, subscript = self.whole, self._line(self._system.subscript)
+        keys = [StepKey("consecution", name) for name in (*self._conjuncts, *self._steps, "")]
+        every = {**self._conjuncts, **self._steps}
+        steps = [self._consecution_step(every[key.conjunct], key) for key in keys[:-1]]
+        after = " /\\ ".join([f"{whole}'", *self._steps])
         names = [
             whole,
-            *self._definitions([self._system.subscript]),
-            *self._unfolded(self._conjuncts.values()),
+            *self.definitions([self._system.subscript]),
+            *self.unfolded(every.values()),
         ]
         steps.append(
             (
-                f"{whole} /\\ UNCHANGED {subscript} => {whole}'",
+                f"{whole} /\\ UNCHANGED {subscript} => {after}",
                 ByProof(self._pragmas, tuple(dict.fromkeys(names))),
             )
         )
-        numbers = [*self._numbers.values(), max(self._numbers.values()) + 1]
+        numbers = [*self._numbers.values()]
+        numbers += islice(count(max(numbers) + 1), len(self._steps) + 1)
         for i, key, (_, proof) in zip(numbers, keys, steps, strict=True):
-            self.keys[at := f"{self._name}!{self._consecution}!<1>{i}"] = key
+            self.keys[at := f"{self._name}!{self.consecution}!<1>{i}"] = key
             for case in proof.steps if isinstance(proof, StepsProof) else ():
                 self.keys[f"{at}!<2>{case.label or 'QED'}"] = key._replace(case=int(case.label or 0))
-        statement = f"{whole} /\\ [{self._operand(self._system.next)}]_{subscript} => {whole}'"
-        return self._theorem(self._consecution, statement, _cases(1, steps, [whole], numbers))
+        statement = f"{whole} /\\ [{self._operand(self._system.next)}]_{subscript} => {after}"
+        return self._theorem(self.consecution, statement, _cases(1, steps, [whole], numbers))
 
     def _consecution_step(self, conjunct: Conjunct, key: StepKey) -> tuple[str, Draft]:
-        plan, types = self._plan, self._types(conjunct)
+        plan, types = self.plan, self._types(conjunct)
         if plan.implied and conjunct is plan.invariant.goal:
             others = " /\\ ".join(f"{name}'" for name in self._conjuncts if name != conjunct.name)
             return f"{others} => {conjunct.name}'", self._by(
-                [], self._unfolded(self._conjuncts.values()), key
+                [], self.unfolded(self._conjuncts.values()), key
             )
         premises, next_ = self._premises(conjunct, conjunct.needs), self._operand(self._system.next)
         typed = [] if conjunct is types or _has_premises(types) else [f"<1>{self._numbers[types.name]}"]
         proof: Draft
-        if plan.states and typed:
-            proof = ByProof(tuple(typed), tuple(dict.fromkeys(self._unfolded([types, conjunct]))))
+        if conjunct.name in self._steps and not plan.step(key).split:
+            relation = () if is_about_one_action(conjunct.formula, self._system) else self._next
+            proof = self._by(typed, [*relation, *self.unfolded(premises)], key)
+        elif conjunct.name in self._steps:
+            proof = _cases(2, list(self._by_action(conjunct, key, typed)), self.called(self._above_actions()))
+        elif plan.states and typed:
+            proof = ByProof(tuple(typed), tuple(dict.fromkeys(self.unfolded([types, conjunct]))))
         elif plan.states:
             cases = (f"({self._line(s)}) /\\ {next_} => ({self._line(t)})'" for s, t in plan.states.items())
             proof = _cases(2, [(case, self._by([], self._next)) for case in cases], [types.name])
         elif conjunct.by_action or plan.step(key).split:
             proof = _cases(
-                2, list(self._by_action(conjunct, key, typed)), self._called(self._above_actions())
+                2, list(self._by_action(conjunct, key, typed)), self.called(self._above_actions())
             )
         else:
-            proof = self._by(typed, [*self._next, *self._unfolded(premises)], key)
+            proof = self._by(typed, [*self._next, *self.unfolded(premises)], key)
         return self._triple(premises, next_, conjunct), proof
 
     def _by_action(self, conjunct: Conjunct, key: StepKey, typed: list[str]) -> Iterator[tuple[str, Draft]]:
@@ -174,48 +196,50 @@ class _Builder:
             premises = self._premises(
                 conjunct, conjunct.by_action[i - 1] if conjunct.by_action else conjunct.needs
             )
-            names = [*self._definitions([action]), *self._unfolded(premises)]
+            names = [*self.definitions([action]), *self.unfolded(premises)]
             facts, names = self._about_quorums([action, *(p.formula for p in premises)], names)
-            if (only := self._plan.step(key._replace(case=i)).quorum_fact) is not None:
+            if (only := self.plan.step(key._replace(case=i)).quorum_fact) is not None:
                 facts = facts[only : only + 1]
             proof = self._by(facts if conjunct.by_action else [*typed, *facts], names, key)
             yield self._triple(premises, f"({self._line(action)})", conjunct), proof
 
     def _safety_theorem(self) -> ModuleUnit:
         """``Spec => []P`` by name, so that the theorem follows later changes of Spec."""
-        system, goal, implies = self._system, self._plan.invariant.goal, ByProof((), (self._whole,))
+        goal, implies = self.plan.invariant.goal, ByProof((), (self.whole,))
         for stated in self._restated:
-            names = dict.fromkeys([self._whole, *self._unfolded([goal, stated])])
+            names = dict.fromkeys([self.whole, *self.unfolded([goal, stated])])
             goal, implies = stated, ByProof((self._corollaries[_AT_MOST_ONE],), tuple(names))
-        specification, fair = (
-            system.specification,
-            symbols_in(conjunction(system.fairness), system.definitions),
+        qed = ByProof((self.initiation, self.consecution, "<1>1", "PTL"), self.opening)
+        proof = StepsProof(
+            (DraftStep("1", f"{self.whole} => {goal.name}", implies), DraftStep("", "QED", qed))
         )
+        return self._theorem(self.safe, f"{self.specification} => []{goal.name}", proof)
+
+    def _specification(self) -> tuple[str, tuple[str, ...]]:
+        system = self._system
+        specification, fair = system.specification, symbols_in(conjunction(system.fairness), system.definitions)
         used = symbols_in(specification, system.definitions)
         temporal = [s for s in used if s.kind is Kind.DEFINED and s.level is Level.TEMPORAL and s not in fair]
-        if len(unfolded := self._called(temporal)) < len(temporal):  # LOCAL definitions cannot be unfolded
+        if len(unfolded := self.called(temporal)) < len(temporal):  # LOCAL definitions cannot be unfolded
             specification, unfolded = system.formula, ()
-        qed = ByProof((self._initiation, self._consecution, "<1>1", "PTL"), unfolded)
-        proof = StepsProof(
-            (DraftStep("1", f"{self._whole} => {goal.name}", implies), DraftStep("", "QED", qed))
-        )
-        premise = (self._line if is_builtin(specification, "/\\") else self._operand)(specification)
-        return self._theorem(self._safe, f"{premise} => []{goal.name}", proof)
+        return (self._line if is_builtin(specification, "/\\") else self._operand)(specification), unfolded
 
     def _types(self, conjunct: Conjunct) -> Conjunct:
         """The type invariant that the conjunct's steps assume."""
-        return self._conjuncts[conjunct.earlier.types] if conjunct.earlier else self._plan.invariant.types
+        return self._conjuncts[conjunct.earlier.types] if conjunct.earlier else self.plan.invariant.types
 
     def _triple(self, premises: Iterable[Conjunct], action: str, conjunct: Conjunct) -> str:
         """A step assumes the types in the next state if it cannot cite their step, which needs lemmas."""
         types = self._types(conjunct)
         after = [f"{types.name}'"] if _has_premises(types) and conjunct is not types else []
-        return " /\\ ".join([*(p.name for p in premises), action, *after]) + f" => {conjunct.name}'"
+        before = [p.name for p in premises if p.name not in self._steps]
+        prime = "'" * (conjunct.name not in self._steps)
+        return " /\\ ".join([*before, action, *after]) + f" => {conjunct.name}{prime}"
 
     def _premises(self, conjunct: Conjunct, names: Iterable[str]) -> list[Conjunct]:
         """The types, the named conjuncts and the conjunct itself, without repetitions."""
         return [
-            self._conjuncts[n]
+            self._conjuncts.get(n, conjunct)
             for n in dict.fromkeys((self._types(conjunct).name, *names, conjunct.name))
         ]
 
@@ -223,16 +247,16 @@ class _Builder:
     def _pragmas(self) -> tuple[str, ...]:
         """ExpandENABLED if the invariant says what is enabled."""
         used = symbols_in(
-            conjunction([c.formula for c in self._conjuncts.values()]), self._system.definitions
+            conjunction(self.plan.formulas), self._system.definitions
         )
         return ("ExpandENABLED",) if any(s.name == "ENABLED" for s in used) else ()
 
     def _by(self, facts: Sequence[str], definitions: Iterable[str], key: StepKey | None = None) -> ByProof:
         """Cite the facts, the assumptions, and the step's theorems about finite sets."""
-        step = self._plan.step(key)
-        earlier = key is not None and self._conjuncts[key.conjunct].earlier
-        optional = self._plan.problem.from_model if earlier else self._plan.optional
-        assumed = (n for n in self._assumed if step.optional or self._repeated.get(n) not in optional)
+        step = self.plan.step(key)
+        earlier = key is not None and key.conjunct in self._conjuncts and self._conjuncts[key.conjunct].earlier
+        optional = self.plan.problem.from_model if earlier else self.plan.optional
+        assumed = (n for n in self.assumed if step.optional or self._repeated.get(n) not in optional)
         about_sets = (self._corollaries.get(f, f) for f in step.facts or ())
         return ByProof((*facts, *assumed, *about_sets, *self._pragmas), tuple(dict.fromkeys(definitions)))
 
@@ -242,16 +266,16 @@ class _Builder:
         operators = {t.op for t in mentioned if isinstance(t, Apply)}
         families = [
             f
-            for f in self._plan.families
+            for f in self.plan.families
             if f in mentioned or (f.free and isinstance(f, Apply) and f.op in operators)
         ]
-        hidden = self._definitions(families)
+        hidden = self.definitions(families)
         return [n for f in families for n in self._quorum_facts[f]], [n for n in names if n not in hidden]
 
     def _outsiders(self) -> Iterator[tuple[Symbol, tuple[str, Term]]]:
         r"""For each ``None == CHOOSE v : v \notin S``, a named theorem ``None \notin S`` to cite instead."""
         system = self._system
-        whole = conjunction([system.init, system.next, *(c.formula for c in self._conjuncts.values())])
+        whole = conjunction([system.init, system.next, *self.plan.formulas])
         for symbol in symbols_in(whole, system.definitions):
             known = system.definitions.get(symbol)
             body = None if known is None or symbol.arity or symbol.level is not Level.CONSTANT else known.body
@@ -260,29 +284,24 @@ class _Builder:
                 if not is_builtin(inside, "\\in") or inside.args[0] != ref(value):
                     continue
                 if not inside.args[1].free and (name := called(symbol, self._names)):
-                    theorem = unused_name(f"{name.replace('!', '')}IsOutside", self._taken)
+                    theorem = unused_name(f"{name.replace('!', '')}IsOutside", self.taken)
                     yield symbol, (theorem, instantiate(body, (ref(symbol),)))
 
     def _above_actions(self) -> Iterable[Symbol]:
-        """The definitions to unfold in order to see that a step is one of the actions."""
-        actions = {a.formula.op for a in self._system.actions if isinstance(a.formula, Apply)}
-        above = {
-            s: d for s, d in self._system.definitions.items() if s.level is Level.ACTION and s not in actions
-        }
-        return (s for s in symbols_in(self._system.next, above) if s in above)
+        return above_actions(self._system.next, self._system.actions, self._system.definitions)
 
-    def _unfolded(self, conjuncts: Iterable[Conjunct]) -> list[str]:
+    def unfolded(self, conjuncts: Iterable[Conjunct]) -> list[str]:
         """The names of the conjuncts, and of the definitions that they use."""
         conjuncts = list(conjuncts)
-        return [*(c.name for c in conjuncts), *self._definitions(c.formula for c in conjuncts)]
+        return [*(c.name for c in conjuncts), *self.definitions(c.formula for c in conjuncts)]
 
-    def _definitions(self, terms: Iterable[Term]) -> tuple[str, ...]:
+    def definitions(self, terms: Iterable[Term]) -> tuple[str, ...]:
         """The names of the definitions that the terms use."""
         used = dict.fromkeys(s for term in terms for s in symbols_in(term, self._system.definitions))
         own = (s for s in used if s.kind is Kind.DEFINED and (s.scope, s.name) not in _AXIOMATISED)
-        return self._called(s for s in own if s not in self._outside)
+        return self.called(s for s in own if s not in self._outside)
 
-    def _called(self, symbols: Iterable[Symbol]) -> tuple[str, ...]:
+    def called(self, symbols: Iterable[Symbol]) -> tuple[str, ...]:
         return tuple(name for s in symbols if (name := called(s, self._names)))
 
     def _block(self, formula: Term) -> str:

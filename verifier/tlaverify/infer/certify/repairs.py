@@ -16,6 +16,7 @@ from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Term, conjunction
 from tlaverify.kernel.verdict import Refuted
 from tlaverify.schedule.job import Goal
+from tlaverify.systems.actions import is_about_one_action
 
 _LONG_EFFORT: Final = 0.5
 """The effort for the steps of single actions that ran out of resources."""
@@ -54,7 +55,9 @@ def check_first_pass(plan: ProofPlan, checker: ProofChecker, split: bool = False
 
 
 def _can_split(plan: ProofPlan, key: StepKey) -> bool:
-    return key.theorem == "consecution" and not plan.step(key).split and len(plan.problem.system.actions) > 1
+    system = plan.problem.system
+    single = any(c.name == key.conjunct and is_about_one_action(c.formula, system) for c in plan.step_goals)
+    return key.theorem == "consecution" and not plan.step(key).split and len(system.actions) > 1 and not single
 
 
 def check_with_repairs(plan: ProofPlan, checker: ProofChecker) -> Checked:
@@ -106,8 +109,8 @@ def _one_quorum_fact(checked: Checked, checker: ProofChecker) -> Checked:
 
 def _split_by_action(checked: Checked, checker: ProofChecker) -> Checked:
     """Give each action a step of its own where a consecution step ran out of resources."""
-    long = [k for k in checked.steps(filter(is_cut_short, checked.unproved)) if k.theorem == "consecution"]
-    if not long or len(checked.plan.problem.system.actions) < 2:
+    long = [k for k in checked.steps(filter(is_cut_short, checked.unproved)) if _can_split(checked.plan, k)]
+    if not long:
         return checked
     split = checker.check(checked.plan.with_steps(long, split=True))
     if checker.effort < _LONG_EFFORT and not split.interrupted:
@@ -179,7 +182,7 @@ def weaker_types(failed: FailedProof) -> Iterator[Invariant]:
 def with_needed_types(plan: ProofPlan) -> Invariant:
     """Keep only the types of the variables that the goal and the lemmas mention."""
     problem, invariant = plan.problem, plan.invariant
-    whole = conjunction([c.formula for c in (invariant.goal, *invariant.lemmas)])
+    whole = conjunction([*(c.formula for c in (invariant.goal, *invariant.lemmas)), *problem.steps])
     typing = problem.typing.only(variables_in(whole, problem.system.definitions))
     return (
         plan.invariant if len(typing.types) in (0, len(problem.typing.types)) else _with_types(plan, typing)

@@ -28,7 +28,7 @@ def drop_unused_assumptions(checked: Checked, checker: ProofChecker) -> Checked:
     plan, system, formulas = checked.plan, checked.plan.problem.system, checked.plan.problem.from_model
     if not formulas or checked.unproved:
         return checked
-    whole = conjunction([system.init, system.next, *(c.formula for c in plan.invariant.conjuncts)])
+    whole = conjunction([system.init, system.next, *plan.formulas])
     mentioned = symbols_in(whole, system.definitions)
     relevant = [
         f for f in formulas

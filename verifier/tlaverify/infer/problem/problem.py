@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from tlaverify.evaluate.values import Value
 from tlaverify.infer.problem.additions import Additions
 from tlaverify.infer.problem.types import Typing
-from tlaverify.kernel.term import Symbol, Term
+from tlaverify.kernel.term import Symbol, Term, conjunction
 from tlaverify.systems.system import TransitionSystem
 
 
@@ -61,6 +61,11 @@ class Problem:
         added = {n for n, origin in self.additions.assumed.items() if origin != "--assume"}
         found = (f.hypothesis for f in self.system.assumptions if f.hypothesis.name in added)
         return tuple(h.statement for h in found if isinstance(h.statement, Term))
+
+    @property
+    def stated(self) -> Term:
+        """The goal together with ``steps``."""
+        return conjunction([self.goal, *self.steps])
 
     @property
     def searched(self) -> Term:

@@ -237,7 +237,7 @@ def _plan(run: InferenceRun, synthesis: Synthesis, graph: ProofGraph) -> ProofPl
     if proved and typing.types.items() <= proved.types.items() and set(typing.frozen) <= set(proved.frozen):
         problem = replace(problem, typing=proved)
     elif typing.open:
-        stated = conjunction([problem.goal, *typing.frozen, *map(statement, graph.lemmas)])
+        stated = conjunction([problem.stated, *typing.frozen, *map(statement, graph.lemmas)])
         needed = dependencies_of(system).closure(variables_in(stated, system.definitions))
         shown = synthesis.state.types
         wider = typing.wider(system.definitions, below=True).types

@@ -89,7 +89,7 @@ def _from_earlier_proofs(run: InferenceRun) -> Synthesised | None:
         else [proved.find(p) for p in all_conjuncts(problem.goal, problem.system.definitions)]
     )
     known = tuple(c for c in parts if c is not None)
-    if len(known) < len(parts) or problem.plain is not None or known[0].earlier is None:
+    if len(known) < len(parts) or problem.plain is not None or problem.steps or known[0].earlier is None:
         return None
     plan = run.plan()
     invariant = replace(plan.invariant, types=proved.by_name[known[0].earlier.types], lemmas=known)
@@ -102,7 +102,7 @@ def _from_earlier_proofs(run: InferenceRun) -> Synthesised | None:
 def _with_own_types(run: InferenceRun) -> Synthesised | None:
     """Prove the goal with the types of only those variables on which its values depend."""
     problem = run.problem
-    needed = dependencies_of(problem.system).closure(variables_in(problem.goal, problem.system.definitions))
+    needed = dependencies_of(problem.system).closure(variables_in(problem.stated, problem.system.definitions))
     typing = problem.typing.only(needed)
     if typing.types == problem.typing.types or typing.formula in run.shared.open_types:
         return None
@@ -178,7 +178,7 @@ def _conditional_types(run: InferenceRun, problem: Problem) -> Iterator[Typing]:
         sample = run.shared.space(problem, _STRATEGY).instances(problem).smallest()
     except NotExplored:
         return
-    needed = whole.only(variables_in(problem.goal, problem.system.definitions))
+    needed = whole.only(variables_in(problem.stated, problem.system.definitions))
     for typing in (whole,) if needed.types == whole.types else (whole, needed):
         facts = [] if sample is None else list(conditional_types(typing, sample))
         if stronger := with_inductive(replace(problem, typing=typing), facts, run.checker.prover):

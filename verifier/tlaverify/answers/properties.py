@@ -1,0 +1,182 @@
+"""Search for the proof of a temporal property of a subject, and check the result against the question."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from typing import Final, TypeVar, cast
+
+from tlaverify.answers.answer import ProofAttempt
+from tlaverify.answers.ask import NO_GOAL, InvariantSearch, refusal_reasons
+from tlaverify.infer.cti.refusal import TOO_LARGE, NotSearched
+from tlaverify.infer.outcome import Falsified, Inconclusive, Synthesised
+from tlaverify.infer.premises.missing_assumptions import IS_FINITE
+from tlaverify.infer.premises.model_assumptions import excluding, holds_in_model
+from tlaverify.infer.problem.problem import Problem
+from tlaverify.infer.question import SafetyGoal
+from tlaverify.infer.stages.state import Cost, Turns
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import Apply, Term, builtin, conjunction, ref
+from tlaverify.modelcheck.instances import check_small_instances
+from tlaverify.modelcheck.results import Check, Finding, Status, Violation
+from tlaverify.properties.certify import check_property
+from tlaverify.properties.graphs import StateGraph, small_graphs
+from tlaverify.properties.outcome import PropertyOutcome
+from tlaverify.properties.parts import Liveness
+from tlaverify.properties.proof.module import PropertyPlan
+from tlaverify.properties.reduction import Reduced, Reducer
+from tlaverify.session.certificate import Conjecture, certify_module
+from tlaverify.states.constants.modelled import SystemWithExamples
+from tlaverify.states.problems import NotExplored
+
+T = TypeVar("T")
+
+FIRST_TURN: Final = Cost.FALLBACK
+"""No turn of a property is cheaper, so that the invariants' lemmas are usually proved by then."""
+_MAX_ROUNDS: Final = 4
+"""How often the search starts again: with another instance, another assumption, or without the step map."""
+_SMALL_STATES: Final = 5_000
+
+
+@dataclass
+class PropertySearch:
+    """The search for one property. It shares types, assumptions and proved lemmas with the invariants.
+
+    finding   what the TLC model has shown about the property.
+    budget    multiplies the limits of the search for lemmas.
+    progress  is called with a message for each stage.
+    """
+
+    invariants: InvariantSearch
+    check: Check
+    finding: Finding
+    budget: float
+    progress: Callable[[str], None]
+
+    def attempt(self) -> Turns[ProofAttempt]:
+        """Search for a proof; for a property that the model violates, only for the missing fairness.
+
+        Raises DiagnosticError if an input cannot be read, or if the assumptions are contradictory.
+        """
+        started = time.perf_counter()
+        try:
+            violated = self.finding.status is Status.VIOLATED
+            attempt = self._explained() if violated else (yield from _no_cheaper(self._searched()))
+        except (NotExplored, NotSearched, *TOO_LARGE) as error:
+            attempt = ProofAttempt(refused=refusal_reasons(error))
+        except KeyboardInterrupt:
+            attempt = ProofAttempt(interrupted=True)
+        return replace(attempt, seconds=time.perf_counter() - started)
+
+    @property
+    def _formula(self) -> Term:
+        assert self.check.formula is not None
+        return self.check.formula
+
+    @property
+    def _true_in_model(self) -> bool:
+        return self.finding.status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR, Status.WITHIN_CONSTRAINT)
+
+    def _reducer(self, assumed: tuple[Term, ...]) -> Reducer:
+        problem = self.invariants.problem(NO_GOAL, (*self.invariants.assumptions, *assumed))
+        self.invariants.status("exploring small instances")
+        graphs: list[StateGraph] = []
+        with suppress(NotExplored):  # the prover may not need them
+            graphs = small_graphs(problem.system)
+        return Reducer(problem.system, self._formula, problem.typing.types, graphs)
+
+    def _explained(self) -> ProofAttempt:
+        violation = self.finding.violation
+        if violation is None or violation.trace.loop is None:
+            return ProofAttempt()
+        reducer = self._reducer(())
+        live = (p for p in reducer.parts if isinstance(p.claim, Liveness) and reducer.reduce(p) is None)
+        fairness = dict.fromkeys(f for part in live for f in reducer.missing_fairness(part))
+        return ProofAttempt(temporal=PropertyOutcome(fairness=tuple(fairness)))
+
+    def _searched(self) -> Turns[ProofAttempt]:
+        assumed: tuple[Term, ...] = ()
+        reducer, mapped, attempt = self._reducer(assumed), True, ProofAttempt()
+        for _ in range(_MAX_ROUNDS):
+            self.invariants.status("reducing the property to premises")
+            found = [reducer.reduce(part, mapped) for part in reducer.parts]
+            parts = tuple(r for r in found if r is not None)
+            if len(parts) < len(found) or any(map(reducer.is_false, parts)):
+                violation = self._violation(reducer)
+                more = excluding(reducer.system, violation.trace) if violation and self._true_in_model else []
+                if not {*more} <= {*assumed}:
+                    reducer = self._reducer(assumed := (*assumed, *more))
+                    continue
+                if violation is not None or len(parts) < len(found):
+                    part = reducer.parts[found.index(None)] if None in found else None
+                    fairness = tuple(reducer.missing_fairness(part)) if part else ()
+                    return ProofAttempt(violation=violation, temporal=PropertyOutcome(parts, part, fairness))
+            goal = SafetyGoal(conjunction([s for r in parts for s in r.states]), "", tuple(s for r in parts for s in r.steps))
+            problem, outcome = yield from self.invariants.search(
+                goal, self.budget, lambda: self._true_in_model, self.progress, assumed
+            )
+            problem, temporal = replace(problem, title=f"a premise of {self.check.name}"), PropertyOutcome(parts)
+            if isinstance(outcome, Falsified):  # this need not violate the property: the ranking may be wrong
+                variables = problem.system.variables
+                seeds = [tuple(state[v] for v in variables) for state in outcome.trace.states]
+                reducer.graphs.append(StateGraph(outcome.trace.instance, seeds))
+                attempt = ProofAttempt(temporal=temporal)
+                continue
+            if isinstance(outcome, Synthesised) and not outcome.checked.unproved:
+                return self._certified(problem, outcome, parts, reducer)
+            interrupted = outcome.interrupted or (not isinstance(outcome, Inconclusive) and outcome.checked.interrupted)
+            attempt = ProofAttempt(problem, outcome, interrupted=interrupted, temporal=temporal)
+            if interrupted or not any(a.targets for r in parts for a in r.mapped):
+                break
+            mapped = False
+            yield Cost.LONG_SEARCH
+        return attempt
+
+    def _violation(self, reducer: Reducer) -> Violation | None:
+        """A behaviour of one of the small instances that violates the property."""
+        instances = [graph.instance for graph in reducer.graphs]
+        return check_small_instances(reducer.system, self.check, _SMALL_STATES, instances).violation
+
+    def _certified(
+        self, problem: Problem, outcome: Synthesised, parts: tuple[Reduced, ...], reducer: Reducer
+    ) -> ProofAttempt:
+        """Derive the property from its premises. Only this method may report a property as proved."""
+        finite = _finite_constants(parts, reducer)
+        system, unused = problem.system, outcome.unused_assumptions
+        given = [f for f in finite if isinstance(system, SystemWithExamples) and holds_in_model(system, f)]
+        assumed = tuple(dict.fromkeys([*(f for f in problem.from_model if f in unused), *given]))
+        exact = tuple(a.exact for r in parts for a in r.mapped if a.exact is not None)
+        self.progress("deriving the property from its premises")
+        plan, checked = check_property(
+            PropertyPlan(self._formula, parts, outcome.checked.plan, (*reducer.variables.names,), assumed, exact),
+            self.invariants.checker,
+        )
+        model, stated = self.invariants.subject.model, list(problem.assumptions(unused))
+        stated += [(model.name if model else "", f) for f in plan.assumed if all(f != g for _, g in stated)]
+        temporal = PropertyOutcome(parts, plan=plan, checked=checked)
+        attempt = ProofAttempt(problem, outcome, assumptions=tuple(stated), temporal=temporal)
+        if checked.unproved:
+            open_ = any(checked.statement(r).startswith(IS_FINITE.name) for r in checked.unproved)
+            unsaid = tuple(f.args[0] for f in finite if open_ and f not in (*given, *system.assumed))
+            return replace(attempt, temporal=replace(temporal, finite=unsaid))
+        own = self.invariants.subject.system
+        asked = Conjecture(own.module, builtin("=>", own.specification, self._formula), tuple(f for _, f in stated))
+        objection = certify_module(asked, checked.module, checked.results, self.invariants.prover).objection
+        return replace(attempt, objection=objection) if objection else replace(attempt, proof=checked.text)
+
+
+def _finite_constants(parts: Sequence[Reduced], reducer: Reducer) -> list[Apply]:
+    """``IsFiniteSet(S)`` for the constant sets from which the rankings' finite sets are built."""
+    used = symbols_in(conjunction([s for r in parts for s in r.finite_sets]), reducer.system.definitions)
+    values = reducer.graphs[0].instance.constants if reducer.graphs else {}
+    return [Apply(IS_FINITE, (ref(c),)) for c in used if isinstance(values.get(c), frozenset)]
+
+
+def _no_cheaper(turns: Turns[T]) -> Turns[T]:
+    try:
+        while True:
+            yield max(next(turns), FIRST_TURN)
+    except StopIteration as end:
+        return cast("T", end.value)

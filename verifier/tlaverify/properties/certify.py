@@ -1,0 +1,47 @@
+"""Check the proof of a property whose premises are proved, and drop what the proof does not need."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Final
+
+from tlaverify.infer.certify.check import QUICK, Checked, ProofChecker
+from tlaverify.kernel.verdict import Unknown
+from tlaverify.properties.proof.module import PropertyPlan, build_property_proof
+
+_FIRST_EFFORT: Final = 0.25
+"""The share of the prover's budget for the first check. Optional theorems get no more."""
+_MAX_OPEN_STEPS: Final = 4
+"""``verify prove`` searches for proofs only if no more obligations than this are unknown."""
+
+
+def check_property(plan: PropertyPlan, checker: ProofChecker) -> tuple[PropertyPlan, Checked]:
+    """Return the plan without its unproved ``exact`` theorems and unused assumptions, and its results.
+
+    Raises NotSearched if the text of the proof is invalid, and KeyboardInterrupt.
+    """
+    first = _check(plan, replace(checker, effort=_FIRST_EFFORT))
+    failed = {r.step.split("!")[1] for r in first.unproved}
+    optional = build_property_proof(plan, checker.path.stem)[1]
+    plan = replace(plan, exact=tuple(formula for name, formula in optional.items() if name not in failed))
+    checked = _check(plan, checker)
+    unproved = checked.unproved
+    if 0 < len(unproved) <= _MAX_OPEN_STEPS and all(isinstance(r.verdict, Unknown) for r in unproved):
+        if (proofs := checker.complete(checked)) is not None:
+            plan = replace(plan, searched=proofs)
+            checked = _check(plan, checker)
+    if checked.unproved or plan.searched:
+        return plan, checked
+    quick = replace(checker, effort=QUICK, brief=True, first_pass=True)
+    for dropped in (plan.assumed, *((a,) for a in plan.assumed)):
+        fewer = replace(plan, assumed=tuple(a for a in plan.assumed if a not in dropped))
+        if fewer.assumed != plan.assumed and not (shorter := _check(fewer, quick)).unproved:
+            plan, checked = fewer, shorter
+    return plan, checked
+
+
+def _check(plan: PropertyPlan, checker: ProofChecker) -> Checked:
+    checked = checker.check(plan.premises, build_property_proof(plan, checker.path.stem)[0])
+    if checked.interrupted:
+        raise KeyboardInterrupt
+    return checked

@@ -1,0 +1,45 @@
+"""What the search for the proof of a temporal property has found."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from tlaverify.infer.certify.check import Checked
+from tlaverify.kernel.term import Term, is_builtin
+from tlaverify.properties.parts import Fairness, Part
+from tlaverify.properties.proof.module import PropertyPlan
+from tlaverify.properties.reduction import Reduced
+from tlaverify.semantics.printing import ONE_LINE, show
+
+
+@dataclass(frozen=True, slots=True)
+class PropertyOutcome:
+    """The reduction of a property, and what keeps it from a proof.
+
+    parts     the parts that were reduced to premises.
+    unranked  a liveness part for which no ranking was found.
+    fairness  further fairness conditions with which that part has a ranking in small instances.
+    finite    constants that the proof needs to be finite sets, although nothing says that they are.
+    plan, checked  the whole proof and its results; None unless the premises are proved.
+    """
+
+    parts: tuple[Reduced, ...] = ()
+    unranked: Part | None = None
+    fairness: tuple[Fairness, ...] = ()
+    finite: tuple[Term, ...] = ()
+    plan: PropertyPlan | None = None
+    checked: Checked | None = None
+
+    @property
+    def missing(self) -> str:
+        """``needs a finite set Keys``, or a similar phrase; empty if nothing is known to be missing."""
+        needs = [f"a finite set {show(s, ONE_LINE)}" for s in self.finite]
+        needs += [f"{'strong ' * f.strong}fairness of {_action(f)}" for f in self.fairness]
+        if needs:
+            return f"needs {' and '.join(needs)}"
+        return "" if self.unranked is None else "no ranking was found"
+
+
+def _action(fair: Fairness) -> str:
+    assert is_builtin(fair.taken, "<<>>_")
+    return show(fair.taken.args[0], ONE_LINE)
