@@ -111,7 +111,7 @@ class PropertySearch:
                     continue
                 if violation is not None or len(parts) < len(found):
                     part = reducer.parts[found.index(None)] if None in found else None
-                    fairness = tuple(reducer.missing_fairness(part)) if part else ()
+                    fairness = tuple(reducer.missing_fairness(part)) if part and violation else ()
                     return ProofAttempt(violation=violation, temporal=PropertyOutcome(parts, part, fairness))
             goal = SafetyGoal(conjunction([s for r in parts for s in r.states]), "", tuple(s for r in parts for s in r.steps))
             problem, outcome = yield from self.invariants.search(

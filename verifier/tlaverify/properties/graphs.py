@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 import operator
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import reduce
 from itertools import islice
 from typing import Any, Final, NamedTuple, TypeAlias
 
 from tlaverify.evaluate.values import Value
-from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.term import Bound, Symbol, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.states.constants import small_instances
 from tlaverify.states.explore import STEPS_PER_STATE, State
@@ -28,9 +27,6 @@ _MAX_ROWS: Final = 64
 """The number of values of the bound variables that are tried in one instance."""
 _MAX_SLOW_VALUES: Final = 200
 """How often one term may need the slow evaluator, which decides formulas about infinite sets."""
-_COMPARISONS: Final[Mapping[str, Callable[[Any, Any], bool]]] = {
-    "=": operator.eq, "<": operator.lt, "<=": operator.le,
-}
 
 Values: TypeAlias = Mapping[Symbol, Value]
 
@@ -90,15 +86,9 @@ class StateGraph:
             [i for i, step in enumerate(self.steps) if action in moves.get(step, ())]
             for action, _ in enumerate(instance.system.actions)
         ]
-        self._values: Final[dict[tuple[object, ...], list[Any]]] = {}
         self._truths: Final[dict[tuple[object, ...], Truth]] = {}
-
-    def values(self, term: Term, given: Values, formula: bool = False) -> list[Any]:
-        """The value of a state function in each state; None where it has none."""
-        key = term, formula, *(given[s] for s in _free(term))
-        if key not in self._values:
-            self._values[key] = self.evaluate(term, given, [(s,) for s in self.states], formula)
-        return self._values[key]
+        self._classes: Final[dict[tuple[frozenset[Symbol], ...], list[tuple[tuple[State, State], int]]]] = {}
+        self._projections: Final[dict[frozenset[Symbol], list[int]]] = {}
 
     def evaluate(
         self, term: Term, given: Values, places: Sequence[tuple[State, ...]], formula: bool = True
@@ -122,22 +112,44 @@ class StateGraph:
         """Evaluate a state predicate or an action on all steps."""
         key = formula, *(given[s] for s in _free(formula))
         if key not in self._truths:
-            found = self._on_steps(formula, given)
-            self._truths[key] = Truth(_bits(v is True for v in found), _bits(v is False for v in found))
+            reads = self.instance.reads(formula)
+            classes = self._alike(reads.now, reads.after)
+            found = list(zip(self._on_steps(formula, given, [step for step, _ in classes]), classes, strict=True))
+            true, false = (sum(bits for value, (_, bits) in found if value is wanted) for wanted in (True, False))
+            self._truths[key] = Truth(true, false)
         return self._truths[key]
 
-    def _on_steps(self, formula: Term, given: Values) -> list[Any]:
-        after = is_builtin(formula, "'")
-        predicate = formula.args[0] if is_builtin(formula, "'") else formula
-        if not mentions_next(predicate, self.instance.definitions):
-            values = self.values(predicate, given, formula=True)
-            return [values[step[after]] for step in self.steps]
-        if is_builtin_of(formula, _COMPARISONS) and formula.args[0] == builtin("'", formula.args[1]):
-            compare, values = _COMPARISONS[formula.op.name], self.values(formula.args[1], given)
-            if compare is operator.eq or all(v is None or isinstance(v, int) for v in values):
-                pairs = ((values[t], values[s]) for s, t in self.steps)
-                return [None if new is None or old is None else compare(new, old) for new, old in pairs]
-        return self.evaluate(formula, given, [(self.states[s], self.states[t]) for s, t in self.steps])
+    def _on_steps(self, formula: Term, given: Values, steps: Sequence[tuple[State, State]]) -> list[Any]:
+        """Evaluate ``P'`` and ``e' <= e`` with the code for P and e, because compiling takes time."""
+        if is_builtin(formula, "'"):
+            return self.evaluate(formula.args[0], given, [step[1:] for step in steps])
+        if is_builtin_of(formula, ("=", "<=")) and formula.args[0] == builtin("'", formula.args[1]):
+            values = self.evaluate(formula.args[1], given, [(s,) for step in steps for s in step], formula=False)
+            compare = operator.eq if is_builtin(formula, "=") else operator.le
+            if all(isinstance(v, int) for v in values):
+                return list(map(compare, values[1::2], values[::2]))
+        return self.evaluate(formula, given, steps)
+
+    def _alike(self, now: frozenset[Symbol], after: frozenset[Symbol]) -> list[tuple[tuple[State, State], int]]:
+        """The classes of steps that agree on these variables, each as one of its steps and a bit vector."""
+        if (now, after) not in self._classes:
+            before, later = self._projection(now), self._projection(after)
+            bits: dict[tuple[int, int], int] = {}
+            for i, (source, target) in enumerate(self.steps):
+                key = before[source], later[target]
+                bits[key] = bits.get(key, 0) | 1 << i
+            self._classes[now, after] = [((self.states[s], self.states[t]), b) for (s, t), b in bits.items()]
+        return self._classes[now, after]
+
+    def _projection(self, variables: frozenset[Symbol]) -> list[int]:
+        """For each state, the index of the first one that agrees with it on these variables."""
+        if variables not in self._projections:
+            columns = [i for i, v in enumerate(self.instance.system.variables) if v in variables]
+            first: dict[State, int] = {}
+            self._projections[variables] = [
+                first.setdefault(tuple(state[c] for c in columns), i) for i, state in enumerate(self.states)
+            ]
+        return self._projections[variables]
 
     def rows(self, bounds: Sequence[Bound], given: Values) -> Iterator[Values]:
         """Extend ``given`` by values of the bound variables. Raises NotExplored."""
@@ -218,8 +230,8 @@ class StepTable:
         for graph, values, _, _ in self._cells:
             taken = f"{graph.truth(action, values).true:0{len(graph.steps)}b}"[::-1]
             sources = {source for (source, _), bit in zip(graph.steps, taken, strict=True) if bit == "1"}
-            holds = graph.values(guard, values, formula=True)
-            if any(holds[i] is not False for i in graph.expanded - sources):
+            false = graph.truth(guard, values).false
+            if any(not false >> i & 1 for i in graph.expanded - sources):
                 return False
         return True
 
@@ -254,7 +266,3 @@ class StepTable:
 
 def _free(term: Term) -> list[Symbol]:
     return sorted(term.free, key=lambda s: s.name)
-
-
-def _bits(flags: Iterable[bool]) -> int:
-    return int(bytes(flags).translate(bytes.maketrans(b"\0\1", b"01"))[::-1] or b"0", 2)

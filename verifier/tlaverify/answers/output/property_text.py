@@ -57,7 +57,7 @@ def missing_lines(name: str, attempt: ProofAttempt, command: str, width: int) ->
     temporal = attempt.temporal or PropertyOutcome()
     if temporal.fairness:
         yield ""
-        said = f"{name} {temporal.missing}: in small instances it holds if the specification also has"
+        said = f"{name} {temporal.missing}: small instances have a ranking if the specification also has"
         yield from textwrap.wrap(said, width)
         yield from (f"  {show(fair.source, width, 2)}" for fair in temporal.fairness)
     elif temporal.finite:

@@ -49,6 +49,8 @@ STAGES: Final[tuple[Stage, ...]] = (
     partial(take_turn, name="quorum-sequences"),
     partial(take_turn, name="general"),
 )
+_STAGES_FOR_STEPS: Final = (STAGES[0], *STAGES[2:-3], by_enumeration, *STAGES[-3:])
+"""Proving a step goal for each enumerated state is slow, so lemmas come first."""
 
 
 def infer(problem: Problem, checker: ProofChecker, on_stage: Callable[[str], None]) -> Inference:
@@ -77,7 +79,7 @@ def infer_in_turns(
     run = InferenceRun(problem, checker, on_stage, on_status, on_slow, budget, small, shared or SharedState())
     result: Inference | None = None
     try:
-        for stage in (*STAGES, _give_up):
+        for stage in (*(_STAGES_FOR_STEPS if problem.steps else STAGES), _give_up):
             if (result := (yield from stage(run))) is not None:
                 break
     except Violated as violated:

@@ -34,7 +34,7 @@ from tlaverify.properties.ranking.rules import (
 from tlaverify.properties.vocabulary import Vocabulary
 from tlaverify.states.problems import NotExplored
 from tlaverify.systems.system import TransitionSystem
-from tlaverify.systems.unfold import all_conjuncts
+from tlaverify.systems.unfold import all_conjuncts, unfold_head
 
 _MAX_COMPONENTS: Final = 60
 """The length of a ranking before its unneeded components are dropped."""
@@ -75,6 +75,8 @@ class RankingLearner:
         own = [t for t in all_conjuncts(self._empty.trigger, self._system.definitions) if t != TRUE]
         own = [] if self._system.init in conjuncts(self._empty.trigger) else own
         own += [builtin("<=", *sides) for t in own if is_builtin(t, "=") for sides in (t.args, t.args[::-1])]
+        unequal = (unfold_head(negation(t), self._system.definitions) for t in self._empty.pending)
+        own += [builtin("<", *sides) for t in unequal if is_builtin(t, "=") for sides in (t.args, t.args[::-1])]
         tried: set[int] = set()
         for candidates in (lambda: (), lambda: own, lambda: [*own, *self._label_sets(), *self._literals]):
             ranking = replace(self._empty, kept=self._inductive(candidates()))
