@@ -29,7 +29,7 @@ class ProofAttempt:
     assumptions  what the proof assumes, each with its name, or with ``--assume`` or the configuration's name.
     violation    a behaviour of a small instance that violates the invariant.
     refused      why the search could not begin.
-    temporal     for a temporal property, its reduction. ``problem`` and ``outcome`` are then about its premises.
+    temporal     for a temporal property, its reduction. The first two fields are then about its premises.
     """
 
     problem: Problem | None = None

@@ -113,11 +113,18 @@ class PropertySearch:
                     part = reducer.parts[found.index(None)] if None in found else None
                     fairness = tuple(reducer.missing_fairness(part)) if part and violation else ()
                     return ProofAttempt(violation=violation, temporal=PropertyOutcome(parts, part, fairness))
-            goal = SafetyGoal(conjunction([s for r in parts for s in r.states]), "", tuple(s for r in parts for s in r.steps))
+            goal = SafetyGoal(
+                conjunction([s for r in parts for s in r.states]),
+                "",
+                tuple(s for r in parts for s in r.steps),
+            )
             problem, outcome = yield from self.invariants.search(
                 goal, self.budget, lambda: self._true_in_model, self.progress, assumed
             )
-            problem, temporal = replace(problem, title=f"a premise of {self.check.name}"), PropertyOutcome(parts)
+            problem, temporal = (
+                replace(problem, title=f"a premise of {self.check.name}"),
+                PropertyOutcome(parts),
+            )
             if isinstance(outcome, Falsified):  # this need not violate the property: the ranking may be wrong
                 variables = problem.system.variables
                 seeds = [tuple(state[v] for v in variables) for state in outcome.trace.states]
@@ -126,7 +133,9 @@ class PropertySearch:
                 continue
             if isinstance(outcome, Synthesised) and not outcome.checked.unproved:
                 return self._certified(problem, outcome, parts, reducer)
-            interrupted = outcome.interrupted or (not isinstance(outcome, Inconclusive) and outcome.checked.interrupted)
+            interrupted = outcome.interrupted or (
+                not isinstance(outcome, Inconclusive) and outcome.checked.interrupted
+            )
             attempt = ProofAttempt(problem, outcome, interrupted=interrupted, temporal=temporal)
             if interrupted or not any(a.targets for r in parts for a in r.mapped):
                 break
@@ -150,7 +159,9 @@ class PropertySearch:
         exact = tuple(a.exact for r in parts for a in r.mapped if a.exact is not None)
         self.progress("deriving the property from its premises")
         plan, checked = check_property(
-            PropertyPlan(self._formula, parts, outcome.checked.plan, (*reducer.variables.names,), assumed, exact),
+            PropertyPlan(
+                self._formula, parts, outcome.checked.plan, (*reducer.variables.names,), assumed, exact
+            ),
             self.invariants.checker,
         )
         model, stated = self.invariants.subject.model, list(problem.assumptions(unused))
@@ -162,7 +173,9 @@ class PropertySearch:
             unsaid = tuple(f.args[0] for f in finite if open_ and f not in (*given, *system.assumed))
             return replace(attempt, temporal=replace(temporal, finite=unsaid))
         own = self.invariants.subject.system
-        asked = Conjecture(own.module, builtin("=>", own.specification, self._formula), tuple(f for _, f in stated))
+        asked = Conjecture(
+            own.module, builtin("=>", own.specification, self._formula), tuple(f for _, f in stated)
+        )
         objection = certify_module(asked, checked.module, checked.results, self.invariants.prover).objection
         return replace(attempt, objection=objection) if objection else replace(attempt, proof=checked.text)
 

@@ -294,12 +294,14 @@ class _Session:
     def _proving(self, check: Check, named: bool) -> Iterator[int]:
         """Search for a proof, unless a behaviour of the specification itself violates the check.
 
+        After a lasso, it searches only for the missing fairness.
+
         named  whether messages begin with the name of the check.
         """
 
         def stop_if_refuted() -> None:
             violation = self._finding(check).violation
-            if violation is not None and not violation.trace.given:
+            if violation is not None and not violation.trace.given and violation.trace.loop is None:
                 raise _Refuted
 
         def true_in_model() -> bool:
@@ -310,16 +312,15 @@ class _Session:
         def progress(message: str) -> None:
             self._listener.progress(f"{check.name}: {message}" if named else message)
 
+        stop_if_refuted()
+        finding, budget = self._finding(check), self._options.budget
         if check.kind is CheckKind.PROPERTY:
             from tlaverify.answers.properties import FIRST_TURN, PropertySearch
 
             yield FIRST_TURN
             self._explore_all()  # so that no violation waits for this search
-        else:
-            stop_if_refuted()
-        finding, budget = self._finding(check), self._options.budget
-        if check.kind is CheckKind.PROPERTY:
-            attempt = yield from PropertySearch(self._search, check, finding, budget, progress).attempt()
+            search = PropertySearch(self._search, check, self._finding(check), budget, progress)
+            attempt = yield from search.attempt()
         elif check.formula is None or finding.status is Status.VIOLATED:
             formula = check.formula or builtin("ENABLED", self._subject.system.next)
             attempt = self._search.attempt_briefly(check.name, formula, _BRIEF_BUDGET * budget)

@@ -69,7 +69,9 @@ def evaluate_assumptions(instance: Instance, assumptions: Iterable[Hypothesis]) 
     return AssumptionValues(undecided=tuple(undecided), about_run=tuple(about_run))
 
 
-def check_small_instances(system: TransitionSystem, check: Check, limit: int, instances: Sequence[Instance] = ()) -> Finding:
+def check_small_instances(
+    system: TransitionSystem, check: Check, limit: int, instances: Sequence[Instance] = ()
+) -> Finding:
     """The first violation in a small instance, or else the finding in the last one.
 
     limit  the number of states to explore in each instance.

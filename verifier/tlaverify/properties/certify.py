@@ -26,10 +26,10 @@ def check_property(plan: PropertyPlan, checker: ProofChecker) -> tuple[PropertyP
     plan = replace(plan, exact=tuple(formula for name, formula in optional.items() if name not in failed))
     checked = _check(plan, checker)
     unproved = checked.unproved
-    if 0 < len(unproved) <= _MAX_OPEN_STEPS and all(isinstance(r.verdict, Unknown) for r in unproved):
-        if (proofs := checker.complete(checked)) is not None:
-            plan = replace(plan, searched=proofs)
-            checked = _check(plan, checker)
+    few = 0 < len(unproved) <= _MAX_OPEN_STEPS and all(isinstance(r.verdict, Unknown) for r in unproved)
+    if few and (proofs := checker.complete(checked)) is not None:
+        plan = replace(plan, searched=proofs)
+        checked = _check(plan, checker)
     if checked.unproved or plan.searched:
         return plan, checked
     quick = replace(checker, effort=QUICK, brief=True, first_pass=True)

@@ -30,7 +30,7 @@ from tlaverify.systems.unfold import unfold_head
 def guard_of(action: Term, definitions: Mapping[Symbol, Definition]) -> Term:
     r"""The action without its primed conjuncts. Each step of the action begins in a state with this guard.
 
-        pc = "a" /\ IF x = 0 THEN ~lock /\ lock' ELSE UNCHANGED lock    gives    pc = "a" /\ (x = 0 => ~lock)
+    pc = "a" /\ IF x = 0 THEN ~lock /\ lock' ELSE UNCHANGED lock    gives    pc = "a" /\ (x = 0 => ~lock)
     """
     if not mentions_next(action, definitions):
         return action

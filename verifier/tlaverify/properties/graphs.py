@@ -114,8 +114,12 @@ class StateGraph:
         if key not in self._truths:
             reads = self.instance.reads(formula)
             classes = self._alike(reads.now, reads.after)
-            found = list(zip(self._on_steps(formula, given, [step for step, _ in classes]), classes, strict=True))
-            true, false = (sum(bits for value, (_, bits) in found if value is wanted) for wanted in (True, False))
+            found = list(
+                zip(self._on_steps(formula, given, [step for step, _ in classes]), classes, strict=True)
+            )
+            true, false = (
+                sum(bits for value, (_, bits) in found if value is wanted) for wanted in (True, False)
+            )
             self._truths[key] = Truth(true, false)
         return self._truths[key]
 
@@ -124,13 +128,17 @@ class StateGraph:
         if is_builtin(formula, "'"):
             return self.evaluate(formula.args[0], given, [step[1:] for step in steps])
         if is_builtin_of(formula, ("=", "<=")) and formula.args[0] == builtin("'", formula.args[1]):
-            values = self.evaluate(formula.args[1], given, [(s,) for step in steps for s in step], formula=False)
+            values = self.evaluate(
+                formula.args[1], given, [(s,) for step in steps for s in step], formula=False
+            )
             compare = operator.eq if is_builtin(formula, "=") else operator.le
             if all(isinstance(v, int) for v in values):
                 return list(map(compare, values[1::2], values[::2]))
         return self.evaluate(formula, given, steps)
 
-    def _alike(self, now: frozenset[Symbol], after: frozenset[Symbol]) -> list[tuple[tuple[State, State], int]]:
+    def _alike(
+        self, now: frozenset[Symbol], after: frozenset[Symbol]
+    ) -> list[tuple[tuple[State, State], int]]:
         """The classes of steps that agree on these variables, each as one of its steps and a bit vector."""
         if (now, after) not in self._classes:
             before, later = self._projection(now), self._projection(after)
@@ -204,7 +212,8 @@ class StepTable:
         """The table with more variables. Raises NotExplored if a domain cannot be enumerated."""
         if bounds not in self._children:
             self._children[bounds] = StepTable(
-                (graph, row, start) for graph, values, start, _ in self._cells
+                (graph, row, start)
+                for graph, values, start, _ in self._cells
                 for row in islice(graph.rows(bounds, values), _MAX_ROWS)
             )
         return self._children[bounds]
@@ -223,7 +232,7 @@ class StepTable:
 
     def holds_initially(self, formula: Term) -> bool:
         """Whether the formula is true in the first state of each graph. This is a cheap test."""
-        return all(g.evaluate(formula, values, [g.states[:1]])[0] for g, values, _, _ in self._cells)
+        return all(g.evaluate(formula, values, [(g.states[0],)])[0] for g, values, _, _ in self._cells)
 
     def is_enabled(self, guard: Term, action: Term) -> bool:
         """Whether the action has a step from each expanded state that satisfies the guard."""

@@ -128,7 +128,9 @@ class TemporalReader:
     def __init__(self, system: TransitionSystem, variables: Variables) -> None:
         self._system, self._variables = system, variables
 
-    def parts(self, term: Term, bounds: tuple[Bound, ...] = (), given: tuple[Term, ...] = ()) -> Iterator[Part]:
+    def parts(
+        self, term: Term, bounds: tuple[Bound, ...] = (), given: tuple[Term, ...] = ()
+    ) -> Iterator[Part]:
         """The parts of ``given => term``."""
         head = self._head(term)
         inner = self._head(head.args[0]) if is_builtin(head, "[]") else None
@@ -171,7 +173,11 @@ class TemporalReader:
             step = builtin("<<>>_", term.args[1], term.args[0])
             return builtin("ENABLED", step), step, is_builtin(term, "SF_")
         if (again := self._under(term, True, "[]", "<>")) is not None:
-            return (TRUE, again, False) if self._level(again) is Level.ACTION else (negation(again), FALSE, False)
+            return (
+                (TRUE, again, False)
+                if self._level(again) is Level.ACTION
+                else (negation(again), FALSE, False)
+            )
         if is_builtin_of(term, ("\\/", "=>")) and len(term.args) == 2:  # an INSTANCE spells out WF and SF
             taken, positive = self._under(term.args[1], True, "[]", "<>"), is_builtin(term, "\\/")
             for strong, operators in ((False, ("[]", "<>")), (True, ("<>", "[]"))):
@@ -204,7 +210,7 @@ class TemporalReader:
         return Liveness(conjunction(trigger), tuple(found.pending), tuple(found.later), tuple(found.fair))
 
     def _assume(self, term: Term, positive: bool, found: _Violation, moved: bool) -> None:
-        """Add consequences of the formula, or of its negation. ``moved`` says that it holds at the trigger."""
+        """Add consequences of the formula, or of its negation. ``moved``: it holds at the trigger."""
         signed, term = term if positive else negation(term), self._head(term)
         if (level := self._level(term)) is Level.CONSTANT:
             found.pending.append(signed)

@@ -2,19 +2,29 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import cached_property
 from typing import Final
 
 from tlaverify.kernel.mentions import mentions_next, reached, variables_in
 from tlaverify.kernel.rewrite import conjuncts, subterms
-from tlaverify.kernel.term import Apply, Bind, Binder, Num, Symbol, Term, builtin, conjunction, disjunction, is_builtin, negation
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Num,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    disjunction,
+    is_builtin,
+)
 from tlaverify.properties.enabling import without_enabled
 from tlaverify.properties.graphs import StateGraph, StepTable
 from tlaverify.properties.parts import (
-    FALSE,
     TRUE,
     Always,
     Fairness,
@@ -85,7 +95,9 @@ class Reducer:
     def is_refinement(self) -> bool:
         """Whether the property has an initial predicate, as a specification has."""
         definitions = self.system.definitions
-        return any(isinstance(p.claim, Initially) and variables_in(p.formula, definitions) for p in self.parts)
+        return any(
+            isinstance(p.claim, Initially) and variables_in(p.formula, definitions) for p in self.parts
+        )
 
     def reduce(self, part: Part, mapped: bool = True) -> Reduced | None:
         """The premises of a part; None if no ranking is found. ``mapped`` asks for a step map."""
@@ -113,7 +125,9 @@ class Reducer:
                 found += self._reader.fairness(for_all(bounds, builtin(operator, subscript, formula)))
         for more in (weak, weak + strong):
             if (ranking := self._learn(part, [*self._fairness, *more])) is not None:
-                needed = [f for f in more if any(isinstance(c, Helpful) and c.fair == f for c in ranking.components)]
+                needed = [
+                    f for f in more if any(isinstance(c, Helpful) and c.fair == f for c in ranking.components)
+                ]
                 for fair in needed[::-1]:
                     others = [f for f in needed if f != fair]
                     needed = others if self._learn(part, [*self._fairness, *others]) else needed
@@ -153,10 +167,14 @@ class Reducer:
         if not is_action:
             return Reduced(part, states=whole)
         step = unfold_head(formula, definitions)
-        if not (mapped and self.is_refinement and self.graphs and not part.bounds and is_builtin(step, "[]_")):
+        if not (
+            mapped and self.is_refinement and self.graphs and not part.bounds and is_builtin(step, "[]_")
+        ):
             tables = tuple(self._tables(formula))
             return Reduced(part, steps=(implies(tables, whole[0]),), tables=tables)
-        actions = step_map(self.system, step, self.graphs, [p.term for p in self._vocabulary.predicates if not p.term.free])
+        actions = step_map(
+            self.system, step, self.graphs, [p.term for p in self._vocabulary.predicates if not p.term.free]
+        )
         return Reduced(part, steps=tuple(a.premise for a in actions), mapped=actions)
 
     @cached_property
@@ -164,18 +182,24 @@ class Reducer:
         return Vocabulary(self.system, self._types, (), self.variables)
 
     def _tables(self, formula: Term) -> Iterator[Term]:
-        """``Rank("blue") = 1`` and so on for ``Rank(phase)``: solvers do not find the witnesses of a CHOOSE."""
+        """``Rank("blue") = 1`` and so on for ``Rank(phase)``: solvers miss the witnesses of a CHOOSE."""
         definitions = self.system.own
-        calls = (t for whole in reached([formula], definitions) for t in subterms(whole) if isinstance(t, Apply))
-        found: dict[Term, None] = {}
+        calls = (
+            t for whole in reached([formula], definitions) for t in subterms(whole) if isinstance(t, Apply)
+        )
+        found: dict[Apply, None] = {}
         for call in (c for c in calls if len(c.args) == 1 and c.op in definitions):
             body = definitions[call.op].body
-            if isinstance(body, Bind) and body.binder is Binder.CHOOSE and not variables_in(body, definitions):
+            if (
+                isinstance(body, Bind)
+                and body.binder is Binder.CHOOSE
+                and not variables_in(body, definitions)
+            ):
                 for label, values in self._vocabulary.labels:
                     if variables_in(label.term, definitions) == variables_in(call.args[0], definitions):
                         found |= dict.fromkeys(Apply(call.op, (value,)) for value in values)
         for call in found:
-            results = {g.evaluate(call, {}, [g.states[:1]], formula=False)[0] for g in self.graphs}
+            results = {g.evaluate(call, {}, [(g.states[0],)], formula=False)[0] for g in self.graphs}
             if len(results) == 1 and isinstance(result := results.pop(), int):
                 yield builtin("=", call, Num(result))
 

@@ -81,9 +81,14 @@ class MappedAction:
         conditions = [t.condition for t in self.targets if t.condition is not None]
         if not self.targets or len(conditions) < len(self.targets):
             return None
-        return self._each_step(conjunction([
-            implies([*map(negation, conditions[:i]), conditions[i]], t.formula) for i, t in enumerate(self.targets)
-        ]))
+        return self._each_step(
+            conjunction(
+                [
+                    implies([*map(negation, conditions[:i]), conditions[i]], t.formula)
+                    for i, t in enumerate(self.targets)
+                ]
+            )
+        )
 
     def _each_step(self, conclusion: Term) -> Term:
         return for_all(self.action.parameters, builtin("=>", self.action.formula, conclusion))
@@ -127,10 +132,14 @@ def _steps(graph: StateGraph, number: int) -> Iterator[_Step]:
         states = graph.states[source], graph.states[target]
         with suppress(NotExplored, OutOfSteps):
             if (values := graph.instance.arguments(action, *states)) is not None:
-                yield _Step(graph, states, dict(zip((b.symbol for b in action.parameters), values, strict=True)))
+                yield _Step(
+                    graph, states, dict(zip((b.symbol for b in action.parameters), values, strict=True))
+                )
 
 
-def _targets(action: Action, abstract: Sequence[Action], stuttering: Target, steps: list[_Step]) -> list[Target]:
+def _targets(
+    action: Action, abstract: Sequence[Action], stuttering: Target, steps: list[_Step]
+) -> list[Target]:
     """Few targets that cover all steps; none if some step is not covered."""
     left, targets = [s for s in steps if not s.satisfies(stuttering.formula)], []
     same_name = sorted(abstract, key=lambda a: a.name.rpartition("!")[2] != action.name.rpartition("!")[2])
@@ -203,7 +212,7 @@ def _with_conditions(targets: list[Target], steps: list[_Step], tests: Sequence[
 
 
 def _selects(condition: Term, target: Target, targets: Sequence[Target], steps: Sequence[_Step]) -> bool:
-    """Whether the steps with the condition implement the target, and all other steps implement another one."""
+    """Whether the steps with the condition implement the target, and all others implement another one."""
     others = disjunction([t.formula for t in targets if t is not target])
     return all(
         (holds := s.satisfies(condition)) is not None and s.satisfies(target.formula if holds else others)

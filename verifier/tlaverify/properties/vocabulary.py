@@ -11,16 +11,18 @@ from typing import Final
 from tlaverify.infer.grammar.from_types import formulas_about, formulas_of_text
 from tlaverify.infer.problem.atoms import Template, normal
 from tlaverify.infer.problem.type_structure import TypeStructure
+from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.rewrite import replace_terms, substitute, subterms
 from tlaverify.kernel.term import Bound, Num, Symbol, Term, builtin, is_builtin, is_builtin_of, negation, ref
 from tlaverify.properties.graphs import StepTable
 from tlaverify.properties.parts import Variables
-from tlaverify.properties.ranking.rules import ELEMENT
 from tlaverify.states.problems import NotExplored
 from tlaverify.systems.system import TransitionSystem
 from tlaverify.systems.unfold import unfold_head
 
+ELEMENT: Final = placeholder("element")
+"""The variable of a predicate about the elements of a queue."""
 _MAX_BOUNDS: Final = 2
 """The number of quantified variables in one component of a ranking."""
 _MAX_TEMPLATES: Final = 400
@@ -35,7 +37,11 @@ class Vocabulary:
     """
 
     def __init__(
-        self, system: TransitionSystem, types: Mapping[Symbol, Term], texts: Sequence[Term], variables: Variables
+        self,
+        system: TransitionSystem,
+        types: Mapping[Symbol, Term],
+        texts: Sequence[Term],
+        variables: Variables,
     ) -> None:
         self._system, self._types, self._texts, self._variables = system, types, texts, variables
         self._structure: Final = TypeStructure(system.definitions)
@@ -52,7 +58,10 @@ class Vocabulary:
         """
         used = [b for b in template.parameters if b.symbol in template.term.free]
         choices = [
-            [*(v for v in given if self._is_inside(table, v, b)), *[None] * (quantified and self._is_finite(b))]
+            [
+                *(v for v in given if self._is_inside(table, v, b)),
+                *[None] * (quantified and self._is_finite(b)),
+            ]
             for b in used
         ]
         for row in product(*choices):
@@ -60,7 +69,9 @@ class Vocabulary:
             if bool(kept) != quantified or len(kept) > _MAX_BOUNDS:
                 continue
             bounds = {b: self._bound(b, i) for i, b in enumerate(kept)}
-            values = {b.symbol: ref((chosen or bounds[b]).symbol) for b, chosen in zip(used, row, strict=True)}
+            values = {
+                b.symbol: ref((chosen or bounds[b]).symbol) for b, chosen in zip(used, row, strict=True)
+            }
             with suppress(NotExplored):
                 table.under(tuple(bounds.values()))
                 yield tuple(bounds.values()), substitute(template.term, values)
@@ -75,7 +86,9 @@ class Vocabulary:
     def labels(self) -> list[tuple[Template, list[Term]]]:
         """The parts of the state whose types enumerate values, such as ``pc[p]``, with these values."""
         members = ((p, [m for m, own in self._structure.members(t) if not own]) for p, t in self._parts)
-        return [(part, values) for part, values in members if len(values) > 1 and builtin("TRUE") not in values]
+        return [
+            (part, values) for part, values in members if len(values) > 1 and builtin("TRUE") not in values
+        ]
 
     @cached_property
     def numbers(self) -> list[Template]:
@@ -85,8 +98,10 @@ class Vocabulary:
         """
         own = [p for p, t in self._parts if self._structure.is_number(t)]
         own += [Template(builtin("Len", p.term), p.parameters) for p, _ in self.queues]
-        pairs = [
-            (*f.term.args, f.parameters) for f in self._written if is_builtin_of(f.term, ("<", "<=", "="))
+        pairs: list[tuple[Term, Term, tuple[Bound, ...]]] = [
+            (f.term.args[0], f.term.args[1], f.parameters)
+            for f in self._written
+            if is_builtin_of(f.term, ("<", "<=", "="))
         ]
         for part, type_ in self._parts:
             if is_builtin(ends := unfold_head(type_, self._system.definitions), ".."):
@@ -111,15 +126,19 @@ class Vocabulary:
                 for field, own in self._structure.parts(ref(ELEMENT), type_.args[0]):
                     found += formulas_about(self._structure, field, own)
                 found += self._about_head(part.term)
-                out.append((part, _distinct([*found, *(Template(negation(f.term), f.parameters) for f in found)])))
+                out.append(
+                    (part, _distinct([*found, *(Template(negation(f.term), f.parameters) for f in found)]))
+                )
         return out
 
     def _about_head(self, queue: Term) -> Iterator[Template]:
         variables = variables_in(queue, self._system.definitions)
         for formula in self._written:
             heads = (t for t in subterms(formula.term) if is_builtin(t, "Head"))
-            own = {t: ref(ELEMENT) for t in heads if variables_in(t, self._system.definitions) == variables}
-            if own and ELEMENT in (term := replace_terms(formula.term, {**own})).free:
+            own: dict[Term, Term] = {
+                t: ref(ELEMENT) for t in heads if variables_in(t, self._system.definitions) == variables
+            }
+            if own and ELEMENT in (term := replace_terms(formula.term, own)).free:
                 yield Template(term, formula.parameters)
 
     @cached_property

@@ -6,6 +6,7 @@ from typing import Any
 
 from tlaverify.answers.answer import CheckAnswer, InferReport, ProofAttempt
 from tlaverify.answers.output.missing import missing_assumptions
+from tlaverify.answers.output.property_text import ranking_rows, step_map_rows
 from tlaverify.answers.output.table import summary
 from tlaverify.answers.output.text import goal_name, said
 from tlaverify.evaluate.values import to_text
@@ -21,6 +22,7 @@ from tlaverify.infer.problem.problem import Problem
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.modelcheck.results import CheckKind, Finding, Status, Violation
+from tlaverify.properties.outcome import PropertyOutcome
 from tlaverify.schedule.result import Result
 from tlaverify.semantics.printing import ONE_LINE, show
 from tlaverify.systems.unfold import unfold_head
@@ -55,6 +57,19 @@ def _check(answer: CheckAnswer) -> dict[str, Any]:
             {"name": n, "formula": _flat(f)} for n, f in (attempt.assumptions if attempt else ())
         ],
         "trace": None if violation is None else _trace(violation),
+        "temporal": _temporal(attempt, attempt.temporal) if attempt and attempt.temporal else None,
+    }
+
+
+def _temporal(attempt: ProofAttempt, found: PropertyOutcome) -> dict[str, Any]:
+    problem, outcome = attempt.problem, attempt.outcome
+    checked = Synthesised(found.checked) if found.checked else outcome
+    return {
+        "step_map": [{"action": action, "abstract": abstract} for action, abstract in step_map_rows(found)],
+        "rankings": [{"formula": formula, "components": words} for formula, words in ranking_rows(found)],
+        "lemmas": [] if problem is None or outcome is None else _lemmas(problem, outcome),
+        "missing": found.missing,
+        "proof": _proof(checked) if isinstance(checked, Synthesised) else None,
     }
 
 

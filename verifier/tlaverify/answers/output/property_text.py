@@ -62,7 +62,11 @@ def missing_lines(name: str, attempt: ProofAttempt, command: str, width: int) ->
         yield from (f"  {show(fair.source, width, 2)}" for fair in temporal.fairness)
     elif temporal.finite:
         options = " ".join(f"--assume {quote(f'IsFiniteSet({_flat(s)})')}" for s in temporal.finite)
-        yield from ("", f"hint: the proof of {name} {temporal.missing}; if that is meant:", f"  {command} {options}")
+        yield from (
+            "",
+            f"hint: the proof of {name} {temporal.missing}; if that is meant:",
+            f"  {command} {options}",
+        )
 
 
 def step_map_rows(temporal: PropertyOutcome) -> Iterator[tuple[str, str]]:
@@ -70,7 +74,11 @@ def step_map_rows(temporal: PropertyOutcome) -> Iterator[tuple[str, str]]:
     proved = temporal.plan.exact if temporal.plan else ()
     for mapped in (a for part in temporal.parts for a in part.mapped):
         call = mapped.action.formula
-        own = _flat(call) if isinstance(call, Apply) and call.op.name == mapped.action.name else mapped.action.name
+        own = (
+            _flat(call)
+            if isinstance(call, Apply) and call.op.name == mapped.action.name
+            else mapped.action.name
+        )
         yield own, _targets(mapped, mapped.exact in proved)
 
 
@@ -78,8 +86,11 @@ def ranking_rows(temporal: PropertyOutcome) -> Iterator[tuple[str, list[str]]]:
     """Each liveness part, with the components of its ranking in words."""
     for reduced in temporal.parts:
         if (ranking := reduced.ranking) is not None:
-            kept = [f"{_flat(conjunction(ranking.kept))} stays true"] if ranking.kept else []
-            yield _flat(for_all(reduced.part.bounds, reduced.part.formula)), [*kept, *map(_words, ranking.components)]
+            kept = [f"holds throughout: {_flat(conjunction(ranking.kept))}"] if ranking.kept else []
+            yield (
+                _flat(for_all(reduced.part.bounds, reduced.part.formula)),
+                [*kept, *map(_words, ranking.components)],
+            )
 
 
 def _reduction_lines(name: str, temporal: PropertyOutcome, proved: bool, width: int) -> Iterator[str]:
@@ -111,23 +122,30 @@ def _targets(mapped: MappedAction, exact: bool) -> str:
 def _words(component: Component) -> str:
     each = ", ".join(f"{b.symbol.name} \\in {_flat(b.domain)}" for b in component.bounds if b.domain)
     case = component.case if isinstance(component, Helpful | Measure) else TRUE
+    return _role(component) + f", while {_flat(case)}" * (case != TRUE) + f", for each {each}" * bool(each)
+
+
+def _role(component: Component) -> str:
     match component:
-        case Helpful(fair=fair):
-            words = f"helpful: {_flat(fair.formula)}" if fair.taken != FALSE else f"recurs: {_flat(negation(fair.enabled))}"
+        case Helpful(fair=fair) if fair.taken == FALSE:
+            return f"recurs: {_flat(negation(fair.enabled))}"
+        case Helpful():
+            return f"helpful: {_flat(component.fair.formula)}"
         case Monotone():
-            words = f"stays true: {_flat(component.predicate)}"
+            return f"stays true: {_flat(component.predicate)}"
         case Measure():
-            words = f"{'advances' if component.is_label else 'decreases'}: {_flat(component.title)}"
+            return f"{'advances' if component.is_label else 'decreases'}: {_flat(component.title)}"
         case Position():
-            which = "last" if component.last else "first"
-            words = f"decreases: the position in {_flat(component.queue)} of the {which} element with {_flat(component.element)}"
-    return words + (f", while {_flat(case)}" if case != TRUE else "") + (f", for each {each}" if each else "")
+            which = f"the {'last' if component.last else 'first'} element with {_flat(component.element)}"
+            return f"decreases: the position in {_flat(component.queue)} of {which}"
 
 
 def _verdict(name: str, attempt: ProofAttempt, checked: Checked, lemmas: int, width: int) -> Iterator[str]:
     if attempt.assumptions:
         yield from ("", "assumed:")
-        yield from (f"  {origin + ': ' if origin else ''}{show(f, width, 4)}" for origin, f in attempt.assumptions)
+        yield from (
+            f"  {origin + ': ' if origin else ''}{show(f, width, 4)}" for origin, f in attempt.assumptions
+        )
     yield ""
     if attempt.proved:
         how = f"with {lemmas} lemma{'s' * (lemmas > 1)}" if lemmas else "without lemmas"
@@ -146,7 +164,9 @@ def _verdict(name: str, attempt: ProofAttempt, checked: Checked, lemmas: int, wi
 
 
 def _wrapped(head: str, text: str, width: int) -> list[str]:
-    return textwrap.wrap(text, width, initial_indent=head, subsequent_indent=" " * len(head), break_on_hyphens=False)
+    return textwrap.wrap(
+        text, width, initial_indent=head, subsequent_indent=" " * len(head), break_on_hyphens=False
+    )
 
 
 def _flat(term: Term) -> str:

@@ -170,7 +170,8 @@ class ProofPlan:
     def step_goals(self) -> tuple[Conjunct, ...]:
         """The actions of ``problem.steps``. They are proved with the invariant, but are not part of it."""
         invariant = self.invariant
-        taken = {*self.problem.system.module.scope.names, *invariant.proved, *(c.name for c in invariant.conjuncts)}
+        scope = self.problem.system.module.scope.names
+        taken = {*scope, *invariant.proved, *(c.name for c in invariant.conjuncts)}
         lemmas = tuple(c.name for c in invariant.lemmas) if self.implied else invariant.goal.needs
         return tuple(
             Conjunct(unused_name(f"Premise{i}", taken), step, (invariant.goal.name, *lemmas))

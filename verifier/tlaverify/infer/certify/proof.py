@@ -77,7 +77,8 @@ class ProofBuilder:
             family: {unused_name(n, taken): fact for n, fact in facts.items()}
             for family, facts in plan.families.items()
         }
-        steps = (plan.step(StepKey(theorem, name)) for theorem in STEP_KINDS for name in (*self._conjuncts, *self._steps))
+        proved = (*self._conjuncts, *self._steps)
+        steps = (plan.step(StepKey(theorem, name)) for theorem in STEP_KINDS for name in proved)
         self._cited = {f for s in steps for f in s.facts or ()} | {_AT_MOST_ONE for _ in self._restated}
         self._corollaries = {n: unused_name(n, taken) for n in corollaries(taken) if n in self._cited}
         self._names = NamesAt(self._system.module.scope)
@@ -217,7 +218,8 @@ class ProofBuilder:
 
     def _specification(self) -> tuple[str, tuple[str, ...]]:
         system = self._system
-        specification, fair = system.specification, symbols_in(conjunction(system.fairness), system.definitions)
+        specification = system.specification
+        fair = symbols_in(conjunction(system.fairness), system.definitions)
         used = symbols_in(specification, system.definitions)
         temporal = [s for s in used if s.kind is Kind.DEFINED and s.level is Level.TEMPORAL and s not in fair]
         if len(unfolded := self.called(temporal)) < len(temporal):  # LOCAL definitions cannot be unfolded
@@ -254,7 +256,7 @@ class ProofBuilder:
     def _by(self, facts: Sequence[str], definitions: Iterable[str], key: StepKey | None = None) -> ByProof:
         """Cite the facts, the assumptions, and the step's theorems about finite sets."""
         step = self.plan.step(key)
-        earlier = key is not None and key.conjunct in self._conjuncts and self._conjuncts[key.conjunct].earlier
+        earlier = key and key.conjunct in self._conjuncts and self._conjuncts[key.conjunct].earlier
         optional = self.plan.problem.from_model if earlier else self.plan.optional
         assumed = (n for n in self.assumed if step.optional or self._repeated.get(n) not in optional)
         about_sets = (self._corollaries.get(f, f) for f in step.facts or ())

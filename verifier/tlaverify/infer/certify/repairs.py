@@ -57,7 +57,8 @@ def check_first_pass(plan: ProofPlan, checker: ProofChecker, split: bool = False
 def _can_split(plan: ProofPlan, key: StepKey) -> bool:
     system = plan.problem.system
     single = any(c.name == key.conjunct and is_about_one_action(c.formula, system) for c in plan.step_goals)
-    return key.theorem == "consecution" and not plan.step(key).split and len(system.actions) > 1 and not single
+    whole = key.theorem == "consecution" and not plan.step(key).split
+    return whole and len(system.actions) > 1 and not single
 
 
 def check_with_repairs(plan: ProofPlan, checker: ProofChecker) -> Checked:

@@ -80,7 +80,8 @@ class SharedState:
         if not strategy.shared:
             return SynthesisSpace(problem, strategy)
         typing = problem.typing
-        key = id(strategy), problem.system, tuple(typing.types.items()), typing.frozen, (*problem.related, *problem.steps)
+        goals = (*problem.related, *problem.steps)
+        key = id(strategy), problem.system, tuple(typing.types.items()), typing.frozen, goals
         if key not in self._spaces:
             self._spaces[key] = SynthesisSpace(problem, strategy)
         return self._spaces[key]

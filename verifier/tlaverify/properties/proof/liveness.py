@@ -53,16 +53,22 @@ class LivenessProof:
         w, claim, invariance = self._w, self._claim, self._w.invariance
         used = [c.fair for c in self._ranking.components if isinstance(c, Helpful)]
         fair = list(dict.fromkeys(f.source for f in used if f not in claim.fair))
-        supposed = list(dict.fromkeys([*(f.source for f in used if f in claim.fair), *(f for _, f in claim.later)]))
+        supposed = list(
+            dict.fromkeys([*(f.source for f in used if f in claim.fair), *(f for _, f in claim.later)])
+        )
         safe = f"[]{self._invariant} /\\ []{invariance.goal} /\\ []{w.next}"
         steps.define(
             (self._given, "\n".join(f"/\\ {t}" for t in (safe, *map(w.operand, (*fair, *supposed))))),
             *self._definitions(),
         )
         start = " /\\ ".join([w.operand(claim.trigger), *(f"[]{w.operand(p)}" for p in claim.pending)])
-        impossible = steps.add(f"ASSUME {self._given} PROVE []~({start})", self._impossible(steps, safe, start))
+        impossible = steps.add(
+            f"ASSUME {self._given} PROVE []~({start})", self._impossible(steps, safe, start)
+        )
         specification = invariance.specification
-        stated = [steps.add(f"{specification} => {w.operand(f)}", by(unfold=invariance.opening)) for f in fair]
+        stated = [
+            steps.add(f"{specification} => {w.operand(f)}", by(unfold=invariance.opening)) for f in fair
+        ]
         premises = " /\\ ".join([specification, *map(w.operand, supposed)])
         given = steps.add(f"{premises} => {self._given}", by(self._always, *stated, unfold=[self._given]))
         initial = steps.add(f"{specification} => {w.operand(w.system.init)}", by(self._always))
@@ -74,7 +80,9 @@ class LivenessProof:
             bounds = self._ranking.components[k - self._first].bounds if k >= self._first else ()
             if bounds:
                 out.append((self._each(k), w.block(self._ranking.components[k - self._first].conclusion)))
-            quantifiers = "".join(f"\\A {b.symbol.name} \\in {w.line(b.domain)} : " for b in bounds if b.domain)
+            quantifiers = "".join(
+                f"\\A {b.symbol.name} \\in {w.line(b.domain)} : " for b in bounds if b.domain
+            )
             out.append((name, quantifiers + self._each(k) if bounds else w.block(fact)))
             now = f"[{name}]_{w.subscript}" if self._is_action(k) else f"{name} /\\ {name}'"
             out.append((self._stage[k], " /\\ ".join([*self._stage[:k][-1:], self._boxed(k, name)])))
@@ -116,7 +124,11 @@ class LivenessProof:
         fact, goal, plain = self._fact[0], w.invariance.goal, conjunction(ranking.pending)
         cited = [
             *self._simplified(steps, claim.trigger, ranking.trigger),
-            *(s for pair in zip(claim.pending, ranking.pending, strict=True) for s in self._simplified(steps, *pair)),
+            *(
+                s
+                for pair in zip(claim.pending, ranking.pending, strict=True)
+                for s in self._simplified(steps, *pair)
+            ),
         ]
         pending = w.operand(plain)
         if not ranking.kept:
@@ -132,7 +144,11 @@ class LivenessProof:
         """A step that removes ENABLED from a formula, if it has any."""
         if formula == plain:
             return []
-        return [steps.add(f"{self._w.operand(formula)} => {self._w.operand(plain)}", self._w.by_definitions([formula]))]
+        return [
+            steps.add(
+                f"{self._w.operand(formula)} => {self._w.operand(plain)}", self._w.by_definitions([formula])
+            )
+        ]
 
     def _later(self, outer: Steps, k: int) -> Draft:
         w, steps, (formula, source) = self._w, outer.inner(), self._claim.later[k - 1]
@@ -152,9 +168,12 @@ class LivenessProof:
         each = self._each(k)
         if needs_finite_bounds(component):
             claim = w.each(component.bounds, f"<>{self._boxed(k, each)}")
-            return self._for_finitely_many(steps, k, component.bounds, steps.add(
-                claim, self._for_one(steps.inner(), k, component, follows)
-            ))
+            return self._for_finitely_many(
+                steps,
+                k,
+                component.bounds,
+                steps.add(claim, self._for_one(steps.inner(), k, component, follows)),
+            )
         every = steps.add(w.each(component.bounds, each), self._for_one(steps.inner(), k, component, follows))
         return steps.qed(by(steps.add(self._fact[k], by(every, unfold=[self._fact[k]])), "PTL"))
 
@@ -204,7 +223,9 @@ class LivenessProof:
             steps.define((rank, w.block(component.rank)))
             natural = steps.add(f"{rank} \\in Nat", by(unfold=[rank]))
             typed = [natural, steps.add(f"{rank}' \\in Nat", by(unfold=[rank]))]
-            premise = steps.add(f"{rank}' <= {rank} /\\ ({rank}' = {rank} => {each})", by(premise, *typed, unfold=[rank, own]))
+            premise = steps.add(
+                f"{rank}' <= {rank} /\\ ({rank}' = {rank} => {each})", by(premise, *typed, unfold=[rank, own])
+            )
             bound, ranked, witness, names = f"{rank} < {n}", "TRUE", f"{rank} + 1", [below]
         else:
             queue, length = component.queue, w.line(builtin("Len", component.queue))
@@ -213,9 +234,15 @@ class LivenessProof:
             bound = w.line(component.at(number))
             ranked, witness = w.line(component.present), ""
             if component.last:
-                bound, ranked, witness = f"0 < {n} /\\ {w.operand(component.all_before(number))}", "TRUE", f"{length} + 1"
+                bound, ranked, witness = (
+                    f"0 < {n} /\\ {w.operand(component.all_before(number))}",
+                    "TRUE",
+                    f"{length} + 1",
+                )
         steps.define(
-            (f"{below}({n})", bound), (some, ranked), (settles, f"<>[][{each}]_{w.subscript}"),
+            (f"{below}({n})", bound),
+            (some, ranked),
+            (settles, f"<>[][{each}]_{w.subscript}"),
             (f"{claim}({n})", f"[]({below}({n}) => {settles})"),
         )
         base = steps.inner()
@@ -223,19 +250,27 @@ class LivenessProof:
         zero = steps.add(f"{claim}(0)", base.qed(by(none, "PTL", unfold=[claim])))
         inner = steps.inner()
         lower = inner.add(
-            f"{below}({n} + 1) => {below}({n})' \\/ ({below}({n} + 1)' /\\ {each})", by(premise, *typed, unfold=names)
+            f"{below}({n} + 1) => {below}({n})' \\/ ({below}({n} + 1)' /\\ {each})",
+            by(premise, *typed, unfold=names),
         )
         successor = steps.add(
             f"ASSUME NEW {n} \\in Nat PROVE {claim}({n}) => {claim}({n} + 1)",
             inner.qed(by(lower, "PTL", unfold=[claim, settles])),
         )
-        every = steps.add(f"\\A {n} \\in Nat : {claim}({n})", by(zero, successor, f"{w.name(INDUCTION)}!NatInduction"))
+        every = steps.add(
+            f"\\A {n} \\in Nat : {claim}({n})", by(zero, successor, f"{w.name(INDUCTION)}!NatInduction")
+        )
         inner = steps.inner()
         one = inner.add(f"{claim}({n})", by(every))
         bounded = steps.add(
-            f"ASSUME NEW {n} \\in Nat PROVE {below}({n}) => {settles}", inner.qed(by(one, "PTL", unfold=[claim]))
+            f"ASSUME NEW {n} \\in Nat PROVE {below}({n}) => {settles}",
+            inner.qed(by(one, "PTL", unfold=[claim])),
         )
-        exists = f"{witness} \\in Nat /\\ {below}({witness})" if witness else f"{some} => \\E {n} \\in Nat : {below}({n})"
+        exists = (
+            f"{witness} \\in Nat /\\ {below}({witness})"
+            if witness
+            else f"{some} => \\E {n} \\in Nat : {below}({n})"
+        )
         start = steps.add(exists, by(*typed, unfold=[below, some]))
         ends = steps.add(f"{some} => {settles}", by(bounded, start))
         idle = steps.add(f"{some} \\/ {each}", by(unfold=[some, own]))

@@ -8,8 +8,7 @@ from typing import Final
 
 from tlaverify.infer.certify.plan import ProofPlan
 from tlaverify.infer.certify.proof import ProofBuilder
-from tlaverify.kernel.mentions import mentions_next
-from tlaverify.kernel.term import Term, is_builtin
+from tlaverify.kernel.term import Term
 from tlaverify.proofs.draft import OBVIOUS, Draft, replaced
 from tlaverify.proofs.module import ModuleUnit, ProofModule
 from tlaverify.properties.parts import TRUE, Always, Initially, for_all
@@ -51,7 +50,9 @@ class _Builder:
         self._plan, self._invariance = plan, ProofBuilder(plan.premises, name)
         naming = ProofWriter(self._invariance, (), plan.variables)
         self._assumed: Final = {naming.name(f"Supposition{i}"): f for i, f in enumerate(plan.assumed, 1)}
-        self._w: Final = ProofWriter(self._invariance, [*self._invariance.assumed, *self._assumed], plan.variables)
+        self._w: Final = ProofWriter(
+            self._invariance, [*self._invariance.assumed, *self._assumed], plan.variables
+        )
         self._always: Final = self._w.name("Always")
         self._steps: Final = {c.formula: c.name for c in plan.premises.step_goals}
         self.exact: Final = {self._w.name(f"StepMap{i}"): f for i, f in enumerate(plan.exact, 1)}
@@ -59,7 +60,10 @@ class _Builder:
     def module(self) -> ProofModule:
         base = self._invariance.module()
         components = [c for r in self._plan.parts if r.ranking for c in r.ranking.components]
-        counts, finite = any(isinstance(c, Measure | Position) for c in components), any(map(needs_finite_bounds, components))
+        counts, finite = (
+            any(isinstance(c, Measure | Position) for c in components),
+            any(map(needs_finite_bounds, components)),
+        )
         rules = "FiniteSetTheorems" if finite else "NaturalsInduction"
         instance = [ModuleUnit("", self._w.name(INDUCTION), f"INSTANCE {rules}")] * (counts or finite)
         extends = dict.fromkeys([*base.extends, *["Naturals"] * counts, *["FiniteSets"] * finite])
@@ -78,25 +82,34 @@ class _Builder:
             statement = f"ASSUME {whole}, {whole}'\nPROVE  " + w.block(formula).replace("\n", "\n       ")
             yield ModuleUnit("THEOREM", name, statement, w.by_invariant([formula]))
         always = f"{w.operand(w.system.init)} /\\ []{whole} /\\ []{invariance.goal} /\\ []{w.next}"
-        cited = by(invariance.initiation, invariance.consecution, invariance.safe, "PTL", unfold=invariance.opening)
+        cited = by(
+            invariance.initiation, invariance.consecution, invariance.safe, "PTL", unfold=invariance.opening
+        )
         yield ModuleUnit("THEOREM", self._always, f"{specification} => {always}", cited)
         names = [w.name(f"Part{i}") for i, _ in enumerate(parts, 1)]
         for name, reduced in zip(names, parts, strict=True):
             claim = w.operand(for_all(reduced.part.bounds, reduced.part.formula))
             yield ModuleUnit("THEOREM", name, f"{specification} => {claim}", self._part(reduced))
         statement = f"{specification} => {w.operand(self._plan.formula)}"
-        yield ModuleUnit("THEOREM", w.name("Holds"), statement, by(*names, unfold=w.temporal(self._plan.formula)))
+        yield ModuleUnit(
+            "THEOREM", w.name("Holds"), statement, by(*names, unfold=w.temporal(self._plan.formula))
+        )
 
     def _part(self, reduced: Reduced) -> Draft:
         w, part, steps = self._w, reduced.part, Steps()
         if part.bounds:
-            steps.suffices(w.each(part.bounds, f"{self._invariance.specification} => {w.operand(part.formula)}"), OBVIOUS)
+            steps.suffices(
+                w.each(part.bounds, f"{self._invariance.specification} => {w.operand(part.formula)}"), OBVIOUS
+            )
         premises = [self._steps[s] for s in reduced.steps]
         if isinstance(part.claim, Initially):
-            cited = [steps.add(
-                f"{w.operand(w.system.init)} /\\ {self._invariance.whole} => {w.operand(part.claim.predicate)}",
-                w.by_invariant([w.system.init, part.claim.predicate]),
-            )]
+            cited = [
+                steps.add(
+                    f"{w.operand(w.system.init)} /\\ {self._invariance.whole}"
+                    f" => {w.operand(part.claim.predicate)}",
+                    w.by_invariant([w.system.init, part.claim.predicate]),
+                )
+            ]
         elif isinstance(part.claim, Always):
             cited = self._safety(steps, reduced, part.claim, premises)
         else:
@@ -115,9 +128,14 @@ class _Builder:
                 *above_actions(claim.formula, actions, system.definitions),
             ]
             unchanged = f"UNCHANGED {w.subscript} => UNCHANGED {w.operand(abstract.args[1])}"
-            stutters = steps.add(unchanged, by(unfold=invariance.definitions([system.subscript, abstract.args[1]])))
+            stutters = steps.add(
+                unchanged, by(unfold=invariance.definitions([system.subscript, abstract.args[1]]))
+            )
             every = " /\\ ".join(dict.fromkeys(premises))
-            cases = steps.add(f"{w.next} /\\ {every} => {formula}", by(stutters, unfold=[*premises, *invariance.called(above)]))
+            cases = steps.add(
+                f"{w.next} /\\ {every} => {formula}",
+                by(stutters, unfold=[*premises, *invariance.called(above)]),
+            )
             return [cases, invariance.consecution]
         if reduced.stable != TRUE:
             stable = w.operand(reduced.stable)

@@ -39,9 +39,14 @@ class Steps:
     def define(self, *definitions: tuple[str, str]) -> None:
         """Define operators, each by its head and body, and hide their definitions."""
         for head, body in definitions:
-            self._steps.append(DraftStep("", f"DEFINE {head} ==" + ("\n  " if "\n" in body else " ")
-                                         + body.replace("\n", "\n  ")))
-        self._steps.append(DraftStep("", "HIDE DEF " + ", ".join(h.partition("(")[0] for h, _ in definitions)))
+            self._steps.append(
+                DraftStep(
+                    "", f"DEFINE {head} ==" + ("\n  " if "\n" in body else " ") + body.replace("\n", "\n  ")
+                )
+            )
+        self._steps.append(
+            DraftStep("", "HIDE DEF " + ", ".join(h.partition("(")[0] for h, _ in definitions))
+        )
 
     def inner(self) -> Steps:
         return Steps(self._level + 1)

@@ -22,7 +22,6 @@ from tlaverify.properties.enabling import guard_of, without_enabled
 from tlaverify.properties.graphs import StepTable
 from tlaverify.properties.parts import TRUE, Fairness, Liveness, primed
 from tlaverify.properties.ranking.rules import (
-    ELEMENT,
     Component,
     Helpful,
     Measure,
@@ -31,7 +30,7 @@ from tlaverify.properties.ranking.rules import (
     Ranking,
     needs_finite_bounds,
 )
-from tlaverify.properties.vocabulary import Vocabulary
+from tlaverify.properties.vocabulary import ELEMENT, Vocabulary
 from tlaverify.states.problems import NotExplored
 from tlaverify.systems.system import TransitionSystem
 from tlaverify.systems.unfold import all_conjuncts, unfold_head
@@ -57,7 +56,11 @@ class RankingLearner:
     """
 
     def __init__(
-        self, system: TransitionSystem, claim: Liveness, bounds: tuple[Bound, ...], table: StepTable,
+        self,
+        system: TransitionSystem,
+        claim: Liveness,
+        bounds: tuple[Bound, ...],
+        table: StepTable,
         vocabulary: Vocabulary,
     ) -> None:
         self._system, self._bounds, self._table, self._vocabulary = system, bounds, table, vocabulary
@@ -76,7 +79,9 @@ class RankingLearner:
         own = [] if self._system.init in conjuncts(self._empty.trigger) else own
         own += [builtin("<=", *sides) for t in own if is_builtin(t, "=") for sides in (t.args, t.args[::-1])]
         unequal = (unfold_head(negation(t), self._system.definitions) for t in self._empty.pending)
-        own += [builtin("<", *sides) for t in unequal if is_builtin(t, "=") for sides in (t.args, t.args[::-1])]
+        own += [
+            builtin("<", *sides) for t in unequal if is_builtin(t, "=") for sides in (t.args, t.args[::-1])
+        ]
         tried: set[int] = set()
         for candidates in (lambda: (), lambda: own, lambda: [*own, *self._label_sets(), *self._literals]):
             ranking = replace(self._empty, kept=self._inductive(candidates()))
@@ -103,13 +108,19 @@ class RankingLearner:
     def _falsifying(self, table: StepTable, fact: Term) -> int:
         """The steps on which an action is false, or before or after which a state predicate is false."""
         false = table.truth(fact).false
-        return false if mentions_next(fact, self._system.definitions) else false | table.truth(primed(fact)).false
+        return (
+            false
+            if mentions_next(fact, self._system.definitions)
+            else false | table.truth(primed(fact)).false
+        )
 
     def _inductive(self, candidates: Iterable[Term]) -> tuple[Term, ...]:
         """The largest set of candidates that hold from the trigger on, without those that always hold."""
         table, pending = self._table, self._table.truth(conjunction(self._empty.pending)).true
         triggered = pending & table.truth(self._empty.trigger).true
-        kept = [c for c in candidates if not triggered & ~table.truth(c).true and pending & ~table.truth(c).true]
+        kept = [
+            c for c in candidates if not triggered & ~table.truth(c).true and pending & ~table.truth(c).true
+        ]
         steps = pending & table.truth(primed(conjunction(self._empty.pending))).true
         while True:
             inside = steps & table.truth(conjunction(kept)).true
@@ -144,7 +155,9 @@ class RankingLearner:
         if component not in self._broken:
             table = self._table.under(component.bounds)
             defined = sum(table.truth(component.conclusion))
-            self._broken[component] = table.to_parent(table.every & ~(table.truth(component.premise).true & defined))
+            self._broken[component] = table.to_parent(
+                table.every & ~(table.truth(component.premise).true & defined)
+            )
         return self._broken[component]
 
     def _shortened(self, ranking: Ranking) -> Ranking:
@@ -157,7 +170,7 @@ class RankingLearner:
             return not left
 
         for _ in range(2):  # a dropped component may have been the only user of a later one
-            for component in sorted(ranking.components[::-1], key=needs_finite_bounds, reverse=True):
+            for component in sorted(ranking.components, key=needs_finite_bounds)[::-1]:
                 shorter = replace(ranking, components=tuple(c for c in ranking.components if c != component))
                 ranking = shorter if is_valid(shorter) else ranking
             for predicate in ranking.kept[::-1]:
@@ -179,11 +192,15 @@ class RankingLearner:
     def _with_cases(self, helpful: Helpful) -> list[Helpful]:
         if helpful.fair not in self._cases:
             table, given = self._table.under(helpful.bounds), (*helpful.bounds, *self._bounds)
-            atoms = [
+            atoms: list[Term] = [
                 builtin("=", ref(own.symbol), ref(other.symbol))
-                for own in helpful.bounds for other in self._bounds if own.domain == other.domain
+                for own in helpful.bounds
+                for other in self._bounds
+                if own.domain == other.domain
             ]
-            atoms += [t for p in self._vocabulary.predicates for _, t in self._vocabulary.instances(p, table, given)]
+            atoms += [
+                t for p in self._vocabulary.predicates for _, t in self._vocabulary.instances(p, table, given)
+            ]
             atoms += [p.present for p in self._positions[False] if not p.last]
             cases = _distinct(table, (t for atom in atoms for t in (atom, negation(atom))))
             self._cases[helpful.fair] = [replace(helpful, case=case) for case in cases]
@@ -206,12 +223,18 @@ class RankingLearner:
             if bounds not in cases:
                 table = self._table.under(bounds)
                 steps = table.from_parent(left)
-                atoms = (a for own, a in (*self._atoms[quantified], *self._atoms[False]) if own in (bounds, ()))
+                atoms = (
+                    a for own, a in (*self._atoms[quantified], *self._atoms[False]) if own in (bounds, ())
+                )
                 found = {
-                    steps & table.truth(t).true: t for a in reversed(list(atoms)) for t in (a, negation(a))
+                    steps & table.truth(t).true: t
+                    for a in reversed(list(atoms))
+                    for t in (a, negation(a))
                     if not steps & table.truth(primed(t)).true & ~table.truth(t).true
                 }
-                cases[bounds] = [t for bits, t in reversed(found.items()) if bits not in (0, steps)][:_MAX_CASES]
+                cases[bounds] = [t for bits, t in reversed(found.items()) if bits not in (0, steps)][
+                    :_MAX_CASES
+                ]
             return cases[bounds]
 
         for bounds in dict.fromkeys(label.bounds for label, _ in self._labels[quantified]):
@@ -254,8 +277,10 @@ class RankingLearner:
             yield _among(label, [v for v in values if v in reached])
 
     @staticmethod
-    def _successors(table: StepTable, label: Term, values: Sequence[Term], steps: int) -> dict[Term, set[Term]]:
-        """For each value that the label has in these steps, the values that it can reach, including itself."""
+    def _successors(
+        table: StepTable, label: Term, values: Sequence[Term], steps: int
+    ) -> dict[Term, set[Term]]:
+        """For each value that the label has in these steps, the values that it can reach, itself too."""
         before = {v: bits for v in values if (bits := steps & table.truth(builtin("=", label, v)).true)}
         after = {v: table.truth(primed(builtin("=", label, v))).true for v in before}
         later = {v: {v, *(w for w in after if before[v] & after[w])} for v in before}
@@ -289,14 +314,17 @@ class RankingLearner:
     def _numbers(self) -> _Lazy[Measure]:
         def measures(quantified: bool) -> Iterator[Measure]:
             numbers = [
-                (bounds, term) for bounds, term in self._terms(self._vocabulary.numbers, quantified)
+                (bounds, term)
+                for bounds, term in self._terms(self._vocabulary.numbers, quantified)
                 if variables_in(term, self._system.definitions)
                 and self._table.under(bounds).holds_initially(builtin("\\in", term, builtin("Int")))
             ]
             for offset in (0, 1):
                 for bounds, term in numbers:
                     value = builtin("+", term, Num(offset)) if offset else term
-                    yield Measure(bounds, builtin("IF", builtin("\\in", value, builtin("Nat")), value, Num(0)), value)
+                    yield Measure(
+                        bounds, builtin("IF", builtin("\\in", value, builtin("Nat")), value, Num(0)), value
+                    )
 
         return _Lazy(measures)
 
@@ -305,10 +333,14 @@ class RankingLearner:
         def positions(quantified: bool) -> Iterator[Position]:
             for queue, elements in self._vocabulary.queues:
                 for element in elements:
-                    both = Template(builtin("<<>>", queue.term, element.term), (*queue.parameters, *element.parameters))
+                    both = Template(
+                        builtin("<<>>", queue.term, element.term), (*queue.parameters, *element.parameters)
+                    )
                     for bounds, pair in self._terms([both], quantified):
                         if is_builtin(pair, "<<>>") and ELEMENT in pair.free:
-                            yield from (Position(bounds, pair.args[0], pair.args[1], last) for last in (False, True))
+                            yield from (
+                                Position(bounds, pair.args[0], pair.args[1], last) for last in (False, True)
+                            )
 
         return _Lazy(positions)
 
@@ -324,7 +356,9 @@ class _Lazy(dict[bool, list[_T]]):
 
 
 def _among(label: Term, values: Sequence[Term]) -> Term:
-    return builtin("=", label, values[0]) if len(values) == 1 else builtin("\\in", label, builtin("{}", *values))
+    return (
+        builtin("=", label, values[0]) if len(values) == 1 else builtin("\\in", label, builtin("{}", *values))
+    )
 
 
 def _distinct(table: StepTable, predicates: Iterable[Term]) -> list[Term]:

@@ -18,9 +18,8 @@ from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Bound, Num, Term, builtin, conjunction, is_builtin, negation, ref
 from tlaverify.properties.parts import FALSE, TRUE, Fairness, for_all, for_some, implies, primed
+from tlaverify.properties.vocabulary import ELEMENT
 
-ELEMENT = placeholder("element")
-"""The variable of a predicate about the elements of a queue."""
 _INDEX = placeholder("i")
 
 
@@ -90,7 +89,9 @@ class Measure:
     @property
     def premise(self) -> Term:
         smaller = builtin("<=", primed(self.value), self.value)
-        return smaller if self.case == TRUE else implies([primed(self.case)], conjunction([self.case, smaller]))
+        return (
+            smaller if self.case == TRUE else implies([primed(self.case)], conjunction([self.case, smaller]))
+        )
 
     @property
     def conclusion(self) -> Term:
@@ -112,8 +113,8 @@ class Position:
     """A queue cannot shrink for ever while it holds an element that moves towards its head.
 
     element  a predicate about ELEMENT.
-    last     False if the elements that satisfy the predicate stay in the queue; the measure is the position of
-             the first one. True if no more such elements are added; the measure is the position of the last.
+    last     False if the elements that satisfy the predicate stay in the queue: the first one's position
+             counts. True if no more such elements are added: the last one's position counts.
     """
 
     bounds: tuple[Bound, ...]
@@ -134,7 +135,9 @@ class Position:
         i = ref(_INDEX)
         if self.last:
             before = builtin("IF", self._shrinks, self.at(builtin("+", i, Num(1))), self.at(i))
-            return for_all((Bound(_INDEX, primed(self._indices)),), implies([primed(self._matches(i))], before))
+            return for_all(
+                (Bound(_INDEX, primed(self._indices)),), implies([primed(self._matches(i))], before)
+            )
         after = builtin("IF", self._shrinks, primed(self.at(builtin("-", i, Num(1)))), primed(self.at(i)))
         return for_all((Bound(_INDEX, self._indices),), implies([self._matches(i)], after))
 

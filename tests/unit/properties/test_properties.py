@@ -1,0 +1,147 @@
+"""``verify infer`` proves the PROPERTYs of a configuration. Each way to prove has false twins."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from tlaverify import api
+from tlaverify.api.job import Job
+from tlaverify.cli.start import run
+from tlaverify.schedule.options import Options
+
+ROOT = Path(__file__).parents[3]
+Ask = Callable[..., dict[str, Any]]
+
+
+@pytest.fixture
+def ask(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> Ask:
+    """Runs ``verify infer`` among the modules. Returns the checks by name, ``exit`` and ``text``."""
+    shutil.copytree(ROOT / "tests/data/properties", tmp_path, dirs_exist_ok=True)
+    shutil.copytree(ROOT / "specs/protocols", tmp_path, dirs_exist_ok=True)
+    monkeypatch.chdir(tmp_path)
+
+    def infer(*words: str) -> dict[str, Any]:
+        code = run(["infer", *words, "--json", "--jobs", "1", "--max-states", "2000"])
+        printed = capsys.readouterr()
+        checks = {check["name"]: check for check in json.loads(printed.out)["checks"]}
+        return {**checks, "exit": code, "text": " ".join(printed.err.split())}
+
+    return infer
+
+
+def change(file: str, old: str, new: str) -> None:
+    text = Path(file).read_text(encoding="utf-8")
+    assert text.count(old) == 1
+    Path(file).write_text(text.replace(old, new), encoding="utf-8")
+
+
+def assumed(check: dict[str, Any]) -> list[str]:
+    return [a["formula"] for a in check["assumptions"]]
+
+
+def test_a_refinement_has_a_step_map_and_an_action_property_gets_its_lemma(ask: Ask) -> None:
+    answer = ask("Buffered.tla")
+    assert answer["exit"] == 0
+    assert answer["Refines"]["temporal"]["step_map"] == [
+        {"action": "Flush(k)", "abstract": "stutters"},
+        {"action": "Write(k, v)", "abstract": "implements Abstract!Put(k, v)"},
+    ]
+    assert "NeverErased is proved for constants of every size, with 1 lemma" in answer["text"]
+
+
+def test_a_wrong_mapping_is_violated(ask: Ask) -> None:
+    change("Buffered.tla", "THEN buffer[k] ELSE disk[k]", "THEN buffer[k] ELSE {}")
+    answer = ask("Buffered.tla", "-p", "Refines")
+    assert (answer["exit"], answer["Refines"]["status"]) == (10, "violated")
+
+
+def test_the_fairness_of_an_abstract_specification_is_a_liveness_goal(ask: Ask) -> None:
+    refines = ask("Minutes.tla", "-p", "Refines")["Refines"]
+    assert (refines["status"], assumed(refines)) == ("proved", ["N \\in Nat"])
+    (mapped,), (ranking,) = refines["temporal"]["step_map"], refines["temporal"]["rankings"]
+    assert mapped["abstract"] == "implements Hours!Tick if ~minute < N; else stutters"
+    assert ranking["components"] == ["decreases: N - minute", "helpful: WF_vars(Next)"]
+    change("Minutes.tla", " /\\ WF_vars(Next)", "")
+    assert ask("Minutes.tla", "-p", "Refines")["Refines"]["status"] == "violated"
+
+
+@pytest.mark.drill
+@pytest.mark.parametrize("name", ["Bounded", "Short"])
+def test_neither_the_constraint_nor_the_size_of_the_model_is_assumed(ask: Ask, name: str) -> None:
+    answer = ask("Minutes.tla", "-p", name, "--budget", "0.05")
+    assert answer["exit"] != 0
+    assert answer[name]["status"] != "proved"
+
+
+def test_a_finite_set_is_assumed_and_listed_only_if_the_configuration_has_one(ask: Ask) -> None:
+    done = ask("Copy.tla")["Done"]
+    assert (done["status"], assumed(done)) == ("proved", ["IsFiniteSet(Files)"])
+    Path("Copy.cfg").unlink()
+    answer = ask("Copy.tla", "-p", "Done", "--budget", "0.03")
+    assert (answer["exit"], answer["Done"]["temporal"]["missing"]) == (11, "needs a finite set Files")
+    assert ask("Copy.tla", "-p", "Done", "--assume", "IsFiniteSet(Files)")["exit"] == 0
+
+
+@pytest.mark.parametrize(("old", "new", "missing"), [
+    (" /\\ WF_vars(Toggle)", "", "needs fairness of Toggle"),
+    ("SF_vars(Send)", "WF_vars(Send)", "needs strong fairness of Send"),
+])
+def test_without_enough_fairness_there_is_a_lasso(ask: Ask, old: str, new: str, missing: str) -> None:
+    change("Copy.tla", old, new)
+    answer = ask("Copy.tla")
+    assert (answer["exit"], answer["Done"]["temporal"]["missing"]) == (10, missing)
+    assert "violated by a behaviour that" in answer["Done"]["summary"]
+
+
+def test_a_replacement_in_the_configuration_outweighs_the_proof(ask: Ask) -> None:
+    change("Copy.tla", "TypeOK ==", "Idle == FALSE /\\ UNCHANGED vars\nTypeOK ==")
+    change("Copy.cfg", "PROPERTY", "CONSTANT Toggle <- Idle\nCHECK_DEADLOCK FALSE\nPROPERTY")
+    answer = ask("Copy.tla")
+    assert (answer["exit"], answer["Done"]["status"]) == (10, "violated")
+
+
+@pytest.mark.usefixtures("ask")
+def test_the_written_proof_is_ordinary_and_fails_for_each_false_twin() -> None:
+    job = Job(options=Options(jobs=1, budget=0.03))
+    attempt = api.infer(Path("Copy.tla"), job=Job(options=Options(jobs=1))).answers["Done"].attempt
+    assert attempt is not None and attempt.proof is not None
+    proof = Path("CopyInductive.tla")
+    proof.write_text(attempt.proof, encoding="utf-8")
+    assert api.check(proof, job=job).proved
+    twins = [
+        ("Copy.tla", "SF_vars(Send)", "WF_vars(Send)"), ("Copy.tla", "WF_vars(Toggle)", "WF_up(Send)"),
+        (str(proof), "==\n  IsFiniteSet(Files)", "==\n  Files # {}"),
+    ]
+    for file, old, new in twins:
+        change(file, old, new)
+        result = api.check(proof, job=job)
+        assert not result.proved
+        assert all(d.severity != "error" or d.code == "unproved" for d in result.diagnostics)
+        change(file, new, old)
+
+
+CLASSICS = {
+    "TicketLockLiveness": ("NoStarvation", " /\\ WF_vars(Leave(p))", "", "needs fairness of Leave(p)"),
+    "AlternatingBitLiveness": (
+        "Delivery", "SF_vars(Receive)", "WF_vars(Receive)", "needs strong fairness of Receive",
+    ),
+    "TerminationLiveness": ("Detection", "WF_vars(Probe)", "WF_vars(Start)", "needs fairness of Pass(n)"),
+}
+"""For each module: its property, a fairness condition with its replacement in the mutant, and the advice."""
+
+
+@pytest.mark.drill
+@pytest.mark.parametrize("name", CLASSICS)
+def test_the_classics_are_proved_and_their_mutants_have_lassos(ask: Ask, name: str) -> None:
+    goal, old, new, missing = CLASSICS[name]
+    assert ask(f"{name}.tla")["exit"] == 0
+    change(f"{name}.tla", old, new)
+    answer = ask(f"{name}.tla", "-p", goal)
+    assert (answer["exit"], answer[goal]["temporal"]["missing"]) == (10, missing)
+    assert "violated by a behaviour that" in answer[goal]["summary"]
