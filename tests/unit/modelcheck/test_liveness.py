@@ -121,7 +121,7 @@ One == holder < 2
         ("Unfair", "violated by a behaviour that stutters for ever in its initial state", 1),
         ("Weak", "violated by a behaviour that repeats steps 1 to 2 for ever", 2),
         ("Strong", "true in all 3 states; not proved", 0),
-        ("Strong CONSTRAINT One", "no violation within the constraint One (2 states)", 0),
+        ("Strong CONSTRAINT One", "no violation within the constraint One (2 states); not proved", 0),
     ],
 )
 def test_weak_and_strong_fairness(explore: Explore, configuration: str, expected: str, states: int) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shutil
 from collections.abc import Callable
 from pathlib import Path
@@ -12,6 +13,7 @@ import pytest
 
 from tlaverify import api
 from tlaverify.api.job import Job
+from tlaverify.api.proving import FoundProof
 from tlaverify.cli.start import run
 from tlaverify.schedule.options import Options
 
@@ -145,3 +147,33 @@ def test_the_classics_are_proved_and_their_mutants_have_lassos(ask: Ask, name: s
     answer = ask(f"{name}.tla", "-p", goal)
     assert (answer["exit"], answer[goal]["temporal"]["missing"]) == (10, missing)
     assert "violated by a behaviour that" in answer[goal]["summary"]
+
+
+def prove(module: str, name: str, folder: Path) -> FoundProof:
+    """Run ``verify prove`` on a copy of the module that has no other theorem."""
+    text = (ROOT / "tests/data/properties" / f"{module}.tla").read_text(encoding="utf-8")
+    (path := folder / f"{module}.tla").write_text(re.sub(rf"THEOREM (?!{name} ).*\n", "", text), "utf-8")
+    (proof,) = api.prove(path, name, job=Job(options=Options(jobs=1))).proofs
+    return proof
+
+
+@pytest.mark.parametrize(("module", "name"), [
+    ("Ring", "Turn"), pytest.param("Ring", "EachTurn", marks=pytest.mark.drill),
+    pytest.param("Rounds", "EachEnds", marks=pytest.mark.drill),
+])
+def test_prove_finds_rankings_too(module: str, name: str, tmp_path: Path) -> None:
+    assert prove(module, name, tmp_path).proved
+
+
+@pytest.mark.parametrize(("module", "name", "hint"), [
+    ("Rounds", "LazyEnds", "it needs fairness of Up"), ("Ring", "Stuck", "it needs fairness of Pass(p)"),
+])
+def test_prove_shows_the_lasso_of_a_false_theorem(module: str, name: str, hint: str, tmp_path: Path) -> None:
+    proof = prove(module, name, tmp_path)
+    assert not proof.proved and "the theorem is false" in proof.text
+    assert [d.hints for d in proof.diagnostics if d.code == "refuted"] == [(hint,)]
+
+
+@pytest.mark.drill
+def test_a_ranking_that_holds_only_in_small_instances_proves_nothing(tmp_path: Path) -> None:
+    assert not prove("Rounds", "ShortEnds", tmp_path).proved

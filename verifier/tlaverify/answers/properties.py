@@ -21,7 +21,7 @@ from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Apply, Term, builtin, conjunction, ref
 from tlaverify.modelcheck.instances import check_small_instances
 from tlaverify.modelcheck.results import Check, Finding, Status, Violation
-from tlaverify.properties.certify import check_property
+from tlaverify.properties.certify import check_property, prove_as_theorem
 from tlaverify.properties.graphs import StateGraph, small_graphs
 from tlaverify.properties.outcome import PropertyOutcome
 from tlaverify.properties.parts import Liveness
@@ -61,14 +61,49 @@ class PropertySearch:
         Raises DiagnosticError if an input cannot be read, or if the assumptions are contradictory.
         """
         started = time.perf_counter()
-        try:
-            violated = self.finding.status is Status.VIOLATED
-            attempt = self._explained() if violated else (yield from _no_cheaper(self._searched()))
-        except (NotExplored, NotSearched, *TOO_LARGE) as error:
-            attempt = ProofAttempt(refused=refusal_reasons(error))
-        except KeyboardInterrupt:
-            attempt = ProofAttempt(interrupted=True)
+        attempt = yield from _no_cheaper(self.by_reduction())
+        settled = attempt.proved or attempt.interrupted or attempt.violation or self.finding.violation
+        if not settled and not (attempt.temporal and attempt.temporal.finite):
+            yield Cost.LONG_SEARCH
+            try:
+                attempt = self._by_strategies() or attempt
+            except KeyboardInterrupt:
+                attempt = replace(attempt, interrupted=True)
         return replace(attempt, seconds=time.perf_counter() - started)
+
+    def by_reduction(self) -> Turns[ProofAttempt]:
+        """Like ``attempt``, but without the strategies of ``verify prove``."""
+        try:
+            return (
+                self._explained() if self.finding.status is Status.VIOLATED else (yield from self._searched())
+            )
+        except (NotExplored, NotSearched, *TOO_LARGE) as error:
+            return ProofAttempt(refused=refusal_reasons(error))
+        except KeyboardInterrupt:
+            return ProofAttempt(interrupted=True)
+
+    def _by_strategies(self) -> ProofAttempt | None:
+        """State the property as a theorem under the model's assumptions, and let ``verify prove`` search."""
+        self.progress("searching for a proof as verify prove does")
+        with suppress(NotExplored, NotSearched, *TOO_LARGE):
+            problem = self.invariants.problem(NO_GOAL, self.invariants.assumptions)
+            if (found := prove_as_theorem(problem, self._formula, self.invariants.checker)) is not None:
+                checked, unused = found
+                stated = tuple(problem.assumptions(unused))
+                return self._answer(
+                    ProofAttempt(problem, None, assumptions=stated), PropertyOutcome(checked=checked)
+                )
+        return None
+
+    def _answer(self, attempt: ProofAttempt, found: PropertyOutcome) -> ProofAttempt:
+        """Compare a complete proof with the question. Only this method may report a property as proved."""
+        system, checked = self.invariants.subject.system, found.checked
+        assert checked is not None
+        claim = builtin("=>", system.specification, self._formula)
+        asked = Conjecture(system.module, claim, tuple(formula for _, formula in attempt.assumptions))
+        objection = certify_module(asked, checked.module, checked.results, self.invariants.prover).objection
+        attempt = replace(attempt, temporal=found)
+        return replace(attempt, objection=objection) if objection else replace(attempt, proof=checked.text)
 
     @property
     def _formula(self) -> Term:
@@ -151,7 +186,7 @@ class PropertySearch:
     def _certified(
         self, problem: Problem, outcome: Synthesised, parts: tuple[Reduced, ...], reducer: Reducer
     ) -> ProofAttempt:
-        """Derive the property from its premises. Only this method may report a property as proved."""
+        """Derive the property from its premises."""
         finite = _finite_constants(parts, reducer)
         system, unused = problem.system, outcome.unused_assumptions
         given = [f for f in finite if isinstance(system, SystemWithExamples) and holds_in_model(system, f)]
@@ -172,12 +207,7 @@ class PropertySearch:
             open_ = any(checked.statement(r).startswith(IS_FINITE.name) for r in checked.unproved)
             unsaid = tuple(f.args[0] for f in finite if open_ and f not in (*given, *system.assumed))
             return replace(attempt, temporal=replace(temporal, finite=unsaid))
-        own = self.invariants.subject.system
-        asked = Conjecture(
-            own.module, builtin("=>", own.specification, self._formula), tuple(f for _, f in stated)
-        )
-        objection = certify_module(asked, checked.module, checked.results, self.invariants.prover).objection
-        return replace(attempt, objection=objection) if objection else replace(attempt, proof=checked.text)
+        return self._answer(attempt, temporal)
 
 
 def _finite_constants(parts: Sequence[Reduced], reducer: Reducer) -> list[Apply]:

@@ -3,24 +3,27 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from itertools import takewhile
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from tlaverify.api.job import Job, Module
+from tlaverify.explain.render.trace_text import trace_lines
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.sequent import Place, Sequent
 from tlaverify.kernel.term import Level
 from tlaverify.obligations.generate import ProofContext, proof_contexts
+from tlaverify.obligations.temporal_goals import is_temporal
 from tlaverify.proof_search.find import SearchResult, find_proof
 from tlaverify.proof_search.insert import insert_proof
 from tlaverify.proof_search.prover import BudgetedProver
 from tlaverify.proof_search.rules import cited_modules, extended, missing_rules
-from tlaverify.proofs.draft import OpenLeaf, level_below, lines
+from tlaverify.proofs.draft import Draft, OpenLeaf, level_below, lines
 from tlaverify.proofs.elaborate import obligations_of_draft
 from tlaverify.schedule.cache import Cache
-from tlaverify.schedule.options import Options
+from tlaverify.schedule.options import REFUTER, Options
 from tlaverify.schedule.run import run_or_raise
 from tlaverify.schedule.worker_pool import WorkerPool
 from tlaverify.semantics.levels import level_of
@@ -28,8 +31,12 @@ from tlaverify.semantics.program import TheoremUnit
 from tlaverify.session.certificate import Conjecture, certify
 from tlaverify.session.contexts import consistency_of_proof
 from tlaverify.session.project import Project, SelectedModule, SelectedTheorem
+from tlaverify.session.prove import Prover
 from tlaverify.session.standing import FactChecker
 from tlaverify.session.usage import UsageProblem
+
+if TYPE_CHECKING:
+    from tlaverify.answers.answer import ProofAttempt
 
 BUDGET_S: Final = 60.0
 """The nominal seconds of solver work for one theorem or step."""
@@ -154,7 +161,30 @@ class ProofRequest:
     on_step: Callable[[str], None] = lambda _: None
 
     def with_rules(self, theorem: ProofContext, depth: int) -> FoundProof:
-        """Search for a proof, also with induction rules from modules that this one does not extend."""
+        """Search for a proof, also with rules from modules that this one does not extend.
+
+        If the strategies fail for a temporal property, the search of ``verify infer`` follows.
+        """
+        found = self._by_strategies(theorem, depth)
+        if found.confirmed or found.attempt.interrupted or not depth or self.step != theorem.id:
+            return found
+        if not is_temporal(_conjecture(theorem).statement, theorem.module.definitions):
+            return found
+        from tlaverify.proof_search.temporal import prove_property  # few runs need it
+        from tlaverify.properties.proof.liveness import INSTANCES
+
+        prover = Prover(replace(self.options, refuter=REFUTER), pool=self.pool)
+        path, roots = self.module.path, self.module.roots
+        other = prove_property(theorem, path, roots, prover, lambda _: self.on_step(self.step))
+        if other is None:
+            return found
+        if other.draft and (wider := extended(path, roots, theorem, other.extends, [*INSTANCES])):
+            with suppress(DiagnosticError):
+                if (again := self.run(wider, depth, theorem, other.draft)).confirmed:
+                    return replace(again, theorem=theorem, extends=other.extends)
+        return _explained(found, other.attempt)
+
+    def _by_strategies(self, theorem: ProofContext, depth: int) -> FoundProof:
         names = missing_rules(theorem) if depth and self.step == theorem.id else ()
         other = extended(self.module.path, self.module.roots, theorem, names) if names else None
         if other is None:
@@ -165,8 +195,13 @@ class ProofRequest:
         found = self.run(other, depth, theorem)
         return replace(found, theorem=theorem, extends=cited_modules(found.attempt.draft, theorem, names))
 
-    def run(self, theorem: ProofContext, depth: int, original: ProofContext | None = None) -> FoundProof:
+    def run(
+        self, theorem: ProofContext, depth: int, original: ProofContext | None = None,
+        draft: Draft | None = None,
+    ) -> FoundProof:
         """Search for a proof. ``original`` is the user's theorem, if ``theorem`` has more in its EXTENDS.
+
+        draft  a proof to check instead of searching.
 
         A proof that depends on a refuted theorem or on a contradiction does not count.  The search is then
         repeated without these facts.  It is also repeated if the proof depends on theorems that are not
@@ -181,7 +216,9 @@ class ProofRequest:
         absurd: tuple[Diagnostic, ...] = ()
         conditional: FoundProof | None = None
         while True:
-            attempt = find_proof(theorem, self.prover, depth, refuted, step, self.on_step)
+            attempt = SearchResult(draft) if draft else find_proof(
+                theorem, self.prover, depth, refuted, step, self.on_step
+            )
             whole = not attempt.interrupted and not attempt.open(step)
             made = obligations_of_draft(theorem, attempt.draft, step) if whole else ()
             results = run_or_raise(made, self.options, pool=self.pool) if made else ()
@@ -215,6 +252,26 @@ class ProofRequest:
                     return conditional if conditional is not None and unproved else found_now
                 conditional = found_now
             refuted |= more
+
+
+def _explained(found: FoundProof, attempt: ProofAttempt) -> FoundProof:
+    """Add what the search of ``verify infer`` has learned. A false theorem keeps no sketch."""
+    assert isinstance(found.theorem.unit, TheoremUnit)
+    missing, place = attempt.temporal.missing if attempt.temporal else "", found.theorem.unit.place
+    if attempt.interrupted:
+        return replace(found, attempt=replace(found.attempt, interrupted=True))
+    if attempt.violation is not None and attempt.violation.certain:
+        behaviour = "\n".join(trace_lines(attempt.violation.trace))
+        said = Diagnostic(
+            "refuted", "this behaviour violates the theorem", (Annotation(place),), notes=(behaviour,),
+            hints=(f"it {missing}",) * missing.startswith("needs"),
+        )
+        sketch = SearchResult(OpenLeaf("the theorem is false"))
+        return replace(found, attempt=sketch, diagnostics=(*found.diagnostics, said))
+    if not missing.startswith("needs"):
+        return found
+    said = Diagnostic("unproved", f"the proof that was found {missing}", (Annotation(place),), "note")
+    return replace(found, diagnostics=(*found.diagnostics, said))
 
 
 def _theorems(module: SelectedModule) -> Iterator[tuple[ProofContext, str]]:

@@ -12,9 +12,9 @@ from tlaverify.proof_search.prover import BudgetedProver
 from tlaverify.proofs.draft import Draft
 from tlaverify.session import prove
 
-_MAX_STEP_SECONDS: Final = 8.0
-"""Nominal seconds for each step."""
-_MAX_DEPTH: Final = 3
+_STEP_LIMITS: Final = 8.0, 3
+_THEOREM_LIMITS: Final = 60.0, 4
+"""Nominal seconds and depth for each step, and those of ``verify prove`` for the whole claim."""
 
 
 def complete_proof(checked: Checked, prover: prove.Prover) -> dict[str, Draft] | None:
@@ -32,8 +32,9 @@ def complete_proof(checked: Checked, prover: prove.Prover) -> dict[str, Draft] |
         theorem = theorems[f"{module}!{name}"]
         places = (f.hypothesis.place for f in citable_facts(theorem.context) if not f.assumed)
         without = {p for p in places if p is not None and p.path not in trusted}
-        within = BudgetedProver(prover.options, prover.pool, _MAX_STEP_SECONDS * prover.options.budget)
-        attempt = find_proof(theorem, within, _MAX_DEPTH, without, step)
+        seconds, depth = _THEOREM_LIMITS if step == [*theorems][-1] else _STEP_LIMITS
+        within = BudgetedProver(prover.options, prover.pool, seconds * prover.options.budget)
+        attempt = find_proof(theorem, within, depth, without, step)
         if attempt.interrupted:
             raise KeyboardInterrupt
         if attempt.open(step):

@@ -40,7 +40,6 @@ from tlaverify.proof_search.strategies.lemmas import by_premises, in_next_state,
 from tlaverify.proof_search.strategies.liveness import liveness
 from tlaverify.proof_search.strategies.parts import conjuncts_of_step, parts, properties
 from tlaverify.proof_search.strategies.ranking_function import by_ranking_function
-from tlaverify.proof_search.strategies.rounds import in_rounds
 from tlaverify.proof_search.strategies.simulation import same_name_simulation, simulation, thorough_simulation
 from tlaverify.proof_search.strategies.smallest import smallest
 from tlaverify.proof_search.strategies.step_lemma import by_step_lemma
@@ -71,7 +70,6 @@ STRATEGIES: Final[tuple[Strategy, ...]] = (
     with_types(fair_simulation),
     with_types(by_leads_to_chain),
     with_types(by_ranking_function),
-    in_rounds,
     with_types(by_helpful_process),
     by_premises,
     cases,

@@ -58,10 +58,15 @@ def _operators(term: Term) -> Iterator[str]:
 
 
 def extended(
-    path: Path, roots: Sequence[Path], theorem: ProofContext, names: Sequence[str]
+    path: Path, roots: Sequence[Path], theorem: ProofContext, names: Sequence[str], loaded: Sequence[str] = ()
 ) -> ProofContext | None:
-    """The theorem as if its module also extended ``names``; None if that is an error (a name clash, say)."""
-    text = extending(theorem.module.node, theorem.module.source.text, names)
+    """The theorem as if its module also extended ``names``; None if that is an error (a name clash, say).
+
+    loaded  modules that a new proof instantiates. The loader reads only modules that the text mentions.
+    """
+    lines, after = theorem.module.source.text.split("\n"), theorem.module.node.span.end_line - 1
+    lines[after:after] = (f"LOCAL Loaded_{name} == LET Loaded_ == INSTANCE {name} IN TRUE" for name in loaded)
+    text = extending(theorem.module.node, "\n".join(lines), names) if names else "\n".join(lines)
     try:
         module = load_module(path, roots, files=Files({os.path.realpath(path): text})).main
     except DiagnosticError:  # for example, a name is defined twice

@@ -6,8 +6,15 @@ from dataclasses import replace
 from typing import Final
 
 from tlaverify.infer.certify.check import QUICK, Checked, ProofChecker
+from tlaverify.infer.certify.plan import ProofPlan, invariant_of
+from tlaverify.infer.certify.proof import ProofBuilder
+from tlaverify.infer.problem.problem import Problem
+from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Unknown
+from tlaverify.proofs.draft import OBVIOUS, ByProof, Draft, leaves
+from tlaverify.proofs.module import ModuleUnit, ProofModule
 from tlaverify.properties.proof.module import PropertyPlan, build_property_proof
+from tlaverify.properties.proof.writer import ProofWriter
 
 _FIRST_EFFORT: Final = 0.25
 """The share of the prover's budget for the first check. Optional theorems get no more."""
@@ -38,6 +45,41 @@ def check_property(plan: PropertyPlan, checker: ProofChecker) -> tuple[PropertyP
         if fewer.assumed != plan.assumed and not (shorter := _check(fewer, quick)).unproved:
             plan, checked = fewer, shorter
     return plan, checked
+
+
+def prove_as_theorem(
+    problem: Problem, formula: Term, checker: ProofChecker
+) -> tuple[Checked, frozenset[Term]] | None:
+    """Let ``checker.complete`` prove ``Spec => formula``; None if it fails.
+
+    Returns the checked proof, and the assumptions from the TLC model that it does not cite.
+    """
+
+    def module(plan: ProofPlan, proof: Draft) -> ProofModule:
+        builder = ProofBuilder(plan, checker.path.stem)
+        base, writer = builder.module(), ProofWriter(builder, (), ())
+        claim = ModuleUnit(
+            "THEOREM", writer.name("Holds"), f"{builder.specification} => {writer.operand(formula)}", proof
+        )
+        rules = ["NaturalsInduction"] * (problem.system.module.scope.lookup("Nat") is not None)
+        return ProofModule(
+            base.name, (*base.extends, *rules), (*(u for u in base.units if u.keyword == "ASSUME"), claim)
+        )
+
+    plan = ProofPlan(problem, invariant_of(problem))
+    first = replace(checker, effort=QUICK, first_pass=True).check(plan, module(plan, OBVIOUS))
+    if not (proofs := checker.complete(first)):
+        return None
+    (proof,) = proofs.values()
+    cited = {fact for _, leaf in leaves(proof, "") if isinstance(leaf, ByProof) for fact in leaf.facts}
+    whole = module(plan, proof)
+    units = tuple(u for u in whole.units if u.keyword != "ASSUME" or u.name in cited)
+    checked = checker.check(plan, replace(whole, units=units))
+    assert checked.module.program is not None
+    assumed = {a.statement for a in checked.module.program.main.assumes}
+    return (
+        None if checked.unproved else (checked, frozenset(f for f in problem.from_model if f not in assumed))
+    )
 
 
 def _check(plan: PropertyPlan, checker: ProofChecker) -> Checked:

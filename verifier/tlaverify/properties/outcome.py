@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from tlaverify.infer.certify.check import Checked
 from tlaverify.kernel.term import Term, is_builtin
-from tlaverify.properties.parts import Fairness, Part
+from tlaverify.properties.parts import FairAction, PropertyPart
 from tlaverify.properties.proof.module import PropertyPlan
 from tlaverify.properties.reduction import Reduced
 from tlaverify.semantics.printing import ONE_LINE, show
@@ -24,8 +24,8 @@ class PropertyOutcome:
     """
 
     parts: tuple[Reduced, ...] = ()
-    unranked: Part | None = None
-    fairness: tuple[Fairness, ...] = ()
+    unranked: PropertyPart | None = None
+    fairness: tuple[FairAction, ...] = ()
     finite: tuple[Term, ...] = ()
     plan: PropertyPlan | None = None
     checked: Checked | None = None
@@ -40,6 +40,6 @@ class PropertyOutcome:
         return "" if self.unranked is None else "no ranking was found"
 
 
-def _action(fair: Fairness) -> str:
+def _action(fair: FairAction) -> str:
     assert is_builtin(fair.taken, "<<>>_")
     return show(fair.taken.args[0], ONE_LINE)

@@ -36,7 +36,7 @@ FALSE: Final = builtin("FALSE")
 
 
 @dataclass(frozen=True, slots=True)
-class Fairness:
+class FairAction:
     """For all ``bounds``: if ``enabled`` eventually always holds, ``taken`` holds infinitely often.
 
     strong   whether it suffices that ``enabled`` holds infinitely often.
@@ -80,14 +80,14 @@ class Liveness:
     trigger: Term
     pending: tuple[Term, ...]
     later: tuple[tuple[Term, Term], ...]
-    fair: tuple[Fairness, ...]
+    fair: tuple[FairAction, ...]
 
 
 Claim: TypeAlias = Initially | Always | Liveness
 
 
 @dataclass(frozen=True, slots=True)
-class Part:
+class PropertyPart:
     r"""``\A bounds : formula``, a conjunct of a property. ``claim`` implies the formula."""
 
     bounds: tuple[Bound, ...]
@@ -118,7 +118,7 @@ class _Violation:
     trigger: list[Term] = field(default_factory=list)
     pending: list[Term] = field(default_factory=list)
     later: list[tuple[Term, Term]] = field(default_factory=list)
-    fair: list[Fairness] = field(default_factory=list)
+    fair: list[FairAction] = field(default_factory=list)
     moved: bool = False
 
 
@@ -130,7 +130,7 @@ class TemporalReader:
 
     def parts(
         self, term: Term, bounds: tuple[Bound, ...] = (), given: tuple[Term, ...] = ()
-    ) -> Iterator[Part]:
+    ) -> Iterator[PropertyPart]:
         """The parts of ``given => term``."""
         head = self._head(term)
         inner = self._head(head.args[0]) if is_builtin(head, "[]") else None
@@ -148,12 +148,12 @@ class TemporalReader:
                 yield from self.parts(builtin("[]", part), bounds, given)
         else:
             formula = builtin("=>", conjunction(given), head) if given else head
-            yield Part(bounds, formula, self._safety(head, given) or self._liveness(formula))
+            yield PropertyPart(bounds, formula, self._safety(head, given) or self._liveness(formula))
 
-    def fairness(self, source: Term) -> Iterator[Fairness]:
+    def fairness(self, source: Term) -> Iterator[FairAction]:
         """The fairness conditions that a formula implies."""
 
-        def read(term: Term, bounds: tuple[Bound, ...]) -> Iterator[Fairness]:
+        def read(term: Term, bounds: tuple[Bound, ...]) -> Iterator[FairAction]:
             head = self._head(term)
             if is_builtin(head, "/\\"):
                 for part in head.args:
@@ -163,7 +163,7 @@ class TemporalReader:
             elif (found := self._condition(head)) is not None:
                 used = {s for t in (head, *(b.domain for b in bounds if b.domain)) for s in t.free}
                 if all(b.symbol in used for b in bounds):
-                    yield Fairness(bounds, *found, head, source)
+                    yield FairAction(bounds, *found, head, source)
 
         return read(source, ())
 

@@ -27,10 +27,10 @@ from tlaverify.properties.graphs import StateGraph, StepTable
 from tlaverify.properties.parts import (
     TRUE,
     Always,
-    Fairness,
+    FairAction,
     Initially,
     Liveness,
-    Part,
+    PropertyPart,
     TemporalReader,
     Variables,
     for_all,
@@ -41,7 +41,7 @@ from tlaverify.properties.parts import (
 from tlaverify.properties.ranking.learner import RankingLearner
 from tlaverify.properties.ranking.rules import Helpful, Ranking, needs_finite_bounds
 from tlaverify.properties.step_map import MappedAction, step_map
-from tlaverify.properties.vocabulary import Vocabulary
+from tlaverify.properties.vocabulary import RankingVocabulary
 from tlaverify.states.problems import NotExplored
 from tlaverify.systems.system import TransitionSystem
 from tlaverify.systems.unfold import all_conjuncts, unfold_head
@@ -59,7 +59,7 @@ class Reduced:
     tables   facts about constants that the steps assume, and that the proof shows one by one.
     """
 
-    part: Part
+    part: PropertyPart
     states: tuple[Term, ...] = ()
     steps: tuple[Term, ...] = ()
     stable: Term = TRUE
@@ -89,7 +89,7 @@ class Reducer:
         self.variables: Final = Variables(system)
         self._reader: Final = TemporalReader(system, self.variables)
         self.parts: Final = tuple(self._reader.parts(formula))
-        self._learners: Final[dict[tuple[Part, int], RankingLearner]] = {}
+        self._learners: Final[dict[tuple[PropertyPart, int], RankingLearner]] = {}
 
     @property
     def is_refinement(self) -> bool:
@@ -99,7 +99,7 @@ class Reducer:
             isinstance(p.claim, Initially) and variables_in(p.formula, definitions) for p in self.parts
         )
 
-    def reduce(self, part: Part, mapped: bool = True) -> Reduced | None:
+    def reduce(self, part: PropertyPart, mapped: bool = True) -> Reduced | None:
         """The premises of a part; None if no ranking is found. ``mapped`` asks for a step map."""
         claim = part.claim
         if isinstance(claim, Initially):
@@ -114,9 +114,9 @@ class Reducer:
         premises = (*reduced.states, *reduced.steps)
         return next((g for g in self.graphs if any(g.truth(p, {}).false for p in premises)), None)
 
-    def missing_fairness(self, part: Part) -> list[Fairness]:
-        """Fairness conditions for actions of the system with which the part would have a ranking."""
-        subscript, weak, strong = self.system.subscript, list[Fairness](), list[Fairness]()
+    def missing_fairness(self, part: PropertyPart) -> list[FairAction]:
+        """FairAction conditions for actions of the system with which the part would have a ranking."""
+        subscript, weak, strong = self.system.subscript, list[FairAction](), list[FairAction]()
         for action in self.system.actions:
             domains = [b.domain for b in action.parameters]
             constant = all(d is not None and not variables_in(d, self.system.definitions) for d in domains)
@@ -135,10 +135,10 @@ class Reducer:
         return []
 
     @cached_property
-    def _fairness(self) -> list[Fairness]:
+    def _fairness(self) -> list[FairAction]:
         return [fair for source in self.system.fairness for fair in self._reader.fairness(source)]
 
-    def _learn(self, part: Part, fairness: Sequence[Fairness]) -> Ranking | None:
+    def _learn(self, part: PropertyPart, fairness: Sequence[FairAction]) -> Ranking | None:
         claim, key = part.claim, (part, len(self.graphs))
         if not self.graphs or not isinstance(claim, Liveness):
             return None
@@ -147,13 +147,13 @@ class Reducer:
                 texts = [*claim.pending, *(f for f, _ in claim.later), *(f.enabled for f in claim.fair)]
                 texts += [t for t in conjuncts(claim.trigger) if t != self.system.init]
                 plain = [for_all(part.bounds, without_enabled(t, self.system.definitions)) for t in texts]
-                vocabulary = Vocabulary(self.system, self._types, plain, self.variables)
+                vocabulary = RankingVocabulary(self.system, self._types, plain, self.variables)
                 table = StepTable.of(self.graphs).under(part.bounds)
                 self._learners[key] = RankingLearner(self.system, claim, part.bounds, table, vocabulary)
             return self._learners[key].learn([*fairness, *claim.fair])
         return None
 
-    def _safety(self, part: Part, claim: Always, mapped: bool) -> Reduced:
+    def _safety(self, part: PropertyPart, claim: Always, mapped: bool) -> Reduced:
         formula, definitions = claim.formula, self.system.definitions
         is_action = mentions_next(formula, definitions)
         if claim.trigger != TRUE:
@@ -178,8 +178,8 @@ class Reducer:
         return Reduced(part, steps=tuple(a.premise for a in actions), mapped=actions)
 
     @cached_property
-    def _vocabulary(self) -> Vocabulary:
-        return Vocabulary(self.system, self._types, (), self.variables)
+    def _vocabulary(self) -> RankingVocabulary:
+        return RankingVocabulary(self.system, self._types, (), self.variables)
 
     def _tables(self, formula: Term) -> Iterator[Term]:
         """``Rank("blue") = 1`` and so on for ``Rank(phase)``: solvers miss the witnesses of a CHOOSE."""
@@ -203,13 +203,13 @@ class Reducer:
             if len(results) == 1 and isinstance(result := results.pop(), int):
                 yield builtin("=", call, Num(result))
 
-    def _from_trigger(self, part: Part, claim: Always, stable: Term) -> Reduced:
+    def _from_trigger(self, part: PropertyPart, claim: Always, stable: Term) -> Reduced:
         links = [builtin("=>", a, b) for a, b in ((claim.trigger, stable), (stable, claim.formula)) if a != b]
         premises = [for_all(part.bounds, p) for p in (*links, builtin("=>", stable, primed(stable)))]
         steps = tuple(p for p in premises if mentions_next(p, self.system.definitions))
         return Reduced(part, tuple(p for p in premises if p not in steps), steps, stable)
 
-    def _of_ranking(self, part: Part, ranking: Ranking) -> Reduced:
+    def _of_ranking(self, part: PropertyPart, ranking: Ranking) -> Reduced:
         definitions, facts = self.system.definitions, ranking.facts
         kept, pending = conjunction(ranking.kept), conjunction(ranking.pending)
         states, steps = [], []

@@ -29,7 +29,7 @@ _MAX_TEMPLATES: Final = 400
 _INFINITE: Final = ("Nat", "Int", "Seq", "STRING", "Real")
 
 
-class Vocabulary:
+class RankingVocabulary:
     """Terms about the states of a system. A ``Template`` is instantiated for a table with ``instances``.
 
     types  a constant set for each typed variable.

@@ -36,6 +36,8 @@ def property_lines(
         part = for_all(temporal.unranked.bounds, temporal.unranked.formula)
         yield f"{name} is not proved: no ranking was found in small instances for"
         yield f"  {show(part, width, 2)}"
+    elif attempt.proved and temporal.checked is not None and outcome is None:
+        yield from _verdict(name, attempt, temporal.checked, "by the strategies of verify prove", width)
     elif problem is None or outcome is None:
         yield f"{name} is not proved: the premises of each ranking that was tried are false in some instance"
     else:
@@ -48,7 +50,9 @@ def property_lines(
             yield from ("", f"{lemma.name}, as above") if known else lemma_lines(problem, lemma, width)
             if shown is not None:
                 shown.add(lemma.formula)
-        yield from _verdict(name, attempt, temporal.checked, len(outcome.lemmas), width)
+        count = len(outcome.lemmas)
+        how = f"with {count} lemma{'s' * (count > 1)}" if count else "without lemmas"
+        yield from _verdict(name, attempt, temporal.checked, how, width)
     yield from missing_lines(name, attempt, command, width)
 
 
@@ -140,7 +144,7 @@ def _role(component: Component) -> str:
             return f"decreases: the position in {_flat(component.queue)} of {which}"
 
 
-def _verdict(name: str, attempt: ProofAttempt, checked: Checked, lemmas: int, width: int) -> Iterator[str]:
+def _verdict(name: str, attempt: ProofAttempt, checked: Checked, how: str, width: int) -> Iterator[str]:
     if attempt.assumptions:
         yield from ("", "assumed:")
         yield from (
@@ -148,7 +152,6 @@ def _verdict(name: str, attempt: ProofAttempt, checked: Checked, lemmas: int, wi
         )
     yield ""
     if attempt.proved:
-        how = f"with {lemmas} lemma{'s' * (lemmas > 1)}" if lemmas else "without lemmas"
         said = f"{name} is proved for constants of every size, {how} ({len(checked.results)} obligations)"
         yield from textwrap.wrap(said, width)
         return

@@ -7,7 +7,7 @@ and ``H(n) => H(n + 1)`` by rule WF1.  Source: L. Lamport, "The Temporal Logic o
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import New, Sequent
@@ -25,13 +25,20 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.proof_search.problem import Subgoal, numbered, with_qed
-from tlaverify.proof_search.ranking.ranking import Ranking
 from tlaverify.proof_search.shapes import implication
 from tlaverify.proof_search.strategies.induction import every_number
 from tlaverify.proof_search.strategies.liveness import FairnessCondition, LeadsTo, fairness, leads_to
 from tlaverify.proof_search.strategies.strengthen import with_primed
 from tlaverify.proofs.draft import ByProof, DraftStep, StepsProof
 from tlaverify.systems.unfold import unfold_head
+
+
+@dataclass(frozen=True, slots=True)
+class RankingFunction:
+    """``0 <= value < above``; fair steps decrease ``value``, and no step increases it."""
+
+    value: Term
+    above: Term
 
 
 def by_ranking_function(problem: Subgoal) -> Iterator[StepsProof]:
@@ -42,11 +49,11 @@ def by_ranking_function(problem: Subgoal) -> Iterator[StepsProof]:
     for fair in fairness(problem, goal.claim):
         for ranking in _ranking_functions(problem, goal.known):
             if _decreases(problem, goal, fair, ranking):
-                yield proof_by_rank(problem, goal, ranking)
+                yield _proof_by_rank(problem, goal, ranking)
                 return
 
 
-def _ranking_functions(problem: Subgoal, known: tuple[Term, ...]) -> Iterator[Ranking]:
+def _ranking_functions(problem: Subgoal, known: tuple[Term, ...]) -> Iterator[RankingFunction]:
     """Ranking functions from the types of variables: for ``x \\in 0..N``, these are ``N - x`` and ``x``."""
     definitions = problem.obligation.definitions
     for predicate in known:
@@ -57,11 +64,11 @@ def _ranking_functions(problem: Subgoal, known: tuple[Term, ...]) -> Iterator[Ra
             if is_builtin(domain, ".."):
                 least, most = domain.args
                 above = builtin("+", most if least == Num(0) else builtin("-", most, least), Num(1))
-                yield Ranking(builtin("-", most, value), above)
-                yield Ranking(value if least == Num(0) else builtin("-", value, least), above)
+                yield RankingFunction(builtin("-", most, value), above)
+                yield RankingFunction(value if least == Num(0) else builtin("-", value, least), above)
 
 
-def _decreases(problem: Subgoal, goal: LeadsTo, fair: FairnessCondition, ranking: Ranking) -> bool:
+def _decreases(problem: Subgoal, goal: LeadsTo, fair: FairnessCondition, ranking: RankingFunction) -> bool:
     """Whether the fair action is provably enabled and decreases the rank, and no step raises it."""
     step, offered = builtin("<<>>_", *reversed(fair.formula.args)), (*goal.not_yet, *with_primed(goal.known))
 
@@ -78,7 +85,7 @@ def _decreases(problem: Subgoal, goal: LeadsTo, fair: FairnessCondition, ranking
     )
 
 
-def proof_by_rank(problem: Subgoal, goal: LeadsTo, ranking: Ranking) -> StepsProof:
+def _proof_by_rank(problem: Subgoal, goal: LeadsTo, ranking: RankingFunction) -> StepsProof:
     """The induction over the rank. Any strategy may prove its open steps."""
     number, rank = (Symbol(problem.free(name), Kind.CONSTANT, scope="draft") for name in ("n", "Rank"))
     claim = Symbol(problem.free("H"), Kind.CONSTANT, 1, scope="draft")
@@ -96,8 +103,7 @@ def proof_by_rank(problem: Subgoal, goal: LeadsTo, ranking: Ranking) -> StepsPro
     types = [t for t in goal.known if is_builtin(t, "\\in") and t in problem.inferred.types]
     wider = [t for n, t in enumerate(types) if any(u.args[0] == t.args[0] for u in types[:n])]
     goal = replace(goal, known=tuple(t for t in goal.known if t not in wider))
-    implied = problem.hold(goal.known, ranking.bounds, quickly=True)
-    known = (*goal.known, *(b for b, ok in zip(ranking.bounds, implied, strict=True) if not ok))
+    known = goal.known
     within = conjunction((negation(below(Num(0))), below(top)))
     nearer = disjunction((conjunction((goal.before, below(n))), goal.after))
     following = Sequent((New(number, builtin("Nat")),), builtin("=>", holds(n), holds(more)))

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
 from tlaverify.kernel.binders import placeholder
@@ -14,7 +14,7 @@ from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.term import Bound, Term, builtin, conjunction, ref
 from tlaverify.proofs.draft import Draft
 from tlaverify.properties.parts import FALSE, Liveness
-from tlaverify.properties.proof.writer import ProofWriter, Steps, by
+from tlaverify.properties.proof.writer import ProofWriter, StepList, by
 from tlaverify.properties.ranking.rules import (
     Component,
     Helpful,
@@ -25,8 +25,8 @@ from tlaverify.properties.ranking.rules import (
 )
 from tlaverify.properties.reduction import Reduced
 
-INDUCTION: Final = "Induction"
-"""The preferred name of the instance of FiniteSetTheorems. Its definitions could clash with the user's."""
+INSTANCES: Final = {"NaturalsInduction": "NatRules", "FiniteSetTheorems": "SetRules"}
+"""The preferred names of the instances of library modules. EXTENDS could clash with the user's names."""
 
 
 class LivenessProof:
@@ -48,7 +48,7 @@ class LivenessProof:
         self._given, self._invariant = writer.name("Given"), writer.invariance.whole
         self._safety = self._assumed = ""
 
-    def prove(self, steps: Steps) -> Draft:
+    def prove(self, steps: StepList) -> Draft:
         """Finish the proof of ``Spec => part.formula``."""
         w, claim, invariance = self._w, self._claim, self._w.invariance
         used = [c.fair for c in self._ranking.components if isinstance(c, Helpful)]
@@ -101,12 +101,14 @@ class LivenessProof:
     def _boxed(self, k: int, formula: str) -> str:
         return f"[][{formula}]_{self._w.subscript}" if self._is_action(k) else f"[]{formula}"
 
-    def _unfolded_facts(self, count: int) -> list[str]:
-        """The definitions of the first facts."""
-        bounded = (k for k, c in enumerate(self._ranking.components, self._first) if c.bounds and k < count)
-        return [*self._fact[:count], *(self._w.name(f"Each{k}") for k in bounded)]
+    def _unfolded_facts(self, numbers: Iterable[int]) -> Iterator[str]:
+        """The definitions of these facts."""
+        for k in numbers:
+            yield self._fact[k]
+            if k >= self._first:
+                yield self._each(k).partition("(")[0]
 
-    def _impossible(self, outer: Steps, safe: str, start: str) -> Draft:
+    def _impossible(self, outer: StepList, safe: str, start: str) -> Draft:
         steps, self._assumed, stages = outer.inner(), outer.upcoming, self._stage
         self._safety = steps.add(safe, by(self._assumed, unfold=[self._given]))
         reached = steps.add(f"{start} => {stages[0]}", self._first_stage(steps))
@@ -116,10 +118,12 @@ class LivenessProof:
             reached = steps.add(f"{start} => <>{stages[k]}", by(reached, step, "PTL", unfold=stages[: k + 1]))
         goal = self._w.invariance.goal
         states = " /\\ ".join(f for k, f in enumerate(self._fact) if not self._is_action(k))
-        none = steps.add(f"{goal} => ~({states})", by(unfold=[goal, *self._unfolded_facts(len(stages))]))
+        none = steps.add(
+            f"{goal} => ~({states})", by(unfold=[goal, *self._unfolded_facts(range(len(stages)))])
+        )
         return steps.qed(by(self._safety, reached, none, "PTL", unfold=stages))
 
-    def _first_stage(self, outer: Steps) -> Draft:
+    def _first_stage(self, outer: StepList) -> Draft:
         w, steps, ranking, claim = self._w, outer.inner(), self._ranking, self._claim
         fact, goal, plain = self._fact[0], w.invariance.goal, conjunction(ranking.pending)
         cited = [
@@ -140,7 +144,7 @@ class LivenessProof:
         cited.append(steps.add(kept, by(w.invariance.consecution, unfold=[self._premises[0], fact])))
         return steps.qed(by(self._safety, *cited, "PTL", unfold=[self._stage[0]]))
 
-    def _simplified(self, steps: Steps, formula: Term, plain: Term) -> list[str]:
+    def _simplified(self, steps: StepList, formula: Term, plain: Term) -> list[str]:
         """A step that removes ENABLED from a formula, if it has any."""
         if formula == plain:
             return []
@@ -150,21 +154,21 @@ class LivenessProof:
             )
         ]
 
-    def _later(self, outer: Steps, k: int) -> Draft:
+    def _later(self, outer: StepList, k: int) -> Draft:
         w, steps, (formula, source) = self._w, outer.inner(), self._claim.later[k - 1]
         cited = self._simplified(steps, formula, self._facts[k])
         supposed = steps.add(w.line(source), by(self._assumed, unfold=[self._given]))
         return steps.qed(by(supposed, *cited, "PTL", unfold=[self._fact[k], *w.temporal(source)]))
 
-    def _component(self, outer: Steps, k: int) -> Draft:
+    def _component(self, outer: StepList, k: int) -> Draft:
         w, steps, component = self._w, outer.inner(), self._ranking.components[k - self._first]
         definitions = [*self._stage[:k], *self._now[:k]]
         now = steps.add(self._now[k - 1], by(outer.upcoming, self._safety, "PTL", unfold=definitions))
         name = self._premises[k - self._first + bool(self._ranking.kept)]
         premise = steps.add(name, by(now, w.invariance.consecution, unfold=self._now[:k]))
-        follows = by(now, premise, unfold=[name, *self._now[:k], *self._unfolded_facts(k)])
+        follows = by(now, premise, unfold=[name, *self._now[:k], *self._unfolded_facts(range(k))])
         if not component.bounds:
-            return self._for_one(steps, k, component, follows)
+            return self._for_one(steps, k, component, follows, now)
         each = self._each(k)
         if needs_finite_bounds(component):
             claim = w.each(component.bounds, f"<>{self._boxed(k, each)}")
@@ -172,18 +176,20 @@ class LivenessProof:
                 steps,
                 k,
                 component.bounds,
-                steps.add(claim, self._for_one(steps.inner(), k, component, follows)),
+                steps.add(claim, self._for_one(steps.inner(), k, component, follows, now)),
             )
-        every = steps.add(w.each(component.bounds, each), self._for_one(steps.inner(), k, component, follows))
+        every = steps.add(
+            w.each(component.bounds, each), self._for_one(steps.inner(), k, component, follows, now)
+        )
         return steps.qed(by(steps.add(self._fact[k], by(every, unfold=[self._fact[k]])), "PTL"))
 
-    def _for_one(self, steps: Steps, k: int, component: Component, follows: Draft) -> Draft:
+    def _for_one(self, steps: StepList, k: int, component: Component, follows: Draft, now: str) -> Draft:
         """Prove the component's conclusion for one value of its bound variables."""
         each = self._each(k)
         premise, own = steps.add(self._w.block(component.premise), follows), each.partition("(")[0]
         match component:
             case Helpful():
-                return self._by_fairness(steps, component, premise, each)
+                return self._by_fairness(steps, k, component, premise, now)
             case Monotone():
                 holds = self._w.name("Reached")
                 steps.define((holds, self._w.block(component.predicate)))
@@ -193,9 +199,11 @@ class LivenessProof:
             case Measure() | Position():
                 return self._by_induction(steps, component, premise, each)
 
-    def _by_fairness(self, steps: Steps, helpful: Helpful, premise: str, each: str) -> Draft:
+    def _by_fairness(self, steps: StepList, k: int, helpful: Helpful, premise: str, now: str) -> Draft:
         """Lamport's rules WF1 and SF1, for a target that is never reached."""
-        w, fair = self._w, helpful.fair
+        w, fair, each = self._w, helpful.fair, self._each(k)
+        known = [i for i in range(k) if not self._is_action(i)]
+        facts = [*self._now[:k], *self._unfolded_facts(known)]
         stable, region = w.name("Stable"), w.name("Region")
         steps.define((stable, w.block(helpful.stable)), (region, w.block(helpful.region)))
         idle = "" if fair.taken == FALSE else f" /\\ ~{w.operand(fair.taken)}"
@@ -204,8 +212,12 @@ class LivenessProof:
             steps.add(w.line(fair.formula), by(self._assumed, unfold=[self._given, *temporal])),
             steps.add(f"{stable} => {stable}'{idle}", by(premise, unfold=[stable])),
             steps.add(
-                f"{self._invariant} /\\ {region} => {stable} /\\ {w.operand(fair.enabled)}",
-                w.by_invariant([helpful.region, fair.enabled], unfold=[stable, region]),
+                f"{region} => {stable} /\\ {w.operand(fair.enabled)}",
+                w.by_invariant(
+                    [helpful.region, fair.enabled, *(self._facts[i] for i in known)],
+                    now,
+                    unfold=[stable, region, *facts],
+                ),
             ),
             steps.add(f"~{region} => {each}", by(unfold=[region, each.partition("(")[0]])),
         ]
@@ -213,7 +225,7 @@ class LivenessProof:
             cited.append(steps.add(f"{stable} => {region}", by(unfold=[stable, region])))
         return steps.qed(by(self._safety, *cited, "PTL", unfold=w.temporal(fair.formula)))
 
-    def _by_induction(self, steps: Steps, component: Measure | Position, premise: str, each: str) -> Draft:
+    def _by_induction(self, steps: StepList, component: Measure | Position, premise: str, each: str) -> Draft:
         """``Below(n)`` bounds the rank. A step that violates the conclusion lowers the bound."""
         w, own = self._w, each.partition("(")[0]
         below, some, settles, claim, n = (w.name(x) for x in ("Below", "Ranked", "Settles", "Claim", "n"))
@@ -258,7 +270,8 @@ class LivenessProof:
             inner.qed(by(lower, "PTL", unfold=[claim, settles])),
         )
         every = steps.add(
-            f"\\A {n} \\in Nat : {claim}({n})", by(zero, successor, f"{w.name(INDUCTION)}!NatInduction")
+            f"\\A {n} \\in Nat : {claim}({n})",
+            by(zero, successor, f"{w.name(INSTANCES['NaturalsInduction'])}!NatInduction"),
         )
         inner = steps.inner()
         one = inner.add(f"{claim}({n})", by(every))
@@ -276,7 +289,7 @@ class LivenessProof:
         idle = steps.add(f"{some} \\/ {each}", by(unfold=[some, own]))
         return steps.qed(by(ends, idle, "PTL", unfold=[settles]))
 
-    def _for_finitely_many(self, steps: Steps, k: int, bounds: Sequence[Bound], each: str) -> Draft:
+    def _for_finitely_many(self, steps: StepList, k: int, bounds: Sequence[Bound], each: str) -> Draft:
         r"""``\A x \in S : <>[]F(x)`` implies ``<>[]\A x \in S : F(x)`` if S is finite."""
         w = self._w
         every, claim, part, x = (w.name(name) for name in ("All", "Eventually", "T", "x"))
@@ -298,6 +311,9 @@ class LivenessProof:
             inner.qed(by(added, own, "PTL", unfold=[claim])),
         )
         finite = steps.add(f"IsFiniteSet({whole})", w.by_definitions(domains))
-        done = steps.add(f"{claim}({whole})", by(empty, step, finite, f"{w.name(INDUCTION)}!FS_Induction"))
+        done = steps.add(
+            f"{claim}({whole})",
+            by(empty, step, finite, f"{w.name(INSTANCES['FiniteSetTheorems'])}!FS_Induction"),
+        )
         fact = steps.add(f"{every}({whole}) => {self._fact[k]}", by(unfold=[every, self._fact[k]]))
         return steps.qed(by(done, fact, "PTL", unfold=[claim]))

@@ -12,8 +12,8 @@ from tlaverify.kernel.term import Term
 from tlaverify.proofs.draft import OBVIOUS, Draft, replaced
 from tlaverify.proofs.module import ModuleUnit, ProofModule
 from tlaverify.properties.parts import TRUE, Always, Initially, for_all
-from tlaverify.properties.proof.liveness import INDUCTION, LivenessProof
-from tlaverify.properties.proof.writer import ProofWriter, Steps, by
+from tlaverify.properties.proof.liveness import INSTANCES, LivenessProof
+from tlaverify.properties.proof.writer import ProofWriter, StepList, by
 from tlaverify.properties.ranking.rules import Measure, Position, needs_finite_bounds
 from tlaverify.properties.reduction import Reduced
 from tlaverify.systems.actions import above_actions, actions_of
@@ -60,12 +60,10 @@ class _Builder:
     def module(self) -> ProofModule:
         base = self._invariance.module()
         components = [c for r in self._plan.parts if r.ranking for c in r.ranking.components]
-        counts, finite = (
-            any(isinstance(c, Measure | Position) for c in components),
-            any(map(needs_finite_bounds, components)),
-        )
-        rules = "FiniteSetTheorems" if finite else "NaturalsInduction"
-        instance = [ModuleUnit("", self._w.name(INDUCTION), f"INSTANCE {rules}")] * (counts or finite)
+        counts = any(isinstance(c, Measure | Position) for c in components)
+        finite = any(map(needs_finite_bounds, components))
+        rules = ["NaturalsInduction"] * counts + ["FiniteSetTheorems"] * finite
+        instance = [ModuleUnit("", self._w.name(INSTANCES[name]), f"INSTANCE {name}") for name in rules]
         extends = dict.fromkeys([*base.extends, *["Naturals"] * counts, *["FiniteSets"] * finite])
         units = (
             replace(u, proof=u.proof and replaced(u.proof, self._plan.searched, f"{base.name}!{u.name}"))
@@ -96,7 +94,7 @@ class _Builder:
         )
 
     def _part(self, reduced: Reduced) -> Draft:
-        w, part, steps = self._w, reduced.part, Steps()
+        w, part, steps = self._w, reduced.part, StepList()
         if part.bounds:
             steps.suffices(
                 w.each(part.bounds, f"{self._invariance.specification} => {w.operand(part.formula)}"), OBVIOUS
@@ -116,7 +114,7 @@ class _Builder:
             return LivenessProof(w, reduced, self._always, premises).prove(steps)
         return steps.qed(by(self._always, *cited, "PTL", unfold=w.temporal(part.formula)))
 
-    def _safety(self, steps: Steps, reduced: Reduced, claim: Always, premises: Sequence[str]) -> list[str]:
+    def _safety(self, steps: StepList, reduced: Reduced, claim: Always, premises: Sequence[str]) -> list[str]:
         w, invariance, system = self._w, self._invariance, self._w.system
         formula, known = w.operand(claim.formula), f"{invariance.whole} /\\ {invariance.goal} /\\ {w.next}"
         unfold = [invariance.goal, *premises]

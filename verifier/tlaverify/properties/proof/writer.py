@@ -16,7 +16,7 @@ from tlaverify.systems.system import TransitionSystem
 _WIDTH: Final = 84
 
 
-class Steps:
+class StepList:
     """The steps of one level of a proof."""
 
     def __init__(self, level: int = 1) -> None:
@@ -48,8 +48,8 @@ class Steps:
             DraftStep("", "HIDE DEF " + ", ".join(h.partition("(")[0] for h, _ in definitions))
         )
 
-    def inner(self) -> Steps:
-        return Steps(self._level + 1)
+    def inner(self) -> StepList:
+        return StepList(self._level + 1)
 
     def qed(self, proof: Draft) -> Draft:
         return StepsProof((*self._steps, DraftStep("", "QED", proof))) if self._steps else proof

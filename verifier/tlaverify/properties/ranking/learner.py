@@ -20,7 +20,7 @@ from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Bound, Num, Term, builtin, conjunction, is_builtin, negation, ref
 from tlaverify.properties.enabling import guard_of, without_enabled
 from tlaverify.properties.graphs import StepTable
-from tlaverify.properties.parts import TRUE, Fairness, Liveness, primed
+from tlaverify.properties.parts import TRUE, FairAction, Liveness, primed
 from tlaverify.properties.ranking.rules import (
     Component,
     Helpful,
@@ -30,7 +30,7 @@ from tlaverify.properties.ranking.rules import (
     Ranking,
     needs_finite_bounds,
 )
-from tlaverify.properties.vocabulary import ELEMENT, Vocabulary
+from tlaverify.properties.vocabulary import ELEMENT, RankingVocabulary
 from tlaverify.states.problems import NotExplored
 from tlaverify.systems.system import TransitionSystem
 from tlaverify.systems.unfold import all_conjuncts, unfold_head
@@ -61,7 +61,7 @@ class RankingLearner:
         claim: Liveness,
         bounds: tuple[Bound, ...],
         table: StepTable,
-        vocabulary: Vocabulary,
+        vocabulary: RankingVocabulary,
     ) -> None:
         self._system, self._bounds, self._table, self._vocabulary = system, bounds, table, vocabulary
         trigger, *pending = (without_enabled(t, system.definitions) for t in (claim.trigger, *claim.pending))
@@ -69,10 +69,10 @@ class RankingLearner:
         self._empty: Final = Ranking(trigger, tuple(pending), (), later, ())
         self._excluded: Final[dict[Component, int]] = {}
         self._broken: Final[dict[Component, int]] = {}
-        self._cases: Final[dict[Fairness, list[Helpful]]] = {}
-        self._helpful: Final[dict[Fairness, Helpful | None]] = {}
+        self._cases: Final[dict[FairAction, list[Helpful]]] = {}
+        self._helpful: Final[dict[FairAction, Helpful | None]] = {}
 
-    def learn(self, fairness: Sequence[Fairness]) -> Ranking | None:
+    def learn(self, fairness: Sequence[FairAction]) -> Ranking | None:
         """A ranking that uses only these fairness conditions; None if none is found."""
         helpful = [h for fair in fairness if (h := self._helpful_action(fair)) is not None]
         own = [t for t in all_conjuncts(self._empty.trigger, self._system.definitions) if t != TRUE]
@@ -178,7 +178,7 @@ class RankingLearner:
                 ranking = shorter if is_valid(shorter) else ranking
         return ranking
 
-    def _helpful_action(self, fair: Fairness) -> Helpful | None:
+    def _helpful_action(self, fair: FairAction) -> Helpful | None:
         """The component for a fairness condition. Its guard is the written one if that enables the action."""
         if fair not in self._helpful:
             self._helpful[fair], definitions = None, self._system.definitions

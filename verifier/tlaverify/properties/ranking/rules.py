@@ -17,7 +17,7 @@ from typing import TypeAlias
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Bound, Num, Term, builtin, conjunction, is_builtin, negation, ref
-from tlaverify.properties.parts import FALSE, TRUE, Fairness, for_all, for_some, implies, primed
+from tlaverify.properties.parts import FALSE, TRUE, FairAction, for_all, for_some, implies, primed
 from tlaverify.properties.vocabulary import ELEMENT
 
 _INDEX = placeholder("i")
@@ -30,7 +30,7 @@ class Helpful:
     guard  a state predicate that implies ``fair.enabled``.
     """
 
-    fair: Fairness
+    fair: FairAction
     guard: Term
     case: Term = TRUE
 
