@@ -14,11 +14,12 @@ from tlaverify.modelcheck.results import Check, CheckKind, Finding, Status, Viol
 if TYPE_CHECKING:  # the search is slow to import, and a violation does not need it
     from tlaverify.infer.outcome import Inference
     from tlaverify.infer.problem.problem import Problem
+    from tlaverify.properties.outcome import PropertyOutcome
 
 
 @dataclass(frozen=True, slots=True)
 class ProofAttempt:
-    """The result of the search for a proof of one invariant.
+    """The result of the search for a proof of one invariant or temporal property.
 
     problem      the problem that was searched; None if the search could not begin.
     outcome      the result of the search; None without a problem.
@@ -29,6 +30,7 @@ class ProofAttempt:
     violation    a behaviour of a small instance that violates the invariant.
     refused      why the search could not begin.
     partial      an unfinished proof, whose open steps are OMITTED; only if the options ask for it.
+    temporal     for a temporal property, its reduction. The first two fields are then about its premises.
     """
 
     problem: Problem | None = None
@@ -41,6 +43,7 @@ class ProofAttempt:
     interrupted: bool = False
     seconds: float = 0.0
     partial: str | None = None
+    temporal: PropertyOutcome | None = None
 
     @property
     def proved(self) -> bool:

@@ -92,7 +92,7 @@ def in_module(system: TransitionSystem, module: ModuleInfo) -> TransitionSystem:
 
 
 def with_replacements(system: TransitionSystem, replaced: Mapping[Symbol, Definition]) -> TransitionSystem:
-    """Split the specification again, with other definitions for its temporal parts. The module stays the same.
+    """Split the specification again, with other definitions for its temporal parts. It keeps its module.
 
     Raises DiagnosticError if the result specifies no transition system.
     """

@@ -203,8 +203,9 @@ def search_and_prove(
         run.on_status(f"looking for lemmas: {len(state.lemmas)} so far, {left:.0%} of the budget left")
 
     def inconclusive(lemmas: Sequence[Lemma], spent: float = 0.0) -> Inconclusive:
-        step = open_step(synthesis.last, lemmas, problem.goal) if synthesis.last else None
         plan = _plan(run, synthesis, ProofGraph(tuple(lemmas), {}))
+        names = {x: c.name for x, c in zip(lemmas, plan.invariant.lemmas, strict=True)}
+        step = open_step(synthesis.last, names, problem.goal) if synthesis.last else None
         return Inconclusive(plan.invariant.lemmas, step, spent=spent, plan=plan)
 
     run.partial = lambda: inconclusive(state.lemmas)
@@ -236,7 +237,7 @@ def _plan(run: InferenceRun, synthesis: Synthesis, graph: ProofGraph) -> ProofPl
     if proved and typing.types.items() <= proved.types.items() and set(typing.frozen) <= set(proved.frozen):
         problem = replace(problem, typing=proved)
     elif typing.open:
-        stated = conjunction([problem.goal, *typing.frozen, *map(statement, graph.lemmas)])
+        stated = conjunction([problem.stated, *typing.frozen, *map(statement, graph.lemmas)])
         needed = dependencies_of(system).closure(variables_in(stated, system.definitions))
         shown = synthesis.state.types
         wider = typing.wider(system.definitions, below=True).types

@@ -74,7 +74,9 @@ def without_lemmas(run: InferenceRun) -> Turns[Synthesised | None]:
     elif types in shared.open_types:
         escaping = [v for v, type_ in problem.typing.types.items() if _has_cti(run, TypeLemma(v, type_))]
         run.problem = replace(problem, typing=replace(problem.typing, open=True))
-    if not escaping and len(problem.related) < 2 and _has_cti(run, None) is False:  # no lemma seems missing
+    # For several goals, a failed attempt delays the others, and the search shares its preparation with them.
+    at_once = len(problem.related) < 2 or (bool(problem.typing.corollaries) and shared.typing is None)
+    if at_once and not escaping and _has_cti(run, None) is False:  # no lemma seems missing
         return (yield from with_other_types(run, Cost.PROOF))
     wider = run.problem.typing.wider(problem.system.definitions)
     if any(wider.types[v] != problem.typing.types[v] for v in escaping):
@@ -92,7 +94,7 @@ def _from_earlier_proofs(run: InferenceRun) -> Synthesised | None:
         else [proved.find(p) for p in all_conjuncts(problem.goal, problem.system.definitions)]
     )
     known = tuple(c for c in parts if c is not None)
-    if len(known) < len(parts) or problem.plain is not None or known[0].earlier is None:
+    if len(known) < len(parts) or problem.plain is not None or problem.steps or known[0].earlier is None:
         return None
     plan = run.plan()
     invariant = replace(plan.invariant, types=proved.by_name[known[0].earlier.types], lemmas=known)
@@ -107,7 +109,7 @@ def _with_own_types(run: InferenceRun) -> Synthesised | None:
     problem, failed = run.problem, run.shared.open_types
     if _has_cti(run, None):
         return None
-    own = variables_in(problem.goal, problem.system.definitions)
+    own = variables_in(problem.stated, problem.system.definitions)
     for variables in (dependencies_of(problem.system).closure(own), own, ()):
         typing = problem.typing.only(variables)
         if typing.types != problem.typing.types and typing.formula not in failed:
@@ -187,7 +189,7 @@ def _conditional_types(run: InferenceRun, problem: Problem) -> Iterator[Typing]:
         sample = run.shared.space(problem, _STRATEGY).instances(problem).smallest()
     except NotExplored:
         return
-    needed = whole.only(variables_in(problem.goal, problem.system.definitions))
+    needed = whole.only(variables_in(problem.stated, problem.system.definitions))
     for typing in (whole,) if needed.types == whole.types else (whole, needed):
         facts = [] if sample is None else list(conditional_types(typing, sample))
         if stronger := with_inductive(replace(problem, typing=typing), facts, run.checker.prover):
