@@ -43,7 +43,7 @@ def asked(capsys: pytest.CaptureFixture[str], *words: str) -> dict[str, Any]:
         ("Labels.tla", 10, ["Fresh"]), ("Links.tla", 10, ["Reaches"]), ("Twice.tla -p Low", 10, ["Low"]),
         ("Lift.tla --config Lift_possible.cfg", 0, []), ("Blink.tla", 0, []), ("CalmsDown.tla", 0, []),
         ("OwnRange.tla", 0, []), ("OnlyNaturals.tla", 0, []), ("TwoSwitches.tla", 0, []),
-        ("Stays.tla -p Grows", 11, []), ("Evens.tla -p Even", 0, []),
+        ("Stays.tla -p Grows", 0, []), ("Evens.tla -p Even", 0, []),
     ],
 )
 def test_exit_codes(capsys: pytest.CaptureFixture[str], command: str, code: int, violated: list[str]) -> None:

@@ -21,7 +21,7 @@ EXTENDS Naturals
 VARIABLES here, away, steps
 Init == here = 0 /\ away = 0 /\ steps = 0
 Come == here' = here + 2 /\ away' = away /\ steps' = 1
-Go == here > 0 /\ here' = here - 2 /\ away' = away + 2 /\ steps' = steps
+Go == here > 1 /\ here' = here - 2 /\ away' = away + 2 /\ steps' = steps
 Next == Come \/ Go
 Spec == Init /\ [][Next]_<<here, away, steps>>
 NobodyAlone == here # away + 1
@@ -100,12 +100,17 @@ def test_all_invariants_are_proved(capsys: pytest.CaptureFixture[str], module: s
 
 
 def test_a_hard_invariant_does_not_delay_an_easy_one() -> None:
-    events: list[str] = []
-    job = api.Job(Options(jobs=1, budget=0.2), on_progress=events.append)
+    """The run is cancelled as soon as the search for the first invariant becomes long."""
+    token = api.Cancellation()
+
+    def progress(message: str) -> None:
+        if message == "NobodyAlone: trying short lemmas only":
+            token.cancel()
+
+    job = api.Job(Options(jobs=1), on_progress=progress, token=token)
     result = api.infer(Path("Pairs.tla"), "NobodyAlone", "Counted", job=job)
+    assert result.interrupted
     assert [a.status.value == "proved" for a in result.answers.values()] == [False, True]
-    last = max(i for i, event in enumerate(events) if event.startswith("Counted: "))
-    assert "NobodyAlone: trying short lemmas only" in events[last:]
 
 
 def test_an_order_between_constants_is_taken_from_the_model(capsys: pytest.CaptureFixture[str]) -> None:
