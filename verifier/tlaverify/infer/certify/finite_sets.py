@@ -6,15 +6,17 @@ from collections.abc import Container, Iterable
 from typing import Final
 
 from tlaverify.infer.certify.plan import ProofPlan, StepKey
+from tlaverify.infer.certify.sums import SUMS
 from tlaverify.infer.problem.counting import counted_sets, counts_state
 from tlaverify.infer.problem.fresh_names import unused_name
+from tlaverify.infer.problem.sums import sums_in
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Num, Term, builtin, is_builtin
 from tlaverify.proofs.draft import ByProof, Draft, DraftStep, StepsProof
 
 FIRST_FACTS: Final = ("FS_EmptySet", "FS_Interval", "PartIsFinite", "OneElementMore")
-OTHER_FACTS: Final = (
+_OTHER_FACTS: Final = (
     (),
     ("FS_EmptySet", "FS_Singleton", "FS_CardinalityType"),
     ("FS_AddElement", "FS_RemoveElement", "FS_Subset", "FS_CardinalityType"),
@@ -78,11 +80,13 @@ def with_first_facts(plan: ProofPlan) -> ProofPlan:
     """Choose the facts of each step that cites none yet."""
     conjuncts, definitions = (*plan.invariant.conjuncts, *plan.step_goals), plan.problem.system.definitions
     counting = {c.name for c in conjuncts if counts_state(c.formula, definitions)}
+    adding = {c.name for c in conjuncts if sums_in([c.formula], definitions)}
     equations = (t for s in plan.problem.system.assumed for t in subterms(s) if is_builtin(t, "="))
     pair = ("TwoElements",) * any(Num(2) in t.args and mentions_sizes(plan, t.args) for t in equations)
     for c in conjuncts:
-        initiation = FIRST_FACTS * (c.name in counting)
+        initiation = FIRST_FACTS * (c.name in counting) + (SUMS,) * (c.name in adding)
         consecution = FIRST_FACTS * bool(counting & {c.name, *c.needs}) + pair
+        consecution += (SUMS,) * bool(adding & {c.name, *c.needs})
         for key, facts in (
             (StepKey("initiation", c.name), initiation),
             (StepKey("consecution", c.name), consecution),
@@ -90,6 +94,13 @@ def with_first_facts(plan: ProofPlan) -> ProofPlan:
             if facts and plan.step(key).facts is None:
                 plan = plan.with_steps([key], facts=facts)
     return plan
+
+
+def other_facts(plan: ProofPlan) -> tuple[tuple[str, ...], ...]:
+    """The groups of facts that a failed step tries in turn."""
+    system = plan.problem.system
+    adds = sums_in([system.init, system.next, *plan.formulas], system.definitions)
+    return ((SUMS,), ()) if adds and not any(counted_sets(system.next, system.definitions)) else _OTHER_FACTS
 
 
 def is_about_sizes(plan: ProofPlan) -> bool:
@@ -102,6 +113,7 @@ def is_about_sizes(plan: ProofPlan) -> bool:
 
 
 def mentions_sizes(plan: ProofPlan, terms: Iterable[Term]) -> bool:
-    """Whether the terms mention cardinalities or finiteness."""
-    symbols = symbols_in(builtin("/\\", *terms), plan.problem.system.definitions)
-    return any(s.name in ("Cardinality", "IsFiniteSet") for s in symbols)
+    """Whether the terms mention cardinalities, finiteness or sums."""
+    whole, definitions = builtin("/\\", *terms), plan.problem.system.definitions
+    names = {s.name for s in symbols_in(whole, definitions)}
+    return not names.isdisjoint(("Cardinality", "IsFiniteSet")) or bool(sums_in([whole], definitions))

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from functools import cached_property
 from itertools import count, islice
 from typing import Final
 
 from tlaverify.infer.certify.finite_sets import corollaries
 from tlaverify.infer.certify.plan import STEP_KINDS, THEOREMS, Conjunct, ProofPlan, StepKey
+from tlaverify.infer.certify.sums import SUMS, sum_theorems
 from tlaverify.infer.problem.fresh_names import unused_name
 from tlaverify.kernel.binders import instantiate
 from tlaverify.kernel.mentions import reached, symbols_in
@@ -81,6 +83,8 @@ class ProofBuilder:
         steps = (plan.step(StepKey(theorem, name)) for theorem in STEP_KINDS for name in proved)
         self._cited = {f for s in steps for f in s.facts or ()} | {_AT_MOST_ONE for _ in self._restated}
         self._corollaries = {n: unused_name(n, taken) for n in corollaries(taken) if n in self._cited}
+        used = [*plan.formulas, self._system.init, self._system.next] if SUMS in self._cited else []
+        self._sums = sum_theorems(plan.problem, used, taken)
         self._names = NamesAt(self._system.module.scope)
         self._outside = dict(self._outsiders())
         self._next = self.definitions([self._system.next])
@@ -101,7 +105,8 @@ class ProofBuilder:
 
     def module(self) -> ProofModule:
         added = self.plan.problem.additions
-        library = ("TLAPS", *added.extends, *("FiniteSetTheorems",) * bool(self._cited))
+        library = ["TLAPS", *added.extends, *("FiniteSetTheorems",) * bool(self._cited - {SUMS})]
+        library += (theorems.library for theorems in self._sums)
         extends = dict.fromkeys((added.module or self._system.module.name, *library))
         return ProofModule(self._name, tuple(extends), tuple(self._units()))
 
@@ -114,6 +119,9 @@ class ProofBuilder:
         yield ModuleUnit("", self.whole, "\n".join(f"/\\ {name}" for name in self._conjuncts))
         for corollary, name in self._corollaries.items():
             yield self._theorem(name, *corollaries(self.taken)[corollary])
+        for theorems in self._sums:
+            recursion = (*self.called([theorems.sum.call.op]), *self.definitions([theorems.sum.descent]))
+            yield from theorems.units(self._line, recursion)
         for symbol, (name, fact) in self._outside.items():
             yield self._theorem(
                 name, self._block(fact), ByProof(("NoSetContainsEverything",), self.called([symbol]))
@@ -151,12 +159,10 @@ class ProofBuilder:
             *self.definitions([self._system.subscript]),
             *self.unfolded(every.values()),
         ]
-        steps.append(
-            (
-                f"{whole} /\\ UNCHANGED {subscript} => {after}",
-                ByProof(self._pragmas, tuple(dict.fromkeys(names))),
-            )
-        )
+        stuttering = ByProof(self._pragmas, tuple(dict.fromkeys(names)))
+        if self._sums:
+            stuttering = self._with_sums(replace(stuttering, facts=(*self.assumed, *self._pragmas)), True)
+        steps.append((f"{whole} /\\ UNCHANGED {subscript} => {after}", stuttering))
         numbers = [*self._numbers.values()]
         numbers += islice(count(max(numbers) + 1), len(self._steps) + 1)
         for i, key, (_, proof) in zip(numbers, keys, steps, strict=True):
@@ -263,8 +269,18 @@ class ProofBuilder:
         earlier = key and key.conjunct in self._conjuncts and self._conjuncts[key.conjunct].earlier
         optional = self.plan.problem.from_model if earlier else self.plan.optional
         assumed = (n for n in self.assumed if step.optional or self._repeated.get(n) not in optional)
-        about_sets = (self._corollaries.get(f, f) for f in step.facts or ())
-        return ByProof((*facts, *assumed, *about_sets, *self._pragmas), tuple(dict.fromkeys(definitions)))
+        about_sets = (self._corollaries.get(f, f) for f in step.facts or () if f != SUMS)
+        proof = ByProof((*facts, *assumed, *about_sets, *self._pragmas), tuple(dict.fromkeys(definitions)))
+        if key and SUMS in (step.facts or ()):
+            return self._with_sums(proof, key.theorem == "consecution")
+        return proof
+
+    def _with_sums(self, proof: ByProof, action: bool) -> ByProof:
+        """Cite the theorems about the sums that the proof unfolds, instead of their recursive definitions."""
+        sums = [(t, name) for t in self._sums for name in self.called([t.sum.call.op]) if name in proof.definitions]
+        facts = (name for t, _ in sums for name in (t.value, t.change)[: 1 + action])
+        kept = (name for name in proof.definitions if all(name != folded for _, folded in sums))
+        return ByProof((*proof.facts, *facts), (*kept, *(name for t, _ in sums for name in t.definitions)))
 
     def _about_quorums(self, terms: Iterable[Term], names: list[str]) -> tuple[list[str], list[str]]:
         """Return the theorems about the terms' families, and ``names`` without their definitions."""

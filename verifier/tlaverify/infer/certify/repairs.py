@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from typing import Final, TypeAlias
 
 from tlaverify.infer.certify.check import QUICK, Checked, ProofChecker, in_batches, is_cut_short
-from tlaverify.infer.certify.finite_sets import OTHER_FACTS, is_about_sizes, mentions_sizes, with_first_facts
+from tlaverify.infer.certify.finite_sets import is_about_sizes, mentions_sizes, other_facts, with_first_facts
 from tlaverify.infer.certify.of_elements import of_elements
 from tlaverify.infer.certify.plan import Invariant, ProofPlan, StepKey
 from tlaverify.infer.premises.kept_types import kept_types
@@ -84,7 +84,7 @@ def _with_quick_facts(plan: ProofPlan, checker: ProofChecker) -> ProofPlan:
     tried: set[StepKey] = set()
     while failed := (checked := checker.check(plan)).steps(checked.failed) - tried:  # a brief check shows few
         tried |= failed
-        for facts in OTHER_FACTS:
+        for facts in other_facts(plan):
             if failed:
                 trial = checker.check(plan.with_steps(failed, facts=facts))
                 plan = plan.with_steps(failed - trial.steps(trial.unproved), facts=facts)
@@ -148,7 +148,7 @@ def _assume_whole_invariant(checked: Checked, checker: ProofChecker) -> Checked:
 
 def _other_facts(checked: Checked, checker: ProofChecker) -> Checked:
     """At full effort, let the failed steps try each group of facts about finite sets."""
-    for facts in OTHER_FACTS if checker.effort == 1 and is_about_sizes(checked.plan) else ():
+    for facts in other_facts(checked.plan) if checker.effort == 1 and is_about_sizes(checked.plan) else ():
         if checked.unproved and not checked.interrupted:
             checked = checker.check(checked.plan.with_steps(checked.steps(checked.unproved), facts=facts))
     return checked

@@ -1,4 +1,4 @@
-r"""Linear equations between numbers in the state, constants, and cardinalities.
+r"""Linear equations between numbers in the state, constants, cardinalities and RECURSIVE sums.
 
     free + Cardinality({t \in Thread : pc[t] = "in"}) = Permits
     count[o] = Cardinality({c \in Client : <<c, o>> \in holds})         for o \in Object
@@ -20,10 +20,11 @@ from typing import Final
 from tlaverify.infer.grammar.from_types import formulas_of_types
 from tlaverify.infer.problem.atoms import Template
 from tlaverify.infer.problem.counting import counts_state
+from tlaverify.infer.problem.sums import sums_in
 from tlaverify.infer.problem.type_structure import TypeStructure
 from tlaverify.infer.samples.sample import Sample
 from tlaverify.kernel.binders import bind, open_bind, placeholder
-from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.mentions import reached, variables_in
 from tlaverify.kernel.rewrite import substitute, subterms
 from tlaverify.kernel.term import (
     Apply,
@@ -73,10 +74,14 @@ def formulas_of_equations(
         Template(builtin("Len", p.term), p.parameters) for p, t in parts
         if is_builtin(structure.unfolded(t), "Seq") and len(p.parameters) < 2
     ]
+    predicates = (ref(s) for s in system.own if not s.arity)
+    sums = sums_in([goal, system.next, *predicates], system.definitions)
+    numbers += (Template(found.call) for found in sums)
     if not numbers and len(lengths) < 2:
         return
     samples = given()
     fixed = [Template(ref(c)) for c in system.constants if not c.arity]
+    fixed += map(Template, _constant_sides(goal, system) if sums else ())
     count = cardinality_of(system)
     sets: list[Template] = []
     if count is not None:
@@ -89,6 +94,13 @@ def formulas_of_equations(
         for sides in _equations(terms, own, samples):
             if any(t in state and (sort is None or own.symbol in t.free) for t, _ in sides):
                 yield Template(_equation(sides), own.bounds)
+
+
+def _constant_sides(goal: Term, system: TransitionSystem) -> list[Term]:
+    """The compound constant terms that the goal compares with, such as ``Opening * Cardinality(Accounts)``."""
+    terms = (t for whole in reached([goal], system.own) for t in subterms(whole))
+    sides = dict.fromkeys(side for t in terms if is_builtin_of(t, ("=", "<=", "<")) for side in t.args)
+    return [s for s in sides if not s.free and not isinstance(s, Num) and not variables_in(s, system.own)]
 
 
 class _Parameter:

@@ -7,6 +7,7 @@ from typing import Final
 
 from tlaverify.infer.problem.counting import counted_sets
 from tlaverify.infer.problem.problem import Problem
+from tlaverify.infer.problem.sums import sums_in
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.term import Apply, Bind, Kind, Num, Symbol, Term, builtin, is_builtin, ref
@@ -62,7 +63,8 @@ def _finite(problem: Problem, formulas: Iterable[Term]) -> Iterator[Term]:
     """``IsFiniteSet(S)`` for declared sets S whose cardinality, or that of a subset, is mentioned."""
     found: dict[Term, None] = {}
     for formula in formulas:
-        for counted in counted_sets(formula, problem.system.definitions):
+        ranges = (s.range for s in sums_in([formula], problem.system.definitions) if s.over == "set")
+        for counted in (*counted_sets(formula, problem.system.definitions), *ranges):
             whole = counted
             if isinstance(counted, Bind) and counted.bounds[0].domain is not None:
                 whole = counted.bounds[0].domain

@@ -15,6 +15,7 @@ from tlaverify.infer.grammar.equations import cardinality_of
 from tlaverify.infer.grammar.families import any_two_meet
 from tlaverify.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.infer.problem.fresh_names import unused_name
+from tlaverify.infer.problem.sums import sums_in
 from tlaverify.kernel.binders import bind, forall, fresh
 from tlaverify.kernel.mentions import reached, symbols_in, variables_in
 from tlaverify.kernel.rewrite import subterms
@@ -55,7 +56,8 @@ def model_assumptions(system: SystemWithExamples, goal: Term) -> list[Term]:
     counts_down = any(is_builtin(t, "-") and variables_in(t.args[0], system.own) for t in terms)
     sets = [ref(c) for c, v in examples.items() if isinstance(v, frozenset)]
     counted = any(s.name == "Cardinality" for p in predicates for s in symbols_in(p, system.definitions))
-    if counted or (counts_down and cardinality_of(system) is not None):
+    added = any(found.over == "set" for found in sums_in([system.next, goal], system.definitions))
+    if counted or added or (counts_down and cardinality_of(system) is not None):
         found += [Apply(IS_FINITE, (s,)) for s in sets]
     chosen = {t.bounds[0].domain for t in terms if isinstance(t, Bind) and t.binder is Binder.CHOOSE}
     chosen.update(sets if any(is_builtin(t, "ENABLED") for t in terms) else ())
