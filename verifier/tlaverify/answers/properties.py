@@ -153,6 +153,8 @@ class PropertySearch:
                 "",
                 tuple(s for r in parts for s in r.steps),
             )
+            if any(r.ranking for r in parts):
+                goal = replace(goal, conjectures=tuple(reducer.holders()))
             problem, outcome = yield from self.invariants.search(
                 goal, self.budget, lambda: self._true_in_model, self.progress, assumed
             )

@@ -23,12 +23,13 @@ from tlaverify.systems.system import TransitionSystem
 class SafetyGoal:
     """A state predicate to prove, and its name in the module; the name is empty if it has none.
 
-    steps  actions that all steps must satisfy, too.
+    steps, conjectures  as in ``Problem``.
     """
 
     term: Term
     name: str
     steps: tuple[Term, ...] = ()
+    conjectures: tuple[Term, ...] = ()
 
 
 def problem_of(
@@ -36,7 +37,8 @@ def problem_of(
 ) -> Problem:
     plain = without_counting(goal.term, system.definitions)
     additions = additions or Additions(system.module.name)
-    return Problem(system, goal.term, goal.name, typing, additions, plain, goal.steps)
+    problem = Problem(system, goal.term, goal.name, typing, additions, plain, goal.steps)
+    return replace(problem, conjectures=goal.conjectures)
 
 
 def typed(

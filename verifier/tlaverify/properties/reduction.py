@@ -21,6 +21,7 @@ from tlaverify.kernel.term import (
     conjunction,
     disjunction,
     is_builtin,
+    negation,
 )
 from tlaverify.properties.enabling import without_enabled
 from tlaverify.properties.graphs import StateGraph, StepTable
@@ -133,6 +134,24 @@ class Reducer:
                     needed = others if self._learn(part, [*self._fairness, *others]) else needed
                 return needed
         return []
+
+    def holders(self) -> Iterator[Term]:
+        r"""Conjectures that say who is responsible for a condition: ``locked => \E p : pc[p] \in {"a", "b"}``.
+
+        A waiting process can go on only if some other one will change the condition.
+        """
+        root, vocabulary = StepTable.of(self.graphs), self._vocabulary
+        atoms = [p.term for p in vocabulary.predicates if not p.term.free]
+        for label, values in vocabulary.labels:
+            for bounds, place in vocabulary.instances(label, root, (), quantified=True):
+                table = root.under(bounds)
+                at = {v: bits for v in values if (bits := table.truth(builtin("=", place, v)).true)}
+                for condition in (t for atom in atoms for t in (atom, negation(atom))):
+                    holds = root.truth(condition).true
+                    own = [v for v in at if not table.to_parent(at[v]) & ~holds]
+                    if 0 < len(own) < len(at) and holds == table.to_parent(sum(at[v] for v in own)):
+                        inside = builtin("\\in", place, builtin("{}", *own))
+                        yield builtin("=>", condition, for_some(bounds, inside))
 
     @cached_property
     def _fairness(self) -> list[FairAction]:

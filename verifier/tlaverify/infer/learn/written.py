@@ -40,8 +40,9 @@ def written_lemmas(
     problem: Problem, vocabulary: AtomTable, samples: Sequence[Sample], conjectures: Sequence[Term] = ()
 ) -> list[Lemma]:
     """A lemma for each hint, conjecture and conjunct of a state predicate that holds in all samples."""
-    out = []
-    for term in [*list(dict.fromkeys(_predicates(problem)))[:_MAX_PREDICATES], *conjectures]:
+    out, variables = [], set(problem.system.variables)
+    own = [c for c in problem.conjectures if variables >= {*variables_in(c, problem.system.definitions)}]
+    for term in [*list(dict.fromkeys(_predicates(problem)))[:_MAX_PREDICATES], *conjectures, *own]:
         try:
             if vocabulary.has(term) or all(_always(s, term) for s in samples):
                 lemma = Lemma((), (), (Literal(vocabulary.state_predicate(term), (), False),))

@@ -32,6 +32,7 @@ class Problem:
     title   what the user calls the goal, if it is not ``name``.
     related  the other invariants of the model. All of them share instances and atoms.
     model   reachable states of the user's TLC model, which every lemma must admit.
+    conjectures  state predicates to try as lemmas.
     """
 
     system: TransitionSystem
@@ -44,6 +45,7 @@ class Problem:
     title: str = ""
     related: tuple[Term, ...] = ()
     model: ModelStates | None = None
+    conjectures: tuple[Term, ...] = ()
 
     def assumptions(self, unused: Container[Term] = ()) -> Iterator[tuple[str, Term]]:
         """The assumptions that a proof may use, except ``unused``, each with its name or origin.

@@ -244,7 +244,7 @@ class TermProperties:
             # the value can be that of an argument
             return not definition.recursive and any(map(self.lazy, (definition.body, *term.args)))
         if term.op.kind is Kind.BUILTIN:
-            if term.op.name in ("\\cup", "\\cap", "\\"):
+            if term.op.name in ("\\cup", "\\cap", "\\", "'"):
                 return any(map(self.lazy, term.args))
             if term.op.name == "IF":
                 return any(map(self.lazy, term.args[1:]))
