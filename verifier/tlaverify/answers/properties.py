@@ -26,9 +26,11 @@ from tlaverify.properties.graphs import StateGraph, small_graphs
 from tlaverify.properties.outcome import PropertyOutcome
 from tlaverify.properties.parts import Liveness
 from tlaverify.properties.proof.module import PropertyPlan
+from tlaverify.properties.ranking.rules import Shrinking
 from tlaverify.properties.reduction import Reduced, Reducer
 from tlaverify.session.certificate import Conjecture, certify_module
 from tlaverify.states.constants.modelled import SystemWithExamples
+from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotExplored
 
 T = TypeVar("T")
@@ -120,6 +122,10 @@ class PropertySearch:
         graphs: list[StateGraph] = []
         with suppress(NotExplored):  # the prover may not need them
             graphs = small_graphs(problem.system)
+        with suppress(NotExplored):
+            if len(graphs) < 2 and problem.model is not None:
+                own = StateGraph(Instance(problem.system, problem.model.constants, in_order=True))
+                graphs += [own] * (bool(own.states) and all(g.states != own.states for g in graphs))
         return Reducer(problem.system, self._formula, problem.typing.types, graphs)
 
     def _explained(self) -> ProofAttempt:
@@ -156,7 +162,7 @@ class PropertySearch:
             if any(r.ranking for r in parts):
                 goal = replace(goal, conjectures=tuple(reducer.holders()))
             problem, outcome = yield from self.invariants.search(
-                goal, self.budget, lambda: self._true_in_model, self.progress, assumed
+                goal, self.budget, lambda: self._true_in_model, self.progress, (*assumed, *_finite_sets(parts, reducer))
             )
             problem, temporal = (
                 replace(problem, title=f"a premise of {self.check.name}"),
@@ -225,3 +231,12 @@ def _no_cheaper(turns: Turns[T]) -> Turns[T]:
             yield max(next(turns), FIRST_TURN)
     except StopIteration as end:
         return cast("T", end.value)
+
+
+def _finite_sets(parts: Sequence[Reduced], reducer: Reducer) -> list[Apply]:
+    """If a ranking counts a set of the state: that the model's constant sets are finite."""
+    system = reducer.system
+    counts = any(isinstance(c, Shrinking) for r in parts if r.ranking for c in r.ranking.components)
+    examples = system.examples if counts and isinstance(system, SystemWithExamples) else {}
+    finite = (Apply(IS_FINITE, (ref(c),)) for c, value in examples.items() if isinstance(value, frozenset))
+    return [formula for formula in finite if formula not in system.assumed]

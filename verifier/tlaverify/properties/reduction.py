@@ -40,7 +40,7 @@ from tlaverify.properties.parts import (
     primed,
 )
 from tlaverify.properties.ranking.learner import RankingLearner
-from tlaverify.properties.ranking.rules import Helpful, Ranking, needs_finite_bounds
+from tlaverify.properties.ranking.rules import Helpful, Ranking, Shrinking, needs_finite_bounds
 from tlaverify.properties.step_map import MappedAction, step_map
 from tlaverify.properties.vocabulary import RankingVocabulary
 from tlaverify.states.problems import NotExplored
@@ -242,6 +242,7 @@ class Reducer:
         regions = [for_some(c.bounds, c.region) for c in ranking.components if isinstance(c, Helpful)]
         start = [f for f in facts[: 1 + len(ranking.later)] if not mentions_next(f, definitions)]
         states.append(implies(start, disjunction(regions)))
+        states += [c.finite for c in ranking.components if isinstance(c, Shrinking)]
         closed = [tuple(for_all(part.bounds, p) for p in premises) for premises in (states, steps)]
         return Reduced(part, closed[0], closed[1], ranking=ranking)
 

@@ -26,6 +26,7 @@ ELEMENT: Final = placeholder("element")
 _MAX_BOUNDS: Final = 2
 """The number of quantified variables in one component of a ranking."""
 _MAX_TEMPLATES: Final = 400
+_HARD: Final = ("Cardinality", "SelectSeq")
 _INFINITE: Final = ("Nat", "Int", "Seq", "STRING", "Real")
 
 
@@ -78,9 +79,9 @@ class RankingVocabulary:
 
     @cached_property
     def predicates(self) -> list[Template]:
-        """The atoms of the text, then those of the types."""
+        """The atoms of the text, then those of the types, then those that are hard for solvers."""
         typed = (f for part, type_ in self._parts for f in formulas_about(self._structure, part, type_))
-        return _distinct([*self._written, *typed])
+        return sorted(_distinct([*self._written, *typed]), key=self._is_hard)
 
     @cached_property
     def labels(self) -> list[tuple[Template, list[Term]]]:
@@ -116,6 +117,11 @@ class RankingVocabulary:
         return _distinct([*own, *gaps])
 
     @cached_property
+    def sets(self) -> list[Template]:
+        """The parts of the state that are sets."""
+        return [part for part, type_ in self._parts if is_builtin(type_, "SUBSET")]
+
+    @cached_property
     def queues(self) -> list[tuple[Template, list[Template]]]:
         """The parts of the state that are sequences, each with predicates about ELEMENT."""
         out = []
@@ -130,6 +136,11 @@ class RankingVocabulary:
                     (part, _distinct([*found, *(Template(negation(f.term), f.parameters) for f in found)]))
                 )
         return out
+
+    def _is_hard(self, atom: Template) -> bool:
+        definitions = self._system.definitions
+        used = symbols_in(atom.term, definitions)
+        return any(s.name in _HARD or (s in definitions and definitions[s].recursive) for s in used)
 
     def _about_head(self, queue: Term) -> Iterator[Template]:
         variables = variables_in(queue, self._system.definitions)

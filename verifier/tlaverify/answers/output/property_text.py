@@ -16,7 +16,7 @@ from tlaverify.kernel.term import Apply, Term, conjunction, negation
 from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.properties.outcome import PropertyOutcome
 from tlaverify.properties.parts import FALSE, TRUE, for_all
-from tlaverify.properties.ranking.rules import Component, Helpful, Measure, Monotone, Position
+from tlaverify.properties.ranking.rules import Component, Helpful, Measure, Monotone, Position, Shrinking
 from tlaverify.properties.step_map import MappedAction
 from tlaverify.semantics.printing import ONE_LINE, show
 
@@ -139,6 +139,8 @@ def _role(component: Component) -> str:
             return f"stays true: {_flat(component.predicate)}"
         case Measure():
             return f"{'advances' if component.is_label else 'decreases'}: {_flat(component.title)}"
+        case Shrinking():
+            return f"decreases: the size of {_flat(component.elements)}"
         case Position():
             which = f"the {'last' if component.last else 'first'} element with {_flat(component.element)}"
             return f"decreases: the position in {_flat(component.queue)} of {which}"

@@ -127,12 +127,14 @@ class StepPlan:
     optional     whether it cites the plan's optional assumptions.
     split        whether each action gets a step of its own.
     quorum_fact  the index of the only theorem about quorums that it cites; None for all of them.
+    primed       for a step goal: whether it also assumes its lemmas in the next state.
     """
 
     facts: tuple[str, ...] | None = None
     optional: bool = False
     split: bool = False
     quorum_fact: int | None = None
+    primed: bool = False
 
 
 @dataclass(frozen=True, slots=True)

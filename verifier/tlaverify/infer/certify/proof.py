@@ -235,6 +235,8 @@ class ProofBuilder:
         types = self._types(conjunct)
         after = [f"{types.name}'"] if _has_premises(types) and conjunct is not types else []
         before = [p.name for p in premises if p.name not in self._steps]
+        if self.plan.step(StepKey("consecution", conjunct.name)).primed:
+            after = [f"{name}'" for name in before]
         prime = "'" * (conjunct.name not in self._steps)
         return " /\\ ".join([*before, action, *after]) + f" => {conjunct.name}{prime}"
 

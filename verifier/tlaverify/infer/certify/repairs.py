@@ -50,6 +50,8 @@ def check_first_pass(plan: ProofPlan, checker: ProofChecker, split: bool = False
             plan = plan.with_steps(failed, optional=True)
         elif split and long == failed and all(_can_split(plan, key) for key in long):
             plan = plan.with_steps(long, split=True)
+        elif (again := _assume_next_state(checked, checker)) is not checked:
+            plan = again.plan
         else:
             return checked
 
@@ -146,6 +148,17 @@ def _assume_whole_invariant(checked: Checked, checker: ProofChecker) -> Checked:
     return checker.check(with_first_facts(replace(checked.plan, invariant=invariant)))
 
 
+def _assume_next_state(checked: Checked, checker: ProofChecker) -> Checked:
+    """Let failed step goals assume the lemmas in the next state, too, if that proves them."""
+    plan, goals = checked.plan, {c.name for c in checked.plan.step_goals if len(c.needs) > 1}
+    failed = {k for k in checked.steps(checked.failed) if k.conjunct in goals and not plan.step(k).primed}
+    if not failed:
+        return checked
+    again = checker.check(plan.with_steps(failed, primed=True))
+    solved = failed - again.steps(again.unproved)
+    return checker.check(plan.with_steps(solved, primed=True)) if solved else checked
+
+
 def _other_facts(checked: Checked, checker: ProofChecker) -> Checked:
     """At full effort, let the failed steps try each group of facts about finite sets."""
     for facts in OTHER_FACTS if checker.effort == 1 and is_about_sizes(checked.plan) else ():
@@ -154,7 +167,9 @@ def _other_facts(checked: Checked, checker: ProofChecker) -> Checked:
     return checked
 
 
-STEP_REPAIRS: Final[tuple[StepRepair, ...]] = (_split_by_action, _assume_whole_invariant, _other_facts)
+STEP_REPAIRS: Final[tuple[StepRepair, ...]] = (
+    _split_by_action, _assume_whole_invariant, _assume_next_state, _other_facts,
+)
 
 
 @dataclass(frozen=True, slots=True)

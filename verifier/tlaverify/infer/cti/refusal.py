@@ -7,6 +7,7 @@ from typing import Final
 
 from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.step import StatePair
+from tlaverify.evaluate.work import OutOfFuel
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.samples.sample import Sample
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
@@ -15,7 +16,7 @@ from tlaverify.kernel.term import Symbol
 from tlaverify.semantics.printing import show
 from tlaverify.semantics.scope import Defined
 
-TOO_LARGE: Final = (TooLarge, OverflowError, RecursionError, MemoryError)
+TOO_LARGE: Final = (TooLarge, OutOfFuel, OverflowError, RecursionError, MemoryError)
 """The exceptions for a step formula that is too large."""
 
 _NARROWER: Final = "name a type invariant with fewer values: --types TypeOK"

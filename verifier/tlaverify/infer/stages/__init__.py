@@ -17,6 +17,7 @@ from tlaverify.infer.premises.consistency import require_consistent
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.samples.instances import Violated
 from tlaverify.infer.stages.state import Cost, InferenceRun, SharedState, Turns, finish
+from tlaverify.infer.stages.step_goals import with_proved_lemmas, without_types
 from tlaverify.infer.stages.with_lemmas import refuted_steps, take_turn
 from tlaverify.infer.stages.without_search import (
     by_enumeration,
@@ -49,7 +50,10 @@ STAGES: Final[tuple[Stage, ...]] = (
     partial(take_turn, name="quorum-sequences"),
     partial(take_turn, name="general"),
 )
-_STAGES_FOR_STEPS: Final = (STAGES[0], *STAGES[2:-3], by_enumeration, *STAGES[-3:])
+_STAGES_FOR_STEPS: Final = (
+    without_lemmas, without_types, *STAGES[2:5], with_proved_lemmas, *STAGES[5:-3], by_enumeration,
+    *STAGES[-3:],
+)
 """Proving a step goal for each enumerated state is slow, so lemmas come first."""
 
 

@@ -21,6 +21,7 @@ from tlaverify.properties.ranking.rules import (
     Measure,
     Monotone,
     Position,
+    Shrinking,
     needs_finite_bounds,
 )
 from tlaverify.properties.reduction import Reduced
@@ -196,7 +197,7 @@ class LivenessProof:
                 stays = steps.add(f"{holds} => {holds}'", by(premise, unfold=[holds]))
                 same = steps.add(f"({holds} <=> {holds}') => {each}", by(unfold=[holds, own]))
                 return steps.qed(by(stays, same, "PTL"))
-            case Measure() | Position():
+            case Measure() | Position() | Shrinking():
                 return self._by_induction(steps, component, premise, each)
 
     def _by_fairness(self, steps: StepList, k: int, helpful: Helpful, premise: str, now: str) -> Draft:
@@ -225,19 +226,14 @@ class LivenessProof:
             cited.append(steps.add(f"{stable} => {region}", by(unfold=[stable, region])))
         return steps.qed(by(self._safety, *cited, "PTL", unfold=w.temporal(fair.formula)))
 
-    def _by_induction(self, steps: StepList, component: Measure | Position, premise: str, each: str) -> Draft:
+    def _by_induction(self, steps: StepList, component: Measure | Position | Shrinking, premise: str, each: str) -> Draft:
         """``Below(n)`` bounds the rank. A step that violates the conclusion lowers the bound."""
         w, own = self._w, each.partition("(")[0]
         below, some, settles, claim, n = (w.name(x) for x in ("Below", "Ranked", "Settles", "Claim", "n"))
         number, typed, names = ref(placeholder(n)), [], [below, own]
-        if isinstance(component, Measure):
+        if not isinstance(component, Position):
             rank = w.name("Rank")
-            steps.define((rank, w.block(component.rank)))
-            natural = steps.add(f"{rank} \\in Nat", by(unfold=[rank]))
-            typed = [natural, steps.add(f"{rank}' \\in Nat", by(unfold=[rank]))]
-            premise = steps.add(
-                f"{rank}' <= {rank} /\\ ({rank}' = {rank} => {each})", by(premise, *typed, unfold=[rank, own])
-            )
+            typed, premise = self._rank(steps, component, premise, each)
             bound, ranked, witness, names = f"{rank} < {n}", "TRUE", f"{rank} + 1", [below]
         else:
             queue, length = component.queue, w.line(builtin("Len", component.queue))
@@ -288,6 +284,21 @@ class LivenessProof:
         ends = steps.add(f"{some} => {settles}", by(bounded, start))
         idle = steps.add(f"{some} \\/ {each}", by(unfold=[some, own]))
         return steps.qed(by(ends, idle, "PTL", unfold=[settles]))
+
+    def _rank(self, steps: StepList, component: Measure | Shrinking, premise: str, each: str) -> tuple[list[str], str]:
+        """Define Rank. Returns the steps that it is a natural number, and the step that it does not grow."""
+        w, rank, facts = self._w, self._w.name("Rank"), []
+        if isinstance(component, Measure):
+            steps.define((rank, w.block(component.rank)))
+        else:
+            elements, goal, rules = w.operand(component.elements), w.invariance.goal, INSTANCES["FiniteSetTheorems"]
+            steps.define((rank, f"Cardinality({elements})"))
+            both = steps.add(f"{goal} /\\ {goal}'", by(self._safety, "PTL"))
+            finite = steps.add(f"IsFiniteSet({elements}) /\\ IsFiniteSet({elements}')", by(both, unfold=[goal]))
+            facts = [finite, f"{w.name(rules)}!FS_CardinalityType", f"{w.name(rules)}!FS_Subset"]
+        typed = [steps.add(f"{value} \\in Nat", by(*facts[:2], unfold=[rank])) for value in (rank, f"{rank}'")]
+        claim = f"{rank}' <= {rank} /\\ ({rank}' = {rank} => {each})"
+        return typed, steps.add(claim, by(premise, *typed, *facts, unfold=[rank, each.partition("(")[0]]))
 
     def _for_finitely_many(self, steps: StepList, k: int, bounds: Sequence[Bound], each: str) -> Draft:
         r"""``\A x \in S : <>[]F(x)`` implies ``<>[]\A x \in S : F(x)`` if S is finite."""

@@ -14,7 +14,7 @@ from tlaverify.proofs.module import ModuleUnit, ProofModule
 from tlaverify.properties.parts import TRUE, Always, Initially, for_all
 from tlaverify.properties.proof.liveness import INSTANCES, LivenessProof
 from tlaverify.properties.proof.writer import ProofWriter, StepList, by
-from tlaverify.properties.ranking.rules import Measure, Position, needs_finite_bounds
+from tlaverify.properties.ranking.rules import Measure, Position, Shrinking, needs_finite_bounds
 from tlaverify.properties.reduction import Reduced
 from tlaverify.systems.actions import above_actions, actions_of
 
@@ -60,8 +60,8 @@ class _Builder:
     def module(self) -> ProofModule:
         base = self._invariance.module()
         components = [c for r in self._plan.parts if r.ranking for c in r.ranking.components]
-        counts = any(isinstance(c, Measure | Position) for c in components)
-        finite = any(map(needs_finite_bounds, components))
+        counts = any(isinstance(c, Measure | Position | Shrinking) for c in components)
+        finite = any(needs_finite_bounds(c) or isinstance(c, Shrinking) for c in components)
         rules = ["NaturalsInduction"] * counts + ["FiniteSetTheorems"] * finite
         instance = [ModuleUnit("", self._w.name(INSTANCES[name]), f"INSTANCE {name}") for name in rules]
         extends = dict.fromkeys([*base.extends, *["Naturals"] * counts, *["FiniteSets"] * finite])

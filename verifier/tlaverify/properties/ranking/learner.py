@@ -28,6 +28,7 @@ from tlaverify.properties.ranking.rules import (
     Monotone,
     Position,
     Ranking,
+    Shrinking,
     needs_finite_bounds,
 )
 from tlaverify.properties.vocabulary import ELEMENT, RankingVocabulary
@@ -140,6 +141,7 @@ class RankingLearner:
             (c for h in helpful if needs_finite_bounds(h) for c in (h, *self._with_cases(h))),
             self._measures(left, quantified=True),
             self._monotone(quantified=True),
+            self._shrinking(),
             self._measures_with_cases(left, quantified=True),
         )
         return next((c for c in candidates if left & self._excludes(c) and not left & self._breaks(c)), None)
@@ -214,6 +216,10 @@ class RankingLearner:
     def _monotone(self, quantified: bool) -> Iterator[Component]:
         for bounds, atom in self._atoms[quantified]:
             yield from (Monotone(bounds, atom), Monotone(bounds, negation(atom)))
+
+    def _shrinking(self) -> Iterator[Component]:
+        for quantified in (False, True):
+            yield from (Shrinking(*found) for found in self._terms(self._vocabulary.sets, quantified))
 
     def _measures_with_cases(self, left: int, quantified: bool) -> Iterator[Component]:
         """Measures under the predicates that the remaining steps do not make true."""

@@ -14,9 +14,10 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TypeAlias
 
+from tlaverify.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.rewrite import substitute
-from tlaverify.kernel.term import Bound, Num, Term, builtin, conjunction, is_builtin, negation, ref
+from tlaverify.kernel.term import Apply, Bound, Num, Term, builtin, conjunction, is_builtin, negation, ref
 from tlaverify.properties.parts import FALSE, TRUE, FairAction, for_all, for_some, implies, primed
 from tlaverify.properties.vocabulary import ELEMENT
 
@@ -163,7 +164,28 @@ class Position:
         return substitute(self.element, {ELEMENT: builtin("APPLY", self.queue, index)})
 
 
-Component: TypeAlias = Helpful | Monotone | Measure | Position
+@dataclass(frozen=True, slots=True)
+class Shrinking:
+    """A finite set that never gains an element is eventually constant."""
+
+    bounds: tuple[Bound, ...]
+    elements: Term
+
+    @property
+    def premise(self) -> Term:
+        return builtin("\\subseteq", primed(self.elements), self.elements)
+
+    @property
+    def conclusion(self) -> Term:
+        return builtin("=", primed(self.elements), self.elements)
+
+    @property
+    def finite(self) -> Term:
+        """A further premise, which has to be an invariant."""
+        return for_all(self.bounds, Apply(IS_FINITE, (self.elements,)))
+
+
+Component: TypeAlias = Helpful | Monotone | Measure | Position | Shrinking
 
 
 def needs_finite_bounds(component: Component) -> bool:
