@@ -108,6 +108,7 @@ def test_a_replacement_in_the_configuration_outweighs_the_proof(ask: Ask) -> Non
     assert (answer["exit"], answer["Done"]["status"]) == (10, "violated")
 
 
+@pytest.mark.drill
 @pytest.mark.usefixtures("ask")
 def test_the_written_proof_is_ordinary_and_fails_for_each_false_twin() -> None:
     job = Job(options=Options(jobs=1, budget=0.03))
@@ -177,3 +178,26 @@ def test_prove_shows_the_lasso_of_a_false_theorem(module: str, name: str, hint: 
 @pytest.mark.drill
 def test_a_ranking_that_holds_only_in_small_instances_proves_nothing(tmp_path: Path) -> None:
     assert not prove("Rounds", "ShortEnds", tmp_path).proved
+
+
+def test_each_form_of_temporal_formula_is_proved_and_its_false_twin_is_violated(ask: Ask) -> None:
+    text = Path("Forms.tla").read_text("utf-8")
+    names = re.findall(r"^(\w+) ==", text[text.index("Ticks ==") :], re.MULTILINE)
+    answer = ask("Forms.tla", *(word for name in names for word in ("-p", name)))
+    assert len(names) == 16
+    assert {n: answer[n]["status"] for n in names} == {
+        name: "violated" if name.startswith("Not") else "proved" for name in names
+    }
+
+
+def test_the_size_of_a_finite_set_is_a_measure(ask: Ask) -> None:
+    drains = ask("Drain.tla", "-p", "Drains")["Drains"]
+    assert drains["status"] == "proved"
+    assert "decreases: the size of open" in drains["temporal"]["rankings"][0]["components"]
+
+
+@pytest.mark.drill
+def test_an_infinite_set_is_never_drained(ask: Ask) -> None:
+    change("Drain.tla", "VARIABLES", "CONSTANT Backlog\nASSUME Backlog \\subseteq Nat\nVARIABLES")
+    change("Drain.tla", "Init == open = {}", "Init == open = Backlog")
+    assert ask("Drain.tla", "-p", "Drains", "--budget", "0.03")["exit"] == 11

@@ -17,7 +17,7 @@ from tlaverify.evaluate.values import Value
 from tlaverify.infer.certify.check import Checked, ProofChecker
 from tlaverify.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
-from tlaverify.infer.premises.missing_assumptions import likely_assumptions
+from tlaverify.infer.premises.missing_assumptions import IS_FINITE, likely_assumptions
 from tlaverify.infer.premises.model_assumptions import choices, excluding, holds_in_model, model_assumptions
 from tlaverify.infer.problem.additions import Additions, open_module, with_assumptions
 from tlaverify.infer.problem.problem import ModelStates, Problem
@@ -26,6 +26,7 @@ from tlaverify.infer.question import SafetyGoal, goal_of, problem_of, typed
 from tlaverify.infer.stages import infer_in_turns
 from tlaverify.infer.stages.state import SharedState, Turns, finish
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Symbol, Term, builtin, conjunction
 from tlaverify.modelcheck.results import CheckKind, Violation
 from tlaverify.proofs.draft import Draft
@@ -209,6 +210,8 @@ class InvariantSearch:
     def problem(self, goal: SafetyGoal, from_model: tuple[Term, ...]) -> Problem:
         """The problem for a goal, with these assumptions from the TLC model."""
         system, additions = self._opened(from_model)
+        if IS_FINITE in symbols_in(goal.term) and IS_FINITE not in system.definitions:
+            system, additions = self._opened(from_model, (goal.term,))
         if self._typing is None:  # all properties share it
             self._typing = typed(system, self.question.typing, additions, partial=True)
         goals = (problem_of(system, g, self._typing) for g in dict.fromkeys((*self._goals, goal)))
@@ -225,22 +228,26 @@ class InvariantSearch:
         states = self.explored()
         return None if states is None else ModelStates({**system.examples, **system.atoms}, states)
 
-    def _opened(self, from_model: tuple[Term, ...]) -> tuple[TransitionSystem, Additions]:
+    def _opened(
+        self, from_model: tuple[Term, ...], using: tuple[Term, ...] = ()
+    ) -> tuple[TransitionSystem, Additions]:
         """The system with the additions of the command line and these assumptions from the TLC model.
 
         The system uses the TLC model's values as example values for its constants.
+
+        using  further formulas whose standard operators must be in scope.
         """
-        if from_model not in self._systems:
+        if (key := (*from_model, *using)) not in self._systems:
             question, model = self.question, self.subject.model
             module, additions = open_module(
                 self.workspace, self._file, tuple(r for r in self.checker.roots if r != self._file.parent),
-                question.assumed, question.hints, from_model,
+                question.assumed, question.hints, key,
             )
             system = in_module(self.subject.system, module)
-            self._systems[from_model] = (system, additions) if model is None else with_assumptions(
+            self._systems[key] = (system, additions) if model is None else with_assumptions(
                 model.examples(system), additions, from_model, model.name
             )
-        return self._systems[from_model]
+        return self._systems[key]
 
 
 def refusal_reasons(error: Exception) -> tuple[Diagnostic, ...]:

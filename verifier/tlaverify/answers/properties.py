@@ -162,7 +162,11 @@ class PropertySearch:
             if any(r.ranking for r in parts):
                 goal = replace(goal, conjectures=tuple(reducer.holders()))
             problem, outcome = yield from self.invariants.search(
-                goal, self.budget, lambda: self._true_in_model, self.progress, (*assumed, *_finite_sets(parts, reducer))
+                goal,
+                self.budget,
+                lambda: self._true_in_model,
+                self.progress,
+                (*assumed, *_finite_sets(parts, reducer)),
             )
             problem, temporal = (
                 replace(problem, title=f"a premise of {self.check.name}"),

@@ -75,12 +75,14 @@ class Liveness:
     pending  state predicates that hold from that state on.
     later    state predicates and actions that eventually always hold, each with the formula that says so.
     fair     fairness conditions that hold besides those of the specification.
+    steps    the actions in ``later`` that hold from the trigger on.
     """
 
     trigger: Term
     pending: tuple[Term, ...]
     later: tuple[tuple[Term, Term], ...]
     fair: tuple[FairAction, ...]
+    steps: tuple[Term, ...] = ()
 
 
 Claim: TypeAlias = Initially | Always | Liveness
@@ -119,6 +121,7 @@ class _Violation:
     pending: list[Term] = field(default_factory=list)
     later: list[tuple[Term, Term]] = field(default_factory=list)
     fair: list[FairAction] = field(default_factory=list)
+    steps: list[Term] = field(default_factory=list)
     moved: bool = False
 
 
@@ -207,7 +210,8 @@ class TemporalReader:
         found = _Violation()
         self._assume(formula, False, found, False)
         trigger = found.trigger if found.moved else [self._system.init, *found.trigger]
-        return Liveness(conjunction(trigger), tuple(found.pending), tuple(found.later), tuple(found.fair))
+        pending, later, fair = tuple(found.pending), tuple(found.later), tuple(found.fair)
+        return Liveness(conjunction(trigger), pending, later, fair, tuple(found.steps))
 
     def _assume(self, term: Term, positive: bool, found: _Violation, moved: bool) -> None:
         """Add consequences of the formula, or of its negation. ``moved``: it holds at the trigger."""
@@ -240,7 +244,8 @@ class TemporalReader:
             if self._level(formula) <= Level.STATE:
                 found.pending.append(formula)
             else:
-                found.later.append((formula, signed))
+                found.later.append((formula, builtin("<>", signed)))
+                found.steps.append(formula)
         elif is_builtin(term, "<>" if positive else "[]") and not found.moved:
             found.moved, found.trigger = True, []
             self._assume(term.args[0], positive, found, True)

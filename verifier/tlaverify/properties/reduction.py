@@ -108,7 +108,7 @@ class Reducer:
         if isinstance(claim, Always):
             return self._safety(part, claim, mapped)
         ranking = self._learn(part, self._fairness)
-        return None if ranking is None else self._of_ranking(part, ranking)
+        return None if ranking is None else self._of_ranking(part, claim, ranking)
 
     def is_false(self, reduced: Reduced) -> StateGraph | None:
         """A graph in which a premise is false, if there is one."""
@@ -228,14 +228,16 @@ class Reducer:
         steps = tuple(p for p in premises if mentions_next(p, self.system.definitions))
         return Reduced(part, tuple(p for p in premises if p not in steps), steps, stable)
 
-    def _of_ranking(self, part: PropertyPart, ranking: Ranking) -> Reduced:
+    def _of_ranking(self, part: PropertyPart, claim: Liveness, ranking: Ranking) -> Reduced:
         definitions, facts = self.system.definitions, ranking.facts
         kept, pending = conjunction(ranking.kept), conjunction(ranking.pending)
         states, steps = [], []
         if ranking.kept:
             if not {*ranking.kept} <= {*all_conjuncts(ranking.trigger, definitions)}:
                 states.append(implies([ranking.trigger, pending], kept))
-            steps.append(implies([facts[0], *[primed(pending)] * (pending != TRUE)], primed(kept)))
+            given = [facts[0], *[primed(pending)] * (pending != TRUE)]
+            given += [t for step in claim.steps for t in on_step(step, self.system)]
+            steps.append(implies(given, primed(kept)))
         for number, component in enumerate(ranking.components, 1 + len(ranking.later)):
             known = [t for fact in facts[:number] for t in on_step(fact, self.system)]
             steps.append(implies(known, for_all(component.bounds, component.premise)))

@@ -18,6 +18,7 @@ from tlaverify.kernel.term import Bound, Num, Symbol, Term, builtin, is_builtin,
 from tlaverify.properties.graphs import StepTable
 from tlaverify.properties.parts import Variables
 from tlaverify.states.problems import NotExplored
+from tlaverify.systems.numerals import numerals_in
 from tlaverify.systems.system import TransitionSystem
 from tlaverify.systems.unfold import unfold_head
 
@@ -58,6 +59,8 @@ class RankingVocabulary:
         quantified  whether at least one parameter stays, with a finite domain; it is returned in the bounds.
         """
         used = [b for b in template.parameters if b.symbol in template.term.free]
+        if any(b.domain is None or b.domain.free for b in used):
+            return
         choices = [
             [
                 *(v for v in given if self._is_inside(table, v, b)),
@@ -81,7 +84,13 @@ class RankingVocabulary:
     def predicates(self) -> list[Template]:
         """The atoms of the text, then those of the types, then those that are hard for solvers."""
         typed = (f for part, type_ in self._parts for f in formulas_about(self._structure, part, type_))
-        return sorted(_distinct([*self._written, *typed]), key=self._is_hard)
+        numbers = {part.term for part, type_ in self._parts if self._structure.is_number(type_)}
+        ordered = (
+            Template(builtin("<", *f.term.args), f.parameters)
+            for f in self._written
+            if is_builtin(f.term, "=") and not numbers.isdisjoint(f.term.args)
+        )
+        return sorted(_distinct([*self._written, *typed, *ordered]), key=self._is_hard)
 
     @cached_property
     def labels(self) -> list[tuple[Template, list[Term]]]:
@@ -107,7 +116,8 @@ class RankingVocabulary:
         for part, type_ in self._parts:
             if is_builtin(ends := unfold_head(type_, self._system.definitions), ".."):
                 pairs += [(part.term, end, part.parameters) for end in ends.args]
-        constants = [ref(c) for c in self._system.constants if not c.arity]
+        constants: list[Term] = [ref(c) for c in self._system.constants if not c.arity]
+        constants += sorted(numerals_in(self._system, [self._system.next]), key=lambda n: n.value)[-1:]
         for x in own:
             number, bounds = self._structure.variable(builtin("Int"))
             pairs += [(x.term, Num(0), x.parameters), (x.term, number, (*x.parameters, *bounds))]

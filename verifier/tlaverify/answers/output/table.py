@@ -105,4 +105,5 @@ def _no_proof(answer: CheckAnswer) -> str:
 
 def _missing(answer: CheckAnswer, separator: str) -> str:
     temporal = answer.attempt and answer.attempt.temporal
-    return f"{separator} {temporal.missing}" if temporal and temporal.missing else ""
+    said = temporal and (temporal.fairness if answer.violation else temporal.missing)
+    return f"{separator} {temporal.missing}" if temporal and said else ""

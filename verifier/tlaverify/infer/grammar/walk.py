@@ -27,7 +27,8 @@ def walk(
     seen: set[object] = set()
 
     def visit(term: Term, sorts: Domains) -> Iterator[tuple[Term, Domains]]:
-        term = without_let(term) if isinstance(term, Let) else term
+        if isinstance(term, Let) and not any(d.recursive for d in term.defs):
+            term = without_let(term)
         if (key := (term, *sorts.items())) in seen:
             return
         seen.add(key)

@@ -211,7 +211,8 @@ def with_own_predicates(run: InferenceRun) -> Turns[Synthesised | Inconclusive |
     own = next(filter(None, (typing_of(problem.system, p, "") for p in predicates)), None)
     if own is not None and not problem.typing.name and len(own.types) < len(problem.system.variables):
         run.unsearched = replace(problem, typing=own), predicates  # they state the other types in other words
-        return None
+        found, run.unsearched = (yield from without_circuit(run)), None
+        return found
     if problem.typing.missing is None:
         with suppress(NotExplored, NotSearched):
             synthesis = Synthesis(problem, _STRATEGY, space=space, proved=run.shared.proved.lemmas)

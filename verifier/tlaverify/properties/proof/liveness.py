@@ -47,6 +47,7 @@ class LivenessProof:
             [writer.name(f"{name}{k}") for k in numbers] for name in ("Fact", "Stage", "Step")
         )
         self._given, self._invariant = writer.name("Given"), writer.invariance.whole
+        self._steps: Final = [f"[{writer.line(step)}]_{writer.subscript}" for step in self._claim.steps]
         self._safety = self._assumed = ""
 
     def prove(self, steps: StepList) -> Draft:
@@ -62,7 +63,8 @@ class LivenessProof:
             (self._given, "\n".join(f"/\\ {t}" for t in (safe, *map(w.operand, (*fair, *supposed))))),
             *self._definitions(),
         )
-        start = " /\\ ".join([w.operand(claim.trigger), *(f"[]{w.operand(p)}" for p in claim.pending)])
+        boxed = (f"[]{formula}" for formula in (*map(w.operand, claim.pending), *self._steps))
+        start = " /\\ ".join([w.operand(claim.trigger), *boxed])
         impossible = steps.add(
             f"ASSUME {self._given} PROVE []~({start})", self._impossible(steps, safe, start)
         )
@@ -141,7 +143,7 @@ class LivenessProof:
         named = w.invariance.definitions([ranking.trigger])
         first = f"{goal} /\\ {w.operand(ranking.trigger)} /\\ {pending} => {fact}"
         cited.append(steps.add(first, by(unfold=[goal, fact, *named])))
-        kept = f"{self._invariant} /\\ {w.next} /\\ {fact} /\\ {pending}' => {fact}'"
+        kept = " /\\ ".join([self._invariant, w.next, *self._steps, fact, f"{pending}'"]) + f" => {fact}'"
         cited.append(steps.add(kept, by(w.invariance.consecution, unfold=[self._premises[0], fact])))
         return steps.qed(by(self._safety, *cited, "PTL", unfold=[self._stage[0]]))
 
@@ -226,7 +228,9 @@ class LivenessProof:
             cited.append(steps.add(f"{stable} => {region}", by(unfold=[stable, region])))
         return steps.qed(by(self._safety, *cited, "PTL", unfold=w.temporal(fair.formula)))
 
-    def _by_induction(self, steps: StepList, component: Measure | Position | Shrinking, premise: str, each: str) -> Draft:
+    def _by_induction(
+        self, steps: StepList, component: Measure | Position | Shrinking, premise: str, each: str
+    ) -> Draft:
         """``Below(n)`` bounds the rank. A step that violates the conclusion lowers the bound."""
         w, own = self._w, each.partition("(")[0]
         below, some, settles, claim, n = (w.name(x) for x in ("Below", "Ranked", "Settles", "Claim", "n"))
@@ -285,18 +289,28 @@ class LivenessProof:
         idle = steps.add(f"{some} \\/ {each}", by(unfold=[some, own]))
         return steps.qed(by(ends, idle, "PTL", unfold=[settles]))
 
-    def _rank(self, steps: StepList, component: Measure | Shrinking, premise: str, each: str) -> tuple[list[str], str]:
+    def _rank(
+        self, steps: StepList, component: Measure | Shrinking, premise: str, each: str
+    ) -> tuple[list[str], str]:
         """Define Rank. Returns the steps that it is a natural number, and the step that it does not grow."""
         w, rank, facts = self._w, self._w.name("Rank"), []
         if isinstance(component, Measure):
             steps.define((rank, w.block(component.rank)))
         else:
-            elements, goal, rules = w.operand(component.elements), w.invariance.goal, INSTANCES["FiniteSetTheorems"]
+            elements, goal, rules = (
+                w.operand(component.elements),
+                w.invariance.goal,
+                INSTANCES["FiniteSetTheorems"],
+            )
             steps.define((rank, f"Cardinality({elements})"))
             both = steps.add(f"{goal} /\\ {goal}'", by(self._safety, "PTL"))
-            finite = steps.add(f"IsFiniteSet({elements}) /\\ IsFiniteSet({elements}')", by(both, unfold=[goal]))
+            finite = steps.add(
+                f"IsFiniteSet({elements}) /\\ IsFiniteSet({elements}')", by(both, unfold=[goal])
+            )
             facts = [finite, f"{w.name(rules)}!FS_CardinalityType", f"{w.name(rules)}!FS_Subset"]
-        typed = [steps.add(f"{value} \\in Nat", by(*facts[:2], unfold=[rank])) for value in (rank, f"{rank}'")]
+        typed = [
+            steps.add(f"{value} \\in Nat", by(*facts[:2], unfold=[rank])) for value in (rank, f"{rank}'")
+        ]
         claim = f"{rank}' <= {rank} /\\ ({rank}' = {rank} => {each})"
         return typed, steps.add(claim, by(premise, *typed, *facts, unfold=[rank, each.partition("(")[0]]))
 

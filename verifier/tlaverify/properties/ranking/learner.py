@@ -68,6 +68,7 @@ class RankingLearner:
         trigger, *pending = (without_enabled(t, system.definitions) for t in (claim.trigger, *claim.pending))
         later = tuple(without_enabled(formula, system.definitions) for formula, _ in claim.later)
         self._empty: Final = Ranking(trigger, tuple(pending), (), later, ())
+        self._steps: Final = conjunction(claim.steps)
         self._excluded: Final[dict[Component, int]] = {}
         self._broken: Final[dict[Component, int]] = {}
         self._cases: Final[dict[FairAction, list[Helpful]]] = {}
@@ -123,6 +124,7 @@ class RankingLearner:
             c for c in candidates if not triggered & ~table.truth(c).true and pending & ~table.truth(c).true
         ]
         steps = pending & table.truth(primed(conjunction(self._empty.pending))).true
+        steps &= ~table.truth(self._steps).false
         while True:
             inside = steps & table.truth(conjunction(kept)).true
             preserved = [c for c in kept if not inside & ~table.truth(primed(c)).true]
