@@ -158,6 +158,22 @@ def test_the_three_outcomes_are_short_and_stand_at_the_changed_action(project):
     assert gate(project)[:2] == (0, "passed")
 
 
+@pytest.mark.slow
+def test_a_lasso_that_needs_enabled_of_a_let_is_confirmed(project):
+    """The evaluator must look into the LET to see that Stay is disabled, so that stuttering is fair."""
+    more = "Stay == LET m == n IN n' = m\nFair == Spec /\\ WF_n(Stay)\nLive == <>(n = 1)\n===="
+    project.edit(SPEC, "====", more)
+    project.file(CFG).write_text("SPECIFICATION Fair\nCONSTANT Limit = 3\nPROPERTY Live\n")
+    assert gate(project)[2]["Live"] == "violated"
+
+
+@pytest.mark.slow
+def test_an_assumption_may_use_a_module_that_the_specification_lacks(project):
+    project.edit("specs/CounterProof.tla", "TLAPS", "TLAPS, FiniteSets")
+    project.edit("specs/CounterProof.tla", "Limit \\in 0..5", "Limit \\in 0..5 /\\ IsFiniteSet({Limit})")
+    assert gate(project)[2]["Small"] == "proved"
+
+
 def test_a_repository_without_theorems_gets_a_gate(project):
     for name in ("specs/CounterProof.tla", "tlaverify.toml"):
         project.file(name).unlink()

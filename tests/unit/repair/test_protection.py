@@ -26,6 +26,16 @@ def test_a_renamed_property_is_followed_if_the_user_or_the_configuration_says_so
     assert api.repair(file, job=JOB).after == PROOF.replace("Mutex", "Safe")
 
 
+def test_a_typing_error_in_a_proof_costs_no_text(tmp_path: Path) -> None:
+    proof = changed(
+        PROOF,
+        ("Held == free =>", "Held == Cardinality({}) = 0 /\\ free =>"),
+        ("\n" + " " * 16, "\n" + " " * 39),
+    )
+    result = api.repair(write_lock(tmp_path, proof=proof), job=JOB)
+    assert "Held == Cardinality({}) = 0" in result.after and (result.proved or result.after == proof)
+
+
 def test_a_typing_error_in_the_specification_is_left_alone(tmp_path: Path) -> None:
     proof = PROOF.partition("TLAPS\n")[2]
     text = changed(SPEC, ("Naturals", "Naturals, TLAPS"), ("====\n", proof), ("free = TRUE", "fre = TRUE"))

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Sequence
 from pathlib import Path
 
 from tlaverify.cli.config import Settings
+from tlaverify.session.folders import is_inside
 
 
 def configurations(texts: Sequence[str], settings: Settings) -> dict[Path, Path]:
@@ -22,7 +24,7 @@ def configurations(texts: Sequence[str], settings: Settings) -> dict[Path, Path]
             own = configurations_in(path)
         else:
             own = [path] if path.suffix == ".cfg" else list(configurations_of(path))
-        found.update((c.resolve(), c) for c in own if c.is_file() and not is_inside(c, settings.skip_models))
+        found.update((c.resolve(), c) for c in own if _is_model(c) and not is_inside(c, settings.skip_models))
     return found
 
 
@@ -41,5 +43,8 @@ def _has_config_part(file: Path) -> bool:
     return readable and b"CONFIG" in file.read_bytes()
 
 
-def is_inside(file: Path, paths: Sequence[Path]) -> bool:
-    return any(file.resolve().is_relative_to(path.resolve()) for path in paths)
+def _is_model(file: Path) -> bool:
+    """Whether the file exists, and is no INI file of another tool, such as ``setup.cfg``."""
+    return file.is_file() and not re.match(
+        rb"(\s*#.*\n)*\s*\[", file.read_bytes() if os.access(file, os.R_OK) else b""
+    )

@@ -7,9 +7,10 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
+from typing import Final
 
 from tlaverify.cli.config import Settings
-from tlaverify.cli.configurations import configurations, is_inside
+from tlaverify.cli.configurations import configurations
 from tlaverify.cli.console import Console
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Place
@@ -21,8 +22,11 @@ from tlaverify.ledger.models import RecordedModel, compare_models, record_model
 from tlaverify.ledger.outcomes import unfinished_diagnostic
 from tlaverify.report.diagnostics import shown_path
 from tlaverify.report.tree import plural
+from tlaverify.session.folders import is_inside
 from tlaverify.session.project import Project
 from tlaverify.session.results import Run
+
+SKIP: Final = "if this model is not meant to be checked, name it in the setting skip_models"
 
 
 @dataclass

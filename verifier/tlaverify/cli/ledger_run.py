@@ -11,7 +11,7 @@ from pathlib import Path
 from tlaverify.cli.config import Settings, UsageProblem
 from tlaverify.cli.console import Console
 from tlaverify.cli.exits import Exit, first_of
-from tlaverify.cli.ledger_models import ModelSelection, check_models, select_models
+from tlaverify.cli.ledger_models import SKIP, ModelSelection, check_models, select_models
 from tlaverify.cli.prove import exit_code, options_of, run_project
 from tlaverify.cli.suggest_infer import without_theorems
 from tlaverify.kernel.diagnostic import Diagnostic
@@ -305,7 +305,7 @@ def violations(work: LedgerRun, found: Sequence[Change]) -> tuple[list[Diagnosti
         changed = [] if old is None else changed_definitions(old[1], now.ledger)
         places = {n.partition("!")[2]: now.places[n] for n in changed if n in now.places}
         held = set() if old is None else {c.check for c in old[1].checks if c.verdict != "violated"}
-        hints = (show_behaviour(now.name),)
+        hints = (show_behaviour(now.name), *[SKIP] * (old is None))
         shown += (violation_diagnostic(o, places, hints, o.check.name in held) for o in outcomes)
         files |= now.model.files
     false = [m.name for m in work.project.modules if files & {os.path.realpath(f) for f in m.files}]

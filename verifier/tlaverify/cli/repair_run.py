@@ -51,8 +51,12 @@ def repair_paths(selectors: Sequence[str], flags: RepairFlags) -> int:
     )
     files = _proof_files(selectors, settings, every)
     options = RepairOptions(
-        dict(pair.split("=") for pair in flags.rename or ()), tuple(flags.assume or ()),
-        definition_digests(settings.ledger_folder), tuple(every), settings.max_states,
+        dict(pair.split("=") for pair in flags.rename or ()),
+        tuple(flags.assume or ()),
+        definition_digests(settings.ledger_folder),
+        tuple(every),
+        settings.max_states,
+        skipped=settings.skip_models,
     )
     proving = replace(options_of(settings), fail_fast=False)
     caches = caches_of(settings, proving, console)
@@ -115,7 +119,8 @@ def _repaired(repairer: Repairer, file: ModuleFile) -> tuple[ModuleRepair, bytes
 def _exit_of(result: ModuleRepair) -> Exit:
     if result.violations or (result.run is not None and result.run.contradictory):
         return Exit.FAILED
-    return Exit.UNREADABLE if result.unreadable else Exit.PROVED if result.proved else Exit.INCOMPLETE
+    done = result.proved and not result.unfinished
+    return Exit.UNREADABLE if result.unreadable else Exit.PROVED if done else Exit.INCOMPLETE
 
 
 def _diff(result: ModuleRepair) -> Iterator[str]:

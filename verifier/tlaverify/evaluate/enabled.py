@@ -18,7 +18,18 @@ from tlaverify.evaluate.frames import Closure, Env, Frame
 from tlaverify.evaluate.kleene import any_of
 from tlaverify.evaluate.values import Truth, Undefined, Value
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Kind,
+    Let,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+)
 
 if TYPE_CHECKING:
     from tlaverify.evaluate.machine import Machine
@@ -91,10 +102,12 @@ def _some_value(machine: Machine, later: Sequence[Task], frame: Frame) -> bool:
 
 
 def _open(machine: Machine, term: Term, env: Env) -> Task | None:
-    """Expand a defined operator at the root, ``[A]_v`` and UNCHANGED."""
+    """Expand a defined operator at the root, LET, ``[A]_v`` and UNCHANGED."""
     changed = False
-    while isinstance(term, Apply):
-        if term.op.kind is Kind.DEFINED and term.op in machine.definitions:
+    while isinstance(term, Apply | Let):
+        if isinstance(term, Let):
+            term, env, changed = term.body, machine.opened(term, env), True
+        elif term.op.kind is Kind.DEFINED and term.op in machine.definitions:
             definition = machine.definitions[term.op]
             env = machine.arguments(definition.params, term.args, env)
             term, changed = definition.body, True

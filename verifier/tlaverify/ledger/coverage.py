@@ -5,14 +5,15 @@ from __future__ import annotations
 import os
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from functools import cached_property
+from functools import cached_property, lru_cache
 from pathlib import Path
 from typing import Final
 
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import expand_call, map_children
 from tlaverify.kernel.sequent import Hypothesis
-from tlaverify.kernel.term import Apply, Term, builtin, is_builtin
+from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin
 from tlaverify.modelcheck.checker import ModelChecker
 from tlaverify.modelcheck.instances import AssumptionValues, evaluate_assumptions
 from tlaverify.modelcheck.model import FiniteModel, TlcModel, find_model
@@ -43,6 +44,7 @@ from tlaverify.systems.unfold import all_conjuncts, unfold_head
 MAX_STATES: Final = 1_000_000
 _FIRST_STATES: Final = 5_000
 """After a violation, the other checks are still tested in this many states."""
+_MAX_CACHED: Final = 512
 _COMPLETE: Final = (Status.TRUE_IN_ALL, Status.WITNESSED, Status.WITHIN_CONSTRAINT)
 
 
@@ -127,23 +129,19 @@ class ConfiguredModel:
 
     def is_stated(self, check: Check, module: ModuleInfo, theorem: TheoremUnit) -> bool:
         """Whether the theorem's statement implies the check, whatever its module assumes."""
-        if (formula := self.formula(check)) is None or (sides := implication(theorem.statement)) is None:
+        if (formula := self.formula(check)) is None:
             return False
-        bare, (premise, conclusion) = replace(module, assumes=()), sides
-        claim = read_claim(module, theorem)
-        parts = [conclusion, *all_conjuncts(conclusion, module.definitions)]
-        if claim is not None:
-            parts += (builtin("[]", p) for p in _conjuncts_at_all_depths(claim.invariant, module))
+        wanted, bare = _vocabulary(formula, self.model.module), replace(module, assumes=())
         return any(
             mismatch(Conjecture(self.model.module, builtin("=>", given, formula)), bare, stated) is None
-            for given in self._premises(module, theorem, claim is not None)
-            for stated in (builtin("=>", premise, part) for part in dict.fromkeys(parts))
+            for stated, vocabulary in _consequences(module, theorem) if vocabulary == wanted
+            for given in self._premises(module, theorem)
         )
 
-    def _premises(self, module: ModuleInfo, theorem: TheoremUnit, invariant: bool) -> Iterator[Term]:
+    def _premises(self, module: ModuleInfo, theorem: TheoremUnit) -> Iterator[Term]:
         """The specification; for INIT and NEXT also with the theorem's subscript, which allows more steps."""
         yield self.system.specification
-        if invariant and not self.model.configuration.named("specification"):
+        if not self.model.configuration.named("specification") and read_claim(module, theorem):
             subscript = self._translated(read_system(module, theorem.id).subscript, module)
             yield replace(self.system, subscript=subscript).formula
 
@@ -272,6 +270,24 @@ def _system_of(model: TlcModel) -> TransitionSystem:
     if not model.module.variables:
         return system_of(model.module, builtin("TRUE"), builtin("FALSE"))
     return model.system() if model.specified else read_system(model.module)
+
+
+@lru_cache(maxsize=_MAX_CACHED)
+def _consequences(module: ModuleInfo, theorem: TheoremUnit) -> list[tuple[Term, frozenset[str]]]:
+    """``Spec => F`` for each conjunct F of the theorem's conclusion, with the vocabulary of F."""
+    if (sides := implication(theorem.statement)) is None:
+        return []
+    parts = [sides[1], *all_conjuncts(sides[1], module.definitions)]
+    if (claim := read_claim(module, theorem)) is not None:
+        parts += (builtin("[]", p) for p in _conjuncts_at_all_depths(claim.invariant, module))
+    return [(builtin("=>", sides[0], part), _vocabulary(part, module)) for part in dict.fromkeys(parts)]
+
+
+@lru_cache(maxsize=_MAX_CACHED)
+def _vocabulary(formula: Term, module: ModuleInfo) -> frozenset[str]:
+    """The declared and built-in operators under a formula.  Formulas that differ in them are not compared."""
+    symbols = symbols_in(formula, module.definitions)
+    return frozenset(s.name for s in symbols if s.kind not in (Kind.DEFINED, Kind.BOUND))
 
 
 def _conjuncts_at_all_depths(formula: Term, module: ModuleInfo) -> Iterator[Term]:

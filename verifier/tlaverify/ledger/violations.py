@@ -21,6 +21,7 @@ from tlaverify.modelcheck.results import Check, CheckKind, Status
 from tlaverify.semantics.naming import NamesAt
 from tlaverify.semantics.printing import ONE_LINE, show
 from tlaverify.semantics.program import ModuleInfo, Program, TheoremUnit
+from tlaverify.session.folders import is_inside
 from tlaverify.session.workspace import Workspace
 from tlaverify.states.tlc.find import configurations_of
 from tlaverify.systems.read import implication, read_claim, read_system
@@ -51,13 +52,18 @@ def falsified(module: ModuleInfo, theorem: TheoremUnit, states: int = SMALL_STAT
 
 
 def models_of(
-    program: Program, workspace: Workspace, roots: Sequence[Path]
+    program: Program, workspace: Workspace, roots: Sequence[Path], skipped: Sequence[Path] = ()
 ) -> tuple[dict[Path, ConfiguredModel], dict[Path, Diagnostic]]:
-    """The TLC models of the main module and of those that it extends, and the errors of unreadable ones."""
+    """The TLC models of the main module and of those that it extends, and the errors of unreadable ones.
+
+    skipped  configurations, or folders with them, to leave out.
+    """
     modules = (program.modules.get(name) for name in (program.main.name, *program.main.all_extends))
     files = (Path(m.path) for m in modules if m is not None and not m.library)
     models, errors = {}, {}
     for file in dict.fromkeys(c for module in files for c in configurations_of(module)):
+        if is_inside(file, skipped):
+            continue
         try:
             models[file] = ConfiguredModel(workspace, file, roots)
         except DiagnosticError as error:

@@ -76,8 +76,8 @@ class _InvariantRepair:
             return self._supported(version, induction)
         if not has_steps_for_conjuncts(induction):
             return self._as_a_whole(version, induction)
-        for theorem in [t.name or "" for t in self._theorems(version, induction)]:
-            version = self._for_theorem(version, theorem) if version.readable else version
+        for number in range(len(list(self._theorems(version, induction)))):
+            version = self._for_theorem(version, number) if version.readable else version
         return self._without_lost(version) if version.readable else version
 
     def _theorems(self, version: Version, induction: Induction) -> Iterator[TheoremUnit]:
@@ -107,10 +107,10 @@ class _InvariantRepair:
         named = names_in(theorem.node.statement)
         return every & named or every & used_by(named, units) or every
 
-    def _for_theorem(self, version: Version, name: str) -> Version:
+    def _for_theorem(self, version: Version, number: int) -> Version:
         """Search for the lemmas of one theorem, unless those that it needs still hold."""
         induction = self._induction(version)
-        theorem = next(t for t in self._theorems(version, induction) if (t.name or "") == name)
+        theorem = list(self._theorems(version, induction))[number]
         lost = self._lost(version, induction)
         if not lost & self._required(version, induction, theorem):
             return version

@@ -223,7 +223,7 @@ def with_theorem(
     if donor.result.name not in donor.new:
         return version.text, []
     wanted = set(map(name_of, donor.induction.conjuncts))
-    if name_of(donor.induction.conjuncts[1]) in into.steps(into.consecution):
+    if (goals := wanted & names_in(donor.result)) and goals <= into.steps(into.consecution).keys():
         wanted = set()  # the property is a conjunct already
     retyped = {donor.types.name} & wanted if donor.types is not None else set()
     edits, added = strengthened(version, into, donor, wanted, retyped)

@@ -9,10 +9,10 @@ from difflib import SequenceMatcher
 from itertools import islice
 from typing import Final
 
-from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import free_name
-from tlaverify.proofs.edit import Edit
+from tlaverify.proofs.edit import Edit, ModuleEditor
 from tlaverify.repair.protected import cited_in, is_final, protected_names
 from tlaverify.repair.removal import without_citations, without_conjuncts, without_lemmas, without_steps
 from tlaverify.repair.statements import conjuncts, name_of, named_units, names_in, premises, renaming
@@ -45,9 +45,12 @@ class Evidence:
     outside: frozenset[str] = frozenset()
 
 
-def follow_names(bench: Workbench, version: Version, evidence: Evidence) -> Version:
-    """Rename or remove each unknown name, and rename what clashes with a new name of the specification."""
-    return _Follower(bench, version, evidence).follow(version, compare=True)
+def follow_names(bench: Workbench, version: Version, evidence: Evidence, remove: bool = True) -> Version:
+    """Rename or remove each unknown name, and rename what clashes with a new name of the specification.
+
+    remove  whether steps, citations and auxiliary invariants may be removed.
+    """
+    return _Follower(bench, version, evidence, remove).follow(version, compare=True)
 
 
 def unknown_name(version: Version, error: Diagnostic) -> str:
@@ -60,8 +63,8 @@ def unknown_name(version: Version, error: Diagnostic) -> str:
 
 
 class _Follower:
-    def __init__(self, bench: Workbench, version: Version, evidence: Evidence) -> None:
-        self._bench, self._evidence = bench, evidence
+    def __init__(self, bench: Workbench, version: Version, evidence: Evidence, remove: bool) -> None:
+        self._bench, self._evidence, self._remove = bench, evidence, remove
         self._own = set(named_units(version.editor.tree))
         """The module's own names.  If one is unknown, its unit was removed or cannot be read."""
 
@@ -100,7 +103,7 @@ class _Follower:
             options = []
         if options and usage.expanded and (len(options) == 1 or not usage.stated):
             return options[0]
-        removed = self._removed(version, usage)
+        removed = self._removed(version, usage) if self._remove else None
         if not options or not compare:
             return options[0] if options else removed
         scores = []
@@ -159,8 +162,10 @@ class _Follower:
         return not known and (new in self._evidence.checked or _similarity(usage.name, new) >= _SIMILAR)
 
     def _renamed(self, version: Version, old: str, new: str) -> Version:
+        """The module after the renaming; unchanged if its lists would get another structure, as with tabs."""
         edits = renaming(version.editor, {old: new})
-        return self._bench.edited(version, edits, f"followed the renaming of {old} to {new}")
+        after = self._bench.edited(version, edits, f"followed the renaming of {old} to {new}")
+        return after if _lists(after) == _lists(version) else version
 
     def _made_room(self, version: Version, name: str, error: Diagnostic) -> Version | None:
         """Rename an identifier of the proofs if the specification now has its name."""
@@ -195,8 +200,12 @@ class _Follower:
                 items = conjuncts(unit.body)
                 gone = [i for i, item in enumerate(items) if name in names_in(item)]
                 whole = len(gone) == len(items)
-                edits += [editor.remove(unit)] if whole else without_conjuncts(editor, items, gone)
-                what = unit.name if whole else f"a conjunct of {unit.name}"
+                if whole and not version.generated:  # a person may want the text again
+                    edits += (Edit(at, at, mark) for at, mark in _comment_marks(editor, unit))
+                else:
+                    edits += [editor.remove(unit)] if whole else without_conjuncts(editor, items, gone)
+                texts = " and ".join(" ".join(editor.source(items[i]).split()) for i in gone)
+                what = unit.name if whole else f"{texts} of {unit.name}"
                 changes.append(f"auxiliary invariant: dropped {what}, which mentions {name}")
             elif isinstance(unit, ast.Theorem | ast.Assumption) and _is_generated_for(version, unit, name):
                 edits.append(editor.remove(unit))
@@ -258,6 +267,10 @@ class _Usage:
         self.qualifier = next((getattr(a, "name", "") for a, b in paths if b in uses), "")
 
 
+def _comment_marks(editor: ModuleEditor, unit: ast.Node) -> list[tuple[int, str]]:
+    return [(editor.start(unit), "(* "), (editor.end(unit), " *)")]
+
+
 def _is_case(step: ast.Step, name: str) -> bool:
     """Whether the step is the case of the action ``name``: it assumes the action, and expands it."""
     if isinstance(step.body, ast.Suffices) or name not in names_in(*premises(step)):
@@ -281,6 +294,14 @@ def _binds(unit: ast.Node, name: str) -> bool:
 
 def _binders(unit: ast.Node) -> Iterator[ast.Node]:
     return (n for n in nodes(unit) if isinstance(n, ast.BindGroup | ast.Arity | ast.OpDef))
+
+
+def _lists(version: Version) -> list[int]:
+    """The lengths of all bulleted lists; empty after a syntax error."""
+    try:
+        return [len(n.items) for n in nodes(version.editor.tree) if isinstance(n, ast.Junction)]
+    except DiagnosticError:
+        return []
 
 
 def _kinds(version: Version) -> set[str]:

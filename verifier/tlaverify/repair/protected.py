@@ -108,7 +108,7 @@ class Protection:
 
     def _objections(self, version: Version) -> Iterator[str]:
         before, after = self.baseline.module, version.module
-        if Counter(self.baseline.editor.comments) - Counter(version.editor.comments):
+        if loses_comment(self.baseline, version):
             yield "it loses a comment"
         old, new = ({digest(a.statement, m) for a in m.assumes if not a.library} for m in (before, after))
         if old - new or new - old - self.allowed:
@@ -123,6 +123,10 @@ class Protection:
         for theorem in before.theorems:
             if not stated[theorem.name, theorem.node.statement]:
                 yield f"it changes the statement of {theorem.id}"
+
+
+def loses_comment(before: Version, after: Version) -> bool:
+    return any(after.text.count(comment) < n for comment, n in Counter(before.editor.comments).items())
 
 
 def _omitted(version: Version) -> int:

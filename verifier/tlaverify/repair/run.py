@@ -19,7 +19,14 @@ from tlaverify.repair.cases import add_cases
 from tlaverify.repair.citations import add_citations, expand_new_definitions
 from tlaverify.repair.generate import add_theorem, has_theorem_of, recipe_of
 from tlaverify.repair.names import Evidence, follow_names, unknown_name
-from tlaverify.repair.protected import Protection, code_of, digest, protected_names, words_outside
+from tlaverify.repair.protected import (
+    Protection,
+    code_of,
+    digest,
+    loses_comment,
+    protected_names,
+    words_outside,
+)
 from tlaverify.repair.statements import named_units, names_in, used_by
 from tlaverify.repair.workbench import Version, Workbench
 from tlaverify.schedule.module_cache import ModuleCache
@@ -46,6 +53,7 @@ class RepairOptions:
     others      module files that may depend on the repaired ones, besides those in the same folder.
     max_states  the number of states to explore in a TLC model.
     proofs      modules that prove checks of a generated module's model, by the checks' names.
+    skipped     TLC configurations, or folders with them, that are not tested.
     """
 
     renamed: Mapping[str, str] = field(default_factory=dict)
@@ -54,6 +62,7 @@ class RepairOptions:
     others: tuple[Path, ...] = ()
     max_states: int = MAX_STATES
     proofs: Mapping[str, str] = field(default_factory=dict)
+    skipped: tuple[Path, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -66,6 +75,8 @@ class ModuleRepair:
     violations     the false properties and checks, with their behaviours.
     errors         the errors that remain in ``after`` or in the modules that it uses.
     notes          why a repair or a test could not be finished.
+    unreadable     whether an error is beyond repair: one of syntax, or one in the specification's modules.
+    unfinished     whether a check of a model is neither covered by a theorem nor tested in all states.
     """
 
     path: Path
@@ -77,6 +88,7 @@ class ModuleRepair:
     errors: tuple[Diagnostic, ...] = ()
     notes: tuple[str, ...] = ()
     unreadable: bool = False
+    unfinished: bool = False
 
     @property
     def proved(self) -> bool:
@@ -126,38 +138,51 @@ class _ModuleRepairer:
         self._notes: dict[str, None] = {}
         self._models: dict[Path, ConfiguredModel] = {}
         self._allowed: set[str] = set()
+        self._mended_texts: dict[str, Version] = {}
 
     def run(self, original: Version) -> ModuleRepair:
-        bench = self._bench
-        unchanged = ModuleRepair(bench.path, original.text, original.text, errors=original.errors)
-        if any(not self._is_ours(original, error) for error in original.errors):
-            return replace(unchanged, unreadable=True)
-        version = self._with_names(original) if original.errors else original
-        if not version.readable or any(unknown_name(version, e) for e in version.snapshot.refused):
+        unchanged = ModuleRepair(self._bench.path, original.text, original.text, errors=original.errors)
+        if foreign := [error for error in original.errors if not self._is_ours(original, error)]:
+            earlier = set(map(str, self._repairer.texts))  # they have their own results
+            own = (
+                e.code in _SYNTAX or not any(a.place.path in earlier for a in e.annotations) for e in foreign
+            )
+            return replace(unchanged, unreadable=any(own))
+        version = self._repaired(original, remove=True)
+        if original.errors and not original.generated and not self._is_proved(version):
+            version = self._repaired(original, remove=False)  # a person's text goes only for a whole proof
+        if version is None or loses_comment(original, version):
             self._note("if a name was changed, say how: verify repair --rename OLD=NEW")
-            self._test_models(self._open_models(self._head(original)), (), self._options.max_states)
-            return replace(unchanged, errors=version.errors, notes=(*self._notes,))
-        self._models = self._open_models(version)
-        version = self._mended(version)
+            self._test_models(self._open_models(self._head(original)), ())
+            return replace(unchanged, notes=(*self._notes,))
         run, theorems = self._checked(version)
-        self._test_models(self._models, theorems, self._options.max_states)
+        finished = self._test_models(self._models, theorems)
         self._repairer.theorems.extend(theorems)
         errors = tuple(d for d in run.diagnostics if d.severity == "error")
         return replace(
-            unchanged,
-            after=version.text,
-            changes=version.changes,
-            run=run,
-            errors=errors,
-            notes=(*self._notes,),
+            unchanged, after=version.text, changes=version.changes, run=run, errors=errors,
+            notes=(*self._notes,), unfinished=not finished,
         )
+
+    def _repaired(self, original: Version, remove: bool) -> Version | None:
+        """The best version; None if the module stays unreadable.  For ``remove`` see ``follow_names``."""
+        version = self._with_names(original, remove) if original.errors else original
+        if not version.readable or any(unknown_name(version, e) for e in version.snapshot.refused):
+            return None
+        if version.text not in self._mended_texts:
+            self._models = self._open_models(version)
+            self._mended_texts[version.text] = self._mended(version)
+        return self._mended_texts[version.text]
+
+    def _is_proved(self, version: Version | None) -> bool:
+        return version is not None and not self._bench.failures(version)
 
     def _is_ours(self, version: Version, error: Diagnostic) -> bool:
         """Whether the error is in this module, and is not one of syntax."""
         here = bool(error.annotations) and error.annotations[0].place.path == str(version.snapshot.path)
         return here and error.code not in _SYNTAX
 
-    def _with_names(self, version: Version) -> Version:
+    def _with_names(self, version: Version, remove: bool) -> Version:
         folder = self._bench.path.parent
         checked = (word for file in folder.glob("*.cfg") for word in code_of(file).replace(",", " ").split())
         options = self._options
@@ -166,7 +191,7 @@ class _ModuleRepairer:
         pairs = ((name.partition("!"), value) for name, value in options.digests.items())
         digests = {name: value for (module, _, name), value in pairs if module in extended}
         evidence = Evidence(options.renamed, digests, frozenset(checked), self._outside)
-        return follow_names(self._bench, version, evidence)
+        return follow_names(self._bench, version, evidence, remove)
 
     def _head(self, version: Version) -> Version:
         """The module with nothing but its EXTENDS, which can be read even if the rest cannot."""
@@ -216,7 +241,7 @@ class _ModuleRepairer:
         if (program := version.snapshot.program) is None:
             return {}
         self._bench.read(version.text)
-        models, errors = models_of(program, self._bench.workspace, self._bench.roots)
+        models, errors = models_of(program, self._bench.workspace, self._bench.roots, self._options.skipped)
         for file, error in errors.items():
             self._note(f"{file} is not tested: {error.message}")
         return models
@@ -231,16 +256,18 @@ class _ModuleRepairer:
         ):
             raise _False(false)
 
-    def _test_models(
-        self, models: Mapping[Path, ConfiguredModel], theorems: Sequence[SpecTheorem], states: int
-    ) -> None:
-        """Test the checks that no theorem covers.  Raises _False."""
-        for file, model in models.items():
-            outcomes = model.outcomes([*self._repairer.theorems, *theorems], states, self._bench.status, True)
+    def _test_models(self, models: Mapping[Path, ConfiguredModel], theorems: Sequence[SpecTheorem]) -> bool:
+        """Test the checks that no theorem covers.  Returns whether all tests are finished.  Raises _False."""
+        known, finished = [*self._repairer.theorems, *theorems], True
+        for model in models.values():
+            outcomes = model.outcomes(known, self._options.max_states, self._bench.status, True)
             if false := [o for o in outcomes if o.verdict == "violated"]:
                 raise _False(false)
-            if unfinished := [o.check.name for o in outcomes if o.verdict == "unfinished"]:
-                self._note(f"the test of {', '.join(unfinished)} in {file} is not finished")
+            for outcome in (o for o in outcomes if o.verdict == "unfinished"):
+                assert outcome.finding is not None
+                self._note(f"the test is not finished: {outcome.check.name} is {outcome.finding.phrase}")
+                finished = False
+        return finished
 
     def _checked(self, version: Version) -> tuple[Run, list[SpecTheorem]]:
         """The ordinary run of the whole text, with its audit.  Known results are not computed again."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from pathlib import Path
 
 from tlaverify.kernel.dataclass import dataclass
@@ -17,3 +18,8 @@ class Folders:
 
     paths: tuple[Path, ...] = ()
     roots: tuple[Path, ...] = ()
+
+
+def is_inside(file: Path, paths: Sequence[Path]) -> bool:
+    """Whether the file is one of the paths, or lies below one."""
+    return any(file.resolve().is_relative_to(path.resolve()) for path in paths)

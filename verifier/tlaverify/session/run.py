@@ -133,7 +133,9 @@ def _run(
         return [], ""
     from tlaverify.schedule.run import run as run_obligations
 
+    given = ((o, known[o.id]) for o in obligations if o.id in known)
     cached = _cached_results(batch, options, caches)
+    cached |= {o.id: result_for(o, r.verdict, r.attempts, work=r.work) for o, r in given}
     for result in cached.values():
         show(result)
     outcomes, expected = None, {}

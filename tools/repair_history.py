@@ -1,0 +1,141 @@
+"""Replay the commits of a repository in which a specification and its proof changed together.
+
+    python tools/repair_history.py REPOSITORY FOLDER [--list] [--budget FACTOR]
+
+Each case is the new specification with the old proof.  If both are in one module, the old theorems replace the
+new ones of the same names.  A case counts if this program proves the old version and does not prove the mixture.
+FOLDER keeps the modules and the results, so a run can be resumed.
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import re
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path, PurePosixPath
+
+from repair_drill import VERIFY, run
+
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.proofs.edit import Edit, ModuleEditor
+from tlaverify.syntax import ast
+
+MAX_PROOF_LINES = 1_500
+
+
+class Repository:
+    def __init__(self, path: Path) -> None:
+        self.path = path
+
+    def git(self, *words: str) -> str:
+        ran = subprocess.run(["git", "-C", str(self.path), *words], capture_output=True, check=False)
+        return ran.stdout.decode("utf-8", "replace").replace("\r\n", "\n")
+
+    def module(self, commit: str, file: PurePosixPath) -> ModuleEditor | None:
+        editor = ModuleEditor(self.git("show", f"{commit}:{file}"))
+        try:
+            return editor if editor.tree.units else None
+        except DiagnosticError:
+            return None
+
+    def cases(self) -> Iterator[tuple[str, PurePosixPath, str]]:
+        """The commit, the file of the proof, and its text with the old proofs."""
+        log = self.git(
+            "log", "--all", "--no-merges", "--diff-filter=M", "--name-only", "--format=@%h", "--", "*.tla"
+        )
+        for entry in log.split("@")[1:]:
+            commit, *names = entry.split()
+            files = [PurePosixPath(name) for name in names]
+            for file in (f for f in files if "QED" in self.git("show", f"{commit}^:{f}")):
+                old, new = self.module(f"{commit}^", file), self.module(commit, file)
+                if old is None or new is None or _proofs(old) == _proofs(new):
+                    continue
+                used = (
+                    f
+                    for f in files
+                    if f != file and f.parent == file.parent and re.search(rf"\b{f.stem}\b", old.code)
+                )
+                if any(_rest(self.module(f"{commit}^", f)) != _rest(self.module(commit, f)) for f in used):
+                    yield commit, file, old.text
+                elif _rest(old) != _rest(new):
+                    yield commit, file, _with_old_theorems(old, new)
+
+    def export(self, commit: str, file: PurePosixPath, folder: Path) -> None:
+        """Write the module and its neighbours, without their own copies of the proof library."""
+        folder.mkdir(parents=True, exist_ok=True)
+        for name in self.git("ls-tree", "--name-only", commit, f"{file.parent}/").split("\n"):
+            if name.endswith(".tla") and not re.search(r"/(TLAPS|\w+Theorems|\w+Induction)\.tla$", name):
+                (folder / Path(name).name).write_text(self.git("show", f"{commit}:{name}"), encoding="utf-8")
+
+
+def _proofs(module: ModuleEditor) -> list[ast.Proof | None]:
+    return [u.proof for u in module.tree.units if isinstance(u, ast.Theorem)]
+
+
+def _rest(module: ModuleEditor | None) -> list[ast.Unit]:
+    units = () if module is None else module.tree.units
+    return [u for u in units if not isinstance(u, ast.Theorem | ast.UseHide | ast.Separator)]
+
+
+def _with_old_theorems(old: ModuleEditor, new: ModuleEditor) -> str:
+    """The new text with the old theorems.  New theorems go, and so do those that the commit has removed."""
+    earlier = {u.name or u.statement: u for u in old.tree.units if isinstance(u, ast.Theorem)}
+    edits = []
+    for unit in (u for u in new.tree.units if isinstance(u, ast.Theorem)):
+        other = earlier.get(unit.name or unit.statement)
+        text = "" if other is None else old.text[old.start(other) : old.end(other)]
+        edits.append(Edit(new.start(unit), new.end(unit), text))
+    return new.apply(edits)
+
+
+def replay(
+    repository: Repository, commit: str, file: PurePosixPath, text: str, folder: Path, budget: str
+) -> str:
+    """What came of one case, in words."""
+
+    def verify(version: str, *words: str) -> tuple[int, str, float]:
+        return run([str(VERIFY), *words, file.name, "--budget", budget], folder / version, 150)
+
+    if text.count("\n") > MAX_PROOF_LINES:
+        return "left out: too long"
+    repository.export(f"{commit}^", file, folder / "old")
+    repository.export(commit, file, folder / "mixed")
+    (folder / "mixed" / file.name).write_text(text, encoding="utf-8")
+    if (before := verify("old", "all", "--fail-fast")[0]) not in (0, 11) or (
+        before == 11 and (before := verify("old", "all")[0]) != 11
+    ):
+        return f"left out: the old version has exit code {before}"
+    code, output, seconds = verify("mixed", "repair", "--write")
+    (folder / "output.txt").write_text(output, encoding="utf-8")
+    changed = (folder / "mixed" / file.name).read_text(encoding="utf-8") != text
+    if code not in (0, before) or verify("mixed", "all")[0] not in (0, before):
+        return f"not repaired: exit code {code}"
+    return f"repaired in {seconds:.0f} s" if changed else "still holds"
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
+    parser.add_argument("repository", type=Path)
+    parser.add_argument("folder", type=Path)
+    parser.add_argument("--list", action="store_true", help="only list the cases")
+    parser.add_argument("--budget", default="1")
+    given = parser.parse_args()
+    repository = Repository(given.repository)
+    for commit, file, text in repository.cases():
+        folder = given.folder.resolve() / f"{commit}-{file.stem}"
+        record = folder / "result.json"
+        if not given.list and not record.exists():
+            folder.mkdir(parents=True, exist_ok=True)
+            record.write_text(json.dumps(replay(repository, commit, file, text, folder, given.budget)))
+        said = json.loads(record.read_text()) if record.exists() else f"{text.count(chr(10))} lines"
+        print(f"{commit} {file}: {said}", flush=True)
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
