@@ -2,8 +2,8 @@
 
     python tools/repair_history.py REPOSITORY FOLDER [--list] [--budget FACTOR]
 
-Each case is the new specification with the old proof.  If both are in one module, the old theorems replace the
-new ones of the same names.  A case counts if this program proves the old version and does not prove the mixture.
+Each case is the new specification with the old proof.  If both are in one module, the old theorems replace
+the new ones of the same names.  A case counts only if no step of the old version fails here.
 FOLDER keeps the modules and the results, so a run can be resumed.
 """
 

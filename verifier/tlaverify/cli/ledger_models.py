@@ -68,7 +68,12 @@ class ModelSelection:
         for real, problem in self.unreadable.items():
             name, place = shown_path(str(real)), next((a.place for a in problem.annotations), None)
             yield Change(
-                "ledger-missing", name, f"the model {name} cannot be read", (problem.message,), place
+                "ledger-missing",
+                name,
+                f"the model {name} cannot be read",
+                (problem.message,),
+                place,
+                hints=(SKIP,),
             )
         for real, now in self.recorded.items():
             yield from compare_models(self.listed[real][1] if real in self.listed else None, now)

@@ -106,7 +106,8 @@ def _open(machine: Machine, term: Term, env: Env) -> Task | None:
     changed = False
     while isinstance(term, Apply | Let):
         if isinstance(term, Let):
-            term, env, changed = term.body, machine.opened(term, env), True
+            env = machine.opened(term, env)
+            term, changed = term.body, True
         elif term.op.kind is Kind.DEFINED and term.op in machine.definitions:
             definition = machine.definitions[term.op]
             env = machine.arguments(definition.params, term.args, env)
