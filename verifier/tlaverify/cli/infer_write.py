@@ -67,8 +67,8 @@ def write_proofs(
     for answer in report.answers:
         if (checked := getattr(answer.attempt and answer.attempt.outcome, "checked", None)) is not None:
             bench.learn(checked.obligations, checked.results)
-    failed = (a for a in report.answers if a.selected and a.attempt and a.status is not Status.VIOLATED)
-    unproved = {a.check.name for a in failed if a.check.kind is CheckKind.INVARIANT} - proofs.keys()
+    failed = (a.check for a in report.answers if a.selected and a.status is not Status.VIOLATED)
+    unproved = {c.name for c in failed if c.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY)} - proofs.keys()
     text = checked_module(bench, proofs, Recipe(_command(report, file), frozenset(unproved)))
     console.status()
     if text is None:

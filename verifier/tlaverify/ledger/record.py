@@ -11,7 +11,7 @@ from typing import Final
 
 from tlaverify.audit.dependencies import Dependencies
 from tlaverify.kernel.sequent import Definition, Obligation, Place
-from tlaverify.kernel.term import Level, Symbol, Term, free_name
+from tlaverify.kernel.term import Symbol, free_name
 from tlaverify.kernel.verdict import word
 from tlaverify.ledger.model import (
     AssumptionRecord,
@@ -21,10 +21,9 @@ from tlaverify.ledger.model import (
     Recorded,
     TheoremLine,
 )
-from tlaverify.proofs.module import is_generated
+from tlaverify.proofs.module import THEOREMS, auxiliary_theorems, listed_after
 from tlaverify.report.transcribe import checked, provenance
 from tlaverify.schedule.result import Confirmation, Result
-from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.meaning import definition_digest, obligation_digest, reached, statement_digest
 from tlaverify.semantics.program import AssumedUnit, DefinedUnit, ModuleInfo, Program, TheoremUnit
 from tlaverify.session.results import ModuleRun, rank, reason
@@ -55,7 +54,7 @@ def record(
     units = {f"{module.name}!{unit.id}": unit for module in info.in_file for unit in module.theorems}
     digests = {r.id: obligation_digest(obligations[r.id]) for t in run.theorems for r in t.results}
     names = _stable_names(run, units, lookup, digests)
-    roles = _roles(run, info)
+    roles = _roles(info)
     places: dict[str, Place] = {}
     reasons: dict[str, str] = {}
     reaches: dict[str, tuple[str, ...]] = {}
@@ -110,19 +109,11 @@ def record(
     return Recorded(ledger, places, reasons, reaches, chains)
 
 
-def _roles(run: ModuleRun, info: ModuleInfo) -> dict[str, str]:
-    """The roles of the theorems of a generated module, by id.  A person's own theorem in it has none."""
-    if not is_generated(info.source.text):
-        return {}
-    cited = {c.fact for theorem in run.theorems for result in theorem.results for c in result.rests_on}
-    roles: dict[str, str] = {}
-    for unit in info.theorems:
-        own, statement = f"{info.name}!{unit.id}", unit.statement
-        if isinstance(statement, Term) and level_of(statement, info.definitions) is Level.TEMPORAL:
-            roles |= {own: "generated"} if unit.id == "Safe" or unit.id.endswith("Holds") else {}
-        elif own in cited:
-            roles[own] = "auxiliary"
-    return roles
+def _roles(info: ModuleInfo) -> dict[str, str]:
+    """The roles of the generated theorems, by id.  A person's theorem has none."""
+    auxiliary = auxiliary_theorems(info.node, info.source.text)
+    generated = listed_after(THEOREMS, info.source.text)
+    return {f"{info.name}!{name}": "auxiliary" if name in auxiliary else "generated" for name in generated}
 
 
 def relative_path(file: Path, folder: Path) -> str:

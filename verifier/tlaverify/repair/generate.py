@@ -6,18 +6,18 @@ import re
 import shlex
 import textwrap
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence, Set
+from collections.abc import Iterable, Mapping, Set
 from dataclasses import dataclass, replace
 from typing import Final
 
 from tlaverify.kernel.term import Level
 from tlaverify.proofs.draft import ByProof
 from tlaverify.proofs.edit import Edit, ModuleEditor
-from tlaverify.proofs.module import GENERATED, WIDTH
+from tlaverify.proofs.module import GENERATED, THEOREMS, WIDTH, listed_after
 from tlaverify.repair.citations import add_citations, expand_new_definitions
-from tlaverify.repair.merge import with_theorem, with_units
+from tlaverify.repair.merge import has_steps_for_conjuncts, with_theorem, with_units
 from tlaverify.repair.protected import digest
-from tlaverify.repair.statements import inductions, name_of, names_in, renaming, substeps
+from tlaverify.repair.statements import inductions, name_of, named_units, names_in, renaming, substeps
 from tlaverify.repair.workbench import Version, Workbench
 from tlaverify.semantics.scope import Defined
 from tlaverify.session.certificate import Conjecture, mismatch
@@ -47,12 +47,11 @@ def recipe_of(text: str) -> Recipe:
     """The recipe in the comments of a module; an empty one for a module that a person has written."""
     lines = text.split("\n")
     command = next((line.removeprefix(GENERATED) for line in lines if line.startswith(GENERATED)), "")
-    listed = (line.removeprefix(_UNPROVED) for line in lines if line.startswith(_UNPROVED))
     try:
         words = tuple(shlex.split(command))
     except ValueError:
         words = ()
-    return Recipe(words, frozenset(name.strip() for line in listed for name in line.split(",")))
+    return Recipe(words, listed_after(_UNPROVED, text))
 
 
 def theorem_name(check: str) -> str:
@@ -75,7 +74,7 @@ def checked_module(bench: Workbench, proofs: Mapping[str, str], recipe: Recipe) 
 
 
 def _joined(bench: Workbench, proofs: Mapping[str, str], recipe: Recipe) -> Version:
-    (first, text), *others = sorted(proofs.items(), key=lambda pair: -len(pair[1]))  # it has most lemmas
+    (first, text), *others = sorted(proofs.items(), key=lambda pair: _rank_as_base(pair[1]))
     editor = ModuleEditor(text)
     last, line = editor.tree.units[-1], editor.offset(editor.tree.span.line + 1)
     command = " ".join(shlex.join(recipe.words).split("\n"))
@@ -87,8 +86,20 @@ def _joined(bench: Workbench, proofs: Mapping[str, str], recipe: Recipe) -> Vers
         edits += () if taken else renaming(editor, {last.name: wanted})
     version = bench.read(editor.apply(edits))
     for check, proof in others:
-        version = add_theorem(bench, version, check, proof)
-    return _note_unproved(bench, _with_actions_listed_once(bench, version), recipe.unproved)
+        version = _with_theorem(bench, version, theorem_name(check), proof)
+    version = _noted(bench, _with_actions_listed_once(bench, version), _UNPROVED, sorted(recipe.unproved))
+    return _noted(bench, version, THEOREMS, _theorem_names(version))
+
+
+def _rank_as_base(text: str) -> tuple[bool, int]:
+    """The module starts from a proof whose invariant the others can share, and which has most lemmas."""
+    tree = ModuleEditor(text).tree
+    plain = any(map(has_steps_for_conjuncts, inductions(tree))) and "Always" not in named_units(tree)
+    return not plain, -len(text)
+
+
+def _theorem_names(version: Version) -> list[str]:
+    return [u.name for u in version.editor.tree.units if isinstance(u, ast.Theorem) and u.name]
 
 
 def _with_actions_listed_once(bench: Workbench, version: Version) -> Version:
@@ -131,13 +142,19 @@ def _is_action(version: Version, name: str) -> bool:
 
 
 def add_theorem(
-    bench: Workbench, version: Version, check: str, proof: str, protected: Set[str] = frozenset()
+    bench: Workbench, version: Version, name: str, proof: str, protected: Set[str] = frozenset()
 ) -> Version:
-    """Add the theorem for a check to a generated module; ``proof`` is a module that proves it."""
-    name = theorem_name(check)
+    """Add the last theorem of the module ``proof`` to a generated module, under this name."""
+    larger, before = _with_theorem(bench, version, name, proof, protected), _theorem_names(version)
+    return _noted(bench, larger, THEOREMS, (n for n in _theorem_names(larger) if n not in before))
+
+
+def _with_theorem(
+    bench: Workbench, version: Version, name: str, proof: str, protected: Set[str] = frozenset()
+) -> Version:
     text, added = with_theorem(version, proof, name, protected)
-    changes = [f"added the theorem {name} for the check {check}"]
-    lemmas = (f"auxiliary invariant: added {lemma}" for lemma in added if lemma != check)
+    changes = [f"added the theorem {name}"]
+    lemmas = (f"auxiliary invariant: added {lemma}" for lemma in added if theorem_name(lemma) != name)
     shared = bench.read(text, (*version.changes, *changes, *lemmas))
     if shared.readable and len(shared.errors) <= len(version.errors):
         mended = expand_new_definitions(bench, shared, added)
@@ -154,10 +171,12 @@ def has_theorem_of(version: Version, proof: Version) -> bool:
     return any(mismatch(wanted, bare, theorem.statement) is None for theorem in version.module.theorems)
 
 
-def _note_unproved(bench: Workbench, version: Version, checks: Iterable[str]) -> Version:
-    """Record in a comment below the command that no proof was found for these checks."""
-    new: Sequence[str] = sorted(set(checks) - recipe_of(version.text).unproved)
-    if not new:
+def _noted(bench: Workbench, version: Version, mark: str, names: Iterable[str]) -> Version:
+    """List the names that are not listed yet, in comments with this mark below the command."""
+    known = listed_after(mark, version.text)
+    new = ", ".join(name for name in names if name not in known)
+    if not new or not version.readable:
         return version
+    lines = textwrap.wrap(new, WIDTH, initial_indent=mark, subsequent_indent=mark, break_long_words=False)
     at = version.text.index("\n", version.text.index(f"\n{GENERATED}") + 1)
-    return bench.edited(version, [Edit(at, at, f"\n{_UNPROVED}{', '.join(new)}")])
+    return bench.edited(version, [Edit(at, at, "".join(f"\n{line}" for line in lines))])

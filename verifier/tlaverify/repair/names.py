@@ -13,7 +13,7 @@ from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import free_name
 from tlaverify.proofs.edit import Edit, ModuleEditor
-from tlaverify.repair.protected import cited_in, is_final, protected_names
+from tlaverify.repair.protected import cited_in, final_theorems, protected_names
 from tlaverify.repair.removal import without_citations, without_conjuncts, without_lemmas, without_steps
 from tlaverify.repair.statements import conjuncts, name_of, named_units, names_in, premises, renaming
 from tlaverify.repair.workbench import Version, Workbench
@@ -174,8 +174,7 @@ class _Follower:
         if len(places) < 2 or places[1].path == places[0].path:  # the specification is in this module
             theorems = (u for u in editor.tree.units if isinstance(u, ast.Theorem) and u.name != name)
             root = ast.Module("", (), tuple(u for u in theorems if _binds(u, name)))
-        elif name in named_units(editor.tree) and name in protected_names(
-            editor.tree, self._evidence.outside
+        elif name in named_units(editor.tree) and name in protected_names(version, self._evidence.outside
         ):
             return None
         new = free_name(name, set(_IDENTIFIER.findall(editor.text)).__contains__, "")
@@ -243,7 +242,7 @@ class _Usage:
         holders = [
             u for head, u in heads.items() if not isinstance(u, ast.UseHide) and name in names_in(head)
         ]
-        self.name, self.protected = name, protected_names(tree, evidence.outside)
+        self.name, self.protected = name, protected_names(version, evidence.outside)
         self.expanded, self.stated, self.declared_with = (
             len(applied) < len(uses),
             bool(applied),
@@ -257,9 +256,7 @@ class _Usage:
             not isinstance(u, ast.Theorem) and (not isinstance(u, ast.OpDef) or u.name in self.protected)
             for u in holders
         )
-        self.frozen = self.in_specification or any(
-            isinstance(u, ast.Theorem) and is_final(u, cited) for u in holders
-        )
+        self.frozen = self.in_specification or any(u in holders for u in final_theorems(version))
         self.listed = names_in(*(x for c in citations for x in c.defs))
         auxiliary = (u for u in tree.units if isinstance(u, ast.OpDef) and u.name not in self.protected)
         self.mentioned = cited | names_in(*(u for u in auxiliary if u.name in cited))
@@ -283,8 +280,10 @@ def _is_generated_for(version: Version, unit: ast.Theorem | ast.Assumption, name
     if not version.generated:
         return False
     if isinstance(unit, ast.Assumption):
-        return re.fullmatch(r"Assumption\d+", unit.name or "") is not None
-    return unit.name in ("Safe", f"{name}Holds") and name not in names_in(*premises(unit))
+        return re.fullmatch(r"(Assumption|Supposition)\d+", unit.name or "") is not None
+    return unit.name in version.written and (
+        unit.name in version.auxiliary or name not in names_in(*premises(unit))
+    )
 
 
 def _binds(unit: ast.Node, name: str) -> bool:

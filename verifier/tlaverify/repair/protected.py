@@ -56,9 +56,12 @@ def words_outside(file: Path, others: Iterable[Path] = ()) -> frozenset[str]:
     return frozenset(re.findall(r"\w+", " ".join((embedded, *map(code_of, (*modules, *configurations))))))
 
 
-def is_final(theorem: ast.Theorem, cited: set[str]) -> bool:
-    """Whether the theorem is a result in itself: no proof cites it, or it has a temporal operator."""
-    return theorem.name not in cited or not _TEMPORAL.isdisjoint(names_in(theorem.statement))
+def final_theorems(version: Version) -> list[ast.Theorem]:
+    """The theorems that are results in themselves: no proof cites them, or they have a temporal operator."""
+    tree = version.editor.tree
+    cited = cited_in(tree)
+    theorems = (u for u in tree.units if isinstance(u, ast.Theorem) and u.name not in version.auxiliary)
+    return [t for t in theorems if t.name not in cited or not _TEMPORAL.isdisjoint(names_in(t.statement))]
 
 
 def cited_in(module: ast.Module) -> set[str]:
@@ -66,22 +69,23 @@ def cited_in(module: ast.Module) -> set[str]:
     return names_in(*(u for u in module.units if isinstance(u, ast.Theorem | ast.UseHide)))
 
 
-def protected_names(module: ast.Module, outside: Iterable[str]) -> set[str]:
+def protected_names(version: Version, outside: Iterable[str]) -> set[str]:
     """The names whose meaning must stay.  All other definitions are auxiliary.
 
-    They are the names in assumptions, actions, temporal formulas, instances and final theorems, those that
-    ``outside`` has, and all names that their definitions use.
+    They are the names in assumptions and final theorems, those that ``outside`` has, and all names that their
+    definitions use.  In a person's module, which may hold a specification, they include the actions, the
+    temporal formulas, and the names in instances.
     """
-    roots, cited = set(outside), cited_in(module)
-    for unit in module.units:
-        if isinstance(unit, ast.Theorem):
-            roots |= names_in(unit.statement) if is_final(unit, cited) else set()
-        elif isinstance(unit, ast.OpDef | ast.FnDef):
+    tree = version.editor.tree
+    roots = {*outside, *names_in(*(theorem.statement for theorem in final_theorems(version)))}
+    for unit in tree.units:
+        if isinstance(unit, ast.OpDef | ast.FnDef):
             stepwise = any(isinstance(n, ast.Box | ast.Angle | ast.Fairness) for n in nodes(unit))
-            roots |= {unit.name} if stepwise or names_in(unit) & (_TEMPORAL | _ACTION) else set()
-        elif not isinstance(unit, ast.UseHide):
+            stepwise = stepwise or bool(names_in(unit) & (_TEMPORAL | _ACTION))
+            roots |= {unit.name} if stepwise and not version.generated else set()
+        elif not isinstance(unit, ast.Theorem | ast.UseHide):
             roots |= names_in(unit)
-    return used_by(roots, {n: u for n, u in named_units(module).items() if not isinstance(u, ast.Theorem)})
+    return used_by(roots, {n: u for n, u in named_units(tree).items() if not isinstance(u, ast.Theorem)})
 
 
 def digest(statement: Term | Sequent, module: ModuleInfo) -> str:
@@ -121,7 +125,7 @@ class Protection:
                 yield f"it changes {name}"
         stated = Counter((t.name, t.node.statement) for t in after.theorems)
         for theorem in before.theorems:
-            if not stated[theorem.name, theorem.node.statement]:
+            if theorem.id not in self.baseline.auxiliary and not stated[theorem.name, theorem.node.statement]:
                 yield f"it changes the statement of {theorem.id}"
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -14,10 +14,11 @@ from tlaverify.kernel.term import Term
 from tlaverify.ledger.coverage import MAX_STATES, CheckOutcome, ConfiguredModel, SpecTheorem, theorems_of
 from tlaverify.ledger.violations import find_violations, models_of
 from tlaverify.modelcheck.results import CheckKind, Status
+from tlaverify.proofs.edit import Edit
 from tlaverify.repair.assumptions import with_assumptions, without_unused
 from tlaverify.repair.cases import add_cases
 from tlaverify.repair.citations import add_citations, expand_new_definitions
-from tlaverify.repair.generate import add_theorem, has_theorem_of, recipe_of
+from tlaverify.repair.generate import add_theorem, has_theorem_of, recipe_of, theorem_name
 from tlaverify.repair.names import Evidence, follow_names, unknown_name
 from tlaverify.repair.protected import (
     Protection,
@@ -27,7 +28,8 @@ from tlaverify.repair.protected import (
     protected_names,
     words_outside,
 )
-from tlaverify.repair.statements import named_units, names_in, used_by
+from tlaverify.repair.regenerate import doubtful_theorems, regenerate
+from tlaverify.repair.statements import name_of, premises
 from tlaverify.repair.workbench import Version, Workbench
 from tlaverify.schedule.module_cache import ModuleCache
 from tlaverify.session.cited import add_cited
@@ -204,7 +206,7 @@ class _ModuleRepairer:
         from tlaverify.repair.lemmas import repair_invariants
 
         bench = self._bench
-        protected = frozenset(protected_names(version.editor.tree, self._outside))
+        protected = frozenset(protected_names(version, self._outside))
         baseline = version
 
         def guarded(repair: Callable[[Workbench, Version], Version]) -> Version:
@@ -229,8 +231,12 @@ class _ModuleRepairer:
 
             self._refute(version, self._options.max_states, [o.step for o in bench.failures(version)])
             searches: tuple[Callable[[Workbench, Version], Version], ...] = (
-                remove_needless_steps, lambda b, v: repair_invariants(b, v, protected, self._search),
+                remove_needless_steps,
+                lambda b, v: repair_invariants(b, v, protected, self._search),
                 prove_open_steps,
+                lambda b, v: regenerate(
+                    b, v, protected, lambda name: self._search(_without_proofs(v, name), name, ())
+                ),
             )
             for search in searches:
                 version = guarded(search) if bench.failures(version) else version
@@ -248,9 +254,8 @@ class _ModuleRepairer:
 
     def _refute(self, version: Version, states: int, failing: Sequence[str]) -> None:
         """Raise _False if a check of a model, or a theorem that rests on a failing step, is violated."""
-        units, names = named_units(version.editor.tree), {step.split("!")[1] for step in failing}
-        module, thorough = version.module, states > _FIRST_STATES
-        doubtful = [t for t in module.theorems if t.id in names or names & used_by(names_in(t.node), units)]
+        module, thorough, names = version.module, states > _FIRST_STATES, doubtful_theorems(version, failing)
+        doubtful = [t for t in module.theorems if t.id in names]
         if false := find_violations(
             self._models.values(), module, doubtful, states, thorough, self._bench.status
         ):
@@ -283,18 +288,18 @@ class _ModuleRepairer:
         return run, theorems_of(project, run)
 
     def _with_new_checks(self, version: Version, protected: frozenset[str]) -> Version:
-        """Add a theorem for each given proof, or else for each invariant of the model, if there is none."""
+        """Add a theorem for each given proof, or else for each property of the model, if there is none."""
         bench, recipe = self._bench, recipe_of(version.text)
         for name, text in self._options.proofs.items():
             if not has_theorem_of(version, found := bench.read(text)):
                 self._allowed |= {digest(a.statement, found.module) for a in found.module.assumes}
-                version = add_theorem(bench, version, name, text, protected)
+                version = add_theorem(bench, version, theorem_name(name), text, protected)
         if self._options.proofs or "--property" in recipe.words:
             return version
         named = [bench.path.parent / name for name in recipe.values("--config")]
         for model in (m for file, m in self._models.items() if named and _same(file, named[0])):
-            invariants = (c for c in model.checks if c.kind is CheckKind.INVARIANT)
-            for check in (c for c in invariants if c.name not in recipe.unproved):
+            claimed = (c for c in model.checks if c.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY))
+            for check in (c for c in claimed if c.name not in recipe.unproved):
                 if any(model.is_stated(check, version.module, t) for t in version.module.theorems):
                     continue
                 finding = model.test([check], self._options.max_states, self._bench.status, True)[check]
@@ -303,7 +308,7 @@ class _ModuleRepairer:
                 if (proof := self._search(_without_proofs(version), check.name, ())) is None:
                     self._note(f"no proof was found for {check.name}; the gate tests it in the model")
                 else:
-                    version = add_theorem(bench, version, check.name, proof, protected)
+                    version = add_theorem(bench, version, theorem_name(check.name), proof, protected)
         return version
 
     def _search(self, text: str, name: str, hints: Sequence[str]) -> str | None:
@@ -373,16 +378,23 @@ def _same(one: Path, other: Path) -> bool:
     return os.path.realpath(one) == os.path.realpath(other)
 
 
-def _without_proofs(version: Version) -> str:
-    """The text without its theorems and its inductive invariants, whose conjuncts remain as predicates."""
-    from tlaverify.repair.statements import inductions
+def _without_proofs(version: Version, kept: str = "") -> str:
+    """The text without its proofs, and with only the theorem ``kept``.
 
-    editor, whole = version.editor, {i.name for i in inductions(version.editor.tree) if i.definition}
-    gone: Iterator[ast.Node] = (
-        u for u in editor.tree.units
-        if isinstance(u, ast.Theorem | ast.UseHide) or (isinstance(u, ast.OpDef) and u.name in whole)
-    )
-    return editor.apply(map(editor.remove, gone))
+    The inductive invariants go, too.  Their conjuncts remain as predicates from which a search can start.
+    """
+    editor, stated = version.editor, [t.node for t in version.module.theorems if t.id in version.auxiliary]
+    steps = (given for given in map(premises, stated) if any(isinstance(p, ast.Box) for p in given))
+    whole = {name_of(given[0]) for given in steps}
+    edits = []
+    for unit in editor.tree.units:
+        if isinstance(unit, ast.Theorem) and unit.name == kept:
+            edits += [Edit(editor.end(unit.statement), editor.end(unit))]
+        elif isinstance(unit, ast.Theorem | ast.UseHide) or (
+            isinstance(unit, ast.OpDef) and unit.name in whole
+        ):
+            edits.append(editor.remove(unit))
+    return editor.apply(edits)
 
 
 def _flags(formulas: Sequence[Term]) -> str:

@@ -13,7 +13,7 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
 from tlaverify.obligations.outline import step_names
 from tlaverify.proofs.edit import Edit, ModuleEditor
-from tlaverify.proofs.module import is_generated
+from tlaverify.proofs.module import THEOREMS, auxiliary_theorems, is_generated, listed_after
 from tlaverify.repair.statements import Provable, substeps
 from tlaverify.schedule.job import Goal
 from tlaverify.schedule.module_cache import ModuleCache
@@ -52,6 +52,16 @@ class Version:
     @property
     def generated(self) -> bool:
         return is_generated(self.text)
+
+    @cached_property
+    def written(self) -> frozenset[str]:
+        """The names of the theorems that ``verify`` has written."""
+        return listed_after(THEOREMS, self.text)
+
+    @cached_property
+    def auxiliary(self) -> frozenset[str]:
+        """Those of the written theorems that only serve others."""
+        return auxiliary_theorems(self.editor.tree, self.text)
 
     @cached_property
     def editor(self) -> ModuleEditor:
