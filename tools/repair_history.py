@@ -23,7 +23,7 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.proofs.edit import Edit, ModuleEditor
 from tlaverify.syntax import ast
 
-MAX_PROOF_LINES = 1_500
+MAX_PROOF_LINES = 700
 
 
 class Repository:
@@ -96,8 +96,10 @@ def replay(
 ) -> str:
     """What came of one case, in words."""
 
+    flags = ("--budget", budget, "--cache-dir", str(folder.parent / "cache"))
+
     def verify(version: str, *words: str) -> tuple[int, str, float]:
-        return run([str(VERIFY), *words, file.name, "--budget", budget], folder / version, 150)
+        return run([str(VERIFY), *words, file.name, *flags], folder / version)
 
     if text.count("\n") > MAX_PROOF_LINES:
         return "left out: too long"
@@ -126,7 +128,7 @@ def main() -> int:
     parser.add_argument("--budget", default="1")
     given = parser.parse_args()
     repository = Repository(given.repository)
-    for commit, file, text in repository.cases():
+    for commit, file, text in sorted(repository.cases(), key=lambda case: len(case[2])):
         folder = given.folder.resolve() / f"{commit}-{file.stem}"
         record = folder / "result.json"
         if not given.list and not record.exists():

@@ -75,7 +75,25 @@ def test_one_module_has_a_theorem_for_each_check_and_its_own_recipe(verify: Veri
     assert generated.read_text() == text
 
 
-@pytest.mark.slow
+@pytest.mark.drill
+def test_a_generated_proof_of_liveness_is_found_anew(verify: Verify, tmp_path: Path) -> None:
+    spec = tmp_path / "Phases.tla"
+    spec.write_text(
+        "---- MODULE Phases ----\nEXTENDS Naturals\nVARIABLE n\nInit == n = 0\nNext == n < 2 /\\ n' = n + 1\n"
+        "Spec == Init /\\ [][Next]_n /\\ WF_n(Next)\nEnds == <>(n >= 2)\n====\n"
+    )
+    spec.with_suffix(".cfg").write_text("SPECIFICATION Spec\nPROPERTY Ends\nCHECK_DEADLOCK FALSE\n")
+    assert verify("infer", ".", "--write").returncode == 0
+    own = "\\* Mine.\nTHEOREM Mine == 1 + 1 = 2 OBVIOUS\n"
+    edit(tmp_path / "PhasesProof.tla", ("THEOREM EndsHolds", f"{own}THEOREM EndsHolds"))
+    edit(spec, ("n = 0", "n = 1"), ("n < 2 /\\ n' = n + 1", "n < 2 /\\ n' = IF n = 1 THEN 0 ELSE 3"))
+    done = verify("repair", "--write")
+    assert done.returncode == 0 and "EndsHolds: new generated proof" in done.stdout, done.stdout
+    assert own in (tmp_path / "PhasesProof.tla").read_text()
+    assert "no theorem covers" not in (checked := verify("all")).stdout and checked.returncode == 0
+
+
+@pytest.mark.drill
 def test_a_generated_module_follows_its_model_and_keeps_a_comment(verify: Verify, generated: Path) -> None:
     spec, configuration = generated.with_name("Lock.tla"), generated.with_name("Lock.cfg")
     edit(generated, ("THEOREM Inductive", "\\* Reviewed.\nTHEOREM Inductive"))
