@@ -126,6 +126,17 @@ def test_a_generated_module_follows_its_model_and_keeps_a_comment(verify: Verify
     assert verify("all").returncode == 0
 
 
+@pytest.mark.slow
+def test_a_check_that_is_given_up_takes_its_theorem_with_it(verify: Verify, generated: Path) -> None:
+    assert verify("ledger", "update").returncode == 0
+    edit(generated.with_name("Lock.tla"), NO_GUARD)
+    edit(generated.with_name("Lock.cfg"), ("INVARIANT Mutex\n", ""))
+    assert verify("ledger", "check").stdout.endswith("the proof needs repair: verify repair\n")
+    done = verify("repair", "--write")
+    assert done.returncode == 0 and "MutexHolds, whose check is gone" in done.stdout, done.stdout
+    assert verify("ledger", "check").returncode == 13 and verify("ledger", "update").returncode == 0
+
+
 def test_prove_replaces_only_the_step_that_fails(verify: Verify, tmp_path: Path) -> None:
     file = write_lock(tmp_path, proof=changed(PROOF, ("BY <2>2 DEF Leave", "BY <2>2 (* why *) DEF vars")))
     assert verify("prove", "LockProof!Safety", "--write").returncode == 0

@@ -32,7 +32,7 @@ def proof_file(module: Path, flags: InferFlags) -> Path | None:
 
 
 def is_generated_file(file: Path) -> bool:
-    from tlaverify.proofs.module import is_generated
+    from tlaverify.proofs.recipe import is_generated
 
     return file.is_file() and is_generated(file.read_text(encoding="utf-8", errors="replace"))
 
@@ -49,7 +49,8 @@ def write_proofs(
 
     A generated module that has been edited is repaired in place, and gets the theorems that it lacks.
     """
-    from tlaverify.repair.generate import Recipe, checked_module
+    from tlaverify.proofs.recipe import Recipe
+    from tlaverify.repair.generate import checked_module
     from tlaverify.repair.workbench import Workbench
 
     proofs = proofs_of(report)

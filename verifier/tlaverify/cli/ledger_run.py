@@ -23,7 +23,7 @@ from tlaverify.ledger.model import Ledger, Recorded
 from tlaverify.ledger.outcomes import NEEDS_REPAIR
 from tlaverify.ledger.record import record
 from tlaverify.ledger.triage import NOT_TRIED, changed_obligations, triage
-from tlaverify.ledger.violations import falsified, violation_diagnostic
+from tlaverify.ledger.violations import falsified, is_obsolete, violation_diagnostic
 from tlaverify.report.diagnostics import shown_path
 from tlaverify.session.cited import with_cited
 from tlaverify.session.find_modules import find_modules
@@ -312,7 +312,8 @@ def violations(work: LedgerRun, found: Sequence[Change]) -> tuple[list[Diagnosti
     lost = {theorem_of(c.name) for c in found if c.regression}
     doubtful = [t for t in theorems_of(work.project, work.run) if t.id in lost and t.run.verdict != "proved"]
     ledgers = {now.ledger.module: now for now in recorded(work)} if doubtful else {}
-    for theorem in doubtful:
+    models = [now.model for now in work.models.recorded.values()]
+    for theorem in (t for t in doubtful if not is_obsolete(t.module, t.unit, models)):
         if theorem.module.name not in false and (outcome := falsified(theorem.module, theorem.unit)):
             own = ledgers[theorem.module.name]
             before = _ledger_of(work, own)

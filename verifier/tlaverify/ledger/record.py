@@ -21,7 +21,7 @@ from tlaverify.ledger.model import (
     Recorded,
     TheoremLine,
 )
-from tlaverify.proofs.module import THEOREMS, auxiliary_theorems, listed_after
+from tlaverify.proofs.recipe import THEOREMS, auxiliary_theorems, listed_after
 from tlaverify.report.transcribe import checked, provenance
 from tlaverify.schedule.result import Confirmation, Result
 from tlaverify.semantics.meaning import definition_digest, obligation_digest, reached, statement_digest

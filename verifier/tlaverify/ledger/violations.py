@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import textwrap
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
@@ -18,6 +18,7 @@ from tlaverify.ledger.coverage import CheckOutcome, ConfiguredModel
 from tlaverify.modelcheck.instances import check_small_instances
 from tlaverify.modelcheck.model import check_of
 from tlaverify.modelcheck.results import Check, CheckKind, Status
+from tlaverify.proofs.recipe import THEOREMS, auxiliary_theorems, listed_after, recipe_of
 from tlaverify.semantics.naming import NamesAt
 from tlaverify.semantics.printing import ONE_LINE, show
 from tlaverify.semantics.program import ModuleInfo, Program, TheoremUnit
@@ -35,8 +36,11 @@ def falsified(module: ModuleInfo, theorem: TheoremUnit, states: int = SMALL_STAT
     """A behaviour of a small instance that violates the theorem ``Spec => F``; None if none is found.
 
     states  the number of states to explore in each instance.
+
+    A generated lemma is no property.  If it is false, its proof needs repair, so the result is None.
     """
-    if (sides := implication(theorem.statement)) is None:
+    auxiliary = theorem.name in auxiliary_theorems(module.node, module.source.text)
+    if auxiliary or (sides := implication(theorem.statement)) is None:
         return None
     claim, names = read_claim(module, theorem), NamesAt(module.scope)
     try:
@@ -49,6 +53,17 @@ def falsified(module: ModuleInfo, theorem: TheoremUnit, states: int = SMALL_STAT
     except DiagnosticError:
         return None
     return CheckOutcome(check, finding=finding) if finding.status is Status.VIOLATED else None
+
+
+def is_obsolete(module: ModuleInfo, theorem: TheoremUnit, models: Iterable[ConfiguredModel]) -> bool:
+    """Whether the theorem was generated for a check that its configuration no longer has."""
+    text = module.source.text
+    if theorem.name not in listed_after(THEOREMS, text) - auxiliary_theorems(module.node, text):
+        return False
+    recipe = recipe_of(text)
+    files = {(Path(module.path).parent / name).resolve() for name in recipe.values("--config")}
+    own = [model for model in models if model.file.resolve() in files and "--property" not in recipe.words]
+    return bool(own) and not any(m.is_stated(check, module, theorem) for m in own for check in m.checks)
 
 
 def models_of(
@@ -87,7 +102,7 @@ def find_violations(
         found = model.test(checks, states, status, until_violated=True)
         if false := [CheckOutcome(c, finding=f) for c, f in found.items() if f.status is Status.VIOLATED]:
             return false
-    for theorem in doubtful:
+    for theorem in (t for t in doubtful if not is_obsolete(module, t, models)):
         if thorough or not any(m.is_stated(c, module, theorem) for m in models for c in m.checks):
             status(f"looking for a behaviour that violates {theorem.id}")
             if outcome := falsified(module, theorem, min(states, SMALL_STATES)):

@@ -7,13 +7,14 @@ import shlex
 import textwrap
 from collections import Counter
 from collections.abc import Iterable, Mapping, Set
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Final
 
 from tlaverify.kernel.term import Level
 from tlaverify.proofs.draft import ByProof
 from tlaverify.proofs.edit import Edit, ModuleEditor
-from tlaverify.proofs.module import GENERATED, THEOREMS, WIDTH, listed_after
+from tlaverify.proofs.module import WIDTH
+from tlaverify.proofs.recipe import GENERATED, THEOREMS, UNPROVED, Recipe, listed_after
 from tlaverify.repair.citations import add_citations, expand_new_definitions
 from tlaverify.repair.merge import has_steps_for_conjuncts, with_theorem, with_units
 from tlaverify.repair.protected import digest
@@ -24,34 +25,6 @@ from tlaverify.session.certificate import Conjecture, mismatch
 from tlaverify.syntax import ast
 
 _SHARED: Final = 3
-_UNPROVED: Final = "\\* No proof was found for: "
-
-
-@dataclass(frozen=True, slots=True)
-class Recipe:
-    """What the comments of a generated module say.
-
-    words     the command that has written it.
-    unproved  the checks for which no proof was found.  A repair does not search for them again.
-    """
-
-    words: tuple[str, ...] = ()
-    unproved: frozenset[str] = frozenset()
-
-    def values(self, flag: str) -> tuple[str, ...]:
-        """The values of a flag such as ``--hint``."""
-        return tuple(value for word, value in zip(self.words, self.words[1:], strict=False) if word == flag)
-
-
-def recipe_of(text: str) -> Recipe:
-    """The recipe in the comments of a module; an empty one for a module that a person has written."""
-    lines = text.split("\n")
-    command = next((line.removeprefix(GENERATED) for line in lines if line.startswith(GENERATED)), "")
-    try:
-        words = tuple(shlex.split(command))
-    except ValueError:
-        words = ()
-    return Recipe(words, listed_after(_UNPROVED, text))
 
 
 def theorem_name(check: str) -> str:
@@ -87,7 +60,7 @@ def _joined(bench: Workbench, proofs: Mapping[str, str], recipe: Recipe) -> Vers
     version = bench.read(editor.apply(edits))
     for check, proof in others:
         version = _with_theorem(bench, version, theorem_name(check), proof)
-    version = _noted(bench, _with_actions_listed_once(bench, version), _UNPROVED, sorted(recipe.unproved))
+    version = _noted(bench, _with_actions_listed_once(bench, version), UNPROVED, sorted(recipe.unproved))
     return _noted(bench, version, THEOREMS, _theorem_names(version))
 
 

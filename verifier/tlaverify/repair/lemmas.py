@@ -34,9 +34,9 @@ _GOAL: Final = "TheoremUnderRepair"
 _STATES: Final = 3_000
 """The states of a small instance in which a conjunct without a step of its own is evaluated."""
 
-Search: TypeAlias = Callable[[str, str, Sequence[str]], str | None]
-"""Takes a text of the module, the name of a theorem ``Spec => []P`` in it, and formulas as hints.  Returns
-the text of a module that proves the theorem, or None."""
+Search: TypeAlias = Callable[[str, str, Sequence[str], bool], str | None]
+"""Takes a text of the module, the name of a theorem ``Spec => []P`` in it, formulas as hints, and whether
+the theorem is more than a generated lemma.  Returns the text of a module that proves the theorem, or None."""
 
 
 def repair_invariants(bench: Workbench, version: Version, protected: Set[str], search: Search) -> Version:
@@ -230,4 +230,4 @@ class _InvariantRepair:
             elif isinstance(unit, ast.Theorem | ast.UseHide) or getattr(unit, "name", None) in hidden:
                 edits.append(Edit(editor.start(unit), editor.end(unit)))
         hints = [editor.source(c) for c in (induction.conjuncts if induction else ()) if not name_of(c)]
-        return self.search(editor.apply(edits), _GOAL, hints)
+        return self.search(editor.apply(edits), _GOAL, hints, theorem.id not in version.auxiliary)

@@ -12,13 +12,14 @@ from typing import Final
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.term import Term
 from tlaverify.ledger.coverage import MAX_STATES, CheckOutcome, ConfiguredModel, SpecTheorem, theorems_of
-from tlaverify.ledger.violations import find_violations, models_of
+from tlaverify.ledger.violations import find_violations, is_obsolete, models_of
 from tlaverify.modelcheck.results import CheckKind, Status
 from tlaverify.proofs.edit import Edit
+from tlaverify.proofs.recipe import recipe_of
 from tlaverify.repair.assumptions import with_assumptions, without_unused
 from tlaverify.repair.cases import add_cases
 from tlaverify.repair.citations import add_citations, expand_new_definitions
-from tlaverify.repair.generate import add_theorem, has_theorem_of, recipe_of, theorem_name
+from tlaverify.repair.generate import add_theorem, has_theorem_of, theorem_name
 from tlaverify.repair.names import Evidence, follow_names, unknown_name
 from tlaverify.repair.protected import (
     Protection,
@@ -173,8 +174,16 @@ class _ModuleRepairer:
             return None
         if version.text not in self._mended_texts:
             self._models = self._open_models(version)
-            self._mended_texts[version.text] = self._mended(version)
+            self._mended_texts[version.text] = self._mended(self._without_obsolete(version))
         return self._mended_texts[version.text]
+
+    def _without_obsolete(self, version: Version) -> Version:
+        """If steps fail, remove the generated theorems whose checks the configuration no longer has."""
+        theorems = version.module.theorems if self._bench.suspects(version) else ()
+        gone = [t for t in theorems if is_obsolete(version.module, t, self._models.values())]
+        changes = (f"removed the generated THEOREM {t.id}, whose check is gone" for t in gone)
+        shorter = self._bench.edited(version, (version.editor.remove(t.node) for t in gone), *changes)
+        return shorter if gone and len(shorter.errors) <= len(version.errors) else version
 
     def _is_proved(self, version: Version | None) -> bool:
         return version is not None and not self._bench.failures(version)
@@ -311,8 +320,11 @@ class _ModuleRepairer:
                     version = add_theorem(bench, version, theorem_name(check.name), proof, protected)
         return version
 
-    def _search(self, text: str, name: str, hints: Sequence[str]) -> str | None:
-        """A proof of a theorem or a predicate of the module with this text, without new assumptions."""
+    def _search(self, text: str, name: str, hints: Sequence[str], final: bool = True) -> str | None:
+        """A proof of a theorem or a predicate of the module with this text, without new assumptions.
+
+        final  whether it is a property, and no lemma.  If so, a violation raises _False.
+        """
         from tlaverify.answers.run import InferOptions, Listener, answer_question
         from tlaverify.answers.subject import Question
         from tlaverify.proof_search.complete import complete_proof
@@ -344,7 +356,7 @@ class _ModuleRepairer:
         if report.interrupted:
             raise KeyboardInterrupt
         answer = next((a for a in report.answers if a.selected and a.attempt is not None), None)
-        if answer is not None and answer.status is Status.VIOLATED and answer.violation is not None:
+        if final and answer is not None and answer.status is Status.VIOLATED and answer.violation is not None:
             finding = replace(answer.finding, status=Status.VIOLATED, violation=answer.violation)
             small = answer.violation is not answer.finding.violation
             coverage = replace(finding.coverage, model="") if small else finding.coverage

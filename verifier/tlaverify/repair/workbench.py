@@ -13,7 +13,7 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
 from tlaverify.obligations.outline import step_names
 from tlaverify.proofs.edit import Edit, ModuleEditor
-from tlaverify.proofs.module import THEOREMS, auxiliary_theorems, is_generated, listed_after
+from tlaverify.proofs.recipe import THEOREMS, auxiliary_theorems, is_generated, listed_after
 from tlaverify.repair.statements import Provable, substeps
 from tlaverify.schedule.job import Goal
 from tlaverify.schedule.module_cache import ModuleCache
