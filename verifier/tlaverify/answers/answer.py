@@ -29,6 +29,7 @@ class ProofAttempt:
     assumptions  what the proof assumes, each with its name, or with ``--assume`` or the configuration's name.
     violation    a behaviour of a small instance that violates the invariant.
     refused      why the search could not begin.
+    partial      an unfinished proof, whose open steps are OMITTED; only if the options ask for it.
     temporal     for a temporal property, its reduction. The first two fields are then about its premises.
     """
 
@@ -41,6 +42,7 @@ class ProofAttempt:
     refused: tuple[Diagnostic, ...] = ()
     interrupted: bool = False
     seconds: float = 0.0
+    partial: str | None = None
     temporal: PropertyOutcome | None = None
 
     @property
