@@ -146,7 +146,11 @@ class PropertySearch:
             parts = tuple(r for r in found if r is not None)
             if len(parts) < len(found) or any(map(reducer.is_false, parts)):
                 violation = self._violation(reducer)
-                more = excluding(reducer.system, violation.trace) if violation and self._true_in_model else []
+                more = (
+                    excluding(reducer.system, violation.trace.instance.constants)
+                    if violation and self._true_in_model
+                    else []
+                )
                 if not {*more} <= {*assumed}:
                     reducer = self._reducer(assumed := (*assumed, *more))
                     continue

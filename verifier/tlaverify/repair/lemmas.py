@@ -34,9 +34,9 @@ _GOAL: Final = "TheoremUnderRepair"
 _STATES: Final = 3_000
 """The states of a small instance in which a conjunct without a step of its own is evaluated."""
 
-Search: TypeAlias = Callable[[str, str, Sequence[str]], str | None]
-"""Takes a text of the module, the name of a theorem ``Spec => []P`` in it, and formulas as hints.  Returns
-the text of a module that proves the theorem, or None."""
+Search: TypeAlias = Callable[[str, str, Sequence[str], bool], str | None]
+"""Takes a text of the module, the name of a theorem ``Spec => []P`` in it, formulas as hints, and whether
+the theorem is more than a generated lemma.  Returns the text of a module that proves the theorem, or None."""
 
 
 def repair_invariants(bench: Workbench, version: Version, protected: Set[str], search: Search) -> Version:
@@ -76,8 +76,8 @@ class _InvariantRepair:
             return self._supported(version, induction)
         if not has_steps_for_conjuncts(induction):
             return self._as_a_whole(version, induction)
-        for theorem in [t.name or "" for t in self._theorems(version, induction)]:
-            version = self._for_theorem(version, theorem) if version.readable else version
+        for number in range(len(list(self._theorems(version, induction)))):
+            version = self._for_theorem(version, number) if version.readable else version
         return self._without_lost(version) if version.readable else version
 
     def _theorems(self, version: Version, induction: Induction) -> Iterator[TheoremUnit]:
@@ -107,10 +107,10 @@ class _InvariantRepair:
         named = names_in(theorem.node.statement)
         return every & named or every & used_by(named, units) or every
 
-    def _for_theorem(self, version: Version, name: str) -> Version:
+    def _for_theorem(self, version: Version, number: int) -> Version:
         """Search for the lemmas of one theorem, unless those that it needs still hold."""
         induction = self._induction(version)
-        theorem = next(t for t in self._theorems(version, induction) if (t.name or "") == name)
+        theorem = list(self._theorems(version, induction))[number]
         lost = self._lost(version, induction)
         if not lost & self._required(version, induction, theorem):
             return version
@@ -230,4 +230,4 @@ class _InvariantRepair:
             elif isinstance(unit, ast.Theorem | ast.UseHide) or getattr(unit, "name", None) in hidden:
                 edits.append(Edit(editor.start(unit), editor.end(unit)))
         hints = [editor.source(c) for c in (induction.conjuncts if induction else ()) if not name_of(c)]
-        return self.search(editor.apply(edits), _GOAL, hints)
+        return self.search(editor.apply(edits), _GOAL, hints, theorem.id not in version.auxiliary)

@@ -9,11 +9,11 @@ from difflib import SequenceMatcher
 from itertools import islice
 from typing import Final
 
-from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import free_name
-from tlaverify.proofs.edit import Edit
-from tlaverify.repair.protected import cited_in, is_final, protected_names
+from tlaverify.proofs.edit import Edit, ModuleEditor
+from tlaverify.repair.protected import cited_in, final_theorems, protected_names
 from tlaverify.repair.removal import without_citations, without_conjuncts, without_lemmas, without_steps
 from tlaverify.repair.statements import conjuncts, name_of, named_units, names_in, premises, renaming
 from tlaverify.repair.workbench import Version, Workbench
@@ -45,9 +45,12 @@ class Evidence:
     outside: frozenset[str] = frozenset()
 
 
-def follow_names(bench: Workbench, version: Version, evidence: Evidence) -> Version:
-    """Rename or remove each unknown name, and rename what clashes with a new name of the specification."""
-    return _Follower(bench, version, evidence).follow(version, compare=True)
+def follow_names(bench: Workbench, version: Version, evidence: Evidence, remove: bool = True) -> Version:
+    """Rename or remove each unknown name, and rename what clashes with a new name of the specification.
+
+    remove  whether steps, citations and auxiliary invariants may be removed.
+    """
+    return _Follower(bench, version, evidence, remove).follow(version, compare=True)
 
 
 def unknown_name(version: Version, error: Diagnostic) -> str:
@@ -60,8 +63,8 @@ def unknown_name(version: Version, error: Diagnostic) -> str:
 
 
 class _Follower:
-    def __init__(self, bench: Workbench, version: Version, evidence: Evidence) -> None:
-        self._bench, self._evidence = bench, evidence
+    def __init__(self, bench: Workbench, version: Version, evidence: Evidence, remove: bool) -> None:
+        self._bench, self._evidence, self._remove = bench, evidence, remove
         self._own = set(named_units(version.editor.tree))
         """The module's own names.  If one is unknown, its unit was removed or cannot be read."""
 
@@ -100,7 +103,7 @@ class _Follower:
             options = []
         if options and usage.expanded and (len(options) == 1 or not usage.stated):
             return options[0]
-        removed = self._removed(version, usage)
+        removed = self._removed(version, usage) if self._remove else None
         if not options or not compare:
             return options[0] if options else removed
         scores = []
@@ -159,8 +162,10 @@ class _Follower:
         return not known and (new in self._evidence.checked or _similarity(usage.name, new) >= _SIMILAR)
 
     def _renamed(self, version: Version, old: str, new: str) -> Version:
+        """The module after the renaming; unchanged if its lists would get another structure, as with tabs."""
         edits = renaming(version.editor, {old: new})
-        return self._bench.edited(version, edits, f"followed the renaming of {old} to {new}")
+        after = self._bench.edited(version, edits, f"followed the renaming of {old} to {new}")
+        return after if _lists(after) == _lists(version) else version
 
     def _made_room(self, version: Version, name: str, error: Diagnostic) -> Version | None:
         """Rename an identifier of the proofs if the specification now has its name."""
@@ -169,8 +174,7 @@ class _Follower:
         if len(places) < 2 or places[1].path == places[0].path:  # the specification is in this module
             theorems = (u for u in editor.tree.units if isinstance(u, ast.Theorem) and u.name != name)
             root = ast.Module("", (), tuple(u for u in theorems if _binds(u, name)))
-        elif name in named_units(editor.tree) and name in protected_names(
-            editor.tree, self._evidence.outside
+        elif name in named_units(editor.tree) and name in protected_names(version, self._evidence.outside
         ):
             return None
         new = free_name(name, set(_IDENTIFIER.findall(editor.text)).__contains__, "")
@@ -195,8 +199,12 @@ class _Follower:
                 items = conjuncts(unit.body)
                 gone = [i for i, item in enumerate(items) if name in names_in(item)]
                 whole = len(gone) == len(items)
-                edits += [editor.remove(unit)] if whole else without_conjuncts(editor, items, gone)
-                what = unit.name if whole else f"a conjunct of {unit.name}"
+                if whole and not version.generated:  # a person may want the text again
+                    edits += (Edit(at, at, mark) for at, mark in _comment_marks(editor, unit))
+                else:
+                    edits += [editor.remove(unit)] if whole else without_conjuncts(editor, items, gone)
+                texts = " and ".join(" ".join(editor.source(items[i]).split()) for i in gone)
+                what = unit.name if whole else f"{texts} of {unit.name}"
                 changes.append(f"auxiliary invariant: dropped {what}, which mentions {name}")
             elif isinstance(unit, ast.Theorem | ast.Assumption) and _is_generated_for(version, unit, name):
                 edits.append(editor.remove(unit))
@@ -234,7 +242,7 @@ class _Usage:
         holders = [
             u for head, u in heads.items() if not isinstance(u, ast.UseHide) and name in names_in(head)
         ]
-        self.name, self.protected = name, protected_names(tree, evidence.outside)
+        self.name, self.protected = name, protected_names(version, evidence.outside)
         self.expanded, self.stated, self.declared_with = (
             len(applied) < len(uses),
             bool(applied),
@@ -248,14 +256,16 @@ class _Usage:
             not isinstance(u, ast.Theorem) and (not isinstance(u, ast.OpDef) or u.name in self.protected)
             for u in holders
         )
-        self.frozen = self.in_specification or any(
-            isinstance(u, ast.Theorem) and is_final(u, cited) for u in holders
-        )
+        self.frozen = self.in_specification or any(u in holders for u in final_theorems(version))
         self.listed = names_in(*(x for c in citations for x in c.defs))
         auxiliary = (u for u in tree.units if isinstance(u, ast.OpDef) and u.name not in self.protected)
         self.mentioned = cited | names_in(*(u for u in auxiliary if u.name in cited))
         paths = (n.path for n in every if isinstance(n, ast.OpApp) and len(n.path) == 2)
         self.qualifier = next((getattr(a, "name", "") for a, b in paths if b in uses), "")
+
+
+def _comment_marks(editor: ModuleEditor, unit: ast.Node) -> list[tuple[int, str]]:
+    return [(editor.start(unit), "(* "), (editor.end(unit), " *)")]
 
 
 def _is_case(step: ast.Step, name: str) -> bool:
@@ -270,8 +280,10 @@ def _is_generated_for(version: Version, unit: ast.Theorem | ast.Assumption, name
     if not version.generated:
         return False
     if isinstance(unit, ast.Assumption):
-        return re.fullmatch(r"Assumption\d+", unit.name or "") is not None
-    return unit.name in ("Safe", f"{name}Holds") and name not in names_in(*premises(unit))
+        return re.fullmatch(r"(Assumption|Supposition)\d+", unit.name or "") is not None
+    return unit.name in version.written and (
+        unit.name in version.auxiliary or name not in names_in(*premises(unit))
+    )
 
 
 def _binds(unit: ast.Node, name: str) -> bool:
@@ -281,6 +293,14 @@ def _binds(unit: ast.Node, name: str) -> bool:
 
 def _binders(unit: ast.Node) -> Iterator[ast.Node]:
     return (n for n in nodes(unit) if isinstance(n, ast.BindGroup | ast.Arity | ast.OpDef))
+
+
+def _lists(version: Version) -> list[int]:
+    """The lengths of all bulleted lists; empty after a syntax error."""
+    try:
+        return [len(n.items) for n in nodes(version.editor.tree) if isinstance(n, ast.Junction)]
+    except DiagnosticError:
+        return []
 
 
 def _kinds(version: Version) -> set[str]:

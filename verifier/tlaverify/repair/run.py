@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -12,15 +12,25 @@ from typing import Final
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.term import Term
 from tlaverify.ledger.coverage import MAX_STATES, CheckOutcome, ConfiguredModel, SpecTheorem, theorems_of
-from tlaverify.ledger.violations import find_violations, models_of
+from tlaverify.ledger.violations import find_violations, is_obsolete, models_of
 from tlaverify.modelcheck.results import CheckKind, Status
+from tlaverify.proofs.edit import Edit
+from tlaverify.proofs.recipe import recipe_of
 from tlaverify.repair.assumptions import with_assumptions, without_unused
 from tlaverify.repair.cases import add_cases
 from tlaverify.repair.citations import add_citations, expand_new_definitions
-from tlaverify.repair.generate import add_theorem, has_theorem_of, recipe_of
+from tlaverify.repair.generate import add_theorem, has_theorem_of, theorem_name
 from tlaverify.repair.names import Evidence, follow_names, unknown_name
-from tlaverify.repair.protected import Protection, code_of, digest, protected_names, words_outside
-from tlaverify.repair.statements import named_units, names_in, used_by
+from tlaverify.repair.protected import (
+    Protection,
+    code_of,
+    digest,
+    loses_comment,
+    protected_names,
+    words_outside,
+)
+from tlaverify.repair.regenerate import doubtful_theorems, regenerate
+from tlaverify.repair.statements import name_of, premises
 from tlaverify.repair.workbench import Version, Workbench
 from tlaverify.schedule.module_cache import ModuleCache
 from tlaverify.session.cited import add_cited
@@ -46,6 +56,7 @@ class RepairOptions:
     others      module files that may depend on the repaired ones, besides those in the same folder.
     max_states  the number of states to explore in a TLC model.
     proofs      modules that prove checks of a generated module's model, by the checks' names.
+    skipped     TLC configurations, or folders with them, that are not tested.
     """
 
     renamed: Mapping[str, str] = field(default_factory=dict)
@@ -54,6 +65,7 @@ class RepairOptions:
     others: tuple[Path, ...] = ()
     max_states: int = MAX_STATES
     proofs: Mapping[str, str] = field(default_factory=dict)
+    skipped: tuple[Path, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -66,6 +78,8 @@ class ModuleRepair:
     violations     the false properties and checks, with their behaviours.
     errors         the errors that remain in ``after`` or in the modules that it uses.
     notes          why a repair or a test could not be finished.
+    unreadable     whether an error is beyond repair: one of syntax, or one in the specification's modules.
+    unfinished     whether a check of a model is neither covered by a theorem nor tested in all states.
     """
 
     path: Path
@@ -77,6 +91,7 @@ class ModuleRepair:
     errors: tuple[Diagnostic, ...] = ()
     notes: tuple[str, ...] = ()
     unreadable: bool = False
+    unfinished: bool = False
 
     @property
     def proved(self) -> bool:
@@ -126,38 +141,59 @@ class _ModuleRepairer:
         self._notes: dict[str, None] = {}
         self._models: dict[Path, ConfiguredModel] = {}
         self._allowed: set[str] = set()
+        self._mended_texts: dict[str, Version] = {}
 
     def run(self, original: Version) -> ModuleRepair:
-        bench = self._bench
-        unchanged = ModuleRepair(bench.path, original.text, original.text, errors=original.errors)
-        if any(not self._is_ours(original, error) for error in original.errors):
-            return replace(unchanged, unreadable=True)
-        version = self._with_names(original) if original.errors else original
-        if not version.readable or any(unknown_name(version, e) for e in version.snapshot.refused):
+        unchanged = ModuleRepair(self._bench.path, original.text, original.text, errors=original.errors)
+        if foreign := [error for error in original.errors if not self._is_ours(original, error)]:
+            earlier = set(map(str, self._repairer.texts))  # they have their own results
+            own = (
+                e.code in _SYNTAX or not any(a.place.path in earlier for a in e.annotations) for e in foreign
+            )
+            return replace(unchanged, unreadable=any(own))
+        version = self._repaired(original, remove=True)
+        if original.errors and not original.generated and not self._is_proved(version):
+            version = self._repaired(original, remove=False)  # a person's text goes only for a whole proof
+        if version is None or loses_comment(original, version):
             self._note("if a name was changed, say how: verify repair --rename OLD=NEW")
-            self._test_models(self._open_models(self._head(original)), (), self._options.max_states)
-            return replace(unchanged, errors=version.errors, notes=(*self._notes,))
-        self._models = self._open_models(version)
-        version = self._mended(version)
+            self._test_models(self._open_models(self._head(original)), ())
+            return replace(unchanged, notes=(*self._notes,))
         run, theorems = self._checked(version)
-        self._test_models(self._models, theorems, self._options.max_states)
+        finished = self._test_models(self._models, theorems)
         self._repairer.theorems.extend(theorems)
         errors = tuple(d for d in run.diagnostics if d.severity == "error")
         return replace(
-            unchanged,
-            after=version.text,
-            changes=version.changes,
-            run=run,
-            errors=errors,
-            notes=(*self._notes,),
+            unchanged, after=version.text, changes=version.changes, run=run, errors=errors,
+            notes=(*self._notes,), unfinished=not finished,
         )
+
+    def _repaired(self, original: Version, remove: bool) -> Version | None:
+        """The best version; None if the module stays unreadable.  For ``remove`` see ``follow_names``."""
+        version = self._with_names(original, remove) if original.errors else original
+        if not version.readable or any(unknown_name(version, e) for e in version.snapshot.refused):
+            return None
+        if version.text not in self._mended_texts:
+            self._models = self._open_models(version)
+            self._mended_texts[version.text] = self._mended(self._without_obsolete(version))
+        return self._mended_texts[version.text]
+
+    def _without_obsolete(self, version: Version) -> Version:
+        """If steps fail, remove the generated theorems whose checks the configuration no longer has."""
+        theorems = version.module.theorems if self._bench.suspects(version) else ()
+        gone = [t for t in theorems if is_obsolete(version.module, t, self._models.values())]
+        changes = (f"removed the generated THEOREM {t.id}, whose check is gone" for t in gone)
+        shorter = self._bench.edited(version, (version.editor.remove(t.node) for t in gone), *changes)
+        return shorter if gone and len(shorter.errors) <= len(version.errors) else version
+
+    def _is_proved(self, version: Version | None) -> bool:
+        return version is not None and not self._bench.failures(version)
 
     def _is_ours(self, version: Version, error: Diagnostic) -> bool:
         """Whether the error is in this module, and is not one of syntax."""
         here = bool(error.annotations) and error.annotations[0].place.path == str(version.snapshot.path)
         return here and error.code not in _SYNTAX
 
-    def _with_names(self, version: Version) -> Version:
+    def _with_names(self, version: Version, remove: bool) -> Version:
         folder = self._bench.path.parent
         checked = (word for file in folder.glob("*.cfg") for word in code_of(file).replace(",", " ").split())
         options = self._options
@@ -166,7 +202,7 @@ class _ModuleRepairer:
         pairs = ((name.partition("!"), value) for name, value in options.digests.items())
         digests = {name: value for (module, _, name), value in pairs if module in extended}
         evidence = Evidence(options.renamed, digests, frozenset(checked), self._outside)
-        return follow_names(self._bench, version, evidence)
+        return follow_names(self._bench, version, evidence, remove)
 
     def _head(self, version: Version) -> Version:
         """The module with nothing but its EXTENDS, which can be read even if the rest cannot."""
@@ -179,7 +215,7 @@ class _ModuleRepairer:
         from tlaverify.repair.lemmas import repair_invariants
 
         bench = self._bench
-        protected = frozenset(protected_names(version.editor.tree, self._outside))
+        protected = frozenset(protected_names(version, self._outside))
         baseline = version
 
         def guarded(repair: Callable[[Workbench, Version], Version]) -> Version:
@@ -204,8 +240,12 @@ class _ModuleRepairer:
 
             self._refute(version, self._options.max_states, [o.step for o in bench.failures(version)])
             searches: tuple[Callable[[Workbench, Version], Version], ...] = (
-                remove_needless_steps, lambda b, v: repair_invariants(b, v, protected, self._search),
+                remove_needless_steps,
+                lambda b, v: repair_invariants(b, v, protected, self._search),
                 prove_open_steps,
+                lambda b, v: regenerate(
+                    b, v, protected, lambda name: self._search(_without_proofs(v, name), name, ())
+                ),
             )
             for search in searches:
                 version = guarded(search) if bench.failures(version) else version
@@ -216,31 +256,32 @@ class _ModuleRepairer:
         if (program := version.snapshot.program) is None:
             return {}
         self._bench.read(version.text)
-        models, errors = models_of(program, self._bench.workspace, self._bench.roots)
+        models, errors = models_of(program, self._bench.workspace, self._bench.roots, self._options.skipped)
         for file, error in errors.items():
             self._note(f"{file} is not tested: {error.message}")
         return models
 
     def _refute(self, version: Version, states: int, failing: Sequence[str]) -> None:
         """Raise _False if a check of a model, or a theorem that rests on a failing step, is violated."""
-        units, names = named_units(version.editor.tree), {step.split("!")[1] for step in failing}
-        module, thorough = version.module, states > _FIRST_STATES
-        doubtful = [t for t in module.theorems if t.id in names or names & used_by(names_in(t.node), units)]
+        module, thorough, names = version.module, states > _FIRST_STATES, doubtful_theorems(version, failing)
+        doubtful = [t for t in module.theorems if t.id in names]
         if false := find_violations(
             self._models.values(), module, doubtful, states, thorough, self._bench.status
         ):
             raise _False(false)
 
-    def _test_models(
-        self, models: Mapping[Path, ConfiguredModel], theorems: Sequence[SpecTheorem], states: int
-    ) -> None:
-        """Test the checks that no theorem covers.  Raises _False."""
-        for file, model in models.items():
-            outcomes = model.outcomes([*self._repairer.theorems, *theorems], states, self._bench.status, True)
+    def _test_models(self, models: Mapping[Path, ConfiguredModel], theorems: Sequence[SpecTheorem]) -> bool:
+        """Test the checks that no theorem covers.  Returns whether all tests are finished.  Raises _False."""
+        known, finished = [*self._repairer.theorems, *theorems], True
+        for model in models.values():
+            outcomes = model.outcomes(known, self._options.max_states, self._bench.status, True)
             if false := [o for o in outcomes if o.verdict == "violated"]:
                 raise _False(false)
-            if unfinished := [o.check.name for o in outcomes if o.verdict == "unfinished"]:
-                self._note(f"the test of {', '.join(unfinished)} in {file} is not finished")
+            for outcome in (o for o in outcomes if o.verdict == "unfinished"):
+                assert outcome.finding is not None
+                self._note(f"the test is not finished: {outcome.check.name} is {outcome.finding.phrase}")
+                finished = False
+        return finished
 
     def _checked(self, version: Version) -> tuple[Run, list[SpecTheorem]]:
         """The ordinary run of the whole text, with its audit.  Known results are not computed again."""
@@ -256,18 +297,18 @@ class _ModuleRepairer:
         return run, theorems_of(project, run)
 
     def _with_new_checks(self, version: Version, protected: frozenset[str]) -> Version:
-        """Add a theorem for each given proof, or else for each invariant of the model, if there is none."""
+        """Add a theorem for each given proof, or else for each property of the model, if there is none."""
         bench, recipe = self._bench, recipe_of(version.text)
         for name, text in self._options.proofs.items():
             if not has_theorem_of(version, found := bench.read(text)):
                 self._allowed |= {digest(a.statement, found.module) for a in found.module.assumes}
-                version = add_theorem(bench, version, name, text, protected)
+                version = add_theorem(bench, version, theorem_name(name), text, protected)
         if self._options.proofs or "--property" in recipe.words:
             return version
         named = [bench.path.parent / name for name in recipe.values("--config")]
         for model in (m for file, m in self._models.items() if named and _same(file, named[0])):
-            invariants = (c for c in model.checks if c.kind is CheckKind.INVARIANT)
-            for check in (c for c in invariants if c.name not in recipe.unproved):
+            claimed = (c for c in model.checks if c.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY))
+            for check in (c for c in claimed if c.name not in recipe.unproved):
                 if any(model.is_stated(check, version.module, t) for t in version.module.theorems):
                     continue
                 finding = model.test([check], self._options.max_states, self._bench.status, True)[check]
@@ -276,11 +317,14 @@ class _ModuleRepairer:
                 if (proof := self._search(_without_proofs(version), check.name, ())) is None:
                     self._note(f"no proof was found for {check.name}; the gate tests it in the model")
                 else:
-                    version = add_theorem(bench, version, check.name, proof, protected)
+                    version = add_theorem(bench, version, theorem_name(check.name), proof, protected)
         return version
 
-    def _search(self, text: str, name: str, hints: Sequence[str]) -> str | None:
-        """A proof of a theorem or a predicate of the module with this text, without new assumptions."""
+    def _search(self, text: str, name: str, hints: Sequence[str], final: bool = True) -> str | None:
+        """A proof of a theorem or a predicate of the module with this text, without new assumptions.
+
+        final  whether it is a property, and no lemma.  If so, a violation raises _False.
+        """
         from tlaverify.answers.run import InferOptions, Listener, answer_question
         from tlaverify.answers.subject import Question
         from tlaverify.proof_search.complete import complete_proof
@@ -312,7 +356,7 @@ class _ModuleRepairer:
         if report.interrupted:
             raise KeyboardInterrupt
         answer = next((a for a in report.answers if a.selected and a.attempt is not None), None)
-        if answer is not None and answer.status is Status.VIOLATED and answer.violation is not None:
+        if final and answer is not None and answer.status is Status.VIOLATED and answer.violation is not None:
             finding = replace(answer.finding, status=Status.VIOLATED, violation=answer.violation)
             small = answer.violation is not answer.finding.violation
             coverage = replace(finding.coverage, model="") if small else finding.coverage
@@ -346,16 +390,23 @@ def _same(one: Path, other: Path) -> bool:
     return os.path.realpath(one) == os.path.realpath(other)
 
 
-def _without_proofs(version: Version) -> str:
-    """The text without its theorems and its inductive invariants, whose conjuncts remain as predicates."""
-    from tlaverify.repair.statements import inductions
+def _without_proofs(version: Version, kept: str = "") -> str:
+    """The text without its proofs, and with only the theorem ``kept``.
 
-    editor, whole = version.editor, {i.name for i in inductions(version.editor.tree) if i.definition}
-    gone: Iterator[ast.Node] = (
-        u for u in editor.tree.units
-        if isinstance(u, ast.Theorem | ast.UseHide) or (isinstance(u, ast.OpDef) and u.name in whole)
-    )
-    return editor.apply(map(editor.remove, gone))
+    The inductive invariants go, too.  Their conjuncts remain as predicates from which a search can start.
+    """
+    editor, stated = version.editor, [t.node for t in version.module.theorems if t.id in version.auxiliary]
+    steps = (given for given in map(premises, stated) if any(isinstance(p, ast.Box) for p in given))
+    whole = {name_of(given[0]) for given in steps}
+    edits = []
+    for unit in editor.tree.units:
+        if isinstance(unit, ast.Theorem) and unit.name == kept:
+            edits += [Edit(editor.end(unit.statement), editor.end(unit))]
+        elif isinstance(unit, ast.Theorem | ast.UseHide) or (
+            isinstance(unit, ast.OpDef) and unit.name in whole
+        ):
+            edits.append(editor.remove(unit))
+    return editor.apply(edits)
 
 
 def _flags(formulas: Sequence[Term]) -> str:

@@ -132,9 +132,11 @@ class ProofBuilder:
         for i, conjunct in self.plan.invariant.numbered.items():
             key = self.keys[f"{self._name}!{self.initiation}!<1>{i}"] = StepKey("initiation", conjunct.name)
             names = [*self.definitions([self._system.init]), *self.unfolded([conjunct])]
-            steps.append(
-                (f"{init} => {conjunct.name}", self._by(*self._about_quorums([conjunct.formula], names), key))
-            )
+            facts, names = self._about_quorums([conjunct.formula], names)
+            if conjunct.corollary:
+                types = self._types(conjunct)
+                facts, names = [f"<1>{self._numbers[types.name]}"], self.unfolded([types, conjunct])
+            steps.append((f"{init} => {conjunct.name}", self._by(facts, names, key)))
         proof = _cases(1, steps, [self.whole], self._numbers.values())
         return self._theorem(self.initiation, f"{init} => {self.whole}", proof)
 
@@ -166,6 +168,8 @@ class ProofBuilder:
 
     def _consecution_step(self, conjunct: Conjunct, key: StepKey) -> tuple[str, Draft]:
         plan, types = self.plan, self._types(conjunct)
+        if conjunct.corollary:
+            return f"{types.name}' => {conjunct.name}'", self._by([], self.unfolded([types, conjunct]), key)
         if plan.implied and conjunct is plan.invariant.goal:
             others = " /\\ ".join(f"{name}'" for name in self._conjuncts if name != conjunct.name)
             return f"{others} => {conjunct.name}'", self._by(

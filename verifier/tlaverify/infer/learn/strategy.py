@@ -66,6 +66,7 @@ class InferenceStrategy:
     learners: tuple[Learner, ...]
     max_work: float
     max_gates: float
+    max_eager_gates: int
     max_lemmas: int
     quick_share: float
     announcement: str = ""
@@ -77,6 +78,7 @@ class InferenceStrategy:
     quorum_facts: bool = False
     reported: bool = True
     shared: bool = True
+    minimises: bool = False
     prefers_resolving: bool = False
 
     def applies(self, problem: Problem) -> bool:
