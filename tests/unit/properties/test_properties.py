@@ -201,3 +201,12 @@ def test_an_infinite_set_is_never_drained(ask: Ask) -> None:
     change("Drain.tla", "VARIABLES", "CONSTANT Backlog\nASSUME Backlog \\subseteq Nat\nVARIABLES")
     change("Drain.tla", "Init == open = {}", "Init == open = Backlog")
     assert ask("Drain.tla", "-p", "Drains", "--budget", "0.03")["exit"] == 11
+
+
+def test_a_mapping_may_be_a_function_on_a_filtered_product(ask: Ask) -> None:
+    pairs = "Pairs == {p \\in Key \\X Key : p[1] = p[2]}\nSeen == [p \\in Pairs |-> buffer[p[1]]]\n"
+    claims = "Same == [][Seen' = Seen]_vars\nFlushes == [][buffer' = buffer => Seen' = Seen]_vars\n"
+    change("Buffered.tla", "Refines ==", f"{pairs}{claims}Refines ==")
+    answer = ask("Buffered.tla", "-p", "Same", "-p", "Flushes")
+    assert (answer["Same"]["status"], answer["Flushes"]["status"]) == ("violated", "proved")
+    assert answer["Flushes"]["model"]["complete"]

@@ -9,9 +9,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from itertools import product
 from typing import Final, TypeAlias
 
 from tlaverify.kernel.binders import bind, fresh, open_bind
+from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -26,6 +28,7 @@ from tlaverify.kernel.term import (
     is_builtin,
     is_builtin_of,
     negation,
+    ref,
 )
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.system import TransitionSystem
@@ -50,6 +53,16 @@ class FairAction:
     strong: bool
     formula: Term
     source: Term
+
+    def instances(self, variables: tuple[Bound, ...]) -> Iterator[FairAction]:
+        """The condition for these variables in place of the bound ones, where the domains are the same."""
+        rows = product(*([v for v in variables if v.domain == b.domain] for b in self.bounds))
+        for row in rows if self.bounds else ():
+            values = {b.symbol: ref(v.symbol) for b, v in zip(self.bounds, row, strict=True)}
+            enabled, taken, formula = (
+                substitute(t, values) for t in (self.enabled, self.taken, self.formula)
+            )
+            yield FairAction((), enabled, taken, self.strong, formula, self.source)
 
 
 @dataclass(frozen=True, slots=True)

@@ -127,7 +127,9 @@ class Reducer:
         for more in (weak, weak + strong):
             if (ranking := self._learn(part, [*self._fairness, *more])) is not None:
                 needed = [
-                    f for f in more if any(isinstance(c, Helpful) and c.fair == f for c in ranking.components)
+                    f
+                    for f in more
+                    if any(isinstance(c, Helpful) and c.fair.source == f.source for c in ranking.components)
                 ]
                 for fair in needed[::-1]:
                     others = [f for f in needed if f != fair]
@@ -136,7 +138,7 @@ class Reducer:
         return []
 
     def holders(self) -> Iterator[Term]:
-        r"""Conjectures that say who is responsible for a condition: ``locked => \E p : pc[p] \in {"a", "b"}``.
+        r"""Conjectures about who keeps a condition true: ``locked => \E p : pc[p] \in {"a", "b"}``.
 
         A waiting process can go on only if some other one will change the condition.
         """

@@ -54,9 +54,10 @@ class LivenessProof:
         """Finish the proof of ``Spec => part.formula``."""
         w, claim, invariance = self._w, self._claim, self._w.invariance
         used = [c.fair for c in self._ranking.components if isinstance(c, Helpful)]
-        fair = list(dict.fromkeys(f.source for f in used if f not in claim.fair))
+        own = {f.source for f in claim.fair}
+        fair = list(dict.fromkeys(f.source for f in used if f.source not in own))
         supposed = list(
-            dict.fromkeys([*(f.source for f in used if f in claim.fair), *(f for _, f in claim.later)])
+            dict.fromkeys([*(f.source for f in used if f.source in own), *(f for _, f in claim.later)])
         )
         safe = f"[]{self._invariant} /\\ []{invariance.goal} /\\ []{w.next}"
         steps.define(
@@ -234,7 +235,7 @@ class LivenessProof:
         """``Below(n)`` bounds the rank. A step that violates the conclusion lowers the bound."""
         w, own = self._w, each.partition("(")[0]
         below, some, settles, claim, n = (w.name(x) for x in ("Below", "Ranked", "Settles", "Claim", "n"))
-        number, typed, names = ref(placeholder(n)), [], [below, own]
+        number, names = ref(placeholder(n)), [below, own]
         if not isinstance(component, Position):
             rank = w.name("Rank")
             typed, premise = self._rank(steps, component, premise, each)

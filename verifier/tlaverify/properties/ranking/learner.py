@@ -17,7 +17,7 @@ from typing import Final, NamedTuple, TypeVar
 from tlaverify.infer.problem.atoms import Template
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import Bound, Num, Term, builtin, conjunction, is_builtin, negation, ref
+from tlaverify.kernel.term import Bound, Num, Term, builtin, conjunction, is_builtin, negation
 from tlaverify.properties.enabling import guard_of, without_enabled
 from tlaverify.properties.graphs import StepTable
 from tlaverify.properties.parts import TRUE, FairAction, Liveness, primed
@@ -76,6 +76,7 @@ class RankingLearner:
 
     def learn(self, fairness: Sequence[FairAction]) -> Ranking | None:
         """A ranking that uses only these fairness conditions; None if none is found."""
+        fairness = [*(one for fair in fairness for one in fair.instances(self._bounds)), *fairness]
         helpful = [h for fair in fairness if (h := self._helpful_action(fair)) is not None]
         own = [t for t in all_conjuncts(self._empty.trigger, self._system.definitions) if t != TRUE]
         own = [] if self._system.init in conjuncts(self._empty.trigger) else own
@@ -196,13 +197,7 @@ class RankingLearner:
     def _with_cases(self, helpful: Helpful) -> list[Helpful]:
         if helpful.fair not in self._cases:
             table, given = self._table.under(helpful.bounds), (*helpful.bounds, *self._bounds)
-            atoms: list[Term] = [
-                builtin("=", ref(own.symbol), ref(other.symbol))
-                for own in helpful.bounds
-                for other in self._bounds
-                if own.domain == other.domain
-            ]
-            atoms += [
+            atoms = [
                 t for p in self._vocabulary.predicates for _, t in self._vocabulary.instances(p, table, given)
             ]
             atoms += [p.present for p in self._positions[False] if not p.last]
