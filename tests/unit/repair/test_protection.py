@@ -26,6 +26,16 @@ def test_a_renamed_property_is_followed_if_the_user_or_the_configuration_says_so
     assert api.repair(file, job=JOB).after == PROOF.replace("Mutex", "Safe")
 
 
+def test_a_typing_error_in_a_proof_costs_no_text(tmp_path: Path) -> None:
+    proof = changed(
+        PROOF,
+        ("Held == free =>", "Held == Cardinality({}) = 0 /\\ free =>"),
+        ("\n" + " " * 16, "\n" + " " * 39),
+    )
+    result = api.repair(write_lock(tmp_path, proof=proof), job=JOB)
+    assert "Held == Cardinality({}) = 0" in result.after and (result.proved or result.after == proof)
+
+
 def test_a_typing_error_in_the_specification_is_left_alone(tmp_path: Path) -> None:
     proof = PROOF.partition("TLAPS\n")[2]
     text = changed(SPEC, ("Naturals", "Naturals, TLAPS"), ("====\n", proof), ("free = TRUE", "fre = TRUE"))
@@ -61,7 +71,7 @@ def test_an_invariant_that_a_configuration_checks_is_not_auxiliary(tmp_path: Pat
     assert [v.check.name for v in result.violations] == ["Inv"] and result.after == proof
 
 
-@pytest.mark.slow
+@pytest.mark.drill
 def test_no_assumption_is_added_unasked(tmp_path: Path) -> None:
     edits = ("CONSTANT Proc", "CONSTANT Proc, Limit"), ("/\\ free /\\ ", "/\\ (free \\/ Limit < 0) /\\ ")
     configuration = "SPECIFICATION Spec\nCONSTANT Proc = {a, b} Limit = 2\nINVARIANT Mutex\n"

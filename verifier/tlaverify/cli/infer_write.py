@@ -32,7 +32,7 @@ def proof_file(module: Path, flags: InferFlags) -> Path | None:
 
 
 def is_generated_file(file: Path) -> bool:
-    from tlaverify.proofs.module import is_generated
+    from tlaverify.proofs.recipe import is_generated
 
     return file.is_file() and is_generated(file.read_text(encoding="utf-8", errors="replace"))
 
@@ -49,7 +49,8 @@ def write_proofs(
 
     A generated module that has been edited is repaired in place, and gets the theorems that it lacks.
     """
-    from tlaverify.repair.generate import Recipe, checked_module
+    from tlaverify.proofs.recipe import Recipe
+    from tlaverify.repair.generate import checked_module
     from tlaverify.repair.workbench import Workbench
 
     proofs = proofs_of(report)
@@ -67,8 +68,8 @@ def write_proofs(
     for answer in report.answers:
         if (checked := getattr(answer.attempt and answer.attempt.outcome, "checked", None)) is not None:
             bench.learn(checked.obligations, checked.results)
-    failed = (a for a in report.answers if a.selected and a.attempt and a.status is not Status.VIOLATED)
-    unproved = {a.check.name for a in failed if a.check.kind is CheckKind.INVARIANT} - proofs.keys()
+    failed = (a.check for a in report.answers if a.selected and a.status is not Status.VIOLATED)
+    unproved = {c.name for c in failed if c.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY)} - proofs.keys()
     text = checked_module(bench, proofs, Recipe(_command(report, file), frozenset(unproved)))
     console.status()
     if text is None:

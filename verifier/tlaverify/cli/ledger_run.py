@@ -11,7 +11,7 @@ from pathlib import Path
 from tlaverify.cli.config import Settings, UsageProblem
 from tlaverify.cli.console import Console
 from tlaverify.cli.exits import Exit, first_of
-from tlaverify.cli.ledger_models import ModelSelection, check_models, select_models
+from tlaverify.cli.ledger_models import SKIP, ModelSelection, check_models, select_models
 from tlaverify.cli.prove import exit_code, options_of, run_project
 from tlaverify.cli.suggest_infer import without_theorems
 from tlaverify.kernel.diagnostic import Diagnostic
@@ -23,7 +23,7 @@ from tlaverify.ledger.model import Ledger, Recorded
 from tlaverify.ledger.outcomes import NEEDS_REPAIR
 from tlaverify.ledger.record import record
 from tlaverify.ledger.triage import NOT_TRIED, changed_obligations, triage
-from tlaverify.ledger.violations import falsified, violation_diagnostic
+from tlaverify.ledger.violations import falsified, is_obsolete, violation_diagnostic
 from tlaverify.report.diagnostics import shown_path
 from tlaverify.session.cited import with_cited
 from tlaverify.session.find_modules import find_modules
@@ -305,14 +305,15 @@ def violations(work: LedgerRun, found: Sequence[Change]) -> tuple[list[Diagnosti
         changed = [] if old is None else changed_definitions(old[1], now.ledger)
         places = {n.partition("!")[2]: now.places[n] for n in changed if n in now.places}
         held = set() if old is None else {c.check for c in old[1].checks if c.verdict != "violated"}
-        hints = (show_behaviour(now.name),)
+        hints = (show_behaviour(now.name), *[SKIP] * (old is None))
         shown += (violation_diagnostic(o, places, hints, o.check.name in held) for o in outcomes)
         files |= now.model.files
     false = [m.name for m in work.project.modules if files & {os.path.realpath(f) for f in m.files}]
     lost = {theorem_of(c.name) for c in found if c.regression}
     doubtful = [t for t in theorems_of(work.project, work.run) if t.id in lost and t.run.verdict != "proved"]
     ledgers = {now.ledger.module: now for now in recorded(work)} if doubtful else {}
-    for theorem in doubtful:
+    models = [now.model for now in work.models.recorded.values()]
+    for theorem in (t for t in doubtful if not is_obsolete(t.module, t.unit, models)):
         if theorem.module.name not in false and (outcome := falsified(theorem.module, theorem.unit)):
             own = ledgers[theorem.module.name]
             before = _ledger_of(work, own)

@@ -21,6 +21,7 @@ from tlaverify.kernel.term import (
     conjunction,
     disjunction,
     is_builtin,
+    negation,
 )
 from tlaverify.properties.enabling import without_enabled
 from tlaverify.properties.graphs import StateGraph, StepTable
@@ -39,7 +40,7 @@ from tlaverify.properties.parts import (
     primed,
 )
 from tlaverify.properties.ranking.learner import RankingLearner
-from tlaverify.properties.ranking.rules import Helpful, Ranking, needs_finite_bounds
+from tlaverify.properties.ranking.rules import Helpful, Ranking, Shrinking, needs_finite_bounds
 from tlaverify.properties.step_map import MappedAction, step_map
 from tlaverify.properties.vocabulary import RankingVocabulary
 from tlaverify.states.problems import NotExplored
@@ -107,7 +108,7 @@ class Reducer:
         if isinstance(claim, Always):
             return self._safety(part, claim, mapped)
         ranking = self._learn(part, self._fairness)
-        return None if ranking is None else self._of_ranking(part, ranking)
+        return None if ranking is None else self._of_ranking(part, claim, ranking)
 
     def is_false(self, reduced: Reduced) -> StateGraph | None:
         """A graph in which a premise is false, if there is one."""
@@ -126,13 +127,33 @@ class Reducer:
         for more in (weak, weak + strong):
             if (ranking := self._learn(part, [*self._fairness, *more])) is not None:
                 needed = [
-                    f for f in more if any(isinstance(c, Helpful) and c.fair == f for c in ranking.components)
+                    f
+                    for f in more
+                    if any(isinstance(c, Helpful) and c.fair.source == f.source for c in ranking.components)
                 ]
                 for fair in needed[::-1]:
                     others = [f for f in needed if f != fair]
                     needed = others if self._learn(part, [*self._fairness, *others]) else needed
                 return needed
         return []
+
+    def holders(self) -> Iterator[Term]:
+        r"""Conjectures about who keeps a condition true: ``locked => \E p : pc[p] \in {"a", "b"}``.
+
+        A waiting process can go on only if some other one will change the condition.
+        """
+        root, vocabulary = StepTable.of(self.graphs), self._vocabulary
+        atoms = [p.term for p in vocabulary.predicates if not p.term.free]
+        for label, values in vocabulary.labels:
+            for bounds, place in vocabulary.instances(label, root, (), quantified=True):
+                table = root.under(bounds)
+                at = {v: bits for v in values if (bits := table.truth(builtin("=", place, v)).true)}
+                for condition in (t for atom in atoms for t in (atom, negation(atom))):
+                    holds = root.truth(condition).true
+                    own = [v for v in at if not table.to_parent(at[v]) & ~holds]
+                    if 0 < len(own) < len(at) and holds == table.to_parent(sum(at[v] for v in own)):
+                        inside = builtin("\\in", place, builtin("{}", *own))
+                        yield builtin("=>", condition, for_some(bounds, inside))
 
     @cached_property
     def _fairness(self) -> list[FairAction]:
@@ -209,20 +230,23 @@ class Reducer:
         steps = tuple(p for p in premises if mentions_next(p, self.system.definitions))
         return Reduced(part, tuple(p for p in premises if p not in steps), steps, stable)
 
-    def _of_ranking(self, part: PropertyPart, ranking: Ranking) -> Reduced:
+    def _of_ranking(self, part: PropertyPart, claim: Liveness, ranking: Ranking) -> Reduced:
         definitions, facts = self.system.definitions, ranking.facts
         kept, pending = conjunction(ranking.kept), conjunction(ranking.pending)
         states, steps = [], []
         if ranking.kept:
             if not {*ranking.kept} <= {*all_conjuncts(ranking.trigger, definitions)}:
                 states.append(implies([ranking.trigger, pending], kept))
-            steps.append(implies([facts[0], *[primed(pending)] * (pending != TRUE)], primed(kept)))
+            given = [facts[0], *[primed(pending)] * (pending != TRUE)]
+            given += [t for step in claim.steps for t in on_step(step, self.system)]
+            steps.append(implies(given, primed(kept)))
         for number, component in enumerate(ranking.components, 1 + len(ranking.later)):
             known = [t for fact in facts[:number] for t in on_step(fact, self.system)]
             steps.append(implies(known, for_all(component.bounds, component.premise)))
         regions = [for_some(c.bounds, c.region) for c in ranking.components if isinstance(c, Helpful)]
         start = [f for f in facts[: 1 + len(ranking.later)] if not mentions_next(f, definitions)]
         states.append(implies(start, disjunction(regions)))
+        states += [c.finite for c in ranking.components if isinstance(c, Shrinking)]
         closed = [tuple(for_all(part.bounds, p) for p in premises) for premises in (states, steps)]
         return Reduced(part, closed[0], closed[1], ranking=ranking)
 
