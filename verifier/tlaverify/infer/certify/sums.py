@@ -32,7 +32,7 @@ SUMS: Final = "sums"
 
 _LIBRARIES: Final = {"set": "FiniteSetTheorems", "number": "NaturalsInduction", "sequence": "SequenceTheorems"}
 _UNFOLDED: Final = ("Total", "Term", "Range", "Summable", "Bounds")
-_DEFINED: Final = (*_UNFOLDED, "Elements", "Part", "Split", "Induction", "Value", "Frame", "Change")
+_DEFINED: Final = (*_UNFOLDED, "Elements", "Part", "Split", "Induction", "Value", "Frame", "Difference", "Change")
 _BOUND: Final = "PSTUabinqx"
 
 
