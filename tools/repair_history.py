@@ -64,11 +64,16 @@ class Repository:
                     yield commit, file, _with_old_theorems(old, new)
 
     def export(self, commit: str, file: PurePosixPath, folder: Path) -> None:
-        """Write the module and its neighbours, without their own copies of the proof library."""
+        """Write the module and the neighbours that it uses, except their own copies of the proof library."""
         folder.mkdir(parents=True, exist_ok=True)
-        for name in self.git("ls-tree", "--name-only", commit, f"{file.parent}/").split("\n"):
-            if name.endswith(".tla") and not re.search(r"/(TLAPS|\w+Theorems|\w+Induction)\.tla$", name):
-                (folder / Path(name).name).write_text(self.git("show", f"{commit}:{name}"), encoding="utf-8")
+        listed = self.git("ls-tree", "--name-only", commit, f"{file.parent}/").split("\n")
+        names = {PurePosixPath(name).stem for name in listed if name.endswith(".tla")}
+        todo = [file.stem]
+        for name in todo:  # grows during the iteration
+            text = self.git("show", f"{commit}:{file.with_stem(name)}")
+            (folder / f"{name}.tla").write_text(text, encoding="utf-8")
+            used = names.intersection(re.findall(r"\w+", ModuleEditor(text).code)).difference(todo)
+            todo += sorted(n for n in used if not re.fullmatch(r"TLAPS|\w+Theorems|\w+Induction", n))
 
 
 def _proofs(module: ModuleEditor) -> list[ast.Proof | None]:

@@ -174,6 +174,17 @@ def test_an_assumption_may_use_a_module_that_the_specification_lacks(project):
     assert gate(project)[2]["Small"] == "proved"
 
 
+@pytest.mark.slow
+def test_only_the_first_failing_step_of_a_theorem_gets_the_whole_portfolio(new_project):
+    steps = "".join(f"<1>{i}. N + {i} > {i} BY DEF N\n" for i in (1, 2, 3))
+    project = new_project(
+        M=f"---- MODULE M ----\nEXTENDS Naturals\nN == 1\nTHEOREM T == TRUE\n{steps}<1> QED OBVIOUS\n===="
+    )
+    project.edit("specs/M.tla", "N == 1", "N == 0")
+    assert "(1 refuted, 2 unknown)" in project.verify("ledger", "check", "--trust-cache").stdout
+    assert "(3 refuted)" in project.verify("all").stdout, "the cache has kept no shortened attempt"
+
+
 def test_a_repository_without_theorems_gets_a_gate(project):
     for name in ("specs/CounterProof.tla", "tlaverify.toml"):
         project.file(name).unlink()

@@ -137,6 +137,20 @@ def test_a_check_that_is_given_up_takes_its_theorem_with_it(verify: Verify, gene
     assert verify("ledger", "check").returncode == 13 and verify("ledger", "update").returncode == 0
 
 
+@pytest.mark.drill
+def test_a_new_variable_gets_its_type(verify: Verify, generated: Path) -> None:
+    edit(
+        generated.with_name("Lock.tla"),
+        ("pc, free", "pc, free, wait"),
+        ("free = TRUE", "free = TRUE /\\ wait = 0"),
+        ("/\\ free /\\ ", "/\\ (free \\/ wait < 0) /\\ UNCHANGED wait /\\ "),
+        ("free' = TRUE", "free' = TRUE /\\ wait' = 1"),
+    )
+    done = verify("repair", "--write")
+    assert done.returncode == 0 and "wait \\in " in generated.read_text(), done.stdout
+    assert verify("all").returncode == 0
+
+
 def test_prove_replaces_only_the_step_that_fails(verify: Verify, tmp_path: Path) -> None:
     file = write_lock(tmp_path, proof=changed(PROOF, ("BY <2>2 DEF Leave", "BY <2>2 (* why *) DEF vars")))
     assert verify("prove", "LockProof!Safety", "--write").returncode == 0

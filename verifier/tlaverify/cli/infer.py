@@ -31,6 +31,10 @@ def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
     settings = read_settings(flags.settings())
     console = make_console(settings.output_format != "text", settings.quiet, settings.color)
     paths = [Path(selector) for selector in selectors]
+    folder = flags.write if flags.write is not None and flags.write.is_dir() else Path()
+    if folder != Path() and not all(path.resolve().is_relative_to(folder.resolve()) for path in paths):
+        hint = "--write without a value writes a module beside each model"
+        raise UsageProblem(f"--write {folder}: proofs are not written into another folder", hint)
     several = len(paths) > 1 or paths[0].suffix != ".tla"
     with stopped_by_limits():
         if several:

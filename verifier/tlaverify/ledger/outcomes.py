@@ -15,6 +15,7 @@ from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.ledger.compare import ACCEPT, MAX_NAMED, Change, theorem_of
 from tlaverify.ledger.coverage import CheckOutcome
 from tlaverify.ledger.violations import first_line
+from tlaverify.modelcheck.results import Status
 
 NEEDS_REPAIR: Final = "no violation was found, and the proof needs repair"
 RESTATED: Final = "all is proved, and a meaning has changed"
@@ -115,11 +116,12 @@ def unfinished_diagnostic(name: str, outcomes: Sequence[CheckOutcome], place: An
         for o in outcomes[:MAX_NAMED]
         if o.finding is not None
     ]
+    cut = any(o.finding is not None and o.finding.status is Status.TRUE_SO_FAR for o in outcomes)
     hint = "prove them (verify infer --write), make the model smaller, or raise the setting max_states"
     message = (
         f"the test of {name} is not finished, and no theorem covers {_some([o.check.name for o in outcomes])}"
     )
-    return Diagnostic("unfinished", message, (place,), notes=tuple(notes), hints=(hint,))
+    return Diagnostic("unfinished", message, (place,), notes=tuple(notes), hints=(hint,) if cut else ())
 
 
 def _some(names: Sequence[str]) -> str:

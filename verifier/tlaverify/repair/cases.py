@@ -48,12 +48,15 @@ def add_cases(bench: Workbench, version: Version) -> Version:
 
 
 def _actions(version: Version) -> dict[str, Action]:
-    """The actions of the module's specifications that occur once in their next-state relation."""
+    """The actions of the module's specifications that occur once in their next-state relation.
+
+    Those of instances are left out, because steps name them by a path.
+    """
     found: dict[str, Action] = {}
     for name in specifications(version.module):
         with suppress(DiagnosticError):
             own = read_system(version.module, name).actions
-            found |= {a.name: a for a in own if sum(b.name == a.name for b in own) == 1}
+            found |= {a.name: a for a in own if "!" not in a.name and sum(b.name == a.name for b in own) == 1}
     return found
 
 
@@ -89,7 +92,7 @@ def _with_case(
     for text in dict.fromkeys(_texts(version, qed, action, actions, label)):
         edits = [editor.after(anchor, text), *editor.cite(last.proof, [name], [])]
         trial = bench.edited(version, edits, f"{parent}: added the step {name} for the action {action.name}")
-        if trial.readable and len(trial.errors) <= len(version.errors):
+        if trial.succeeds(version):
             left = len(bench.suspects(trial, f"{parent}!{name}"))
             best = (left, trial) if best is None or left < best[0] else best
             if not left:

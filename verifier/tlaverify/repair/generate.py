@@ -106,7 +106,7 @@ def _with_actions_listed_once(bench: Workbench, version: Version) -> Version:
             rest = tuple(editor.source(d) for d in proof.defs if name_of(d) not in actions)
             edits.append(editor.prove(step, ByProof(tuple(map(editor.source, proof.facts)), rest)))
     shorter = bench.edited(version, edits) if edits else version
-    return shorter if shorter.readable and not bench.failures(shorter) else version
+    return shorter if shorter.succeeds(version) and not bench.failures(shorter) else version
 
 
 def _is_action(version: Version, name: str) -> bool:
@@ -129,7 +129,7 @@ def _with_theorem(
     changes = [f"added the theorem {name}"]
     lemmas = (f"auxiliary invariant: added {lemma}" for lemma in added if theorem_name(lemma) != name)
     shared = bench.read(text, (*version.changes, *changes, *lemmas))
-    if shared.readable and len(shared.errors) <= len(version.errors):
+    if shared.succeeds(version):
         mended = expand_new_definitions(bench, shared, added)
         mended = add_citations(bench, mended) if bench.suspects(mended) else mended
         if len(bench.failures(mended)) <= len(bench.failures(version)):

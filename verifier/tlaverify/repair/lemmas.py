@@ -43,11 +43,7 @@ def repair_invariants(bench: Workbench, version: Version, protected: Set[str], s
     """Repair each inductive invariant whose proof fails.  A version that is no better is discarded."""
     for number in range(len(inductions(version.editor.tree))):
         trial = _InvariantRepair(bench, number, protected, search).run(version)
-        if (
-            trial is not version
-            and trial.readable
-            and len(bench.failures(trial)) < len(bench.failures(version))
-        ):
+        if len(bench.failures(trial)) < len(bench.failures(version)):
             version = trial
     return version
 
@@ -77,8 +73,8 @@ class _InvariantRepair:
         if not has_steps_for_conjuncts(induction):
             return self._as_a_whole(version, induction)
         for number in range(len(list(self._theorems(version, induction)))):
-            version = self._for_theorem(version, number) if version.readable else version
-        return self._without_lost(version) if version.readable else version
+            version = self._for_theorem(version, number)
+        return self._without_lost(version)
 
     def _theorems(self, version: Version, induction: Induction) -> Iterator[TheoremUnit]:
         """The theorems ``Spec => []P`` that contain or cite the induction."""
@@ -138,7 +134,7 @@ class _InvariantRepair:
         if renewed := sorted(stale & wanted & induction.steps(induction.consecution).keys()):
             changes.append(f"{version.id_of(induction.consecution)}: new steps for {', '.join(renewed)}")
         stronger = self.bench.read(donor.applied(edits), (*version.changes, *changes))
-        return expand_new_definitions(self.bench, stronger, added) if stronger.readable else stronger
+        return expand_new_definitions(self.bench, stronger, added) if stronger.succeeds(version) else version
 
     def _without_lost(self, version: Version) -> Version:
         """Drop the conjuncts that are still not proved, unless a theorem needs one of them."""
@@ -156,8 +152,8 @@ class _InvariantRepair:
         texts = [" ".join(version.editor.source(induction.conjuncts[i]).split()) for i in sorted(gone)]
         changes = (f"auxiliary invariant: dropped {text} from {induction.name}" for text in texts)
         weaker = self.bench.edited(version, weakened(version, induction, gone), *changes)
-        if not weaker.generated or not weaker.readable:
-            return weaker
+        if not weaker.generated or not weaker.succeeds(version):
+            return weaker if weaker.succeeds(version) else version
         units, used = named_units(weaker.editor.tree), names_in(weaker.editor.tree) | self.protected
         unused = (units[name] for name in texts if name in units and name not in used)
         return self.bench.edited(weaker, map(weaker.editor.remove, unused))
@@ -174,7 +170,7 @@ class _InvariantRepair:
         false = {i for i, finding in enumerate(findings) if finding.status is Status.VIOLATED}
         version = self._weakened(version, induction, false)
         for number in range(len(theorems)):
-            if not version.readable or not self.bench.failures(version):
+            if not self.bench.failures(version):
                 break
             induction = self._induction(version)
             text = self._found(version, induction, list(self._theorems(version, induction))[number])
@@ -184,7 +180,7 @@ class _InvariantRepair:
                 known = {n for n, u in donor.new.items() if isinstance(u, ast.OpDef) and u.body in inline}
                 wanted = set(map(name_of, donor.induction.conjuncts)) - known
                 version = self._strengthened(version, induction, donor, wanted, set())
-        return add_citations(self.bench, version) if version.readable else version
+        return add_citations(self.bench, version)
 
     def _supported(self, version: Version, induction: Induction) -> Version:
         """Leave the invariant alone.  Prove a stronger one above the theorem, and let the step assume it."""
@@ -212,7 +208,7 @@ class _InvariantRepair:
             f"auxiliary invariant: added {stronger.name} with its proof, which {version.id_of(step)} assumes"
         )
         trial = self.bench.read(donor.applied(edits), (*version.changes, change))
-        return add_citations(self.bench, trial) if trial.readable else trial
+        return add_citations(self.bench, trial) if trial.succeeds(version) else version
 
     def _found(self, version: Version, induction: Induction | None, theorem: TheoremUnit) -> str | None:
         """A proof of the theorem.  The search starts from the module's predicates, without the invariant."""

@@ -106,7 +106,7 @@ class Protection:
 
     def objection(self, version: Version) -> str:
         """What the version changes that it must not change; empty if there is nothing."""
-        if not version.readable or len(version.errors) > len(self.baseline.errors):
+        if not version.succeeds(self.baseline):
             return "it has new errors"
         return next(self._objections(version), "")
 

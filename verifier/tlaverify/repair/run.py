@@ -183,7 +183,7 @@ class _ModuleRepairer:
         gone = [t for t in theorems if is_obsolete(version.module, t, self._models.values())]
         changes = (f"removed the generated THEOREM {t.id}, whose check is gone" for t in gone)
         shorter = self._bench.edited(version, (version.editor.remove(t.node) for t in gone), *changes)
-        return shorter if gone and len(shorter.errors) <= len(version.errors) else version
+        return shorter if gone and shorter.succeeds(version) else version
 
     def _is_proved(self, version: Version | None) -> bool:
         return version is not None and not self._bench.failures(version)
@@ -219,7 +219,11 @@ class _ModuleRepairer:
         baseline = version
 
         def guarded(repair: Callable[[Workbench, Version], Version]) -> Version:
-            after = repair(bench, version)
+            try:
+                after = repair(bench, version)
+            except DiagnosticError as error:
+                self._note(f"a repair was discarded, because its text cannot be read: {error}")
+                return version
             guard = Protection(baseline, protected, frozenset(self._allowed))
             if after is not version and (objection := guard.objection(after)):
                 self._note(f"a repair was discarded, because {objection}")

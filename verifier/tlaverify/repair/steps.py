@@ -58,7 +58,7 @@ def prove_open_steps(bench: Workbench, version: Version) -> Version:
                 raise KeyboardInterrupt
             if not found.open(name):
                 trial = bench.edited(version, [version.editor.prove(node, found.draft)], f"{name}: new proof")
-                if trial.readable and not any(covers(name, o.step) for o in bench.failures(trial)):
+                if trial.succeeds(version) and not any(covers(name, o.step) for o in bench.failures(trial)):
                     version = trial
         misses += version is before
     return version

@@ -49,6 +49,10 @@ class Version:
     def errors(self) -> tuple[Diagnostic, ...]:
         return self.snapshot.diagnostics
 
+    def succeeds(self, before: Version) -> bool:
+        """Whether this version can be read, and has no more errors than the one that it was made from."""
+        return self.readable and len(self.errors) <= len(before.errors)
+
     @property
     def generated(self) -> bool:
         return is_generated(self.text)
@@ -160,5 +164,4 @@ class Workbench:
 
     def improves(self, before: Version, after: Version) -> bool:
         """Whether ``after`` has no more errors than ``before``, and fewer obligations that are not proved."""
-        fit = after.readable and len(after.errors) <= len(before.errors)
-        return fit and len(self.suspects(after)) < len(self.suspects(before))
+        return after.succeeds(before) and len(self.suspects(after)) < len(self.suspects(before))
