@@ -18,6 +18,7 @@ from tlaverify.kernel.term import Bound, Num, Symbol, Term, builtin, is_builtin,
 from tlaverify.properties.graphs import StepTable
 from tlaverify.properties.parts import Variables
 from tlaverify.states.problems import NotExplored
+from tlaverify.systems.numerals import numerals_in
 from tlaverify.systems.system import TransitionSystem
 from tlaverify.systems.unfold import unfold_head
 
@@ -26,6 +27,7 @@ ELEMENT: Final = placeholder("element")
 _MAX_BOUNDS: Final = 2
 """The number of quantified variables in one component of a ranking."""
 _MAX_TEMPLATES: Final = 400
+_HARD: Final = ("Cardinality", "SelectSeq")
 _INFINITE: Final = ("Nat", "Int", "Seq", "STRING", "Real")
 
 
@@ -57,6 +59,8 @@ class RankingVocabulary:
         quantified  whether at least one parameter stays, with a finite domain; it is returned in the bounds.
         """
         used = [b for b in template.parameters if b.symbol in template.term.free]
+        if any(b.domain is None or b.domain.free for b in used):
+            return
         choices = [
             [
                 *(v for v in given if self._is_inside(table, v, b)),
@@ -78,9 +82,15 @@ class RankingVocabulary:
 
     @cached_property
     def predicates(self) -> list[Template]:
-        """The atoms of the text, then those of the types."""
+        """The atoms of the text, then those of the types, then those that are hard for solvers."""
         typed = (f for part, type_ in self._parts for f in formulas_about(self._structure, part, type_))
-        return _distinct([*self._written, *typed])
+        numbers = {part.term for part, type_ in self._parts if self._structure.is_number(type_)}
+        ordered = (
+            Template(builtin("<", *f.term.args), f.parameters)
+            for f in self._written
+            if is_builtin(f.term, "=") and not numbers.isdisjoint(f.term.args)
+        )
+        return sorted(_distinct([*self._written, *typed, *ordered]), key=self._is_hard)
 
     @cached_property
     def labels(self) -> list[tuple[Template, list[Term]]]:
@@ -106,7 +116,8 @@ class RankingVocabulary:
         for part, type_ in self._parts:
             if is_builtin(ends := unfold_head(type_, self._system.definitions), ".."):
                 pairs += [(part.term, end, part.parameters) for end in ends.args]
-        constants = [ref(c) for c in self._system.constants if not c.arity]
+        constants: list[Term] = [ref(c) for c in self._system.constants if not c.arity]
+        constants += sorted(numerals_in(self._system, [self._system.next]), key=lambda n: n.value)[-1:]
         for x in own:
             number, bounds = self._structure.variable(builtin("Int"))
             pairs += [(x.term, Num(0), x.parameters), (x.term, number, (*x.parameters, *bounds))]
@@ -114,6 +125,11 @@ class RankingVocabulary:
         pairs += [(x.term, y.term, (*x.parameters, *y.parameters)) for x, y in permutations(own, 2)]
         gaps = [Template(_minus(*order), bounds) for a, b, bounds in pairs for order in ((a, b), (b, a))]
         return _distinct([*own, *gaps])
+
+    @cached_property
+    def sets(self) -> list[Template]:
+        """The parts of the state that are sets."""
+        return [part for part, type_ in self._parts if is_builtin(type_, "SUBSET")]
 
     @cached_property
     def queues(self) -> list[tuple[Template, list[Template]]]:
@@ -130,6 +146,11 @@ class RankingVocabulary:
                     (part, _distinct([*found, *(Template(negation(f.term), f.parameters) for f in found)]))
                 )
         return out
+
+    def _is_hard(self, atom: Template) -> bool:
+        definitions = self._system.definitions
+        used = symbols_in(atom.term, definitions)
+        return any(s.name in _HARD or (s in definitions and definitions[s].recursive) for s in used)
 
     def _about_head(self, queue: Term) -> Iterator[Template]:
         variables = variables_in(queue, self._system.definitions)

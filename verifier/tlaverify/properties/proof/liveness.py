@@ -21,6 +21,7 @@ from tlaverify.properties.ranking.rules import (
     Measure,
     Monotone,
     Position,
+    Shrinking,
     needs_finite_bounds,
 )
 from tlaverify.properties.reduction import Reduced
@@ -46,22 +47,25 @@ class LivenessProof:
             [writer.name(f"{name}{k}") for k in numbers] for name in ("Fact", "Stage", "Step")
         )
         self._given, self._invariant = writer.name("Given"), writer.invariance.whole
+        self._steps: Final = [f"[{writer.line(step)}]_{writer.subscript}" for step in self._claim.steps]
         self._safety = self._assumed = ""
 
     def prove(self, steps: StepList) -> Draft:
         """Finish the proof of ``Spec => part.formula``."""
         w, claim, invariance = self._w, self._claim, self._w.invariance
         used = [c.fair for c in self._ranking.components if isinstance(c, Helpful)]
-        fair = list(dict.fromkeys(f.source for f in used if f not in claim.fair))
+        own = {f.source for f in claim.fair}
+        fair = list(dict.fromkeys(f.source for f in used if f.source not in own))
         supposed = list(
-            dict.fromkeys([*(f.source for f in used if f in claim.fair), *(f for _, f in claim.later)])
+            dict.fromkeys([*(f.source for f in used if f.source in own), *(f for _, f in claim.later)])
         )
         safe = f"[]{self._invariant} /\\ []{invariance.goal} /\\ []{w.next}"
         steps.define(
             (self._given, "\n".join(f"/\\ {t}" for t in (safe, *map(w.operand, (*fair, *supposed))))),
             *self._definitions(),
         )
-        start = " /\\ ".join([w.operand(claim.trigger), *(f"[]{w.operand(p)}" for p in claim.pending)])
+        boxed = (f"[]{formula}" for formula in (*map(w.operand, claim.pending), *self._steps))
+        start = " /\\ ".join([w.operand(claim.trigger), *boxed])
         impossible = steps.add(
             f"ASSUME {self._given} PROVE []~({start})", self._impossible(steps, safe, start)
         )
@@ -140,7 +144,7 @@ class LivenessProof:
         named = w.invariance.definitions([ranking.trigger])
         first = f"{goal} /\\ {w.operand(ranking.trigger)} /\\ {pending} => {fact}"
         cited.append(steps.add(first, by(unfold=[goal, fact, *named])))
-        kept = f"{self._invariant} /\\ {w.next} /\\ {fact} /\\ {pending}' => {fact}'"
+        kept = " /\\ ".join([self._invariant, w.next, *self._steps, fact, f"{pending}'"]) + f" => {fact}'"
         cited.append(steps.add(kept, by(w.invariance.consecution, unfold=[self._premises[0], fact])))
         return steps.qed(by(self._safety, *cited, "PTL", unfold=[self._stage[0]]))
 
@@ -196,7 +200,7 @@ class LivenessProof:
                 stays = steps.add(f"{holds} => {holds}'", by(premise, unfold=[holds]))
                 same = steps.add(f"({holds} <=> {holds}') => {each}", by(unfold=[holds, own]))
                 return steps.qed(by(stays, same, "PTL"))
-            case Measure() | Position():
+            case Measure() | Position() | Shrinking():
                 return self._by_induction(steps, component, premise, each)
 
     def _by_fairness(self, steps: StepList, k: int, helpful: Helpful, premise: str, now: str) -> Draft:
@@ -225,19 +229,16 @@ class LivenessProof:
             cited.append(steps.add(f"{stable} => {region}", by(unfold=[stable, region])))
         return steps.qed(by(self._safety, *cited, "PTL", unfold=w.temporal(fair.formula)))
 
-    def _by_induction(self, steps: StepList, component: Measure | Position, premise: str, each: str) -> Draft:
+    def _by_induction(
+        self, steps: StepList, component: Measure | Position | Shrinking, premise: str, each: str
+    ) -> Draft:
         """``Below(n)`` bounds the rank. A step that violates the conclusion lowers the bound."""
         w, own = self._w, each.partition("(")[0]
         below, some, settles, claim, n = (w.name(x) for x in ("Below", "Ranked", "Settles", "Claim", "n"))
-        number, typed, names = ref(placeholder(n)), [], [below, own]
-        if isinstance(component, Measure):
+        number, names = ref(placeholder(n)), [below, own]
+        if not isinstance(component, Position):
             rank = w.name("Rank")
-            steps.define((rank, w.block(component.rank)))
-            natural = steps.add(f"{rank} \\in Nat", by(unfold=[rank]))
-            typed = [natural, steps.add(f"{rank}' \\in Nat", by(unfold=[rank]))]
-            premise = steps.add(
-                f"{rank}' <= {rank} /\\ ({rank}' = {rank} => {each})", by(premise, *typed, unfold=[rank, own])
-            )
+            typed, premise = self._rank(steps, component, premise, each)
             bound, ranked, witness, names = f"{rank} < {n}", "TRUE", f"{rank} + 1", [below]
         else:
             queue, length = component.queue, w.line(builtin("Len", component.queue))
@@ -288,6 +289,31 @@ class LivenessProof:
         ends = steps.add(f"{some} => {settles}", by(bounded, start))
         idle = steps.add(f"{some} \\/ {each}", by(unfold=[some, own]))
         return steps.qed(by(ends, idle, "PTL", unfold=[settles]))
+
+    def _rank(
+        self, steps: StepList, component: Measure | Shrinking, premise: str, each: str
+    ) -> tuple[list[str], str]:
+        """Define Rank. Returns the steps that it is a natural number, and the step that it does not grow."""
+        w, rank, facts = self._w, self._w.name("Rank"), []
+        if isinstance(component, Measure):
+            steps.define((rank, w.block(component.rank)))
+        else:
+            elements, goal, rules = (
+                w.operand(component.elements),
+                w.invariance.goal,
+                INSTANCES["FiniteSetTheorems"],
+            )
+            steps.define((rank, f"Cardinality({elements})"))
+            both = steps.add(f"{goal} /\\ {goal}'", by(self._safety, "PTL"))
+            finite = steps.add(
+                f"IsFiniteSet({elements}) /\\ IsFiniteSet({elements}')", by(both, unfold=[goal])
+            )
+            facts = [finite, f"{w.name(rules)}!FS_CardinalityType", f"{w.name(rules)}!FS_Subset"]
+        typed = [
+            steps.add(f"{value} \\in Nat", by(*facts[:2], unfold=[rank])) for value in (rank, f"{rank}'")
+        ]
+        claim = f"{rank}' <= {rank} /\\ ({rank}' = {rank} => {each})"
+        return typed, steps.add(claim, by(premise, *typed, *facts, unfold=[rank, each.partition("(")[0]]))
 
     def _for_finitely_many(self, steps: StepList, k: int, bounds: Sequence[Bound], each: str) -> Draft:
         r"""``\A x \in S : <>[]F(x)`` implies ``<>[]\A x \in S : F(x)`` if S is finite."""

@@ -17,7 +17,7 @@ from typing import Final, NamedTuple, TypeVar
 from tlaverify.infer.problem.atoms import Template
 from tlaverify.kernel.mentions import mentions_next, variables_in
 from tlaverify.kernel.rewrite import conjuncts
-from tlaverify.kernel.term import Bound, Num, Term, builtin, conjunction, is_builtin, negation, ref
+from tlaverify.kernel.term import Bound, Num, Term, builtin, conjunction, is_builtin, negation
 from tlaverify.properties.enabling import guard_of, without_enabled
 from tlaverify.properties.graphs import StepTable
 from tlaverify.properties.parts import TRUE, FairAction, Liveness, primed
@@ -28,6 +28,7 @@ from tlaverify.properties.ranking.rules import (
     Monotone,
     Position,
     Ranking,
+    Shrinking,
     needs_finite_bounds,
 )
 from tlaverify.properties.vocabulary import ELEMENT, RankingVocabulary
@@ -67,6 +68,7 @@ class RankingLearner:
         trigger, *pending = (without_enabled(t, system.definitions) for t in (claim.trigger, *claim.pending))
         later = tuple(without_enabled(formula, system.definitions) for formula, _ in claim.later)
         self._empty: Final = Ranking(trigger, tuple(pending), (), later, ())
+        self._steps: Final = conjunction(claim.steps)
         self._excluded: Final[dict[Component, int]] = {}
         self._broken: Final[dict[Component, int]] = {}
         self._cases: Final[dict[FairAction, list[Helpful]]] = {}
@@ -74,6 +76,7 @@ class RankingLearner:
 
     def learn(self, fairness: Sequence[FairAction]) -> Ranking | None:
         """A ranking that uses only these fairness conditions; None if none is found."""
+        fairness = [*(one for fair in fairness for one in fair.instances(self._bounds)), *fairness]
         helpful = [h for fair in fairness if (h := self._helpful_action(fair)) is not None]
         own = [t for t in all_conjuncts(self._empty.trigger, self._system.definitions) if t != TRUE]
         own = [] if self._system.init in conjuncts(self._empty.trigger) else own
@@ -122,6 +125,7 @@ class RankingLearner:
             c for c in candidates if not triggered & ~table.truth(c).true and pending & ~table.truth(c).true
         ]
         steps = pending & table.truth(primed(conjunction(self._empty.pending))).true
+        steps &= ~table.truth(self._steps).false
         while True:
             inside = steps & table.truth(conjunction(kept)).true
             preserved = [c for c in kept if not inside & ~table.truth(primed(c)).true]
@@ -140,6 +144,7 @@ class RankingLearner:
             (c for h in helpful if needs_finite_bounds(h) for c in (h, *self._with_cases(h))),
             self._measures(left, quantified=True),
             self._monotone(quantified=True),
+            self._shrinking(),
             self._measures_with_cases(left, quantified=True),
         )
         return next((c for c in candidates if left & self._excludes(c) and not left & self._breaks(c)), None)
@@ -192,13 +197,7 @@ class RankingLearner:
     def _with_cases(self, helpful: Helpful) -> list[Helpful]:
         if helpful.fair not in self._cases:
             table, given = self._table.under(helpful.bounds), (*helpful.bounds, *self._bounds)
-            atoms: list[Term] = [
-                builtin("=", ref(own.symbol), ref(other.symbol))
-                for own in helpful.bounds
-                for other in self._bounds
-                if own.domain == other.domain
-            ]
-            atoms += [
+            atoms = [
                 t for p in self._vocabulary.predicates for _, t in self._vocabulary.instances(p, table, given)
             ]
             atoms += [p.present for p in self._positions[False] if not p.last]
@@ -214,6 +213,10 @@ class RankingLearner:
     def _monotone(self, quantified: bool) -> Iterator[Component]:
         for bounds, atom in self._atoms[quantified]:
             yield from (Monotone(bounds, atom), Monotone(bounds, negation(atom)))
+
+    def _shrinking(self) -> Iterator[Component]:
+        for quantified in (False, True):
+            yield from (Shrinking(*found) for found in self._terms(self._vocabulary.sets, quantified))
 
     def _measures_with_cases(self, left: int, quantified: bool) -> Iterator[Component]:
         """Measures under the predicates that the remaining steps do not make true."""
