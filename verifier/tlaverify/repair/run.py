@@ -141,6 +141,7 @@ class _ModuleRepairer:
         self._notes: dict[str, None] = {}
         self._models: dict[Path, ConfiguredModel] = {}
         self._allowed: set[str] = set()
+        self._untested = False
         self._mended_texts: dict[str, Version] = {}
 
     def run(self, original: Version) -> ModuleRepair:
@@ -156,7 +157,7 @@ class _ModuleRepairer:
             version = self._repaired(original, remove=False)  # a person's text goes only for a whole proof
         if version is None or loses_comment(original, version):
             self._note("if a name was changed, say how: verify repair --rename OLD=NEW")
-            self._test_models(self._open_models(self._head(original)), ())
+            self._test_models(self._open_models(original), ())
             return replace(unchanged, notes=(*self._notes,))
         run, theorems = self._checked(version)
         finished = self._test_models(self._models, theorems)
@@ -164,7 +165,7 @@ class _ModuleRepairer:
         errors = tuple(d for d in run.diagnostics if d.severity == "error")
         return replace(
             unchanged, after=version.text, changes=version.changes, run=run, errors=errors,
-            notes=(*self._notes,), unfinished=not finished,
+            notes=(*self._notes,), unfinished=self._untested or not finished,
         )
 
     def _repaired(self, original: Version, remove: bool) -> Version | None:
@@ -257,12 +258,13 @@ class _ModuleRepairer:
         return without_unused(bench, version, assumptions)
 
     def _open_models(self, version: Version) -> dict[Path, ConfiguredModel]:
-        if (program := version.snapshot.program) is None:
+        if (program := version.snapshot.program or self._head(version).snapshot.program) is None:
             return {}
         self._bench.read(version.text)
         models, errors = models_of(program, self._bench.workspace, self._bench.roots, self._options.skipped)
         for file, error in errors.items():
             self._note(f"{file} is not tested: {error.message}")
+            self._untested = True
         return models
 
     def _refute(self, version: Version, states: int, failing: Sequence[str]) -> None:
