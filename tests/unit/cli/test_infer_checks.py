@@ -195,3 +195,64 @@ def test_an_assumption_that_the_model_violates_gives_no_success(capsys: pytest.C
     Path("Count.tla").write_text(REPLACED.replace("x <= N", "x <= 5"), encoding="utf-8")
     Path("Count.cfg").write_text("SPECIFICATION Spec CONSTANT N = 9 INVARIANT Bounded CHECK_DEADLOCK FALSE\n")
     assert asked(capsys, "Count.tla", "--assume", r"N \in 0..5")["exit"] == 11
+
+
+GOAL = "---- MODULE Goal ----\nVARIABLE y\nReached == y = 3\nLive == <>Reached\nSafe == y # 7\n====\n"
+CLIMB = r"""---- MODULE Climb ----
+EXTENDS Naturals
+VARIABLE x
+Next == x' = IF x < 3 THEN x + 1 ELSE x
+Weak == x = 0 /\ [][Next]_x
+Spec == Weak /\ WF_x(Next)
+Fair == x = 0 /\ [][Next]_x /\ WF_x(Next)
+Abstract == INSTANCE Goal WITH y <- x
+Shifted(k) == INSTANCE Goal WITH y <- x + k
+Seven == x = 7
+NotThree == x # 3
+Never == <>Seven
+Live == Abstract!Live
+Late == Shifted(0)!Live
+Safe == Abstract!Safe
+Natural == x \in Nat
+Always == []Natural
+Start == x = 0
+====
+"""
+
+
+@pytest.mark.parametrize(
+    ("lines", "words", "code"),
+    [
+        ("Spec PROPERTY Live CONSTANT Reached <- [Goal]Seven", (), 10),
+        ("Spec PROPERTY Live CONSTANT Live <- [Goal]Never", (), 10),
+        ("Spec PROPERTY Late CONSTANT Reached <- [Goal]Seven", (), 10),
+        ("Spec INVARIANT Safe CONSTANT Safe <- [Goal]NotThree", (), 10),
+        ("Spec PROPERTY Always CONSTANT Natural <- Never", (), 10),
+        ("Spec PROPERTY Always CONSTANT Always <- Never", ("-p", "Always"), 10),
+        ("Spec PROPERTY Start", ("-p", "Start"), 0),
+        ("Weak PROPERTY Live CONSTANT Weak <- Fair", ("--budget", "0.05"), 11),
+    ],
+)
+def test_replacements_mean_the_same_as_in_tlc(
+    capsys: pytest.CaptureFixture[str], lines: str, words: tuple[str, ...], code: int
+) -> None:
+    """TLC (April 2026) finds a violation exactly where the exit code is 10."""
+    Path("Goal.tla").write_text(GOAL, encoding="utf-8")
+    Path("Climb.tla").write_text(CLIMB, encoding="utf-8")
+    Path("Climb.cfg").write_text(f"SPECIFICATION {lines}\n", encoding="utf-8")
+    assert asked(capsys, "Climb.tla", *words)["exit"] == code
+
+
+def test_no_property_is_proved_from_contradictory_assumptions(capsys: pytest.CaptureFixture[str]) -> None:
+    more = "CONSTANT N\nASSUME N \\in Nat /\\ N < 0\nTypeOK == x \\in Nat\nStart =="
+    Path("Goal.tla").write_text(GOAL, encoding="utf-8")
+    Path("Climb.tla").write_text(CLIMB.replace("Start ==", more), encoding="utf-8")
+    assert run(["infer", *QUICK, "Climb.tla", "-p", "Never"]) != 0
+    assert "contradictory" in "".join(capsys.readouterr())
+
+
+def test_a_constant_may_be_replaced_by_an_infinite_set(capsys: pytest.CaptureFixture[str]) -> None:
+    text = REPLACED.replace("x <= N", r"x \in N \cup {0}").replace("x < N", r"x + 1 \in N")
+    Path("Count.tla").write_text(text, encoding="utf-8")
+    Path("Count.cfg").write_text("SPECIFICATION Spec CONSTANT N <- Nat INVARIANT Bounded\n")
+    assert asked(capsys, "Count.tla", "--budget", "0.05")["exit"] == 0

@@ -64,6 +64,10 @@ def replace_in(file: str, old: str, new: str) -> None:
         ("Boxes", "Rest", "0 < Size", "THEN 0 ELSE", "THEN 1 ELSE"),
         ("Newest", "TypeOK", "CHOOSE", "IF old = {} THEN S", "IF S = {} THEN S"),
         ("Turnstile", "NeverStuck", "Proc # {}", "holder' = None /\\ pc'", "holder' = p /\\ pc'"),
+        ("Pool", "NotOvercommitted", "Used(Tenants) = Pages", "free + leased[t]", "free + 2"),
+        pytest.param(
+            "Bank", "NoMoneyPrinted", "AmountsChange", "![b] = @ + n", "![b] = @ + 2", marks=pytest.mark.slow
+        ),
         ("Unrelated", "Alone", "busy", r"~busy /\ at[d]", "at[d]"),
     ],
 )

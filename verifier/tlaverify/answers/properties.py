@@ -12,6 +12,7 @@ from tlaverify.answers.answer import ProofAttempt
 from tlaverify.answers.ask import NO_GOAL, InvariantSearch, refusal_reasons
 from tlaverify.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.infer.outcome import Falsified, Inconclusive, Synthesised
+from tlaverify.infer.premises.consistency import require_consistent
 from tlaverify.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.infer.premises.model_assumptions import excluding, holds_in_model
 from tlaverify.infer.problem.problem import Problem
@@ -89,6 +90,7 @@ class PropertySearch:
         self.progress("searching for a proof as verify prove does")
         with suppress(NotExplored, NotSearched, *TOO_LARGE):
             problem = self.invariants.problem(NO_GOAL, self.invariants.assumptions)
+            require_consistent(problem, self.invariants.prover)
             if (found := prove_as_theorem(problem, self._formula, self.invariants.checker)) is not None:
                 checked, unused = found
                 stated = tuple(problem.assumptions(unused))

@@ -334,6 +334,8 @@ class _Session:
             attempt = yield from self._search.attempt(
                 check.name, check.formula, budget, true_in_model, progress
             )
+        if attempt.violation is not None and self._is_about_other_behaviours(check):
+            attempt = ProofAttempt(interrupted=attempt.interrupted)
         if check.formula is not None or attempt.proved:
             self._attempts[check] = attempt
         if attempt.proved and self._explorer is not None and self._proof_covers_model(check):
@@ -344,6 +346,11 @@ class _Session:
         if attempt.interrupted:
             raise KeyboardInterrupt
 
+    def _is_about_other_behaviours(self, check: Check) -> bool:
+        """Whether the configuration replaces temporal parts, so that a trace without them is no violation."""
+        model, terms = self._subject.model, (self._subject.system.specification, check.formula)
+        return model is not None and any(model.replaces_temporal(t) for t in terms if t is not None)
+
     def _proof_covers_model(self, check: Check) -> bool:
         """Whether the model gives the specification and the check the meaning that they have in a proof."""
         assert self._explorer is not None
@@ -351,14 +358,17 @@ class _Session:
         return not replaced and not any(w.code == "two-readings" for w in self._subject.warnings)
 
     def _check_replacements(self) -> None:
-        """Say so if the proofs do not cover the model, and its exploration has failed."""
+        """Say so if a proof does not cover the model, and the exploration has failed for its check."""
         if self._explorer is None or self._question.properties:
             return
         coverage = self._explorer.coverage
         proved = [check for check, attempt in self._attempts.items() if attempt.proved]
-        if coverage.stopped and not all(map(self._proof_covers_model, proved)):
-            why = f"it differs from the specification of the proofs, and {coverage.stopped}"
-            self._premises[MODEL] = Finding(Status.NOT_CHECKED, coverage, reason=why)
+        for check in proved:
+            finding = self._finding(check)
+            failure = coverage.stopped or (finding.reason if finding.status is Status.NOT_CHECKED else "")
+            if (failure or finding.status is Status.NOT_CHECKED) and not self._proof_covers_model(check):
+                why = f"it differs from the specification of the proofs, and {failure}"
+                self._premises.setdefault(MODEL, Finding(Status.NOT_CHECKED, coverage, reason=why))
 
     def _check_small(self, check: Check) -> None:
         """Explore small instances for a property that has no answer, and of which the model says nothing."""
@@ -370,7 +380,9 @@ class _Session:
             return
         if answer.violation is not None or answer.finding.coverage.states or INITIAL in self._premises:
             return
-        if not self._options.prove and self._subject.model is not None:
+        if (not self._options.prove and self._subject.model is not None) or self._is_about_other_behaviours(
+            check
+        ):
             return
         self._listener.status("exploring small instances")
         limit = min(int(_SMALL_STATES * self._options.budget), self._options.max_states)

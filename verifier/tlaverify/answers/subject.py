@@ -100,6 +100,8 @@ def _subject(question: Question, own: Program, model: TlcModel | None) -> Subjec
     wider = own if model is None else model.program
     named = [named_check(own.main if _has(own.main, n) else wider.main, n) for n in question.properties]
     configured = () if model is None else model.checks(_configured(model))
+    same = {c.name: c for c in reversed(configured) if c.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY)}
+    named = [(same.get(c.name, c) if claimed is None else c, claimed) for c, claimed in named]
     if not named and not any(c.formula is not None for c in configured):
         named = list(_open_theorem(own.main))
         if not named and model is None:

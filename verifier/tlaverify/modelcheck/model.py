@@ -48,6 +48,7 @@ class FiniteModel:
     constraints         by name, the predicates outside which states are not explored.
     action_constraints  by name, the actions outside which steps are not taken.
     symmetry, view      the terms of SYMMETRY and VIEW.
+    other_behaviours    whether replacements give the specification another Init, Next or fairness.
     """
 
     instance: Instance
@@ -56,6 +57,7 @@ class FiniteModel:
     action_constraints: Mapping[str, Term] = field(default_factory=dict)
     symmetry: Term | None = None
     view: Term | None = None
+    other_behaviours: bool = False
 
     def replaced_in(self, terms: Iterable[Term]) -> tuple[str, ...]:
         r"""The definitions under the specification and these terms that the configuration replaces.
@@ -191,11 +193,22 @@ class TlcModel:
 
     def _property(self, name: str, formula: Term) -> Check:
         """``[]P`` is checked as the invariant P, unless that would skip a definition that is replaced."""
-        replaced = {n.rpartition("!")[2] for n in (*self.configuration.replaced, *self.configuration.values)}
-        used = symbols_under([formula], self.module.definitions)
-        if any(s.level is Level.TEMPORAL and s.name.rpartition("!")[2] in replaced for s in used):
+        if self.replaces_temporal(formula):
             return Check(CheckKind.PROPERTY, name, formula)
         return check_of(self.module, name, formula, True)
+
+    def replaces_temporal(self, formula: Term) -> bool:
+        """Whether the formula uses a replaced definition that is temporal, or has a temporal replacement."""
+        given, lookup = self.configuration, self.module.scope.lookup
+        replaced = {n.rpartition("!")[2] for n in (*given.replaced, *given.values)}
+        by_temporal = {
+            n.rpartition("!")[2] for n, other in given.replaced.items()
+            if isinstance(entry := lookup(other), Defined) and entry.info.level is Level.TEMPORAL
+        }
+        return any(
+            s.name.rpartition("!")[2] in (replaced if s.level is Level.TEMPORAL else by_temporal)
+            for s in symbols_under([formula], self.module.definitions)
+        )
 
     def finite(self, system: TransitionSystem) -> FiniteModel:
         """The model of the system under this configuration.  Raises DiagnosticError."""
@@ -209,7 +222,8 @@ class TlcModel:
             raise error_at(
                 "configuration", f"the temporal formula {valued.name} cannot have a value", self.place
             )
-        if any(s.level >= Level.ACTION for s in instance.replaced):  # ``Spec <- Other``, ``Step <- Other``
+        written, new = system, instance.replaced
+        if any(max(s.level, level_of(d.body, system.definitions)) >= Level.ACTION for s, d in new.items()):
             system = with_replacements(system, instance.replaced)
             instance = instance_of(system, self.configuration, self.place)
         if any(s.level is Level.ACTION for s in (*instance.replaced, *instance.constants)):
@@ -220,6 +234,7 @@ class TlcModel:
             dict(self._formulas("constraints", Level.STATE)),
             dict(self._formulas("action_constraints", Level.ACTION)),
             next(iter(symmetry.values()), None), next(iter(view.values()), None),
+            (system.init, system.next, system.fairness) != (written.init, written.next, written.fairness),
         )
 
     def _formulas(self, section: str, highest: Level) -> Iterator[tuple[str, Term]]:

@@ -84,7 +84,8 @@ def _readings(model: FiniteModel, states: Sequence[State], goal: Term, false: St
     relied = list(instance.relied)
     if false is not None and relied and _replays(instance.strict(), states, false):
         relied = []
-    if false is not None and replaced and _replays(instance.specified(), states, false):
+    replayable = replaced and not model.other_behaviours
+    if false is not None and replayable and _replays(instance.specified(), states, false):
         replaced = []
     return [*replaced, *relied]
 

@@ -279,7 +279,12 @@ class ProofBuilder:
 
     def _with_sums(self, proof: ByProof, action: bool) -> ByProof:
         """Cite the theorems about the sums that the proof unfolds, instead of their recursive definitions."""
-        sums = [(t, name) for t in self._sums for name in self.called([t.sum.call.op]) if name in proof.definitions]
+        sums = [
+            (t, name)
+            for t in self._sums
+            for name in self.called([t.sum.call.op])
+            if name in proof.definitions
+        ]
         facts = (t.change if action else t.value for t, _ in sums)
         kept = (name for name in proof.definitions if all(name != folded for _, folded in sums))
         return ByProof((*proof.facts, *facts), (*kept, *(name for t, _ in sums for name in t.definitions)))

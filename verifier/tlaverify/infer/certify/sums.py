@@ -30,9 +30,23 @@ from tlaverify.proofs.module import ModuleUnit
 SUMS: Final = "sums"
 """Among the facts of a step, stands for the theorems about all sums of the proof."""
 
-_LIBRARIES: Final = {"set": "FiniteSetTheorems", "number": "NaturalsInduction", "sequence": "SequenceTheorems"}
+_LIBRARIES: Final = {
+    "set": "FiniteSetTheorems",
+    "number": "NaturalsInduction",
+    "sequence": "SequenceTheorems",
+}
 _UNFOLDED: Final = ("Total", "Term", "Range", "Summable", "Bounds")
-_DEFINED: Final = (*_UNFOLDED, "Elements", "Part", "Split", "Induction", "Value", "Frame", "Difference", "Change")
+_DEFINED: Final = (
+    *_UNFOLDED,
+    "Elements",
+    "Part",
+    "Split",
+    "Induction",
+    "Value",
+    "Frame",
+    "Difference",
+    "Change",
+)
 _BOUND: Final = "PSTUabinqx"
 
 
@@ -69,11 +83,15 @@ class SumTheorems:
         names, sum_ = self._names | {"Recursion": ", ".join(recursion)}, self.sum
         over, index = (ref(Symbol(names[name], Kind.CONSTANT, scope="draft")) for name in "Ti")
         yield ModuleUnit("", f"{names['Total']}({names['T']})", write(sum_.at(over)))
-        yield ModuleUnit("", f"{names['Term']}({names['i']})", write(substitute(sum_.summand, {INDEX: index})))
+        yield ModuleUnit(
+            "", f"{names['Term']}({names['i']})", write(substitute(sum_.summand, {INDEX: index}))
+        )
         yield ModuleUnit("", names["Range"], write(sum_.range))
         if self._elements is not None:
             yield ModuleUnit("", names["Elements"], write(self._elements))
-        text = re.sub(r"(?<![\\\w])[A-Za-z]\w*", lambda word: names.get(word[0], word[0]), _template(sum_.over))
+        text = re.sub(
+            r"(?<![\\\w])[A-Za-z]\w*", lambda word: names.get(word[0], word[0]), _template(sum_.over)
+        )
         for unit in text.strip().split("\n\n"):
             head, body = unit.split(" ==\n", 1)
             name = head.removeprefix("THEOREM ")

@@ -97,7 +97,7 @@ def formulas_of_equations(
 
 
 def _constant_sides(goal: Term, system: TransitionSystem) -> list[Term]:
-    """The compound constant terms that the goal compares with, such as ``Opening * Cardinality(Accounts)``."""
+    """The compound constant terms that the goal compares with, like ``Opening * Cardinality(Accounts)``."""
     terms = (t for whole in reached([goal], system.own) for t in subterms(whole))
     sides = dict.fromkeys(side for t in terms if is_builtin_of(t, ("=", "<=", "<")) for side in t.args)
     return [s for s in sides if not s.free and not isinstance(s, Num) and not variables_in(s, system.own)]

@@ -48,6 +48,8 @@ _FIRST_PASS_EFFORT: Final = 0.95
 _TURN_ROUNDS: Final = 20
 _MAX_TURNS: Final = 5
 """A long search pauses after so many rounds, then after twice as many, and so on."""
+_LARGE_CIRCUIT: Final = 20_000
+"""With more gates than this, one round takes seconds, so the other goals' proofs go first."""
 _MAX_OPEN_STEPS: Final = 4
 """``verify prove`` searches for proofs only if no more obligations than this are unknown."""
 
@@ -213,7 +215,7 @@ def search_and_prove(
     limits = [*((pause, 0.0) for pause in pauses if pause < rounds), (rounds, strategy.first_share)]
     graph: ProofGraph | Stop = Stop.PAUSED
     for turn, (limit, share) in enumerate(limits):
-        if turn:
+        if turn or sum(o.size for o in synthesis.oracles) > _LARGE_CIRCUIT:
             yield Cost.FALLBACK if synthesis.rounds <= _TURN_ROUNDS else Cost.LONG_SEARCH
         synthesis.assume(run.shared.proved.lemmas)
         graph = synthesis.run(limit, (lambda _: False) if by_action else proved, report, share)

@@ -7,8 +7,10 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from tlaverify.evaluate.reach import Reach
+from tlaverify.evaluate.show import is_lazy
 from tlaverify.evaluate.values import Model, Value
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
+from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.operators import OPERATORS
 from tlaverify.kernel.rewrite import expand_call, map_children, replace_terms
 from tlaverify.kernel.sequent import Definition, Place
@@ -79,7 +81,10 @@ def instance_of(
         if inside and own in _SETS:  # Nat <- [Module]SmallNat
             new: dict[Term, Term] = {builtin(own): reader.definition(other).body}
             for symbol, old in {**module.definitions, **replaced}.items():
-                if symbol.scope == inside and (body := replace_terms(old.body, new)) != old.body:
+                if (
+                    symbol.scope.rpartition("/")[2] == inside
+                    and (body := replace_terms(old.body, new)) != old.body
+                ):
                     replaced[symbol] = replace(old, body=body)
     atoms: dict[Value, Symbol] = {
         v: s for s, v in constants.items() if isinstance(v, Model) and s.kind is Kind.CONSTANT
@@ -103,8 +108,8 @@ def modelled(
 
     module  the module of the configuration, which may extend the system's module.
 
-    Replacements of definitions are ignored, because they would make another specification.  Raises
-    DiagnosticError.
+    Replacements of definitions are ignored, because they would make another specification.  A constant has no
+    example if its value depends on one of them, or is infinite.  Raises DiagnosticError.
     """
     reader = _Names(module, place, configuration.lines)
     declared = {c.name: c for c in system.constants}
@@ -112,10 +117,18 @@ def modelled(
     atoms: dict[Value, Symbol] = {v: c for c, v in examples.items() if isinstance(v, Model)}
     operators, computed = _operators(configuration, reader, declared, atoms), dict[Symbol, Term]()
     operators |= {s: d for s, d in module.definitions.items() if s not in system.module.definitions}
+    overriding = (
+        *configuration.replaced,
+        *(n for n, v in configuration.values.items() if not isinstance(v, Model)),
+    )
+    overridden = {n.rpartition("!")[2] for n in overriding}
     for name, other in configuration.replaced.items():
         symbol = declared.get(name)
         if symbol is not None and not symbol.arity:
-            computed[symbol] = reader.same(symbol, other).body
+            body = reader.same(symbol, other).body
+            used = symbols_in(body, module.definitions)
+            if not any(s.kind is Kind.DEFINED and s.name.rpartition("!")[2] in overridden for s in used):
+                computed[symbol] = body
     new = {s: v for v, s in atoms.items() if s not in examples}
     others = {c.name: c for c in module.constants if c.name not in declared}
     new |= {others[n]: v for n, v in configuration.values.items() if n in others}
@@ -127,7 +140,7 @@ def modelled(
     for _ in computed:  # a definition may depend on another one
         for symbol, term in computed.items():
             found = values.value(term, {**examples, **new})
-            if found is not None:
+            if found is not None and not is_lazy(found):
                 examples[symbol] = found
     return known
 
@@ -181,6 +194,8 @@ class _Names:
     def same(self, symbol: Symbol, other: str) -> Definition:
         """A definition of ``symbol`` with the body of the definition called ``other``."""
         new = self.definition(other)
+        if _is_copy(symbol):
+            new = self._for_copy(symbol, new)
         if symbol.arity != len(new.params):
             message = f"{symbol.name} and {other} have different numbers of arguments"
             raise self.refuse(message, symbol.name)
@@ -188,22 +203,52 @@ class _Names:
         body = new.body if replaced is None or replaced.recursive else _with_original(new.body, replaced)
         return Definition(symbol, new.params, body, new.leibniz, new.recursive, new.place)
 
+    def _for_copy(self, copy: Symbol, new: Definition) -> Definition:
+        """The replacement for an INSTANCE's copy of a definition, with the parameters of the INSTANCE.
+
+        TLC applies the substitutions of the INSTANCE to the replacement.  That has no effect unless the
+        replacement mentions a constant or variable that the instantiated module also has.
+        """
+        inside = {s for part in copy.scope.split("/")[1:] for s in self._declared_under(part)}
+        if shared := [s.name for s in symbols_in(new.body, self._module.definitions) if s in inside]:
+            message = f"{new.symbol.name} mentions {shared[0]} and replaces {copy.name} inside an INSTANCE"
+            raise self.refuse(f"{message}; this is not supported", copy.name.rpartition("!")[2])
+        extra = max(0, copy.arity - len(new.params)) if "!" in copy.name else 0
+        params = (*self._module.definitions[copy].params[:extra], *new.params)
+        return replace(new, params=params, leibniz=(True,) * extra + new.leibniz)
+
+    def _declared_under(self, module: str) -> set[Symbol]:
+        """The constants and variables that the module's own definitions mention."""
+        bodies = (d.body for s, d in self._module.definitions.items() if s.scope == module)
+        used = (s for body in bodies for s in symbols_in(body, self._module.definitions))
+        return {s for s in used if s.kind in (Kind.CONSTANT, Kind.VARIABLE)}
+
     def symbols(self, name: str, value: Value | None = None) -> list[Symbol]:
         """The symbols that ``name`` stands for: a constant, definitions, or a built-in operator."""
         module, _, own = name.rpartition("!")
         if module:
-            return [s for s in self._module.definitions if s.scope == module and s.name == own]
+            return self._with_copies(module, own)
         entry = self._module.scope.lookup(own)
         if isinstance(entry, Declared):
             return [entry.symbol]
         if isinstance(entry, Defined):
-            return [entry.definition.symbol]
+            symbol = entry.definition.symbol
+            copies = [] if _is_copy(symbol) else self._with_copies(symbol.scope, own)
+            return list(dict.fromkeys([symbol, *copies]))
         if entry is None and value is not None:
             return []  # TLC ignores values for undeclared names
         if isinstance(entry, Interpreted) or own in OPERATORS:
             arity = entry.arity if isinstance(entry, Interpreted) else 0
             return [builtin(own, *(builtin("TRUE") for _ in range(arity))).op]
         raise self.refuse(f"the module has no {name}", name)
+
+    def _with_copies(self, module: str, name: str) -> list[Symbol]:
+        """The definition ``name`` of the module, and the copies that INSTANCEs have made of it."""
+        return [
+            s for s in self._module.definitions
+            if s.scope.rpartition("/")[2] == module and s.name.rpartition("!")[2] == name
+            and (_is_copy(s) or s.name == name)
+        ]
 
     def definition(self, name: str) -> Definition:
         entry = self._module.scope.lookup(name)
@@ -215,6 +260,11 @@ class _Names:
         if isinstance(entry, Declared) and not entry.symbol.arity:
             return Definition(entry.symbol, (), ref(entry.symbol))
         raise self.refuse(f"the module defines no {name}")
+
+
+def _is_copy(symbol: Symbol) -> bool:
+    """Whether an INSTANCE has made the symbol.  Its scope is then ``origin/module``."""
+    return "/" in symbol.scope
 
 
 def _with_original(term: Term, replaced: Definition) -> Term:
