@@ -210,3 +210,15 @@ def test_a_mapping_may_be_a_function_on_a_filtered_product(ask: Ask) -> None:
     answer = ask("Buffered.tla", "-p", "Same", "-p", "Flushes")
     assert (answer["Same"]["status"], answer["Flushes"]["status"]) == ("violated", "proved")
     assert answer["Flushes"]["model"]["complete"]
+
+
+def test_contradictory_assumptions_prove_no_property(ask: Ask, capsys: pytest.CaptureFixture[str]) -> None:
+    assert run(["infer", "Forms.tla", "-p", "Ticks", "--assume", "N < 1", "--jobs", "1"]) == 10
+    printed = capsys.readouterr()
+    assert "contradict" in printed.out + printed.err
+
+
+@pytest.mark.drill
+@pytest.mark.parametrize("model", ["paxos/MCPaxosHistVar", "bakery/MCBakeryDeconstructed"])
+def test_paxos_and_the_bakery_are_proved_from_their_configurations(model: str) -> None:
+    assert run(["infer", str(ROOT / "specs" / f"{model}.tla"), "--jobs", "1", "--max-states", "5000"]) == 0

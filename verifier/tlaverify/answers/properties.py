@@ -11,7 +11,8 @@ from typing import Final, TypeVar, cast
 from tlaverify.answers.answer import ProofAttempt
 from tlaverify.answers.ask import NO_GOAL, InvariantSearch, refusal_reasons
 from tlaverify.infer.cti.refusal import TOO_LARGE, NotSearched
-from tlaverify.infer.outcome import Falsified, Inconclusive, Synthesised
+from tlaverify.infer.outcome import Falsified, Synthesised, is_open
+from tlaverify.infer.premises.consistency import require_consistent
 from tlaverify.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.infer.premises.model_assumptions import excluding, holds_in_model
 from tlaverify.infer.problem.problem import Problem
@@ -89,6 +90,8 @@ class PropertySearch:
         self.progress("searching for a proof as verify prove does")
         with suppress(NotExplored, NotSearched, *TOO_LARGE):
             problem = self.invariants.problem(NO_GOAL, self.invariants.assumptions)
+            if require_consistent(problem, self.invariants.prover):  # the proof might be vacuous
+                return None
             if (found := prove_as_theorem(problem, self._formula, self.invariants.checker)) is not None:
                 checked, unused = found
                 stated = tuple(problem.assumptions(unused))
@@ -142,57 +145,62 @@ class PropertySearch:
         reducer, mapped, attempt = self._reducer(assumed), True, ProofAttempt()
         for _ in range(_MAX_ROUNDS):
             self.invariants.status("reducing the property to premises")
-            found = [reducer.reduce(part, mapped) for part in reducer.parts]
-            parts = tuple(r for r in found if r is not None)
-            if len(parts) < len(found) or any(map(reducer.is_false, parts)):
-                violation = self._violation(reducer)
-                more = (
-                    excluding(reducer.system, violation.trace.instance.constants)
-                    if violation and self._true_in_model
-                    else []
-                )
+            reduced = {part: reducer.reduce(part, mapped) for part in reducer.parts}
+            parts = tuple(filter(None, reduced.values()))
+            unranked = next((part for part, found in reduced.items() if found is None), None)
+            violation = self._violation(reducer) if unranked or any(map(reducer.is_false, parts)) else None
+            if violation is not None and self._true_in_model:
+                more = excluding(reducer.system, violation.trace.instance.constants)
                 if not {*more} <= {*assumed}:
                     reducer = self._reducer(assumed := (*assumed, *more))
                     continue
-                if violation is not None or len(parts) < len(found):
-                    part = reducer.parts[found.index(None)] if None in found else None
-                    fairness = tuple(reducer.missing_fairness(part)) if part and violation else ()
-                    return ProofAttempt(violation=violation, temporal=PropertyOutcome(parts, part, fairness))
-            goal = SafetyGoal(
-                conjunction([s for r in parts for s in r.states]),
-                "",
-                tuple(s for r in parts for s in r.steps),
-            )
-            if any(r.ranking for r in parts):
-                goal = replace(goal, conjectures=tuple(reducer.holders()))
-            problem, outcome = yield from self.invariants.search(
-                goal,
-                self.budget,
-                lambda: self._true_in_model,
-                self.progress,
-                (*assumed, *_finite_sets(parts, reducer)),
-            )
-            problem, temporal = (
-                replace(problem, title=f"a premise of {self.check.name}"),
-                PropertyOutcome(parts),
-            )
-            if isinstance(outcome, Falsified):  # this need not violate the property: the ranking may be wrong
-                variables = problem.system.variables
-                seeds = [tuple(state[v] for v in variables) for state in outcome.trace.states]
-                reducer.graphs.append(StateGraph(outcome.trace.instance, seeds))
-                attempt = ProofAttempt(temporal=temporal)
+            if violation or unranked:
+                fairness = reducer.missing_fairness(unranked) if unranked and violation else ()
+                return ProofAttempt(
+                    violation=violation, temporal=PropertyOutcome(parts, unranked, (*fairness,))
+                )
+            attempt = yield from self._from_premises(parts, reducer, assumed)
+            if attempt.outcome is None:  # the reducer has a new instance
                 continue
-            if isinstance(outcome, Synthesised) and not outcome.checked.unproved:
-                return self._certified(problem, outcome, parts, reducer)
-            interrupted = outcome.interrupted or (
-                not isinstance(outcome, Inconclusive) and outcome.checked.interrupted
-            )
-            attempt = ProofAttempt(problem, outcome, interrupted=interrupted, temporal=temporal)
-            if interrupted or not any(a.targets for r in parts for a in r.mapped):
+            premises_open = attempt.temporal is not None and attempt.temporal.checked is None
+            if (
+                attempt.interrupted
+                or not premises_open
+                or not any(a.targets for r in parts for a in r.mapped)
+            ):
                 break
             mapped = False
             yield Cost.LONG_SEARCH
         return attempt
+
+    def _from_premises(
+        self, parts: tuple[Reduced, ...], reducer: Reducer, assumed: tuple[Term, ...]
+    ) -> Turns[ProofAttempt]:
+        """Prove the premises, and then the property.
+
+        A false premise need not violate the property, because the ranking may be wrong. Its instance is
+        added to the reducer, and the attempt has no outcome.
+        """
+        states, steps = conjunction([s for r in parts for s in r.states]), [s for r in parts for s in r.steps]
+        conjectures = reducer.holders() if any(r.ranking for r in parts) else ()
+        problem, outcome = yield from self.invariants.search(
+            SafetyGoal(states, "", tuple(steps), tuple(conjectures)),
+            self.budget,
+            lambda: self._true_in_model,
+            self.progress,
+            (*assumed, *_finite_sets(parts, reducer)),
+        )
+        problem = replace(problem, title=f"a premise of {self.check.name}")
+        if isinstance(outcome, Falsified):
+            seeds = [tuple(state[v] for v in problem.system.variables) for state in outcome.trace.states]
+            reducer.graphs.append(StateGraph(outcome.trace.instance, seeds))
+            return ProofAttempt(temporal=PropertyOutcome(parts))
+        if isinstance(outcome, Synthesised) and not outcome.checked.unproved:
+            attempt = self._certified(problem, outcome, parts, reducer)
+            return replace(attempt, interrupted=outcome.interrupted)
+        return ProofAttempt(
+            problem, outcome, interrupted=not is_open(outcome), temporal=PropertyOutcome(parts)
+        )
 
     def _violation(self, reducer: Reducer) -> Violation | None:
         """A behaviour of one of the small instances that violates the property."""

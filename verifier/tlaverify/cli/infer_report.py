@@ -50,6 +50,11 @@ def write_reports(
     wanted = [(name, file) for name, file in every if name not in PICTURE.values()]
     attempts = (a.attempt for a in report.answers if a.attempt and a.check.kind is CheckKind.INVARIANT)
     proofs = [(a.problem, a.outcome) for a in attempts if a.problem and isinstance(a.outcome, Synthesised)]
+    for answer in report.answers:  # the proof of a property's premises alone would look like a success
+        a = answer.attempt
+        if a and a.problem and isinstance(a.outcome, Synthesised) and a.temporal and a.temporal.checked:
+            whole = replace(a.outcome, checked=a.temporal.checked)
+            proofs.append((replace(a.problem, title=answer.check.name), whole))
     problems = all_diagnostics([table])
     if (violation := report.first_violation) is not None:
         write_behaviour_reports(every, violation.trace, report.seconds, settings, code, console, command)

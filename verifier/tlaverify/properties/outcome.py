@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from tlaverify.infer.certify.check import Checked
 from tlaverify.kernel.term import Term, is_builtin
-from tlaverify.properties.parts import FairAction, PropertyPart
+from tlaverify.properties.parts import FairAction, Liveness, PropertyPart
 from tlaverify.properties.proof.module import PropertyPlan
 from tlaverify.properties.reduction import Reduced
 from tlaverify.semantics.printing import ONE_LINE, show
@@ -37,7 +37,14 @@ class PropertyOutcome:
         needs += [f"{'strong ' * f.strong}fairness of {_action(f)}" for f in self.fairness]
         if needs:
             return f"needs {' and '.join(needs)}"
-        return "" if self.unranked is None else "no ranking was found"
+        claim = self.unranked and self.unranked.claim
+        if not isinstance(claim, Liveness):
+            return ""
+        return (
+            "no ranking was found"
+            if claim.pending or claim.later or claim.fair
+            else "its form is not supported"
+        )
 
 
 def _action(fair: FairAction) -> str:

@@ -34,7 +34,7 @@ def property_lines(
         yield from path_lines(trace, "initial state", width)
     elif temporal.unranked is not None:
         part = for_all(temporal.unranked.bounds, temporal.unranked.formula)
-        yield f"{name} is not proved: no ranking was found in small instances for"
+        yield f"{name} is not proved: {temporal.missing}; the open part is"
         yield f"  {show(part, width, 2)}"
     elif attempt.proved and temporal.checked is not None and outcome is None:
         yield from _verdict(name, attempt, temporal.checked, "by the strategies of verify prove", width)
