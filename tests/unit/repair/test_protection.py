@@ -18,12 +18,12 @@ def test_a_removed_property_is_not_replaced_by_another(tmp_path: Path) -> None:
     assert not result.proved and result.after == PROOF
 
 
-def test_a_renamed_property_is_followed_if_the_user_or_the_configuration_says_so(tmp_path: Path) -> None:
+def test_a_renamed_property_is_followed_only_if_the_user_says_so(tmp_path: Path) -> None:
     file = write_lock(tmp_path, ("Mutex", "Safe"), configuration="")
     assert api.repair(file, job=JOB).after == PROOF
     assert api.repair(file, rename={"Mutex": "Safe"}, job=JOB).after == PROOF.replace("Mutex", "Safe")
     (tmp_path / "Lock.cfg").write_text("SPECIFICATION Spec\nCONSTANT Proc = {a}\nINVARIANT Safe\n")
-    assert api.repair(file, job=JOB).after == PROOF.replace("Mutex", "Safe")
+    assert api.repair(file, job=JOB).after == PROOF  # Safe might be another property, and Mutex gone
 
 
 def test_a_typing_error_in_a_proof_costs_no_text(tmp_path: Path) -> None:

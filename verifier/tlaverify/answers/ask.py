@@ -19,7 +19,6 @@ from tlaverify.infer.certify.check import Checked, ProofChecker
 from tlaverify.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
 from tlaverify.infer.partial_proof import partial_proof
-from tlaverify.infer.premises.consistency import require_consistent
 from tlaverify.infer.premises.missing_assumptions import IS_FINITE, likely_assumptions
 from tlaverify.infer.premises.model_assumptions import choices, excluding, holds_in_model, model_assumptions
 from tlaverify.infer.problem.additions import Additions, open_module, with_assumptions
@@ -138,10 +137,6 @@ class InvariantSearch:
     def warnings(self, attempt: ProofAttempt) -> list[Diagnostic]:
         """A warning if no constants are known that satisfy the proof's assumptions."""
         unmet = attempt.outcome.unmet if isinstance(attempt.outcome, Synthesised) else ()
-        if (
-            attempt.outcome is None and attempt.problem is not None
-        ):  # proved by the strategies of ``verify prove``
-            unmet = require_consistent(attempt.problem, self.prover)
         return [possibly_vacuous(None, unmet)] if unmet else []
 
     def _certified(self, formula: Term, problem: Problem, outcome: Inference) -> ProofAttempt:

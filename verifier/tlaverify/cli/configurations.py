@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import re
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -16,7 +15,7 @@ def configurations(texts: Sequence[str], settings: Settings) -> dict[Path, Path]
     paths = [*map(Path, texts)] or settings.paths or (Path(),)
     if not any(map(_may_have_configuration, paths)):
         return {}  # the next import is slow
-    from tlaverify.states.tlc.find import configurations_in, configurations_of
+    from tlaverify.states.tlc.find import configurations_in, configurations_of, is_model
 
     found: dict[Path, Path] = {}
     for path in paths:
@@ -24,13 +23,13 @@ def configurations(texts: Sequence[str], settings: Settings) -> dict[Path, Path]
             own = configurations_in(path)
         else:
             own = [path] if path.suffix == ".cfg" else list(configurations_of(path))
-        found.update((c.resolve(), c) for c in own if _is_model(c) and not is_inside(c, settings.skip_models))
+        found.update((c.resolve(), c) for c in own if is_model(c) and not is_inside(c, settings.skip_models))
     return found
 
 
 def _may_have_configuration(path: Path) -> bool:
     if not path.is_dir():
-        return any(path.parent.glob("*.cfg")) or _has_config_part(path)
+        return any(path.parent.glob("*.cfg")) or any(path.parent.glob("*/*.cfg")) or _has_config_part(path)
     for folder, folders, names in os.walk(path):
         folders[:] = [name for name in folders if not name.startswith(".")]
         if any(n.endswith(".cfg") or _has_config_part(Path(folder, n)) for n in names):
@@ -41,10 +40,3 @@ def _may_have_configuration(path: Path) -> bool:
 def _has_config_part(file: Path) -> bool:
     readable = file.suffix == ".tla" and file.is_file() and os.access(file, os.R_OK)
     return readable and b"CONFIG" in file.read_bytes()
-
-
-def _is_model(file: Path) -> bool:
-    """Whether the file exists, and is no INI file of another tool, such as ``setup.cfg``."""
-    return file.is_file() and not re.match(
-        rb"(\s*#.*\n)*\s*\[", file.read_bytes() if os.access(file, os.R_OK) else b""
-    )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import re
+from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -47,7 +48,8 @@ def write_proofs(
 ) -> str | None:
     """Write one module with all proofs, after checking it.  Returns its path, or None.  Raises UsageProblem.
 
-    A generated module that has been edited is repaired in place, and gets the theorems that it lacks.
+    A generated module that has been edited, or has theorems for checks that are not selected, is repaired in
+    place, and gets the theorems that it lacks.  An interrupted run replaces no module.
     """
     from tlaverify.proofs.recipe import Recipe
     from tlaverify.repair.generate import checked_module
@@ -57,13 +59,18 @@ def write_proofs(
     if not proofs:
         console.text(f"{file} is not written, because the property is not proved")
         return None
+    if report.interrupted and file.exists():
+        console.text(f"{file} is not replaced, because the run was interrupted")
+        return None
     roots = (Path(report.subject.program.main.path).parent, report.question.file.parent, *settings.roots)
     try:
         require_generated(file)
     except UsageProblem:
         if not is_generated_file(file):
             raise
-        return _update(report, file, roots, prover, console)
+        return _update(report, file, roots, prover, settings, console)
+    if report.question.properties and _has_other_theorems(file, proofs):
+        return _update(report, file, roots, prover, settings, console)
     bench = Workbench(file, roots, Workspace(), prover, status=console.status)
     for answer in report.answers:
         if (checked := getattr(answer.attempt and answer.attempt.outcome, "checked", None)) is not None:
@@ -93,19 +100,33 @@ def write_partial_proofs(report: InferReport, file: Path, console: Console) -> N
             console.text(f"the unfinished proof of {answer.check.name} is in {own}; next: verify prove {own}")
 
 
+def _has_other_theorems(file: Path, proofs: Mapping[str, str]) -> bool:
+    """Whether the generated module in ``file`` has theorems for checks without a new proof."""
+    from tlaverify.proofs.recipe import THEOREMS, listed_after
+    from tlaverify.repair.generate import theorem_name
+
+    listed = listed_after(THEOREMS, read_source(file).text) if file.is_file() else ()
+    return bool({name for name in listed if name.endswith("Holds")} - set(map(theorem_name, proofs)))
+
+
 def _update(
-    report: InferReport, file: Path, roots: tuple[Path, ...], prover: Prover, console: Console
+    report: InferReport, file: Path, roots: tuple[Path, ...], prover: Prover, settings: Settings,
+    console: Console,
 ) -> str | None:
+    from tlaverify.ledger.files import definition_digests
     from tlaverify.repair.run import Repairer, RepairOptions
 
     before = file.read_bytes()
-    options = RepairOptions(assumed=report.question.assumed, proofs=proofs_of(report), max_states=0)
+    options = RepairOptions(
+        assumed=report.question.assumed, digests=definition_digests(settings.ledger_folder),
+        proofs=proofs_of(report), max_states=0, skipped=settings.skip_models,
+    )
     result = Repairer(Workspace(), prover, options, status=console.status).repair(
         file, read_source(file).text, roots
     )
     console.status()
     if not result.proved:
-        console.text(f"{file} is not written, because it was edited and stays unproved: verify repair {file}")
+        console.text(f"{file} is not written, because its other theorems stay unproved: verify repair {file}")
         return None
     if result.after != result.before:
         replace_file(file, before, edited(before, result.after))

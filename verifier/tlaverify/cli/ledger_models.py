@@ -25,6 +25,7 @@ from tlaverify.report.tree import plural
 from tlaverify.session.folders import is_inside
 from tlaverify.session.project import Project
 from tlaverify.session.results import Run
+from tlaverify.states.tlc.find import module_for
 
 SKIP: Final = "if this model is not meant to be checked, name it in the setting skip_models"
 
@@ -111,7 +112,13 @@ def select_models(texts: Sequence[str], settings: Settings) -> ModelSelection:
             selection.damaged.append(Change("ledger", file.stem, message, (), place, hints=(problem.hint,)))
             continue
         real = (folder / ledger.path).resolve()
-        if not texts or real in selection.files or is_inside(real, [*map(Path, texts)]):
+        paths = [*map(Path, texts)]
+        if (
+            not texts
+            or real in selection.files
+            or is_inside(real, paths)
+            or is_inside(module_for(real), paths)
+        ):
             selection.listed[real] = file, ledger
             if real.is_file() and not is_inside(real, settings.skip_models):
                 selection.files.setdefault(real, real)

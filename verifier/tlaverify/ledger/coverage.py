@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property, lru_cache
 from pathlib import Path
@@ -23,6 +24,7 @@ from tlaverify.modelcheck.results import (
     ASSUMPTIONS,
     DEADLOCK,
     EVALUATION,
+    INITIAL,
     Check,
     CheckKind,
     Coverage,
@@ -36,6 +38,7 @@ from tlaverify.session.certificate import Conjecture, mismatch
 from tlaverify.session.project import Project
 from tlaverify.session.results import Run, TheoremRun
 from tlaverify.session.workspace import Workspace
+from tlaverify.states.problems import NotExplored
 from tlaverify.states.tlc.find import module_for
 from tlaverify.systems.read import implication, read_claim, read_system, system_of
 from tlaverify.systems.system import TransitionSystem
@@ -231,7 +234,10 @@ class ConfiguredModel:
             if unknown := " and ".join((*values.undecided, *values.about_run)):
                 return not_checked(f"it is not known whether {unknown}")
             return not_checked("there are no states") | {ASSUMPTIONS: Finding(Status.TRUE_IN_ALL, coverage)}
-        if not checks:
+        if not checks:  # theorems cover them all, but say nothing if there is no behaviour
+            empty = Finding(Status.NOT_CHECKED, coverage, reason="the model has no initial state")
+            with suppress(NotExplored):
+                return {INITIAL: empty} if next(finite.instance.initial(), None) is None else {}
             return {}
         if (key := tuple(checks)) not in self._explorers:
             self._explorers[key] = ModelChecker(

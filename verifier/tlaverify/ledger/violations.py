@@ -67,16 +67,19 @@ def is_obsolete(module: ModuleInfo, theorem: TheoremUnit, models: Iterable[Confi
 
 
 def models_of(
-    program: Program, workspace: Workspace, roots: Sequence[Path], skipped: Sequence[Path] = ()
+    program: Program, workspace: Workspace, roots: Sequence[Path], skipped: Sequence[Path] = (),
+    dependents: Iterable[Path] = (),
 ) -> tuple[dict[Path, ConfiguredModel], dict[Path, Diagnostic]]:
     """The TLC models of the main module and of those that it extends, and the errors of unreadable ones.
 
-    skipped  configurations, or folders with them, to leave out.
+    skipped     configurations, or folders with them, to leave out.
+    dependents  modules that use the main one.  Their models are included.
     """
     modules = (program.modules.get(name) for name in (program.main.name, *program.main.all_extends))
-    files = (Path(m.path) for m in modules if m is not None and not m.library)
+    files = (*(Path(m.path) for m in modules if m is not None and not m.library), *dependents)
+    roots = (*roots, Path(program.main.path).parent)
     models, errors = {}, {}
-    for file in dict.fromkeys(c for module in files for c in configurations_of(module)):
+    for file in {c.resolve(): c for module in files for c in configurations_of(module)}.values():
         if is_inside(file, skipped):
             continue
         try:

@@ -15,7 +15,7 @@ from tlaverify.kernel.term import free_name
 from tlaverify.proofs.edit import Edit, ModuleEditor
 from tlaverify.repair.protected import cited_in, final_theorems, protected_names
 from tlaverify.repair.removal import without_citations, without_conjuncts, without_lemmas, without_steps
-from tlaverify.repair.statements import conjuncts, name_of, named_units, names_in, premises, renaming
+from tlaverify.repair.statements import conjuncts, name_of, named_units, names_in, premises, renaming, used_by
 from tlaverify.repair.workbench import Version, Workbench
 from tlaverify.semantics.load import library_modules
 from tlaverify.semantics.meaning import definition_digest
@@ -95,6 +95,8 @@ class _Follower:
         ]
         if len(same) == 1:
             return self._renamed(version, name, same[0])
+        if usage.outside_proofs:  # nothing can confirm a candidate; this may be a typing error
+            return None
         if usage.frozen:
             pool = {n: e for n, e in pool.items() if self._is_credible(version, usage, n, e)}
         renamed = (self._renamed(version, name, new) for new in pool)
@@ -131,6 +133,8 @@ class _Follower:
         entries: Mapping[str, Entry] = {n: e for n in scope.names if (e := scope.lookup(n)) is not None}
         listed = (entries.get(n) for n in usage.listed)
         exposed = {s.name for e in listed if isinstance(e, Defined) for s in symbols_in(e.definition.body)}
+        used = {s.name for n in exposed if isinstance(e := entries.get(n), Defined)
+                for s in symbols_in(e.definition.body, before.module.definitions)} | exposed
         if isinstance(instance := entries.get(usage.qualifier), InstanceEntry):
             entries, exposed = instance.members, set(instance.members)
         found: dict[str, Entry] = {}
@@ -138,11 +142,15 @@ class _Follower:
             if name in usage.mentioned or name in self._evidence.digests or not _IDENTIFIER.fullmatch(name):
                 continue
             if isinstance(entry, Defined) and entry.definition.symbol.scope not in library:
-                fits = (name in exposed or usage.declared_with) and usage.arity in (None, len(entry.arities))
+                unguarded = usage.frozen or not usage.personal or _similarity(usage.name, name) >= _SIMILAR
+                fits = name in exposed or (usage.declared_with and unguarded)
+                fits = fits and usage.arity in (None, len(entry.arities))
             elif isinstance(entry, FactEntry):
                 fits = usage.cited and not entry.library
             else:
                 fits = isinstance(entry, Declared | InstanceEntry) and not (usage.expanded or usage.cited)
+                if isinstance(entry, Declared) and (usage.frozen or usage.personal):
+                    fits = fits and (name in used or _similarity(usage.name, name) >= _SIMILAR)
             found |= {name: entry} if fits else {}
 
         def rank(name: str) -> tuple[bool, float]:
@@ -159,7 +167,8 @@ class _Follower:
         if isinstance(entry, Declared):
             return usage.name not in self._evidence.digests
         known = usage.name in self._evidence.digests  # then its meaning has changed, too
-        return not known and (new in self._evidence.checked or _similarity(usage.name, new) >= _SIMILAR)
+        checked = new in self._evidence.checked and not (usage.personal or usage.in_specification)
+        return not known and (checked or _similarity(usage.name, new) >= _SIMILAR)
 
     def _renamed(self, version: Version, old: str, new: str) -> Version:
         """The module after the renaming; unchanged if its lists would get another structure, as with tabs."""
@@ -195,7 +204,7 @@ class _Follower:
                     edits += without_lemmas(editor, unit, {name})
                 else:
                     edits += without_steps(editor, unit, lambda step: _is_case(step, name), {name})
-            elif isinstance(unit, ast.OpDef) and unit.name not in usage.protected:
+            elif isinstance(unit, ast.OpDef) and unit.name in usage.auxiliary:
                 items = conjuncts(unit.body)
                 gone = [i for i, item in enumerate(items) if name in names_in(item)]
                 whole = len(gone) == len(items)
@@ -225,6 +234,9 @@ class _Usage:
     conjunct          whether it is a conjunct of a definition.
     in_specification  whether a protected definition or an assumption has it.
     frozen            the same, or whether a final theorem states something about it.
+    personal          whether the statement of a theorem that a person has written has it.
+    auxiliary         the definitions that may change: those that are generated, or that only proofs use.
+    outside_proofs    whether only definitions have it that neither a proof nor a property uses.
     listed            the names in all DEF lists.
     mentioned         the names in all proofs and auxiliary definitions.
     qualifier         ``I`` for ``I!name``.
@@ -257,6 +269,11 @@ class _Usage:
             for u in holders
         )
         self.frozen = self.in_specification or any(u in holders for u in final_theorems(version))
+        self.personal = any(isinstance(u, ast.Theorem) and u.name not in version.written for u in holders)
+        own = {n: u for n, u in named_units(tree).items() if isinstance(u, ast.OpDef)}
+        self.auxiliary = (set(own) if version.generated else used_by(cited, own)) - self.protected
+        idle = [u for n, u in own.items() if n not in self.auxiliary and n not in self.protected]
+        self.outside_proofs = name not in cited and all(u in idle for u in holders)
         self.listed = names_in(*(x for c in citations for x in c.defs))
         auxiliary = (u for u in tree.units if isinstance(u, ast.OpDef) and u.name not in self.protected)
         self.mentioned = cited | names_in(*(u for u in auxiliary if u.name in cited))

@@ -36,9 +36,12 @@ def code_of(file: Path) -> str:
 def dependents(file: Path, others: Iterable[Path] = ()) -> list[Path]:
     """The modules that extend or instantiate the one in ``file``, directly or not.
 
-    They are sought in its folder and among ``others``.
+    They are sought in its folder, in the folders directly below it, and among ``others``.
     """
-    files = {f.resolve(): f for f in (*others, *sorted(file.parent.glob("*.tla")))}.values()
+    near = (f for pattern in ("*.tla", "*/*.tla") for f in sorted(file.parent.glob(pattern)))
+    files = list({f.resolve(): f for f in (*others, *near)}.values())
+    namesakes = {f.parent for f in files if f.stem == file.stem and f.resolve() != file.resolve()}
+    files = [f for f in files if f.parent not in namesakes]  # there, the name means another module
     imports = {f: set(re.findall(r"\w+", " ".join(_IMPORT.findall(code_of(f))))) for f in files}
     found = [file]
     for used in found:  # grows during the iteration
@@ -51,7 +54,8 @@ def words_outside(file: Path, others: Iterable[Path] = ()) -> frozenset[str]:
     modules = dependents(file, others)
     stems = {file.stem, *(m.stem for m in modules)}
     folders = dict.fromkeys(m.parent for m in (file, *modules))
-    configurations = [c for folder in folders for c in folder.glob("*.cfg") if module_for(c).stem in stems]
+    near = (c for folder in folders for pattern in ("*.cfg", "*/*.cfg") for c in folder.glob(pattern))
+    configurations = [c for c in near if module_for(c).stem in stems]
     embedded = code_of(file).partition("CONFIG")[2]
     return frozenset(re.findall(r"\w+", " ".join((embedded, *map(code_of, (*modules, *configurations))))))
 

@@ -24,6 +24,7 @@ from tlaverify.repair.names import Evidence, follow_names, unknown_name
 from tlaverify.repair.protected import (
     Protection,
     code_of,
+    dependents,
     digest,
     loses_comment,
     protected_names,
@@ -261,7 +262,10 @@ class _ModuleRepairer:
         if (program := version.snapshot.program or self._head(version).snapshot.program) is None:
             return {}
         self._bench.read(version.text)
-        models, errors = models_of(program, self._bench.workspace, self._bench.roots, self._options.skipped)
+        bench, options = self._bench, self._options
+        users = dependents(bench.path, options.others)
+        elsewhere = [f for f in users if not _same(f.parent, bench.path.parent)]
+        models, errors = models_of(program, bench.workspace, bench.roots, options.skipped, elsewhere)
         for file, error in errors.items():
             self._note(f"{file} is not tested: {error.message}")
             self._untested = True
@@ -308,7 +312,10 @@ class _ModuleRepairer:
         for name, text in self._options.proofs.items():
             if not has_theorem_of(version, found := bench.read(text)):
                 self._allowed |= {digest(a.statement, found.module) for a in found.module.assumes}
+                before = {a.name for a in version.module.assumes}
                 version = add_theorem(bench, version, theorem_name(name), text, protected)
+                added = (f"added ASSUME {a.name}" for a in version.module.assumes if a.name not in before)
+                version = Version(version.text, version.snapshot, (*version.changes, *added))
         if self._options.proofs or "--property" in recipe.words:
             return version
         named = [bench.path.parent / name for name in recipe.values("--config")]

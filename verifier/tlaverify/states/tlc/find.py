@@ -13,6 +13,8 @@ from tlaverify.states.tlc.configuration import Configuration, read_configuration
 
 _EXTENDS: Final = re.compile(r"^\s*EXTENDS\s+(\w+(?:\s*,\s*\w+)*)", re.MULTILINE)
 _COMMENT: Final = re.compile(r"\\\*[^\n]*|\(\*.*?\*\)", re.DOTALL)
+_INI: Final = re.compile(r"(\s*#.*\n)*\s*\[")
+_SPECIFIES: Final = re.compile(r"^\s*(SPECIFICATION|INIT)\s+\w", re.MULTILINE)
 _EMBEDDED: Final = re.compile(r"^-{4,}\s*CONFIG\s+(\w+)\s*-{4,}(.*?)(?:^={4,}|\Z)", re.MULTILINE | re.DOTALL)
 """A configuration in the module's own file, which ``tlc -config M.tla`` reads."""
 
@@ -21,8 +23,8 @@ def configurations_of(file: Path) -> Iterator[Path]:
     """The files with a configuration for the specification in ``file``, the most likely first.
 
     For ``Queue.tla`` they are ``Queue.cfg``; the file itself if it has a CONFIG part; ``MCQueue.cfg`` and
-    other configurations whose module extends Queue; and those without a module that are named after Queue,
-    such as ``Queue_small.cfg``.
+    other configurations whose module extends Queue; and those that ``module_for`` assigns to Queue or to a
+    module that extends it, such as ``Queue_small.cfg`` and ``models/Queue.cfg``.
     """
     own = file.with_suffix(".cfg")
     if own.is_file():
@@ -32,33 +34,57 @@ def configurations_of(file: Path) -> Iterator[Path]:
     others = [c for c in sorted(file.parent.glob("*.cfg")) if c != own and c.with_suffix(".tla").is_file()]
     others.sort(key=lambda c: (c.stem != f"MC{file.stem}", not c.stem.startswith("MC")))
     yield from (c for c in others if _extends(c.with_suffix(".tla"), file.stem))
-    yield from (c for c in sorted(file.parent.glob(f"{file.stem}[_-]*.cfg")) if c not in others)
+    below = (c for c in sorted(file.parent.glob("*/*.cfg")) if not c.parent.name.startswith("."))
+    rest = (c for c in (*sorted(file.parent.glob("*.cfg")), *below) if c != own and c not in others)
+    modules = {c: m for c in rest if (m := module_for(c)).parent == file.parent and is_model(c)}
+    yield from (c for c, module in modules.items() if module == file)
+    yield from (c for c, m in modules.items() if m != file and m.is_file() and _extends(m, file.stem))
 
 
 def configurations_in(folder: Path) -> list[Path]:
-    """Find the configurations below the folder. Skip hidden folders and configurations without a module."""
+    """Find the configurations below the folder. Skip hidden folders and the files of other tools."""
     files = (p for p in sorted(folder.rglob("*")) if p.suffix in (".cfg", ".tla") and p.is_file())
     shown = (p for p in files if not any(part.startswith(".") for part in p.relative_to(folder).parts))
-    return [
-        p for p in shown if (any(p.parent.glob("*.tla")) if p.suffix == ".cfg" else _embedded(p) is not None)
-    ]
+    return [p for p in shown if (is_model(p) if p.suffix == ".cfg" else _embedded(p) is not None)]
+
+
+def is_model(file: Path) -> bool:
+    """Whether the file may be a TLC configuration.
+
+    An INI file such as ``setup.cfg`` is none.  In a folder without modules, it must name a specification.
+    """
+    try:
+        text = _text(file)
+    except OSError:
+        return file.is_file()  # the caller reports that it cannot be read
+    return not _INI.match(text) and (any(file.parent.glob("*.tla")) or bool(_SPECIFIES.search(text)))
 
 
 def module_for(configuration: Path) -> Path:
     """Find the module file for a configuration.
 
     Try in order: the module with the same name, the longest module name that is a prefix of the
-    configuration's name, and the only module in the folder. If all fail, return the same-named path, which
-    does not exist.
+    configuration's name, and the only module in the folder that has no proof of another. A folder without
+    modules uses those of its parent. If all fail, return the same-named path, which does not exist.
     """
-    modules = sorted(configuration.parent.glob("*.tla"), key=lambda m: -len(m.stem))
-    named = (m for m in modules if configuration.stem.startswith(m.stem) or len(modules) == 1)
-    return next(named, configuration.with_suffix(".tla"))
+    folder = configuration.parent
+    above = folder.parent if folder.name not in ("", "..") else folder / ".."
+    modules = sorted([*folder.glob("*.tla")] or above.glob("*.tla"), key=lambda m: (-len(m.stem), m.stem))
+    if named := next((m for m in modules if configuration.stem.startswith(m.stem)), None):
+        return named
+    specifications = [m for m in modules if len(modules) == 1 or not _only_proves(m)]
+    return specifications[0] if len(specifications) == 1 else configuration.with_suffix(".tla")
+
+
+def _only_proves(module: Path) -> bool:
+    """Whether the module has theorems, and declares no variables."""
+    words = set(re.findall(r"[A-Z]+\b", _COMMENT.sub(" ", _text(module)))) if module.is_file() else set()
+    return "THEOREM" in words and words.isdisjoint(("VARIABLE", "VARIABLES"))
 
 
 def module_of(configuration: Path, file: Path) -> Path:
     """The module whose names the configuration uses: ``file``, or a module that extends it."""
-    own = configuration.with_suffix(".tla")
+    own = module_for(configuration)
     return own if own != file and own.is_file() and _extends(own, file.stem) else file
 
 

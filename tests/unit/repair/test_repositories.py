@@ -1,0 +1,126 @@
+"""The gate and ``verify repair`` find every model of a repository, and follow only credible renamings."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from tlaverify.cli.start import run
+
+SPEC = r"""---- MODULE C ----
+EXTENDS Integers
+CONSTANT N
+VARIABLE x
+Init == x = 0
+Next == (x < N /\ x' = x + 1) \/ x' = 0
+Spec == Init /\ [][Next]_x
+TypeOK == x \in Nat
+Bounded == x <= N
+Small == x < 2
+====
+"""
+PROOF = r"""---- MODULE P ----
+EXTENDS C, TLAPS
+ASSUME NPos == N \in Nat
+Inv == x \in Nat /\ x <= N
+THEOREM Safety == Spec => []Bounded
+<1>1. Init => Inv BY NPos DEF Init, Inv
+<1>2. Inv /\ [Next]_x => Inv' BY NPos DEF Inv, Next
+<1>3. Inv => Bounded BY DEF Inv, Bounded
+<1>4. QED BY <1>1, <1>2, <1>3, PTL DEF Spec
+====
+"""
+MODEL = "SPECIFICATION Spec\nCONSTANT N = 3\nCHECK_DEADLOCK FALSE\nINVARIANT {}\n"
+
+
+def write(name: str, text: str) -> None:
+    Path(name).parent.mkdir(exist_ok=True)
+    Path(name).write_text(text, encoding="utf-8")
+
+
+def read(name: str) -> str:
+    return Path(name).read_text(encoding="utf-8")
+
+
+@pytest.fixture(autouse=True)
+def repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    write("tlaverify.toml", 'paths = ["."]\nledgers = "ledgers"\njobs = 1\n')
+    write("C.tla", SPEC)
+    write("P.tla", PROOF)
+    write("C.cfg", MODEL.format("Bounded"))
+
+
+@pytest.mark.parametrize("name", ["CSmall.cfg", "tiny.cfg", "models/C.cfg"])
+def test_a_false_model_fails_the_gate_however_it_is_selected(
+    name: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert run(["ledger", "update"]) == 0
+    write(name, MODEL.format("Small"))
+    for paths in ((), ("C.tla", "P.tla")):
+        capsys.readouterr()
+        assert run(["ledger", "check", *paths]) == 13
+        assert "the property Small is false" in capsys.readouterr().out
+    assert run(["repair", "P.tla"]) == 10
+
+
+def test_a_deleted_model_is_noticed_with_its_module() -> None:
+    assert run(["ledger", "update"]) == 0
+    Path("C.cfg").unlink()
+    assert run(["ledger", "check", "C.tla", "P.tla"]) == 13
+
+
+def test_a_model_without_a_module_is_reported() -> None:
+    assert run(["ledger", "update"]) == 0
+    Path("far").mkdir()
+    write("far/away/Other.cfg", MODEL.format("Small"))
+    assert run(["ledger", "check"]) != 0
+
+
+def test_a_covered_model_without_initial_state_does_not_pass() -> None:
+    write("C.tla", SPEC.replace("x = 0\n", "x = 0 /\\ N > 5\n", 1))
+    run(["ledger", "update"])
+    assert run(["ledger", "check"]) == 11
+
+
+@pytest.mark.parametrize(
+    ("spec", "proof"),
+    [
+        (SPEC.replace("Bounded == x <= N\n", ""), PROOF),
+        (
+            SPEC.replace("CONSTANT N", "CONSTANT N, Workers"),
+            PROOF.replace("Inv ==", "ASSUME Start > 9\nInv =="),
+        ),
+        (
+            SPEC,
+            PROOF.replace("THEOREM", "LEMMA L == Inv => Positive BY DEF Inv, Positive\nTHEOREM").replace(
+                "BY DEF Inv, Bounded", "BY L DEF Inv, Bounded"
+            ),
+        ),
+        (SPEC, PROOF.replace("THEOREM", "Later == x \\in Nat /\\ typo = 2\nTHEOREM")),
+    ],
+    ids=["property", "constant", "lemma", "unused definition"],
+)
+def test_a_name_that_is_gone_is_not_replaced_by_an_unrelated_one(spec: str, proof: str) -> None:
+    write("C.tla", spec)
+    write("P.tla", proof)
+    write("C.cfg", MODEL.format("TypeOK").replace("N = 3", "N = 3 Workers = 2"))
+    assert run(["repair", "--write"]) != 0
+    assert read("P.tla") == proof
+
+
+def test_an_invariant_that_a_model_in_another_folder_checks_is_not_weakened() -> None:
+    Path("tlaverify.toml").unlink()
+    write("P.tla", proof := PROOF.replace("x <= N\n", "x <= N /\\ x <= 2\n"))
+    write("models/MC.tla", "---- MODULE MC ----\nEXTENDS P\n====\n")
+    write("models/MC.cfg", MODEL.format("Inv"))
+    assert run(["repair", "P.tla", "--write", "--jobs", "1"]) == 10
+    assert read("P.tla") == proof
+
+
+def test_writing_one_proof_keeps_the_others() -> None:
+    write("C.cfg", MODEL.format("TypeOK Bounded"))
+    assert run(["infer", "C.tla", "--write"]) == 0
+    assert run(["infer", "C.tla", "--property", "TypeOK", "--write", "CProof.tla"]) == 0
+    assert "THEOREM BoundedHolds" in read("CProof.tla")
