@@ -1,4 +1,4 @@
-"""A proof of one statement is no proof of another, whatever else the two have in common.
+"""A proof of one statement is not a proof of another, whatever else the two have in common.
 
 From each false theorem a true variant is made, which keeps its id; the proof of that one is offered as the
 proof of the theorem.

@@ -87,7 +87,7 @@ POOL: dict[str, list[Value]] = {
 
 PLAIN = (int, str, Model, frozenset, Function, Boolean)
 NONE = Model("none")
-"""What ``CHOOSE x : FALSE`` is: Tail(<<>>), Len of what is no sequence, a CASE without a true guard."""
+"""What ``CHOOSE x : FALSE`` is: Tail(<<>>), Len of what is not a sequence, a CASE without a true guard."""
 
 
 @contextmanager

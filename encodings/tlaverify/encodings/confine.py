@@ -66,7 +66,7 @@ class FormSource:
 
 
 class Confinement:
-    """The steps for all symbols of one sequent, ordered so that each only depends on earlier ones."""
+    """The FormSource of each symbol of one sequent, in dependency order."""
 
     def __init__(self, goal: OpenSequent, options: FormOptions) -> None:
         self._steps: dict[Key, FormSource] = {}
@@ -80,7 +80,7 @@ class Confinement:
             self._steps[key] = _step(found, key, waiting)
 
     def needed(self, term: Term, given: Container[Key]) -> list[FormSource]:
-        """The steps for the symbols in ``term`` and their dependencies, in order, but not those ``given``."""
+        """The FormSources that ``term`` needs, in dependency order. Keys in ``given`` are skipped."""
         wanted: set[Key] = set()
         todo = list(_keys(term))
         while todo:

@@ -100,7 +100,7 @@ def _hypotheses(goal: OpenSequent) -> Digests:
 def form_digest(obligation: Obligation) -> str:
     """A digest of the obligation, with the visible definitions expanded; "" if it has no first-order form.
 
-    Obligations with the same form mostly have the same queries.  The digest is much cheaper than the queries.
+    Obligations with the same form often have the same queries.  The digest is much cheaper than the queries.
     """
     given = _work_for(obligation).prepared
     if isinstance(given, OutOfWork):
@@ -221,7 +221,7 @@ def _scripts(
 
 
 def _shared_prefix(options: FormOptions) -> SharedPrefix:
-    """One encoder for each set of options: successive sequents mostly begin with the same hypotheses."""
+    """One encoder for each set of options: successive sequents often begin with the same hypotheses."""
     if options not in _prefixes:
         _prefixes[options] = SharedPrefix(options)
     return _prefixes[options]

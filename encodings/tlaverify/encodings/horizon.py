@@ -3,7 +3,7 @@ r"""Instantiate facts with quantifier alternation only for the constants of the 
 Before: ``\A s \in S : \E n \in S : P(s, n)``, ``a \in S``, ``b \in S``.
 After:  ``\E n \in S : P(a, n)``, ``\E n \in S : P(b, n)``, ``a \in S``, ``b \in S``.
 
-A solver would instantiate the fact again for each witness n, forever.  An induction step mostly needs
+A solver would instantiate the fact again for each witness n, forever.  An induction step often needs
 it only for the parameters of the action and for the elements at which the invariant fails.  Each instance
 follows from the fact, so a proof from the instances is a proof of the sequent.
 

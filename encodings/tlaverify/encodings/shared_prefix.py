@@ -1,6 +1,6 @@
 """Encode successive sequents, and reuse the encoding of their common prefix of hypotheses.
 
-The cases of one obligation, and the obligations of one module, mostly share their first hypotheses.  The
+The cases of one obligation, and the obligations of one module, often share their first hypotheses.  The
 encoding of a hypothesis only depends on itself, on the hypotheses before it, and on the forms of its symbols.
 If these are the same as in the previous sequent, the encoding is reused.  So the text of a query is a
 function of its sequent, whatever was encoded before.

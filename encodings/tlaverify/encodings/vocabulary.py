@@ -222,7 +222,7 @@ class Vocabulary(Knowledge):
         at = self.app_u(shape, self.int_u(i))
         own = smt.conj((guard, smt.le(smt.integer(1), i), smt.le(i, length)))
         self.axiom(smt.forall((*params, i), smt.implies(own, smt.eq(at, value)), ((at,),)))
-        # proofs of existence mostly need the first or the last element
+        # proofs of existence often need the first or the last element
         for end in (smt.integer(1), length):
             there = smt.eq(self.app_u(shape, self.int_u(end)), smt.replace(value, {i: end}))
             about(smt.implies(smt.conj((guard, smt.le(smt.integer(1), length))), there))

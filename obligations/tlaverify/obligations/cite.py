@@ -59,8 +59,8 @@ def _cite_one(context: Context, fact: ast.Expr, number: int, step: str, emitter:
             )
         case FormulaFact(formula=formula):
             if isinstance(formula, Sequent):
-                return _raw_sequent(context, formula, number, step, place, emitter)
-            return _raw(context, formula, number, step, place, emitter)
+                return _cite_sequent(context, formula, number, step, place, emitter)
+            return _cite_formula(context, formula, number, step, place, emitter)
 
 
 def _refuse_own_theorem(scope: Scope, fact: ast.Expr, place: Place) -> None:
@@ -123,7 +123,7 @@ def _cited_fact(scope: Scope, entry: FactEntry) -> Cited:
     return Cited(name, kind, fact, entry.place)
 
 
-def _raw(
+def _cite_formula(
     context: Context, formula: Term, number: int, step: str, place: Place, emitter: Emitter
 ) -> Context:
     emitter.support(context, step, "fact", place, formula, suffix=f"fact{number}")
@@ -135,7 +135,7 @@ def _raw(
     return context.with_facts((ContextFact(fact, usable=True),))
 
 
-def _raw_sequent(
+def _cite_sequent(
     context: Context, sequent: Sequent, number: int, step: str, place: Place, emitter: Emitter
 ) -> Context:
     """Cite an ASSUME/PROVE statement: it is proved under its own assumptions."""
@@ -167,6 +167,6 @@ def hide(context: Context, node: ast.UseHide) -> Context:
             case ModuleFact(entries=entries):
                 context = context.hide(e.statement for e in entries)
             case FormulaFact():
-                message = "HIDE takes the names of theorems, assumptions and steps, no formulas"
+                message = "HIDE takes the names of theorems, assumptions and steps, not formulas"
                 raise error_at("unknown-fact", message, place)
     return context

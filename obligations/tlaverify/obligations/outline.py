@@ -1,7 +1,7 @@
 """The tree of a theorem's steps, with their ids and the places of their text.
 
 A step's id is a path such as ``Module!Theorem!<1>2!<2>3``.  An unnamed step has its number among its
-siblings: ``<4>#2`` is the second step of its list.  The last step of a proof is always ``<1>QED``, whatever
+siblings: ``<4>#2`` is the second step of its list.  A QED step at level n is named ``<n>QED``, whatever
 its label.
 """
 

@@ -77,7 +77,7 @@ def test_links_that_lead_nowhere(capsys, monkeypatch, tmp_path):
 def test_a_control_character_is_named(capsys, tmp_path):
     (tmp_path / "Nul.tla").write_bytes(b"---- MODULE Nul ----\nA == 1\x00\n====\n")
     assert run(["list", str(tmp_path / "Nul.tla")]) == 4
-    assert "the character U+0000 is no part of TLA+" in capsys.readouterr().err
+    assert "the character U+0000 is not part of TLA+" in capsys.readouterr().err
 
 
 def test_what_a_module_extends_may_not_leave_the_roots(capsys, monkeypatch, tmp_path):

@@ -160,7 +160,7 @@ Safe == x # 1"""
 
 
 def test_what_tla_leaves_open_is_told(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    """Whether 1 is the string "a" decides the property: that is no counterexample."""
+    """Whether 1 is the string "a" decides the property: that is not a counterexample."""
     text = 'EXTENDS Naturals\nVARIABLE x\nInit == x = 1\nNext == x\' = x\nInv ==\n  x = "a"'
     (folder / "Open.tla").write_text(f"---- MODULE Open ----\n{text}\n====\n", encoding="utf-8")
     assert run(["infer", "Open.tla", "-p", "Inv"]) != 0

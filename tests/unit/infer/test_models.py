@@ -209,7 +209,7 @@ Few == Cardinality(on) < 3
     (folder / "Talk.tla").write_text(talk, encoding="utf-8")
     assert run(["infer", "Talk.tla", "--property", "Few", "--jobs", "1"]) == 10
     said = capsys.readouterr().out
-    assert "ASSUME TwoPeers of Line is no assumption of a module that instantiates it" in said
+    assert "ASSUME TwoPeers of Line is not an assumption of a module that instantiates it" in said
     assert "--assume 'Cardinality(Peer) = 2'" in said
 
 

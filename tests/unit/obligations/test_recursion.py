@@ -14,7 +14,7 @@ Make = Callable[..., Any]
 
 NOTHING = "nothing was found that gets smaller with each call"
 EACH_OTHER = "it and another operator call each other"
-OWN_VALUE = "it is called with a value of its own"
+OWN_VALUE = "an argument of a recursive call contains a recursive call"
 AS_A_WHOLE = "it is used as a whole, not only applied"
 
 

@@ -67,7 +67,7 @@ def test_a_named_assertion_spoils_only_what_cites_it(tmp_path: Path) -> None:
         "THEOREM T1 == A = B\n<1>1 A = Nowhere OBVIOUS\n<1>2 A = A OBVIOUS\n<1>3 B = A BY <1>1\n"
         "<1> QED BY Ax",
     )
-    assert codes == ["unknown-identifier"]  # the citation of what is refused is no error of its own
+    assert codes == ["unknown-identifier"]  # the citation of what is refused is not an error of its own
     assert refused(found) == ["T1!<1>1/goal", "T1!<1>3/goal"]
 
 

@@ -116,7 +116,7 @@ def test_what_needs_no_solver_is_neither_stable_nor_brittle(obligation: Make, op
 
 
 def test_no_verdict_comes_of_a_trial(obligation: Make, options: Settings) -> None:
-    # An encoding that is not exact proves nothing, and is no proof under a variant either.
+    # An encoding that is not exact proves nothing, and is not a proof under a variant either.
     goals = [obligation("inexact: (assert false)", "o0"), obligation("smt: (assert false)", "o1")]
     tried, _ = try_variants(goals, options(), mutants(1, 1, 1))
     assert shares(tried) == [(0, 4), (4, 4)]

@@ -57,6 +57,6 @@ def test_what_cannot_be_had_is_said_and_leaves_nothing(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("wanted", ["", "four", "4.x", "4.13; echo", "-4", "4..1", "1.2.3.4.5"])
 def test_what_is_no_version(wanted: str, tmp_path: Path) -> None:
-    with pytest.raises(VersionProblem, match="is no version"):
+    with pytest.raises(VersionProblem, match="is not a version"):
         install_z3(wanted, tmp_path)
     assert list(tmp_path.iterdir()) == []

@@ -26,7 +26,7 @@ from tlaverify.kernel.codes import CODES
         ("A == {x' \\in S : y \\in T}", (2, 7), "syntax", "two ways", "parentheses"),
         ("VARIABLES x, IN", (2, 14), "reserved-word", "IN is a reserved word", "another name"),
         ("A == x \\in ASSUME", (2, 12), "reserved-word", "ASSUME is a reserved word", ""),
-        ("WF_x == 1", (2, 1), "syntax", "WF_x is no identifier", ""),
+        ("WF_x == 1", (2, 1), "syntax", "WF_x is not an identifier", ""),
         ("A == CHOOSE NEW : x", (2, 13), "reserved-word", "NEW", ""),
         ("THEOREM x OBVIOUS DEF y", (2, 19), "syntax", "OBVIOUS takes no definitions", "BY DEF"),
         ("THEOREM []ASSUME x PROVE y", (2, 11), "syntax", "belong together", ""),

@@ -347,7 +347,7 @@ class _Session:
             raise KeyboardInterrupt
 
     def _is_about_other_behaviours(self, check: Check) -> bool:
-        """Whether the configuration replaces temporal parts, so that a trace without them is no violation."""
+        """Whether the configuration replaces temporal parts, which the search for a proof ignores."""
         model, terms = self._subject.model, (self._subject.system.specification, check.formula)
         return model is not None and any(model.replaces_temporal(t) for t in terms if t is not None)
 

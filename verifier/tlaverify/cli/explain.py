@@ -37,7 +37,7 @@ class ExplainFlags(ProofFlags):
 
 
 _WIDTH: Final = 80
-_WIDEST: Final = 100
+_MAX_WIDTH: Final = 100
 """The default width if there is no terminal, and the largest width that is easy to read."""
 
 
@@ -54,7 +54,7 @@ def verify_explain(selectors: Sequence[str], flags: ExplainFlags) -> int:
     check_module_file(flags.tla, "--tla")
     example = "a theorem, a step, an obligation or FILE:LINE"
     settings, console, project = open_selected(selectors, flags, example)
-    width = min(console.width or _WIDTH, _WIDEST)
+    width = min(console.width or _WIDTH, _MAX_WIDTH)
     shown = ShownFindings(
         console, project, width, settings.quiet, lambda one: _write_files(flags, [one], console)
     )

@@ -51,7 +51,7 @@ def _demand_module_name(name: str) -> None:
     if not fits:
         raise UsageProblem(
             f"no module can be called {name!r}",
-            "a name has letters, digits and _, and is no word of TLA+; for instance: verify new Tickets",
+            "a name has letters, digits and _, and is not a word of TLA+; for instance: verify new Tickets",
         )
     if name in library_modules():
         raise UsageProblem(f"{name} is a module of the library", f"choose another name: verify new My{name}")

@@ -13,7 +13,7 @@ from tlaverify.cli.flags import ProofFlags, with_flags
 if TYPE_CHECKING:
     from tlaverify.cli.config import Settings
 
-_PAUSE: Final = 0.2
+_POLL_SECONDS: Final = 0.2
 """The interval in seconds at which the files are checked."""
 
 
@@ -37,7 +37,7 @@ def verify_watch(selectors: Sequence[str], flags: ProofFlags) -> int:
                 return code
             print("waiting for a module to be saved (Ctrl-C ends this)", flush=True)
             while (now := _saved(selectors, settings)) == saved:
-                time.sleep(_PAUSE)
+                time.sleep(_POLL_SECONDS)
             changed = [path for path in now if now[path] != saved.get(path)]
             due = max(changed, key=lambda path: now[path]) if changed else due
             saved = now

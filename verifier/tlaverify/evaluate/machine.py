@@ -167,7 +167,7 @@ class Machine:
     def _constant(self, term: Apply, env: Env, frame: Frame) -> Result:
         meaning = self.constants.get(term.op)
         if isinstance(meaning, Value):
-            return meaning if not term.args else Undefined(f"{term.op.name} is no operator")
+            return meaning if not term.args else Undefined(f"{term.op.name} is not an operator")
         if isinstance(meaning, Lambda):
             return self._call(meaning.params, meaning.body, {}, term.args, env, frame)
         if meaning is None and term.op in self.definitions:

@@ -17,7 +17,7 @@ from tlaverify.states.problems import NotExplored
 from tlaverify.systems.system import TransitionSystem
 
 _MAX_VARIABLES: Final = 3
-_STATES: Final = 2_000
+_MAX_STATES: Final = 2_000
 _NUMBERS: Final = (1, 2, 3)
 _KINDS: Final = (
     (int, "an equation between these numbers, say"),
@@ -80,7 +80,7 @@ def apart_from_reachable(system: TransitionSystem, found: Counterexample) -> Apa
             instances += small_instances(system, 2, sizes=dict.fromkeys(numbers, n))[:1]
         complete = True
         for instance in instances:
-            reached = instance.explore(_STATES)
+            reached = instance.explore(_MAX_STATES)
             complete = complete and reached.complete and not reached.cut
             own = {c: explicit(instance.constants[c]) for c in numbers}
             rows += (own | dict(zip(system.variables, row, strict=True)) for row in reached.states)

@@ -9,7 +9,7 @@ from tlaverify.infer.certify.check import ProofChecker
 from tlaverify.infer.certify.finite_sets import with_first_facts
 from tlaverify.infer.outcome import Inconclusive, Inference, Synthesised
 
-_EFFORT: Final = 0.1
+_BUDGET_SHARE: Final = 0.1
 
 
 def partial_proof(outcome: Inference, checker: ProofChecker) -> str | None:
@@ -17,7 +17,7 @@ def partial_proof(outcome: Inference, checker: ProofChecker) -> str | None:
 
     An unproved step gets a step for each action. The steps that stay unproved are OMITTED.
     """
-    quick = replace(checker, effort=_EFFORT)
+    quick = replace(checker, effort=_BUDGET_SHARE)
     if isinstance(outcome, Synthesised):
         checked = outcome.checked
     elif isinstance(outcome, Inconclusive) and (plan := outcome.plan) is not None:

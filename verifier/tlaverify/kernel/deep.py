@@ -14,15 +14,15 @@ from typing import Final, TypeVar
 
 T = TypeVar("T")
 
-_STACK: Final = 256 << 20
+_STACK_BYTES: Final = 256 << 20
 """Bytes of address space.  Physical memory is only used as the stack grows."""
 
-_RECURSION: Final = 200_000
+_RECURSION_LIMIT: Final = 200_000
 
 _RECURSION_HERE: Final = 3_000 if sys.platform == "win32" else 10_000
 """The recursion limit that the main thread's stack allows: 8 MiB, on Windows 2 MiB."""
 
-_POLL: Final = 0.5
+_POLL_SECONDS: Final = 0.5
 
 
 def more_recursion() -> None:
@@ -44,7 +44,7 @@ class _Limit:
         with self._changing:
             if not self._users:
                 self._before = sys.getrecursionlimit()
-                sys.setrecursionlimit(max(self._before, _RECURSION))
+                sys.setrecursionlimit(max(self._before, _RECURSION_LIMIT))
             self._users += 1
         try:
             yield
@@ -76,13 +76,13 @@ def deeply(work: Callable[[], T]) -> T:
     thread = threading.Thread(target=run, name="deep", daemon=True)
     with _LIMIT.raised():
         with _STARTING:
-            size = threading.stack_size(_STACK)
+            size = threading.stack_size(_STACK_BYTES)
             try:
                 thread.start()
             finally:
                 threading.stack_size(size)
         while thread.is_alive():
-            thread.join(_POLL)  # on Windows, a join without timeout could not be interrupted
+            thread.join(_POLL_SECONDS)  # on Windows, a join without timeout could not be interrupted
     if failed:
         raise failed[0]
     return done[0]

@@ -50,7 +50,7 @@ class Fact:
 
 def _derived(term: Term, *premises: Fact) -> Fact:
     if any(type(premise) is not Fact for premise in premises):
-        raise RuleError("a premise is no fact")
+        raise RuleError("a premise is not a fact")
     return Fact(_KEY, term, premises[0].hypotheses.union(*(p.hypotheses for p in premises[1:])))
 
 

@@ -39,7 +39,7 @@ class Change:
     def restated(self) -> bool:
         """Whether a theorem, an assumption or a model has a new meaning.
 
-        That is no regression: only a person can decide whether the change is intended.
+        That is not a regression: only a person can decide whether the change is intended.
         """
         return self.code in ("ledger-statement", "ledger-model")
 
@@ -54,7 +54,7 @@ def compare(old: Ledger, now: Recorded) -> list[Change]:
 
     A regression is an assumption or a dependency that the ledger does not list, a theorem that is gone or no
     longer proved, an obligation that is no longer proved, or an unproved one that is not listed.  A changed
-    proof of the same theorem is no regression.
+    proof of the same theorem is not a regression.
     """
     words = _Comparison(old, now)
     changes = [*words.assumptions(), *words.theorems(), *words.obligations()]

@@ -70,7 +70,7 @@ def condensed(
 
 
 def needs_repair(change: Change) -> bool:
-    """Whether a proof that held fails now.  A proof that is omitted or new is no case for a repair."""
+    """Whether a proof that held fails now.  A proof that is omitted or new is not a case for a repair."""
     lost = change.code == "ledger-unproved" and "/" in change.name and " is omitted;" not in change.message
     return lost or any(NEEDS_REPAIR in hint for hint in change.hints)
 

@@ -37,7 +37,7 @@ def falsified(module: ModuleInfo, theorem: TheoremUnit, states: int = SMALL_STAT
 
     states  the number of states to explore in each instance.
 
-    A generated lemma is no property.  If it is false, its proof needs repair, so the result is None.
+    A generated lemma is not a property.  If it is false, its proof needs repair, so the result is None.
     """
     auxiliary = theorem.name in auxiliary_theorems(module.node, module.source.text)
     if auxiliary or (sides := implication(theorem.statement)) is None:

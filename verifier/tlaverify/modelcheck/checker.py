@@ -37,7 +37,7 @@ from tlaverify.systems.unfold import all_conjuncts
 
 _ITERATIONS_PER_STATE: Final = 2_000
 """The iterations of generated code that an exploration may spend for each state of its limit."""
-_BATCH: Final = 2_000
+_STATES_PER_BATCH: Final = 2_000
 """The number of states between two reports of progress."""
 _LIVENESS_GROWTH: Final = 8
 """Liveness is checked again when the graph has grown by this factor."""
@@ -246,7 +246,7 @@ class ModelChecker:
     def _limited(self, states: int) -> Iterator[None]:
         """Bound the work of generated code, and record an error that ends the exploration."""
         instance = self.model.instance
-        instance.allow(_ITERATIONS_PER_STATE * (states + _BATCH))
+        instance.allow(_ITERATIONS_PER_STATE * (states + _STATES_PER_BATCH))
         try:
             yield
         except OutOfSteps:
@@ -261,9 +261,9 @@ class ModelChecker:
     def explore(self, limit: int) -> None:
         """Go on until ``limit`` states are known, the model ends, or every check is settled."""
         with self._limited(limit):
-            checked = max(len(self._parents), _BATCH // _LIVENESS_GROWTH)
+            checked = max(len(self._parents), _STATES_PER_BATCH // _LIVENESS_GROWTH)
             while self.needs_states and len(self._parents) < limit:
-                goal = min(limit, len(self._parents) + _BATCH)
+                goal = min(limit, len(self._parents) + _STATES_PER_BATCH)
                 self._expand(goal) if self._started else self._start(goal)
                 self._progress(len(self._parents))
                 if len(self._parents) >= _LIVENESS_GROWTH * checked:

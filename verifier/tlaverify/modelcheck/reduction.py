@@ -62,7 +62,7 @@ def fingerprints(space: StateSpace, symmetry: Term | None, view: Term | None) ->
 def _group(generators: Value) -> list[dict[Value, Value]]:
     """The group that the permutations generate, with the identity first; only a part of a large one."""
     if not isinstance(generators, frozenset) or not all(map(_is_permutation, generators)):
-        raise NotExplored("SYMMETRY is no set of permutations of model values")
+        raise NotExplored("SYMMETRY is not a set of permutations of model values")
     maps = [pairs(g) for g in generators if isinstance(g, FiniteFunction)]
     moved = list({m: None for g in maps for m in g})
     found = {tuple(moved): None}

@@ -29,7 +29,7 @@ BITS: Final = 26
 """The width of a variable's field in a key."""
 FIELD: Final = (1 << BITS) - 1
 MAX_CACHED: Final = 2048
-"""The number of results that one action or formula keeps.  Breadth-first search mostly needs recent ones."""
+"""The number of results that one action or formula keeps.  Breadth-first search often needs recent ones."""
 
 
 class StateSpace:

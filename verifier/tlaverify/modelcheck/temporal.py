@@ -204,7 +204,7 @@ class _Translation:
                 raise NotExplored("a quantifier around a temporal formula has no constant domain")
             elements = instance.call(instance.function(bound.domain, list(known)), (), *known.values())
             if not isinstance(elements, frozenset):
-                raise NotExplored(f"`{show(bound.domain)}` is no finite set")
+                raise NotExplored(f"`{show(bound.domain)}` is not a finite set")
             columns.append([(bound.symbol, v) for v in instance.order.sorted(elements)])
         return product(*columns)
 

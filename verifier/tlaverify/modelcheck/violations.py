@@ -184,4 +184,6 @@ def unconfirmed(space: StateSpace, lasso: StateLasso, formula: Ltl) -> str | Non
 
     steps = always(StepAtom(builtin("[]_", system.next, system.subscript), ()))
     holds = truth_on_lasso(both([StepAtom(system.init, ()), steps, formula]), len(keys) - 1, lasso.loop, atom)
-    return None if holds else reasons[0] if holds is None else "it finds that the behaviour is no violation"
+    return (
+        None if holds else reasons[0] if holds is None else "it finds that the behaviour is not a violation"
+    )

@@ -48,7 +48,7 @@ class Subgoal:
     ) -> Premises | None:
         """Search for premises that prove an obligation that a strategy made; see ``cite``.
 
-        If the share is small, unused premises are not removed here, but at the end of the whole search.
+        With a small share of the budget, unused premises are removed only at the end of the whole search.
         """
         found = cite(obligation, self.facts, self.prover, offered, share)
         if not isinstance(found, SufficientPremises):

@@ -103,7 +103,7 @@ class ModuleEditor:
         return Edit(start, stop, kept.rstrip()) if kept else Edit(line, stop + 1)
 
     def remove(self, node: ast.Node) -> Edit:
-        """Remove a step or a unit, and one of two empty lines around it."""
+        """Remove a step or a unit. If it stood between two blank lines, remove one of them, too."""
         edit = self.replace(self.start(node), self.end(node))
         spare = self.text.endswith("\n\n", 0, edit.start) and self.text.startswith("\n", edit.end)
         return Edit(edit.start, edit.end + spare, edit.text)

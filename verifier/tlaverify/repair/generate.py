@@ -1,4 +1,4 @@
-"""The proof module of a model: one theorem for each proved check, and the command that makes it again."""
+"""Generate the proof module of a TLC model: a theorem for each proved check, and the regenerating command."""
 
 from __future__ import annotations
 
@@ -24,7 +24,8 @@ from tlaverify.semantics.scope import Defined
 from tlaverify.session.certificate import Conjecture, mismatch
 from tlaverify.syntax import ast
 
-_SHARED: Final = 3
+_MIN_STEPS_FOR_USE: Final = 3
+"""An action moves to a common USE if this many steps expand it."""
 
 
 def theorem_name(check: str) -> str:
@@ -36,7 +37,7 @@ def theorem_name(check: str) -> str:
 def checked_module(bench: Workbench, proofs: Mapping[str, str], recipe: Recipe) -> str | None:
     """One module from the modules that prove single checks; ``proofs`` has their texts by the checks' names.
 
-    Returns None unless all its steps are proved, it states each check, and it assumes no more than they do.
+    Returns None unless the result is fully proved, has a theorem for each check, and adds no assumption.
     """
     version, found = _joined(bench, proofs, recipe), [bench.read(text) for text in proofs.values()]
     if not version.readable or version.errors or bench.failures(version):
@@ -86,7 +87,7 @@ def _with_actions_listed_once(bench: Workbench, version: Version) -> Version:
         actions = [
             n
             for n, count in listed.items()
-            if count >= _SHARED and n not in stated and _is_action(version, n)
+            if count >= _MIN_STEPS_FOR_USE and n not in stated and _is_action(version, n)
         ]
         if not actions or len(proofs) < len(steps):  # a QED over cases must not see the actions
             continue

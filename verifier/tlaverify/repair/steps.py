@@ -1,4 +1,4 @@
-"""The last repairs of single steps: remove those that nothing needs, and search for proofs of the others."""
+"""Last-resort repairs: delete failing steps that are not needed, and search for proofs of the rest."""
 
 from __future__ import annotations
 

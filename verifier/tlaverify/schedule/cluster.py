@@ -23,7 +23,7 @@ from tlaverify.schedule.node import VersionMismatch, prove_here, versions_here
 from tlaverify.schedule.tools import Plan
 from tlaverify.solvers.pool import Death, WorkerJob
 
-_CONNECT: Final = 15.0
+_CONNECT_SECONDS: Final = 15.0
 _CLUSTER_TIMEOUT_S: Final = 60.0
 """Seconds to wait for the scheduler, and for a new worker when none is left."""
 
@@ -65,7 +65,7 @@ class ClusterPool:
         self._bereft: float | None = None
         self.restarts = 0
         try:
-            self._client = Client(address, timeout=_CONNECT, set_as_default=False)
+            self._client = Client(address, timeout=_CONNECT_SECONDS, set_as_default=False)
         except (OSError, TimeoutError, ValueError) as problem:
             raise ClusterProblem(f"there is no Dask scheduler at {address}: {problem}") from None
         try:

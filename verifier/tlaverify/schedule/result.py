@@ -35,7 +35,7 @@ class Attempt:
 
     @property
     def weakened(self) -> bool:
-        """Whether the encoding drops facts, so that a model of the query is no model of the obligation."""
+        """Whether the encoding drops facts, so that a model of the query is not a model of the obligation."""
         return self.encoding.partition("/")[0] in ("untyped-horizon", "numeric", "uninterpreted")
 
 

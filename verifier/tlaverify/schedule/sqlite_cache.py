@@ -215,7 +215,7 @@ def unpack_outcome(values: Any) -> Outcome:
 
 
 class _Unusable(Exception):
-    """The database cannot be used; the argument says what it is."""
+    """The database cannot be used; the message says why, such as "damaged"."""
 
 
 def _connect_with_retry(path: Path, thorough: bool) -> sqlite3.Connection:

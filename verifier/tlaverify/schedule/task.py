@@ -49,7 +49,7 @@ MIN_TIMEOUT_S: Final = 60.0
 ENCODER_TIMEOUT_S: Final = 300.0
 """Wall seconds of silence after which a query or the encoder counts as hanging."""
 
-_SLACK: Final = 30.0
+_SLACK_SECONDS: Final = 30.0
 _MIN_BUDGET: Final = 0.05
 _LATE_PASS_SECONDS: Final = 0.05
 """If the failed passes took at least this many nominal seconds, a hint records the successful pass."""
@@ -99,7 +99,7 @@ class Report:
 def hang_timeout(budget: float, timeout: float | None) -> float:
     """The wall seconds after which a query of ``budget`` nominal seconds is killed on any machine."""
     if timeout is not None:
-        return timeout + min(_SLACK, timeout)
+        return timeout + min(_SLACK_SECONDS, timeout)
     return max(MIN_TIMEOUT_S, 30.0 * budget)
 
 

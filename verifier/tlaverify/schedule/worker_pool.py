@@ -58,11 +58,11 @@ class WorkerPool:
     def workers(self) -> Workers:
         """The running workers, or new ones.  Raises ClusterProblem, a ValueError."""
         if self._workers is None:
-            self._workers = self._made()
+            self._workers = self._created_workers()
         return self._workers
 
     def open_context(self) -> SolverContext:
-        """A Z3 context in a separate worker process, for a ``solvers.incremental``.
+        """A Z3 context in a separate worker process, for use by an incremental solver.
 
         All these contexts share one worker, in which Z3 may crash without harm.  It runs on this machine
         even if a cluster proves the obligations.
@@ -95,7 +95,7 @@ class WorkerPool:
             self._workers.close()
             self._workers = None
 
-    def _made(self) -> Workers:
+    def _created_workers(self) -> Workers:
         if not self._options.cluster:
             return self._local_pool()
         from tlaverify.schedule.cluster import ClusterPool

@@ -242,7 +242,7 @@ def resolve_fact(node: ast.Expr, scope: Scope) -> ResolvedFact:
         if entry.params:
             raise refuse(
                 "not-a-formula",
-                f"the instance `{entry.name}` has parameters and is no fact",
+                f"the instance `{entry.name}` has parameters and is not a fact",
                 scope,
                 bare.span,
             )

@@ -350,7 +350,9 @@ class _Walker:
         """``!op(args)`` after a LET expression: the operator ``op`` that the LET defines."""
         local = bare(at.node)
         if at.operands or not isinstance(local, ast.LetIn):
-            raise self._refuse(f"`!{part.name}` is a name, but the expression reached is no LET", part.span)
+            raise self._refuse(
+                f"`!{part.name}` is a name, but the expression reached is not a LET", part.span
+            )
         self._enter_let(at, local)
         entry = at.scope.lookup(part.name)
         if not isinstance(entry, LetDefined) or entry.symbol not in {d.symbol for d in at.lets[-1]}:
@@ -396,7 +398,7 @@ class _Walker:
             entry = at.scope.lookup(body.op.name)
             if body.domain is None or not isinstance(entry, Declared):
                 raise self._refuse(
-                    "this names a NEW declaration without a domain, which is no fact", node.span
+                    "this names a NEW declaration without a domain, which is not a fact", node.span
                 )
             return builtin("\\in", ref(entry.symbol), self.elab.quoted(body.domain, at.scope))
         if isinstance(body, ast.LambdaExpr):

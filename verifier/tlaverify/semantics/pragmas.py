@@ -48,7 +48,7 @@ def builtin_name(pragma: str | None, module: str, defined: str) -> str | None:
     """The kernel's name of the operator that ``module`` of the library defines; None if it is not built in.
 
     It has a row of this module in ``kernel.operators``, under the same name or under that of a
-    ``builtin "<="`` pragma.  Raises ValueError for a pragma with a name that is no operator of the kernel.
+    ``builtin "<="`` pragma.  Raises ValueError if a pragma does not name an operator of the kernel.
     """
     match = _BUILTIN.match(pragma) if pragma else None
     if match is None:

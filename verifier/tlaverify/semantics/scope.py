@@ -61,7 +61,7 @@ class Text:
     from an instance, ``transform`` applies the substitution of the INSTANCE (otherwise it is the identity).
     ``prefix`` are the parameters of the instance, which are free in the result.  ``inner`` is the scope
     inside an ASSUME/PROVE, with the symbols that its NEWs declare.  ``operands`` are the expressions that
-    ``!1``, ``!2`` ... reference if the name is that of a step that is no formula: SUFFICES, CASE, HAVE,
+    ``!1``, ``!2`` ... reference if the name is that of a step that is not a formula: SUFFICES, CASE, HAVE,
     WITNESS, TAKE.
     """
 
@@ -171,7 +171,7 @@ class FactEntry:
                 ASSUMEs => the theorem``.
     symbol      represents the formula if the name is used as an operator (None for ASSUME/PROVE).
     assumed     it is an ASSUME/AXIOM of this module or of an extended one, so that it may be used.  False for
-                a theorem, and for an ASSUME of an instantiated module, which is no fact.
+                a theorem, and for an ASSUME of an instantiated module, which is not a fact.
     theorem     it is a theorem.
     library     its module belongs to the package library.
     in_proof    it comes from an INSTANCE in a proof, whose name is unknown outside.

@@ -84,7 +84,7 @@ def _name_for_step(state: ModuleState, word: Word, given: str) -> str:
     level = word.text[: word.text.index(">") + 1]
     name = given if given.startswith("<") else level + given
     if proof is None or not re.fullmatch(rf"{re.escape(level)}\w+", name):
-        raise _refused(f"{given} is no name for a step of this proof")
+        raise _refused(f"{given} is not a name for a step of this proof")
     if any(name in (step.name, step.alias) for step in proof.children):
         raise _refused(f"there is already a step {name} in this proof")
     return name
@@ -106,7 +106,7 @@ def _changed(
     assert state.snapshot is not None and state.snapshot.program is not None
     main = state.snapshot.program.main
     if not _NAME.fullmatch(new) or main.scope.lookup(new) is not None:
-        raise _refused(f"{new} is no name, or means something here already")
+        raise _refused(f"{new} is not a name, or means something here already")
     before, after = Workspace(), Workspace()
     found: dict[Path, list[types.TextEdit]] = {}
     concerned = [path for path, said in texts.items() if any(w.text == old for w in words(text_of(said)))]

@@ -3,7 +3,7 @@
 Both commands turn the question into text or into another module, and prove a theorem there.  Neither the
 search nor that text is trusted.  The theorem answers the question if
 
-- its statement implies the question's by form alone, compared as terms with all their definitions;
+- its statement implies the conjecture syntactically, and both use the same definitions;
 - each of these definitions comes from the same file as in the question;
 - its module assumes nothing that the question does not assume; and
 - the audit finds no unproved theorem under it.
@@ -99,7 +99,7 @@ def certify_module(
         roots=proof.roots,
     )
     standing = FactChecker(Project((selected,)), prover.options, prover.pool)
-    for theorem in proof.theorems.values():  # their citations are among those of ``obligations``
+    for theorem in proof.theorems.values():  # ``obligations`` already includes all their citations
         standing.learn(selected, theorem.id, "" if theorem.obligations else "omitted")
     return certify(asked, module, module.theorems[-1].statement, obligations, standing, selected)
 
@@ -113,8 +113,8 @@ class _Comparison:
         # An added assumption may use an operator of the package library that the user's module lacks.
         library = library_modules()
         added = {s: d for s, d in module.definitions.items() if s.scope in library}
-        self._there: _Definitions = {**added, **asked.module.definitions}
-        self._here: _Definitions = module.definitions
+        self._conjecture_definitions: _Definitions = {**added, **asked.module.definitions}
+        self._proof_definitions: _Definitions = module.definitions
 
     def mismatch(self, statement: Term | Sequent) -> str | None:
         asked = self._asked
@@ -125,9 +125,9 @@ class _Comparison:
         if not self._implies(statement, asked.statement):
             shown = f" `{show(statement)}`" if isinstance(statement, Term) else ""
             return f"the theorem{shown} that was proved does not say what was asked"
-        digests = {self._digest(a, self._there) for a in allowed}
+        digests = {self._digest(a, self._conjecture_definitions) for a in allowed}
         for fact in self._module.assumes:
-            if not fact.library and self._digest(fact.statement, self._here) not in digests:
+            if not fact.library and self._digest(fact.statement, self._proof_definitions) not in digests:
                 return f"the proof assumes {fact.name or 'a formula'} of {fact.path}; the question does not"
         return None
 
@@ -145,7 +145,7 @@ class _Comparison:
 
     def _implies(self, proved: Term | Sequent, asked: Term | Sequent) -> bool:
         """Whether the statements are equal, or ``A => P`` and ``B => P`` where B has all conjuncts of A."""
-        here, there = self._here, self._there
+        here, there = self._proof_definitions, self._conjecture_definitions
         if self._digest(proved, here) == self._digest(asked, there):
             return True
         if not (is_builtin(proved, "=>") and is_builtin(asked, "=>")):
@@ -160,7 +160,7 @@ class _Comparison:
         return used <= given and shown == wanted
 
     def _digest(self, statement: Term | Sequent, definitions: _Definitions) -> str:
-        """The meaning of a statement with all definitions that it uses."""
+        """A hash of the normalised statement and of every definition that it uses."""
         normal = self._normal(statement, definitions) if isinstance(statement, Term) else statement
         return statement_digest(normal, definitions.get)
 
@@ -172,6 +172,6 @@ class _Comparison:
         definition = definitions.get(term.op) if isinstance(term, Apply) else None
         if definition is None or definition.recursive or definition.hides or not isinstance(term, Apply):
             return term
-        if term.op in self._there and called(term.op, self._names):
+        if term.op in self._conjecture_definitions and called(term.op, self._names):
             return term
         return self._normal(expand_call(definition, term.args), definitions)

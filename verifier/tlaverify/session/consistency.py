@@ -27,7 +27,7 @@ UNDECIDED: Final = "undecided-context"
 _MIN_SHARE: Final = 0.1
 """The smallest share of the portfolio's budget for the search for contradictory assumptions."""
 _MAX_TRIED: Final = 24
-"""The largest number of facts that are minimised by leaving out one at a time."""
+"""Unsat cores with more facts than this are not minimised."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,7 +71,7 @@ def check_consistency(
         if own is not None:
             assumed[context.id] = own
             share[own.id] = max(
-                share.get(own.id, _MIN_SHARE), search_depth(work.get(context.id, 0.0), options)
+                share.get(own.id, _MIN_SHARE), contradiction_budget_share(work.get(context.id, 0.0), options)
             )
     own_results = _full_search({o.id: o for o in assumed.values()}, share, options, pool)
     cores = {name: contradictory_core(o, options, pool, share[name]) for name, o in {
@@ -154,7 +154,7 @@ def _full_search(
     return out
 
 
-def search_depth(work: float, options: Options) -> float:
+def contradiction_budget_share(work: float, options: Options) -> float:
     """The share of the budget for the search for a contradiction, after a proof of ``work`` nominal seconds.
 
     It is rounded up so that queries can be grouped.

@@ -15,10 +15,10 @@ from tlaverify.session.consistency import (
     ask_quickly,
     check_consistency,
     contradiction,
+    contradiction_budget_share,
     contradictory_core,
     fact_label,
     possibly_vacuous,
-    search_depth,
 )
 
 if TYPE_CHECKING:
@@ -58,7 +58,7 @@ def with_consistency(
             contexts[t.outline.id].id: max((work.get(name, 0.0) for name in t.ids), default=0.0)
             for t in module.known if t.outline.id in contexts
         }
-        depths = {name: search_depth(most, options) for name, most in hardest.items()}
+        depths = {name: contradiction_budget_share(most, options) for name, most in hardest.items()}
         consistency = _cached_results(module, [*contexts.values()], memory, depths)
         asked = [c for c in contexts.values() if c.id not in consistency]
         computed = check_consistency(asked, options, pool, hardest)
@@ -112,7 +112,7 @@ def _cached_results(
 ) -> dict[str, Consistency]:
     """Look up the cached results for these contexts, by id.
 
-    depths  the ``search_depth`` that each context needs.  An undecided result of a shorter search is ignored.
+    depths  the budget share that each context needs.  An undecided result of a shorter search is ignored.
     """
     if memory is None or not contexts:
         return {}

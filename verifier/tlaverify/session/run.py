@@ -60,7 +60,7 @@ def run_project(
 
     caches   the caches that were used for reading the modules; ``pool`` uses their solver outcomes.
     started  the start of the run, from ``time.perf_counter``; by default, now.
-    known    results of these options that the caller has, by id.  A proof counts only for its own obligation.
+    known    earlier results under the same options, by id.  A proof is reused only for an equal obligation.
 
     The run has the project's diagnostics and new ones, such as errors for wrong cache entries that
     ``options.recheck`` finds.
@@ -81,14 +81,14 @@ def run_project(
             before = time.perf_counter() - started
             found, halted = _run(batch, options, show, caches, pool, halted, known or {})
         results += (_shifted(r, before) for r in found)
-        lies: list[Diagnostic] = []
+        cache_errors: list[Diagnostic] = []
         if caches is not None:
-            lies += disagreements(results, caches)
+            cache_errors += disagreements(results, caches)
             if options.recheck and halted != INTERRUPTED:
-                lies += recheck_modules(batch, options, caches)
-        if lies:
-            diagnostics += lies
-            observer.warn(lies)
+                cache_errors += recheck_modules(batch, options, caches)
+        if cache_errors:
+            diagnostics += cache_errors
+            observer.warn(cache_errors)
         if not halted:
             try:
                 batch = with_idle_actions(with_consistency(batch, results, options, pool, caches))
@@ -98,9 +98,9 @@ def run_project(
             diagnostics += new
             observer.warn(new)
         by_id = {r.id: r for r in results}
-        if len(by_id) < len(results):  # else one verdict would count for both
+        if len(by_id) < len(results):  # two obligations would share a verdict
             raise AssertionError("two obligations have one id")
-        if caches is not None and not lies:
+        if caches is not None and not cache_errors:
             caches.keep(batch, by_id, finished=not halted)
         modules |= {m.path: _with_results(m, by_id, dependency_graph) for m in batch}
     return Run(
@@ -122,7 +122,7 @@ def _run(
     halted: str,
     known: Mapping[str, Result],
 ) -> tuple[list[Result], str]:
-    """Results for the obligations that are not cached, and the reason if the run has stopped."""
+    """The results of the obligations, cached or new, and the reason if the run has stopped."""
     obligations = [o for m in batch for t in m.known for o in t.obligations]
     if halted:
         results = [result_for(o, Unknown(halted)) for o in obligations]

@@ -13,7 +13,7 @@ from tlaverify.schedule.result import Result
 from tlaverify.schedule.run import run_or_raise
 from tlaverify.schedule.worker_pool import WorkerPool
 
-_SHARE: Final = 0.1
+_BUDGET_SHARE: Final = 0.1
 """The share of the budget in which a shorter proof must succeed; else the longer one is kept."""
 
 
@@ -37,7 +37,7 @@ class ShorterProofs:
         proved: dict[int, bool] = {}
         using = [self._passes.get(o.id, ("", "")) for o in obligations]
         for solver, encoding in sorted(set(using)):
-            narrowed = replace(self._options, budget=self._options.budget * _SHARE)
+            narrowed = replace(self._options, budget=self._options.budget * _BUDGET_SHARE)
             if solver:
                 narrowed = replace(narrowed, solvers=(solver,), encodings=(encoding,))
             here = [i for i, u in enumerate(using) if u == (solver, encoding)]

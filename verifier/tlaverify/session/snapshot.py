@@ -68,7 +68,7 @@ class Snapshot:
     """An immutable snapshot of the module in ``path``.
 
     program   the module with everything that it EXTENDS and INSTANCEs; None if it could not be read.
-    refused   the errors that prevented reading it, or errors in theorems if everything else can be read.
+    refused   the fatal errors if ``program`` is None; otherwise the errors of theorems that cannot be read.
     theorems  the theorems by id, in the order of the text, with those of nested and appended modules.
     roots     the folders that were searched for other modules.
     """

@@ -49,7 +49,7 @@ class Z3Library:
     """
 
     def __init__(self, path: Path) -> None:
-        """Raises OSError if ``path`` is no library, AttributeError if it is not Z3's."""
+        """Raises OSError if ``path`` is not a library, AttributeError if it is not Z3's."""
         loaded = ctypes.CDLL(str(path))
         self._call: Final[dict[str, Callable[..., object]]] = {}
         for name, (result, *arguments) in _SIGNATURES.items():

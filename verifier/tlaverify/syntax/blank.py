@@ -78,7 +78,7 @@ class Blanked:
 def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -> Blanked:
     """Blank out everything in a file except its first module.
 
-    unended  if given, a string that does not end on its line is no error.  The rest of its line is blanked,
+    unended  if given, a string that does not end on its line is accepted.  The rest of its line is blanked,
              and its offset and the diagnostic are appended to this list.
 
     Raises DiagnosticError (code ``syntax``) for a file without a module header, an unclosed comment or

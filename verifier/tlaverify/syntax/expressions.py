@@ -132,7 +132,7 @@ class Expressions(Chains):
             if escape not in _ESCAPES:
                 self.fail(
                     "syntax",
-                    f"\\{escape} is no escape sequence",
+                    f"\\{escape} is not an escape sequence",
                     self.span(node),
                     hint='the escapes are \\" \\\\ \\t \\n \\f \\r',
                 )

@@ -75,7 +75,10 @@ class Lowering(Units):
         name = name.rstrip(".")
         if not _STEP_NAME.fullmatch(name):
             self.fail(
-                "syntax", f"{name!r} is no step name", span, hint="a step is named by letters, digits and _"
+                "syntax",
+                f"{name!r} is not a step name",
+                span,
+                hint="a step is named by letters, digits and _",
             )
         if shown in ("+", "*") and name:
             self.fail(
@@ -122,7 +125,7 @@ class Lowering(Units):
             )
         shown, _, name = self.text(node)[1:].partition(">")
         if not _STEP_NAME.fullmatch(name):
-            self.fail("syntax", f"{name!r} is no step name", self.span(node))
+            self.fail("syntax", f"{name!r} is not a step name", self.span(node))
         if shown == "*":
             if self._level < 0:
                 self.fail("proof-structure", "<*> outside a proof", self.span(node))

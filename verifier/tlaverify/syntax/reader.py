@@ -70,7 +70,9 @@ class Reader:
         if _IDENTIFIER.fullmatch(text):
             if text.startswith(("WF_", "SF_")):
                 self.fail(
-                    "syntax", f"{text} is no identifier: names do not begin with {text[:3]}", self.span(node)
+                    "syntax",
+                    f"{text} is not an identifier: names do not begin with {text[:3]}",
+                    self.span(node),
                 )
             return intern(text)  # a module uses few names, but each many times
         number_set = _NUMBER_SETS.get(text)
@@ -78,7 +80,7 @@ class Reader:
             return number_set
         operator = CANONICAL.get(text)
         if operator is None and text != "@":
-            self.fail("syntax", f"{text!r} is no identifier", self.span(node))
+            self.fail("syntax", f"{text!r} is not an identifier", self.span(node))
         return operator or text
 
     def field_name(self, node: Node) -> str:

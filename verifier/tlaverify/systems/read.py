@@ -187,7 +187,7 @@ def _named(module: ModuleInfo, name: str) -> tuple[Term, Place]:
         sides = implication(theorem.statement)
         if sides is not None:
             return sides[0], theorem.place
-        message = f"{name} is no theorem about a specification"
+        message = f"{name} is not a theorem about a specification"
         raise error_at("specification", message, theorem.place, hints=("Spec => []P is one",))
     defined = [n for n, e in module.exports.items() if isinstance(e, Defined)]
     hints = did_you_mean(name, [*defined, *(t.id for t in module.theorems)])

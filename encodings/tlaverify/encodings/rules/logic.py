@@ -61,7 +61,7 @@ def _eq_by_name(enc: Encoder, t: Apply, env: Env) -> Value:
     """An asserted equation: between elements and, if one side has no form, also between values of sort U."""
     a, b = enc.value(t.args[0], env), enc.value(t.args[1], env)
     e = equal(enc, a, b)
-    if e.kind == "lit" or not (_has_name(a, b) or _has_name(b, a)):
+    if e.kind == "lit" or not (_is_set_and_opaque(a, b) or _is_set_and_opaque(b, a)):
         return BoolVal(e)
     return BoolVal(smt.conj((e, smt.eq(enc.to_u(a), enc.to_u(b)))))
 
@@ -72,7 +72,7 @@ def _eq_as_values(enc: Encoder, t: Apply, env: Env) -> Value:
     return BoolVal(smt.conj((equal(enc, a, b), smt.eq(enc.to_u(a), enc.to_u(b)))))
 
 
-def _has_name(a: Value, b: Value) -> bool:
+def _is_set_and_opaque(a: Value, b: Value) -> bool:
     """Whether ``a`` is given by its elements and ``b`` has no form."""
     return isinstance(a, SetVal) and isinstance(b, UVal)
 

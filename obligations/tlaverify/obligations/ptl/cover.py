@@ -247,7 +247,7 @@ class _Unfolding:
         """Branch over the pending formula with the fewest ways to satisfy it.
 
         Untils that must hold at every instant anyway (``[]<>p``) come last: once everything else is chosen,
-        the first way to fulfil or postpone them is mostly minimal.
+        the first way to fulfil or postpone them is often minimal.
         """
         arena = self.arena
         best: tuple[list[list[int]], bool] | None = None

@@ -84,14 +84,14 @@ class _Walk:
         elif isinstance(term, Bind):
             yield from self._bind(term, given, inner)
         elif isinstance(term, (Let, Lambda)):
-            raise NotWellFounded("it is called inside an operator that is passed on or recursive itself")
+            raise NotWellFounded("a recursive call is inside a LAMBDA or a recursive LET definition")
 
     def _apply(self, term: Apply, given: tuple[Term, ...], inner: tuple[Symbol, ...]) -> Iterator[Call]:
         if term.op == self._operator:
             if len(term.args) != term.op.arity:
                 raise NotWellFounded("it is passed on as an operator")
             if any(map(self._calls, term.args)):
-                raise NotWellFounded("it is called with a value of its own")
+                raise NotWellFounded("an argument of a recursive call contains a recursive call")
             yield Call(term.args, given, inner)
             return
         if is_builtin_of(term, OPERATOR_LEVEL):
@@ -115,7 +115,7 @@ class _Walk:
                 given = self._under(given, builtin("~", part) if is_builtin(term, "\\/") else part)
         else:
             if term.op.kind in (Kind.DEFINED, Kind.OPAQUE) and self._operator.level is not Level.CONSTANT:
-                raise NotWellFounded("it is called for an operator that may look at another state")
+                raise NotWellFounded("a recursive call is an argument of an operator that may prime it")
             for part in term.args:
                 yield from self.walk(part, given, inner)
 
@@ -140,7 +140,7 @@ class _Walk:
             inner = (*inner, b.symbol)
             given = self._under(given, builtin("\\in", ref(b.symbol), b.domain))
         if any(map(self._calls, (b.domain for b in term.bounds if b.domain is not None))):
-            raise NotWellFounded("it is called for all elements of a value of its own")
+            raise NotWellFounded("a recursive call is under a binder whose domain has a recursive call")
         yield from self.walk(body, given, inner)
 
 

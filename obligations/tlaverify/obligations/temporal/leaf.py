@@ -17,7 +17,7 @@ def decide_temporal(
     """Search for a model of the negated obligation by the temporal decision procedure.
 
     Returns a ClosedTableau if there is none, so that the obligation is proved.  Returns Open with a model if
-    there is one; this is no counterexample, because atoms are abstractions.  Returns Exhausted after
+    there is one; this is not a counterexample, because atoms are abstractions.  Returns Exhausted after
     ``budget`` steps.  If the goal is quantified, it is then tried for arbitrary constants.
 
     Raises DiagnosticError for a prime around an action or a temporal formula.

@@ -74,7 +74,7 @@ def _cause(violation: Violation, width: int) -> Iterator[str]:
 def attempt_lines(
     answer: CheckAnswer, command: str, width: int, quiet: bool = False, shown: MutableSet[Term] | None = None
 ) -> Iterator[str]:
-    """The result of the search for a proof, then what the states have shown if it is no proof.
+    """The result of the search for a proof, then what the states have shown if it is not a proof.
 
     For ``command``, ``quiet`` and ``shown`` see ``outcome_lines``.
     """

@@ -65,7 +65,9 @@ def false_lines(name: str, outcome: Falsified, command: str, width: int) -> Iter
         yield ""
         known = instantiated(outcome.trace.instance.system.module)
         for fact in (known[f] for f in outcome.missing_assumptions if f in known):
-            note = f"ASSUME {fact.name} of {fact.module} is no assumption of a module that instantiates it"
+            note = (
+                f"ASSUME {fact.name} of {fact.module} is not an assumption of a module that instantiates it"
+            )
             yield from textwrap.wrap(note, width)
         said = [show(formula) for formula in outcome.missing_assumptions]
         options = " ".join(f"--assume {quote(text)}" for text in said)

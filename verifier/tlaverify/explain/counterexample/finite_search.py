@@ -51,7 +51,7 @@ class Counterexample:
     """Values for which all hypotheses of the obligation are TRUE and its goal is FALSE.
 
     The evaluator has confirmed this with all definitions expanded.  No ASSUME of the module is FALSE, whether
-    it is cited or not: a model that an uncited ASSUME excludes is no counterexample.
+    it is cited or not: a model that an uncited ASSUME excludes is not a counterexample.
 
     undecided   the names of the uncited ASSUMEs whose truth the evaluator cannot determine.
     witnesses   values that the evaluator tries for quantifiers over infinite sets.

@@ -33,7 +33,7 @@ def read_invariant(module: ModuleInfo, theorem: TheoremUnit) -> tuple[Claim, Tra
 
 
 def invariant_to_infer(module: ModuleInfo, theorem: TheoremUnit) -> str:
-    """The name of that invariant; empty if ``verify infer`` cannot refer to it by name."""
+    """The name of the theorem's invariant; empty if ``verify infer`` cannot refer to it by name."""
     try:
         found = read_invariant(module, theorem)
     except DiagnosticError:

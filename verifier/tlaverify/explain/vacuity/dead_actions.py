@@ -37,7 +37,7 @@ _WALKS: Final = (30, 100)
 def idle_actions(system: TransitionSystem) -> Iterator[Diagnostic]:
     """A note for each action that never happens, or never changes anything, in a small instance.
 
-    All states of the instance must be known.
+    Yields nothing unless the instance was explored completely.
     """
     try:
         instance = first = small_instances(system, 2)[0]

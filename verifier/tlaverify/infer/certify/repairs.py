@@ -18,10 +18,10 @@ from tlaverify.kernel.verdict import Refuted
 from tlaverify.schedule.job import Goal
 from tlaverify.systems.actions import is_about_one_action
 
-_LONG_EFFORT: Final = 0.5
-"""The effort for the steps of single actions that ran out of resources."""
+_RETRY_EFFORT: Final = 0.5
+"""The share of the budget for retrying the steps of single actions that ran out of resources."""
 _QUORUM_EFFORT: Final = 0.2
-"""The effort with which a step tries the theorems about quorums one by one."""
+"""The share of the budget with which a step tries the theorems about quorums one by one."""
 
 _MAX_SINGLE_RETRIES: Final = 2
 """After this many steps have needed the optional assumptions, all remaining steps cite them."""
@@ -34,7 +34,7 @@ def check_first_pass(plan: ProofPlan, checker: ProofChecker, split: bool = False
     """Run the portfolio's first passes, and stop at the first failure. Raises KeyboardInterrupt.
 
     A step cites the optional assumptions only after it has failed without them. With ``split``, a step that
-    runs out of resources then gets a step for each action.
+    still runs out of resources is split into one substep for each action.
     """
     plan, checker = with_first_facts(plan), replace(checker, brief=True, first_pass=True)
     may_help = any(not mentions_sizes(plan, [a]) or is_about_sizes(plan) for a in plan.optional)
@@ -84,7 +84,7 @@ def check_with_repairs(plan: ProofPlan, checker: ProofChecker) -> Checked:
 def _with_quick_facts(plan: ProofPlan, checker: ProofChecker) -> ProofPlan:
     """Choose facts about finite sets by quick queries. Unhelpful facts would use up the full budget."""
     tried: set[StepKey] = set()
-    while failed := (checked := checker.check(plan)).steps(checked.failed) - tried:  # a brief check shows few
+    while failed := (checked := checker.check(plan)).steps(checked.failed) - tried:  # only the first failures
         tried |= failed
         for facts in other_facts(plan):
             if failed:
@@ -95,7 +95,7 @@ def _with_quick_facts(plan: ProofPlan, checker: ProofChecker) -> ProofPlan:
 
 
 def _one_quorum_fact(checked: Checked, checker: ProofChecker) -> Checked:
-    """Let each failed step cite each theorem about quorums alone, then none: the others can mislead."""
+    """Retry each failed step with one quorum theorem at a time, then with none. Others can mislead."""
     for choice in range(max(map(len, checked.plan.families.values())) + 1):
         failed = {r.step for r in checked.unproved}
         if not failed or checked.interrupted:
@@ -116,14 +116,14 @@ def _split_by_action(checked: Checked, checker: ProofChecker) -> Checked:
     if not long:
         return checked
     split = checker.check(checked.plan.with_steps(long, split=True))
-    if checker.effort < _LONG_EFFORT and not split.interrupted:
-        split = _retry_long(split, replace(checker, effort=_LONG_EFFORT))
+    if checker.effort < _RETRY_EFFORT and not split.interrupted:
+        split = _retry_exhausted(split, replace(checker, effort=_RETRY_EFFORT))
     if split.interrupted:
         return replace(checked, interrupted=True)
     return split if len(split.unproved) <= len(checked.unproved) else checked
 
 
-def _retry_long(checked: Checked, checker: ProofChecker) -> Checked:
+def _retry_exhausted(checked: Checked, checker: ProofChecker) -> Checked:
     indices = [i for i, r in enumerate(checked.results) if is_cut_short(r)]
     obligations, results = checked.obligations, list(checked.results)
     try:
@@ -183,7 +183,7 @@ class FailedProof:
 
 
 def weaker_types(failed: FailedProof) -> Iterator[Invariant]:
-    """If the types are unproved, try none, the mentioned ones, and the inductive ones."""
+    """If the type invariant is unproved, yield weaker ones: empty, cut to the needed variables, inductive."""
     plan, problem, checked = failed.plan, failed.plan.problem, failed.checked
     if not any(map(checked.is_about_types, checked.unproved)):
         return
@@ -210,7 +210,7 @@ def _with_types(plan: ProofPlan, typing: Typing) -> Invariant:
 
 
 def _lemmas_on_elements(failed: FailedProof) -> Iterator[Invariant]:
-    """If steps about lemmas are unknown, restate the lemmas about records (``of_elements``)."""
+    """If steps are unknown, let the lemmas about records quantify over set elements (``of_elements``)."""
     checked, invariant = failed.checked, failed.plan.invariant
     if checked.is_hopeless(checked.unproved) and not any(
         isinstance(r.verdict, Refuted) for r in checked.unproved

@@ -11,7 +11,7 @@ from tlaverify.infer.problem.fresh_names import unused_name
 from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Apply, Bind, Kind, Term, is_builtin_of
 
-_LONGEST: Final = 28
+_MAX_NAME_LENGTH: Final = 28
 """The largest length of a name, without its number."""
 
 
@@ -22,7 +22,7 @@ def name_lemmas(lemmas: Sequence[Lemma], taken: Iterable[str]) -> dict[Lemma, st
     for lemma in lemmas:
         found = (n.replace("-", "Minus") for n in _names(lemma))  # a noun may be a negative number
         names = list(dict.fromkeys(n for n in (*found, *_after_variables(lemma)) if n[0].isalpha()))
-        names = [n for n in names if len(n) <= _LONGEST]
+        names = [n for n in names if len(n) <= _MAX_NAME_LENGTH]
         first = names[0] if names else "Lemma"
         name = next((n for n in names if n not in used), "") or unused_name(first, used)
         used.add(name)

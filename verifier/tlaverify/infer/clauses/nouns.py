@@ -23,7 +23,7 @@ from tlaverify.kernel.term import (
 _WORD: Final = re.compile(r"[A-Za-z0-9]+")
 _RELATIONS: Final = {"=": "Is", "<=": "UpTo", "<": "Below", "\\subseteq": "Within", "\\in": "In"}
 _SHORT: Final = 3
-"""Shorter strings, such as ``"a2"``, are only descriptive together with the variable."""
+"""Shorter strings, such as ``"a2"``, say too little alone, so the name of the variable comes first."""
 
 
 def camel(name: str) -> str:

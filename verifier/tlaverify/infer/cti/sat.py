@@ -11,7 +11,7 @@ from typing import Final
 
 from tlaverify.encodings.finite.circuit import TRUE, Circuit, Lit
 
-_CONFLICTS: Final = 5_000
+_MAX_CONFLICTS: Final = 5_000
 """The number of conflicts in one call of the solver.  Ctrl-C is handled between two calls."""
 _MAX_CALLS: Final = 6
 """The number of calls after which a query counts as unknown."""
@@ -21,7 +21,7 @@ class SatSolver:
     """Searches for models of a circuit in which the literals ``asserted`` are true."""
 
     def __init__(self, circuit: Circuit, asserted: Iterable[Lit]) -> None:
-        from pysat.solvers import Glucose4  # a third of all properties need no search
+        from pysat.solvers import Glucose4  # imported late: many proofs need no SAT solver
 
         self._circuit: Final = circuit
         self._solver: Final = Glucose4([[TRUE]])
@@ -51,7 +51,7 @@ class SatSolver:
         if sparse:
             self._solver.set_phases([-i for i in self._circuit.inputs])
         for _ in range(_MAX_CALLS):
-            self._solver.conf_budget(_CONFLICTS)
+            self._solver.conf_budget(_MAX_CONFLICTS)
             # without expect_interrupt, the library replaces Python's handler of SIGINT
             if (answer := self._solver.solve_limited(assumed, expect_interrupt=True)) is not None:
                 return bool(answer)

@@ -41,7 +41,7 @@ def formulas_of_elements(system: TransitionSystem, texts: Sequence[Term]) -> Ite
 
 
 def has_sets_of_functions(structure: TypeStructure, types: Mapping[Symbol, Term]) -> bool:
-    """Whether the state has a set of functions. There are too many functions for one atom each."""
+    """Whether the state has a set of functions. Its possible elements are too many for membership atoms."""
     sets = (structure.unfolded(t) for v, own in types.items() for _, t in structure.parts(ref(v), own))
     return any(
         is_builtin(s, "SUBSET") and is_builtin(structure.unfolded(s.args[0]), "[->]")

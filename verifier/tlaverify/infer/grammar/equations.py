@@ -47,13 +47,13 @@ from tlaverify.systems.system import TransitionSystem
 from tlaverify.systems.unfold import unfold_head
 
 _COUNT: Final = Symbol("Cardinality", Kind.DEFINED, 1, scope="FiniteSets")
-_LARGE: Final = ("Nat", "Int", "Seq", "SUBSET", "\\")
-_STATES: Final = 400
+_UNCOUNTED_SETS: Final = ("Nat", "Int", "Seq", "SUBSET", "\\")
+_STATES_PER_SAMPLE: Final = 400
 """The number of states of each sample that are used."""
-_ROWS: Final = 40
+_INITIAL_ROWS: Final = 40
 _MAX_TERMS: Final = 40
-_LONGEST: Final = 6
-_LARGEST: Final = 6
+_MAX_EQUATION_TERMS: Final = 6
+_MAX_COEFFICIENT: Final = 6
 """The largest number of terms in an equation, and the largest coefficient."""
 
 
@@ -65,7 +65,7 @@ def formulas_of_equations(
     Cardinalities are only used for sets that are known to be finite, because nothing else can be proved.  If
     the goal itself mentions a cardinality, all sets are used.
 
-    given  makes the samples.
+    given  returns the samples; it is called only if they are needed.
     """
     structure = TypeStructure(system.definitions)
     parts = structure.state_parts(types)
@@ -157,7 +157,7 @@ def _counted(
             continue  # comparisons with variables do not classify elements
         for element in formula.parameters:
             sort = element.domain
-            if sort is None or any(is_builtin(structure.unfolded(sort), s) for s in _LARGE):
+            if sort is None or any(is_builtin(structure.unfolded(sort), s) for s in _UNCOUNTED_SETS):
                 continue
             if finite is None or _is_finite(sort, finite, structure):
                 these: Term = bind(Binder.FILTER, (element,), term)
@@ -174,7 +174,7 @@ def _equations(
     values = [_values(term, own, samples) for term in terms]
     known = [i for i, column in enumerate(values) if column is not None]
     rows = list(dict.fromkeys(zip(*(values[i] for i in known), strict=True)))
-    some = rows[:: max(1, len(rows) // _ROWS)]
+    some = rows[:: max(1, len(rows) // _INITIAL_ROWS)]
     while True:
         found = _null_space(some, len(known))
         wrong = next(
@@ -185,12 +185,12 @@ def _equations(
         some.append(wrong)
     for solution in found:
         sides = _join_counts([(terms[known[i]], factor) for i, factor in enumerate(solution) if factor])
-        if len(sides) <= _LONGEST:
+        if len(sides) <= _MAX_EQUATION_TERMS:
             yield sides
 
 
 def _join_counts(sides: Sequence[tuple[Term, int]]) -> list[tuple[Term, int]]:
-    """Replace the sum of the numbers of processes at several labels by one cardinality."""
+    """Merge the counts of processes at single labels into one count for the set of these labels."""
     others: list[tuple[Term, int]] = []
     labels: dict[tuple[Bound, Term, int], list[Term]] = {}
     for term, factor in sides:
@@ -208,10 +208,10 @@ def _join_counts(sides: Sequence[tuple[Term, int]]) -> list[tuple[Term, int]]:
 
 
 def _values(term: Term, own: _Parameter, samples: Sequence[Sample]) -> list[int] | None:
-    """The term's values in some states, for all elements; None if one of them is not a number."""
+    """Evaluate the term in some of the states, for each parameter; None if a value is not an integer."""
     column = []
     for sample in samples:
-        states = sample.states[:: max(1, len(sample.states) // _STATES)]
+        states = sample.states[:: max(1, len(sample.states) // _STATES_PER_SAMPLE)]
         elements = [()] if own.sort is None else [(e,) for e in sample.elements(own.sort)]
         try:
             value = sample.instance.function(term, [b.symbol for b in own.bounds])
@@ -246,7 +246,7 @@ def _null_space(rows: Sequence[Sequence[int]], width: int) -> list[list[int]]:
         vector = {free: Fraction(1)} | {p: Fraction(-row[free], row[p]) for p, row in reduced.items()}
         scale = lcm(*(v.denominator for v in vector.values()))
         basis.append([int(vector.get(i, 0) * scale) for i in range(width)])
-    return [vector for vector in basis if max(map(abs, vector)) <= _LARGEST]
+    return [vector for vector in basis if max(map(abs, vector)) <= _MAX_COEFFICIENT]
 
 
 def _equation(sides: Sequence[tuple[Term, int]]) -> Term:

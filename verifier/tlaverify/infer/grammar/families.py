@@ -53,10 +53,15 @@ def declared_families(instance: Instance) -> dict[Term, Term]:
     """Map each declared set to the declared family that covers it: Node to Quorum."""
     constants = [ref(c) for c in instance.system.constants if not c.arity]
     families = families_in(instance, constants)
-    return {s: family for family, union in families.items() for s in constants if _is(instance, s, union)}
+    return {
+        s: family
+        for family, union in families.items()
+        for s in constants
+        if _evaluates_to(instance, s, union)
+    }
 
 
-def any_two_meet(system: TransitionSystem, family: Term) -> Term:
+def pairwise_intersection(system: TransitionSystem, family: Term) -> Term:
     r"""``\A Q, R \in Quorum : Q \cap R # {}``."""
     one, two = (fresh(unused_name(n, system.module.scope.names)) for n in ("Q", "R"))
     common = builtin("~", builtin("=", builtin("\\cap", ref(one), ref(two)), builtin("{}")))
@@ -73,13 +78,13 @@ def formulas_of_families(
             if bound.domain is None or any(b.domain == bound.domain for b in rest):
                 continue
             for family, members in families.items():
-                if _is(instance, bound.domain, members):
+                if _evaluates_to(instance, bound.domain, members):
                     for body in (formula.term, builtin("~", formula.term)):
                         inside = bind(Binder.FORALL, (Bound(bound.symbol, ref(_MEMBER_SET)),), body)
                         yield Template(inside, (*rest, Bound(_MEMBER_SET, family)))
 
 
-def _is(instance: Instance, domain: Term, members: frozenset[object]) -> bool:
+def _evaluates_to(instance: Instance, domain: Term, members: frozenset[object]) -> bool:
     try:
         return instance.value(domain) == members
     except NotExplored:
@@ -101,9 +106,9 @@ def facts_of_families(samples: Sequence[Sample]) -> dict[Term, dict[str, Term]]:
         if isinstance(family, Apply) and family.op.kind is Kind.CONSTANT:
             continue  # the module's assumptions say what is known of it
         one, name = Bound(_MEMBER_SET, family), noun(family) or "Family"
-        facts = {f"{name}Overlap": any_two_meet(instance.system, family)}
+        facts = {f"{name}Overlap": pairwise_intersection(instance.system, family)}
         for whole in sets:
-            if _is(instance, whole, members):
+            if _evaluates_to(instance, whole, members):
                 within = builtin("\\subseteq", ref(one.symbol), whole)
                 facts[f"{name}Within{noun(whole)}"] = bind(Binder.FORALL, (one,), within)
                 member, largest = Bound(fresh("s"), whole), builtin("\\in", whole, family)
@@ -128,7 +133,7 @@ def facts_of_operators(
         name, one = noun(family) or "Family", Bound(_MEMBER_SET, family)
         within = bind(Binder.FORALL, (one,), builtin("\\subseteq", ref(_MEMBER_SET), ref(_ANY_SET)))
         for sort in islice(sorts, 1):
-            facts = {f"{name}Overlap": any_two_meet(system, family), f"{name}Within": within}
+            facts = {f"{name}Overlap": pairwise_intersection(system, family), f"{name}Within": within}
             every: dict[str, Term] = {
                 n: bind(Binder.FORALL, (Bound(_ANY_SET, sort),), f) for n, f in facts.items()
             }

@@ -1,4 +1,4 @@
-"""Units of numbers: an index of a log is no term, although both are in Nat.
+"""Units of numbers: an index of a log is not a term, although both are in Nat.
 
 Two numbers have the same unit if the specification compares them, adds them, or stores them in one place.
 Source: P. Guo, J. Perkins, S. McCamant and M. Ernst, "Dynamic inference of abstract types", ISSTA 2006.

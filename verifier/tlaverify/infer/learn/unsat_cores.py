@@ -48,7 +48,7 @@ class UnsatCores(SetCover):
         found: dict[Lemma | None, None] = {}
         if (harmless := oracle.harmless(cti)) is not None:
             usable = _bits(sample, lambda atom: atom.tier == 0 and atom.index not in state.misread)
-            # instead of "not all members of Q are secondaries", a lemma names a member that is no secondary
+            # instead of "not all members of Q are secondaries", a lemma names the member that is not one
             usable &= ~_bits(sample, lambda atom: atom.quantified) | row
             clauses = _clauses(oracle, generaliser, harmless, row, usable, self.max_members)
             for clause in sorted(clauses, key=len)[:_MAX_CLAUSES]:

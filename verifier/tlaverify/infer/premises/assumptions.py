@@ -11,7 +11,7 @@ from tlaverify.evaluate.evaluate import Interpretation, truth
 from tlaverify.evaluate.reach import Reach
 from tlaverify.evaluate.values import ORDER, Value
 from tlaverify.explain.traces.trace import Trace, search_instance
-from tlaverify.infer.grammar.families import any_two_meet
+from tlaverify.infer.grammar.families import pairwise_intersection
 from tlaverify.infer.premises.missing_assumptions import likely_assumptions
 from tlaverify.infer.premises.model_assumptions import instantiated
 from tlaverify.infer.problem.problem import Problem
@@ -27,8 +27,8 @@ from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotExplored
 from tlaverify.systems.system import TransitionSystem
 
-_STATES: Final = 2_000
-_STEPS: Final = 30_000
+_MAX_STATES: Final = 2_000
+_MAX_STEPS: Final = 30_000
 _NUMBERS: Final = 3
 _SIZES: Final = (2, 3)
 """The limits for testing a suggestion: states, evaluation steps, natural numbers, and sizes of sets."""
@@ -108,7 +108,7 @@ def lacking(problem: Problem, trace: Trace) -> Iterator[Term]:
 
 
 def _instantiated(system: TransitionSystem, constants: Mapping[Symbol, Value]) -> Iterator[Term]:
-    meaning = Interpretation(dict(constants), definitions=system.definitions, steps=_STEPS)
+    meaning = Interpretation(dict(constants), definitions=system.definitions, steps=_MAX_STEPS)
     yield from (f for f in instantiated(system.module) if truth(f, meaning) is False)
 
 
@@ -127,7 +127,7 @@ def _meeting(system: TransitionSystem, trace: Trace) -> Iterator[Term]:
         sets = [m for m in members if isinstance(m, frozenset)]
         if not sets or len(sets) < len(members) or all(a & b for a in sets for b in sets):
             continue
-        yield any_two_meet(system, ref(constant))
+        yield pairwise_intersection(system, ref(constant))
 
 
 def _holds(goal: Term, system: TransitionSystem) -> bool:
@@ -136,7 +136,7 @@ def _holds(goal: Term, system: TransitionSystem) -> bool:
         found = [i for size in _SIZES for i in small_instances(system, size)]
     except NotExplored:
         return False
-    listed = (search_instance(goal, i, _STATES, StateBounds.of(_NUMBERS, i.constants)) for i in found)
+    listed = (search_instance(goal, i, _MAX_STATES, StateBounds.of(_NUMBERS, i.constants)) for i in found)
     return all(search.trace is None and search.reached is not None for search in listed)
 
 
@@ -157,13 +157,13 @@ def _trace(problem: Problem, element: Term, family: Term) -> Trace | None:
     bounds = StateBounds.of(_NUMBERS, constants)
     reach = Reach(bounds.wider or None, _NUMBERS)
     instance = Instance(system, constants, reach=reach, in_order=True)
-    return search_instance(problem.goal, instance, _STATES, bounds).trace
+    return search_instance(problem.goal, instance, _MAX_STATES, bounds).trace
 
 
 def _allowed(system: TransitionSystem, constants: dict[Symbol, Value], changed: Symbol) -> bool:
     """Whether no assumption is false, and all assumptions about ``changed`` are true."""
     for statement in system.assumed:
-        meaning = Interpretation(dict(constants), definitions=system.definitions, steps=_STEPS)
+        meaning = Interpretation(dict(constants), definitions=system.definitions, steps=_MAX_STEPS)
         found = truth(statement, meaning)
         if found is False or (found is not True and changed in symbols_in(statement, system.definitions)):
             return False

@@ -12,7 +12,7 @@ from itertools import combinations, islice, permutations, product
 from tlaverify.evaluate.evaluate import Interpretation, truth
 from tlaverify.evaluate.values import Boolean, FiniteFunction, Model, Value, domain, pairs
 from tlaverify.infer.grammar.equations import cardinality_of
-from tlaverify.infer.grammar.families import any_two_meet
+from tlaverify.infer.grammar.families import pairwise_intersection
 from tlaverify.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.infer.problem.fresh_names import unused_name
 from tlaverify.infer.problem.sums import sums_in
@@ -214,7 +214,7 @@ def _family(
             yield builtin("\\subseteq", ref(constant), builtin("SUBSET", ref(other)))
             break
     if all(a & b for a in members for b in members):
-        yield any_two_meet(system, ref(constant))
+        yield pairwise_intersection(system, ref(constant))
 
 
 def _relations(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterator[Term]:

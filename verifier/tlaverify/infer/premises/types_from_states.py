@@ -42,7 +42,7 @@ from tlaverify.states.problems import NotExplored, OutOfSteps
 from tlaverify.systems.system import TransitionSystem
 
 _SIZES: Final = (2, 3)
-_STATES: Final = 2_000
+_MAX_STATES: Final = 2_000
 _MAX_STEPS: Final = 5_000
 _MAX_ANSWERS: Final = 20
 _KINDS: Final = 4
@@ -68,7 +68,7 @@ def read_typing(system: TransitionSystem, declared: Mapping[Symbol, Term] | None
     whole = True
     for instance in _instances(system):
         try:
-            found = instance.explore(_STATES)
+            found = instance.explore(_MAX_STATES)
         except NotExplored:
             continue
         whole = whole and found.complete and not found.cut

@@ -14,7 +14,7 @@ from tlaverify.systems.system import TransitionSystem
 
 @dataclass(frozen=True, slots=True, eq=False)
 class ModelStates:
-    """The constants of a TLC model, and some of its states. The search explores it if there are none."""
+    """The constants of a TLC model, and some of its states. Without states, the search explores the model."""
 
     constants: Mapping[Symbol, Value]
     states: Sequence[Mapping[Symbol, Value]] = ()

@@ -43,7 +43,7 @@ _MAX_LEMMAS: Final = 8
 """The largest number of lemmas that are used, the most relevant first."""
 _MAX_INSTANCES: Final = 4
 """The largest number of instances that are added."""
-_SHARE: Final = 0.01
+_BUDGET_SHARE: Final = 0.01
 """Share of the budget for proving one instance."""
 
 
@@ -71,7 +71,7 @@ def instances(problem: Subgoal) -> Iterator[StepsProof]:
     steps: list[DraftStep] = []
     for fact in relevant([f for f, statements in conclusions.items() if statements], known, _MAX_LEMMAS):
         for statement in conclusions[fact][: _MAX_INSTANCES - len(steps)]:
-            found = problem.suffices(replace(obligation, goal=statement), share=_SHARE)
+            found = problem.suffices(replace(obligation, goal=statement), share=_BUDGET_SHARE)
             found = found or problem.by_theorem(statement, fact)
             if found is not None:
                 steps.append(problem.step("", statement, problem.by(found)))

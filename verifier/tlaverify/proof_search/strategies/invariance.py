@@ -185,7 +185,7 @@ def _other_conclusions(problem: Subgoal, claim: TemporalGoal, known: Sequence[Te
         yield problem.implied(claim.initially(definitions), known, conjunction(now))
     if actions:
         step = problem.implied(claim.steps, with_primed(known), conjunction(actions))
-        if not step.is_proved:  # leave out the primed invariants: they mostly follow, and make queries longer
+        if not step.is_proved:  # leave out the primed invariants: they often follow, and make queries longer
             plain = problem.step("", implication((*known, *claim.steps), conjunction(actions)), _FAILED_LEAF)
             step = replace(plain, given=tuple(known))
         yield step

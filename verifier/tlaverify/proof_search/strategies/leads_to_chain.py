@@ -33,7 +33,7 @@ from tlaverify.systems.unfold import unfold_head
 
 _MAX_CHAIN_LENGTH: Final = 4
 """The largest number of predicates in a chain."""
-_SHARE: Final = 0.2
+_BUDGET_SHARE: Final = 0.2
 """Share of the budget for finding a chain."""
 _MAX_PREDICATES: Final = 10
 """The largest number of predicates that are tried: first values that actions assign, then negated guards."""
@@ -52,7 +52,7 @@ def by_leads_to_chain(problem: Subgoal) -> Iterator[StepsProof]:
             subscript, action = fair.formula.args
             step = builtin("<<>>_", action, subscript)
             chain: list[Term] = []
-            with problem.prover.at_most(_SHARE), suppress(OutOfBudget):
+            with problem.prover.at_most(_BUDGET_SHARE), suppress(OutOfBudget):
                 chain = _find_chain(problem, question, step)
             steps = list(_proof(problem, question, step, chain)) if chain else []
             if steps and all(s.is_proved for s in steps):

@@ -26,7 +26,7 @@ from tlaverify.semantics.levels import level_of
 _MAX_PREMISES: Final = 4
 _MAX_MATCH_ATTEMPTS: Final = 200
 _MAX_PRIMED_THEOREMS: Final = 4
-_SHARE: Final = 0.05
+_BUDGET_SHARE: Final = 0.05
 """Share of the budget for finding theorems about the next state that prove the goal."""
 
 
@@ -102,7 +102,7 @@ def in_next_state(problem: Subgoal) -> Iterator[StepsProof]:
         for f in relevant(facts, symbols_in((obligation.goal,)), _MAX_PRIMED_THEOREMS)
         if isinstance(f.hypothesis.statement, Term)
     }
-    found = problem.suffices(obligation, tuple(primed), _SHARE) if primed else None
+    found = problem.suffices(obligation, tuple(primed), _BUDGET_SHARE) if primed else None
     if found is None:
         return
     used = [primed[h] for h in found.facts if h in primed]

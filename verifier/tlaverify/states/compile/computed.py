@@ -101,7 +101,7 @@ def _except(f: Any, x: Any, value: Any) -> Any:
         if type(x) is int:
             return (*f[: x - 1], value, *f[x:]) if 0 < x <= len(f) else f
     elif type(f) is not Function:
-        raise Unlisted(f"{to_text(f)} is no function")
+        raise Unlisted(f"{to_text(f)} is not a function")
     elif x in f:
         if f[x] is value:
             return f
@@ -128,7 +128,7 @@ def _domain(f: Any) -> Value:
         return f.domain
     if type(f) is tuple or type(f) is Function:
         return domain(f)
-    raise Unlisted(f"{to_text(f)} is no function")
+    raise Unlisted(f"{to_text(f)} is not a function")
 
 
 def _interval(low: int, high: int) -> frozenset[Value]:
@@ -141,7 +141,7 @@ def _union(sets: Iterable[Value]) -> frozenset[Value]:
     out: set[Value] = set()
     for s in sets:
         if type(s) is not frozenset:
-            raise Unlisted(f"UNION of a set with the element {to_text(s)}, which is no set")
+            raise Unlisted(f"UNION of a set with the element {to_text(s)}, which is not a set")
         out |= s
     return frozenset(out)
 

@@ -96,7 +96,7 @@ def _with_fast_path(
 
 
 def sequence(s: Value) -> Value:
-    """The argument of a sequence operator.  Raises Undecided if it is no sequence."""
+    """The argument of a sequence operator.  Raises Undecided if it is not a sequence."""
     return s if type(s) is tuple else ask("\\o", s, ())
 
 

@@ -1,6 +1,6 @@
 """Native implementations of standard operators whose TLA+ definitions are slow or not executable.
 
-``NATIVE[module, name]`` gives the text of an application, as the rules in ``operators.py`` do.  ``library``
+``NATIVE[module, name]`` returns the Python source of a call, like the rules in ``operators.py``.  ``library``
 has the functions that this text calls.
 """
 
@@ -124,7 +124,7 @@ AS_IN_TLC: Final[dict[tuple[str, str], tuple[Rule, str]]] = {
 
 def _set(s: Any) -> frozenset[Value]:
     if type(s) is not frozenset:
-        raise Unlisted(f"{to_text(s)} is no finite set")
+        raise Unlisted(f"{to_text(s)} is not a finite set")
     return s
 
 

@@ -289,7 +289,7 @@ VALUES: Final[dict[str, Rule]] = {
 
 
 def value_of(w: TermCompiler, term: Apply, here: CodeScope) -> str:
-    """An application of a built-in operator that is no formula; without a rule, the evaluator computes it."""
+    """Apply a built-in operator whose value is not Boolean.  Without a rule, the evaluator computes it."""
     name = term.op.name
     if name in VALUES:
         return VALUES[name](w, term.args, here)

@@ -28,7 +28,7 @@ class Var:
     later   whether it must be called to get its value (``computed.Delayed``).
     truth   whether its value is Python's True or False; for an operator, whether its results are.
     kind    ``int``, ``str``, ``Boolean`` or ``Model`` if its value is known to have this type.  ``other`` if
-            it is known not to be an integer, so that a function applied to it is no sequence.  Else empty.
+            it is known not to be an integer, so that a function applied to it is not a sequence.  Else empty.
     of      the kind that all its possible values have (``evaluate.kinds``), if known.
     length  the number of components, if its value is known to be a tuple with that many; else 0.
     params  for an operator: for each parameter, whether its argument is passed as a ``Delayed``.

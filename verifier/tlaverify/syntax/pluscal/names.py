@@ -18,7 +18,7 @@ _VARIABLES: Final = frozenset({_GLOBAL, _OF_PROCESS, _OF_PROCEDURE, _PARAMETER})
 
 
 def rename(algorithm: Algorithm) -> None:
-    """Make the names distinct, and complete the procedures that each unit calls.  Raises NotPlusCal."""
+    """Make the names distinct, and close ``unit.called`` transitively.  Raises NotPlusCal."""
     names = _Names(algorithm)
     for unit in (*algorithm.procedures, *algorithm.processes):
         names.rename_unit(unit)
