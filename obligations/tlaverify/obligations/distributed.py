@@ -14,7 +14,7 @@ from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.kernel.work import at_most
 from tlaverify.obligations.actions import expand_actions
-from tlaverify.obligations.enabled import expand_enabled
+from tlaverify.obligations.enabled import expand_composition, expand_enabled
 from tlaverify.obligations.expand import MAX_STEPS, WRITE_OUT, Expander
 from tlaverify.obligations.opaque import Opaque
 from tlaverify.obligations.prime import distribute_prime
@@ -28,15 +28,17 @@ _MAX_CACHED_TERMS: Final = 20_000
 class Distributor:
     """Simplifies terms under ``definitions``; the ``visible`` ones are expanded.
 
-    enabled  whether ENABLED is expanded, too.
+    enabled      whether ENABLED is expanded, too.
+    composition  whether ``\\cdot`` is expanded, too.
     """
 
     def __init__(
-        self, definitions: Mapping[Symbol, Definition], visible: frozenset[Symbol], *, enabled: bool
+        self, definitions: Mapping[Symbol, Definition], visible: frozenset[Symbol], *, enabled: bool,
+        composition: bool = False,
     ) -> None:
         self._definitions = definitions
         self._visible = visible
-        self._enabled = enabled
+        self._enabled, self._composition = enabled, composition
         self._expander = Expander(definitions, visible)
         self._scope = _scope(definitions)
 
@@ -46,12 +48,14 @@ class Distributor:
         Raises DiagnosticError for a prime within a prime, and OutOfWork if the term gets too large.
         """
         # the result depends on the definitions that the term uses, directly or not, and on which are visible
-        key = term, self._scope.reached(term) & self._visible, self._enabled
+        key = term, self._scope.reached(term) & self._visible, self._enabled, self._composition
         known = self._scope.done.get(key)
         if known is not None:
             return known
         with at_most(MAX_STEPS, WRITE_OUT):
             out = self._expander.expand(term)
+            if self._composition:
+                out = expand_composition(out, self._definitions)
             if self._enabled:
                 out = expand_enabled(out, self._definitions)
             out = distribute_modalities(distribute_prime(expand_actions(out), self._definitions))
@@ -84,7 +88,7 @@ class _Scope:
 
     def __init__(self, definitions: Mapping[Symbol, Definition]) -> None:
         self.definitions: Final = definitions
-        self.done: Final[dict[tuple[Term, frozenset[Symbol], bool], Term]] = {}
+        self.done: Final[dict[tuple[Term, frozenset[Symbol], bool, bool], Term]] = {}
         self.first_order: Final[dict[Term, bool]] = {}
         self._symbols: dict[Term, frozenset[Symbol]] = {}
         self._reached: dict[Symbol, frozenset[Symbol]] = {}

@@ -1,7 +1,8 @@
 """Expand ENABLED: ``ENABLED (x' > y /\\ P)`` becomes ``P /\\ \\E x_next : x_next > y``.
 
 ENABLED A holds in a state if some values for the primed variables make A true.  All occurrences of a variable
-have the same value, which is rigid.  Source: "Specifying Systems", 16.2.3.
+have the same value, which is rigid.  ``A \\cdot B`` holds of a step if some intermediate state makes A true
+of its first half and B of its second.  Source: "Specifying Systems", 16.2.3.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from tlaverify.kernel.operators import OPERATOR_LEVEL
 from tlaverify.kernel.rewrite import map_children, replace_terms, subterms
 from tlaverify.kernel.rigidity import is_modal
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, is_builtin, ref
+from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.obligations.actions import expand_actions
 from tlaverify.obligations.expand import Expander
 from tlaverify.obligations.one_point import eliminate
@@ -47,6 +48,35 @@ def expand_enabled(term: Term, definitions: Mapping[Symbol, Definition]) -> Term
             next_values[part] = ref(symbol)
             symbols.append(symbol)
     return eliminate(symbols, replace_terms(action, next_values))
+
+
+@checked_pass()
+def expand_composition(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+    """Replace each ``A \\cdot B`` in ``term`` by a quantifier over the values in the intermediate state.
+
+    All definitions in A and B that are not constant are expanded.  A composition stays unless A depends on
+    the next state only through primed variables, and B depends on both states only through variables.
+    """
+    if not is_builtin(term, "\\cdot"):
+        return map_children(term, lambda t: expand_composition(t, definitions))
+    expander = Expander(definitions, frozenset(s for s in definitions if s.level is not Level.CONSTANT))
+    first, second = (
+        _expanded_action(expand_composition(expander.expand(a), definitions), definitions) for a in term.args
+    )
+    if not (_primes_only_variables(first) and _primes_only_variables(second)):
+        return term
+    operators = dict.fromkeys(t.op for a in (first, second) for t in subterms(a) if isinstance(t, Apply))
+    reads_state = (
+        t.op for t in subterms(second) if isinstance(t, Apply) and t.op.level is not Level.CONSTANT
+    )
+    if any(op.kind not in (Kind.VARIABLE, Kind.BUILTIN) for op in reads_state):
+        return term
+    between = {ref(op): fresh(f"{op.name}_between") for op in operators if op.kind is Kind.VARIABLE}
+    primed: dict[Term, Term] = {variable: builtin("'", variable) for variable in between}
+    first = replace_terms(first, {primed[variable]: ref(value) for variable, value in between.items()})
+    unprimed: dict[Term, Term] = {variable: ref(value) for variable, value in between.items()}
+    second = replace_terms(second, unprimed | {term: term for term in primed.values()})
+    return eliminate(list(between.values()), builtin("/\\", first, second))
 
 
 def _expanded_action(action: Term, definitions: Mapping[Symbol, Definition]) -> Term:

@@ -61,7 +61,8 @@ class _Preparation:
         self._obligation = obligation
         self._definitions = obligation.definitions
         self._distributor = Distributor(
-            obligation.definitions, obligation.visible, enabled="expandenabled" in obligation.backends
+            obligation.definitions, obligation.visible, enabled="expandenabled" in obligation.backends,
+            composition="expandcdot" in obligation.backends,
         )
         self._opaque = Opaque(obligation.definitions)
         self._specialiser = Specialiser(obligation.definitions)

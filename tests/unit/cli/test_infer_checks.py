@@ -43,7 +43,7 @@ def asked(capsys: pytest.CaptureFixture[str], *words: str) -> dict[str, Any]:
         ("Labels.tla", 10, ["Fresh"]), ("Links.tla", 10, ["Reaches"]), ("Twice.tla -p Low", 10, ["Low"]),
         ("Lift.tla --config Lift_possible.cfg", 0, []), ("Blink.tla", 0, []), ("CalmsDown.tla", 0, []),
         ("OwnRange.tla", 0, []), ("OnlyNaturals.tla", 0, []), ("TwoSwitches.tla", 0, []),
-        ("Stays.tla -p Grows", 0, []), ("Evens.tla -p Even", 0, []),
+        ("Stays.tla -p Grows", 0, []), ("Evens.tla -p Even", 0, []), ("Twice.tla -p Even", 0, []),
     ],
 )
 def test_exit_codes(capsys: pytest.CaptureFixture[str], command: str, code: int, violated: list[str]) -> None:
@@ -256,3 +256,14 @@ def test_a_constant_may_be_replaced_by_an_infinite_set(capsys: pytest.CaptureFix
     Path("Count.tla").write_text(text, encoding="utf-8")
     Path("Count.cfg").write_text("SPECIFICATION Spec CONSTANT N <- Nat INVARIANT Bounded\n")
     assert asked(capsys, "Count.tla", "--budget", "0.05")["exit"] == 0
+
+
+def test_a_replacement_that_tlc_ignores_in_an_instance_has_a_warning(
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    """TLC 2.15 finds no error: findings/tlc-replacement-in-unnamed-instance.sh."""
+    Path("Count.tla").write_text(REPLACED.replace("Bounded == x <= N", "Top == N\nBounded == x <= Top"))
+    Path("MC.tla").write_text("---- MODULE MC ----\nCONSTANT N\nVARIABLE x\nINSTANCE Count\nOne == 1\n====\n")
+    Path("MC.cfg").write_text("SPECIFICATION Spec CONSTANT N = 3 Top <- One INVARIANT Bounded\n")
+    assert run(["infer", *QUICK, "MC.tla"]) == 10
+    assert "Top <- [Count]One" in "".join(capsys.readouterr())

@@ -128,6 +128,7 @@ def _subject(question: Question, own: Program, model: TlcModel | None) -> Subjec
     )
     program = own if system.variables == own.main.variables and known.issuperset(needed) else wider
     warnings = (*_warnings(wider), *_other_specification(question, own.main, system))
+    warnings += () if model is None else tuple(_replaced_in_instances(model))
     return Subject(program, in_module(system, program.main), model, checks, tuple(skipped), warnings)
 
 
@@ -190,6 +191,22 @@ def _other_specification(
             "note",
             hints=("--spec Spec asks about this one",),
         )
+
+
+def _replaced_in_instances(model: TlcModel) -> Iterator[Diagnostic]:
+    """Warn of replacements that TLC does not apply inside an unnamed INSTANCE, although we do."""
+    own = {model.module.name, *model.module.all_extends, *library_modules()}
+    for name, other in model.configuration.replaced.items():
+        entry = model.module.scope.lookup(name)
+        home = entry.definition.symbol.scope.rpartition("/")[2] if isinstance(entry, Defined) else ""
+        if home and home not in own:
+            yield Diagnostic(
+                "two-readings",
+                f"{name} <- {other} of {model.name} is also applied inside module {home}",
+                severity="warning",
+                notes=("TLC keeps the old definition in a module that INSTANCE takes in",),
+                hints=(f"{name} <- [{home}]{other} means the same for both",),
+            )
 
 
 def _has(module: ModuleInfo, name: str) -> bool:

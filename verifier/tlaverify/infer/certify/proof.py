@@ -259,11 +259,11 @@ class ProofBuilder:
 
     @cached_property
     def _pragmas(self) -> tuple[str, ...]:
-        """ExpandENABLED if the invariant says what is enabled."""
-        used = symbols_in(
-            conjunction(self.plan.formulas), self._system.definitions
-        )
-        return ("ExpandENABLED",) if any(s.name == "ENABLED" for s in used) else ()
+        """ExpandENABLED if the invariant says what is enabled, and ExpandCdot if actions are composed."""
+        used = symbols_in(conjunction(self.plan.formulas), self._system.definitions)
+        steps = symbols_in(self._system.next, self._system.definitions)
+        enabled = ("ExpandENABLED",) * any(s.name == "ENABLED" for s in used)
+        return enabled + ("ExpandCdot",) * any(s.name == "\\cdot" for s in (*used, *steps))
 
     def _by(self, facts: Sequence[str], definitions: Iterable[str], key: StepKey | None = None) -> ByProof:
         """Cite the facts, the assumptions, and the step's theorems about finite sets."""
