@@ -229,7 +229,7 @@ Start == x = 0
         ("Spec INVARIANT Safe CONSTANT Safe <- [Goal]NotThree", (), 10),
         ("Spec PROPERTY Always CONSTANT Natural <- Never", (), 10),
         ("Spec PROPERTY Always CONSTANT Always <- Never", ("-p", "Always"), 10),
-        ("Spec PROPERTY Start", ("-p", "Start"), 0),
+        ("Spec PROPERTY Start", (), 0),
         ("Weak PROPERTY Live CONSTANT Weak <- Fair", ("--budget", "0.05"), 11),
     ],
 )
@@ -241,6 +241,31 @@ def test_replacements_mean_the_same_as_in_tlc(
     Path("Climb.tla").write_text(CLIMB, encoding="utf-8")
     Path("Climb.cfg").write_text(f"SPECIFICATION {lines}\n", encoding="utf-8")
     assert asked(capsys, "Climb.tla", *words)["exit"] == code
+
+
+@pytest.mark.parametrize(
+    ("replacement", "formula", "code"),
+    [
+        ("Limit <- [Use]One", "I!Below(x)", 10),
+        ("Limmit <- [Base]One", "I!Below(x)", 11),
+        ("Limit <- [Base]One", "LET J == INSTANCE Use WITH K <- 1 IN J!Below(x)", 11),
+        ("Seven <- [Use]Shared", "I!Small(x)", 11),
+    ],
+)
+def test_a_replacement_in_another_module_is_never_dropped(
+    capsys: pytest.CaptureFixture[str], replacement: str, formula: str, code: int
+) -> None:
+    """TLC 2.15 reports a violation, or an error for the misspelt name."""
+    modules = {
+        "Base": "EXTENDS Naturals\nCONSTANT K\nLimit == K + 7",
+        "Use": "EXTENDS Base\nSeven == 7\nBelow(v) == v < Limit\nSmall(v) == v < Seven /\\ K > 0",
+        "Ring": "EXTENDS Base\nVARIABLE x\nSpec == x = 0 /\\ [][x' = (x + 1) % 3]_x\nOne == 1\nShared == K\n"
+        f"I == INSTANCE Use WITH K <- 1\nP == {formula}",
+    }
+    for name, body in modules.items():
+        Path(f"{name}.tla").write_text(f"---- MODULE {name} ----\n{body}\n====\n", encoding="utf-8")
+    Path("Ring.cfg").write_text(f"SPECIFICATION Spec INVARIANT P CONSTANT K = 10 {replacement}\n")
+    assert asked(capsys, "Ring.tla")["exit"] == code
 
 
 def test_no_property_is_proved_from_contradictory_assumptions(capsys: pytest.CaptureFixture[str]) -> None:

@@ -100,8 +100,7 @@ def _subject(question: Question, own: Program, model: TlcModel | None) -> Subjec
     wider = own if model is None else model.program
     named = [named_check(own.main if _has(own.main, n) else wider.main, n) for n in question.properties]
     configured = () if model is None else model.checks(_configured(model))
-    same = {c.name: c for c in reversed(configured) if c.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY)}
-    named = [(same.get(c.name, c) if claimed is None else c, claimed) for c, claimed in named]
+    named = [(check if claimed else _unabridged(check, own.main, model), claimed) for check, claimed in named]
     if not named and not any(c.formula is not None for c in configured):
         named = list(_open_theorem(own.main))
         if not named and model is None:
@@ -130,6 +129,15 @@ def _subject(question: Question, own: Program, model: TlcModel | None) -> Subjec
     warnings = (*_warnings(wider), *_other_specification(question, own.main, system))
     warnings += () if model is None else tuple(_replaced_in_instances(model))
     return Subject(program, in_module(system, program.main), model, checks, tuple(skipped), warnings)
+
+
+def _unabridged(check: Check, module: ModuleInfo, model: TlcModel | None) -> Check:
+    """The check of ``P == []Q`` as a temporal property, if the model replaces a temporal part of P."""
+    entry = module.scope.lookup(check.name) or (model and model.module.scope.lookup(check.name))
+    if model is None or not isinstance(entry, Defined) or entry.info.level is not Level.TEMPORAL:
+        return check
+    formula = ref(entry.definition.symbol)
+    return Check(CheckKind.PROPERTY, check.name, formula) if model.replaces_temporal(formula) else check
 
 
 def _configured(model: TlcModel) -> TransitionSystem:

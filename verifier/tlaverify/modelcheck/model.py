@@ -34,6 +34,8 @@ from tlaverify.states.problems import NotExplored
 from tlaverify.states.tlc.configuration import Configuration
 from tlaverify.states.tlc.configured import formula_named, instance_of, modelled, system_of_model
 from tlaverify.states.tlc.find import configurations_of, load_configuration, module_of
+from tlaverify.syntax import ast
+from tlaverify.syntax.walk import nodes
 from tlaverify.systems.actions import disjuncts
 from tlaverify.systems.read import in_module, with_replacements
 from tlaverify.systems.system import TransitionSystem
@@ -222,6 +224,7 @@ class TlcModel:
             raise error_at(
                 "configuration", f"the temporal formula {valued.name} cannot have a value", self.place
             )
+        self._require_no_instance_in_let([*instance.replaced, *instance.constants])
         written, new = system, instance.replaced
         if any(max(s.level, level_of(d.body, system.definitions)) >= Level.ACTION for s, d in new.items()):
             system = with_replacements(system, instance.replaced)
@@ -236,6 +239,18 @@ class TlcModel:
             next(iter(symmetry.values()), None), next(iter(view.values()), None),
             (system.init, system.next, system.fairness) != (written.init, written.next, written.fairness),
         )
+
+    def _require_no_instance_in_let(self, replaced: Iterable[Symbol]) -> None:
+        """Refuse to replace definitions that an INSTANCE in a LET has inlined.  Raises DiagnosticError."""
+        defined, modules = [s for s in replaced if s.kind is Kind.DEFINED], self.program.modules
+        for module in (m for m in modules.values() if defined and not m.library):
+            nested = (n for unit in module.node.units for n in nodes(unit) if n is not unit)
+            for name in (n.module for n in nested if isinstance(n, ast.InstanceDef)):
+                inner = modules.get(name)
+                copied = () if inner is None or not inner.scope.declared else inner.definitions
+                if found := next((s for s in defined if s in copied), None):
+                    message = f"{found.name} is replaced inside an INSTANCE in a LET; this is not supported"
+                    raise error_at("configuration", message, self.place)
 
     def _formulas(self, section: str, highest: Level) -> Iterator[tuple[str, Term]]:
         for name in dict.fromkeys(self.configuration.named(section)):

@@ -17,7 +17,7 @@ from tlaverify.infer.problem.atoms import Template, read_off
 from tlaverify.infer.problem.definedness import ALWAYS, own_condition
 from tlaverify.infer.problem.type_structure import TypeStructure
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.term import Apply, Kind, Str, Symbol, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Apply, Kind, Str, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 from tlaverify.systems.system import TransitionSystem
 
 
@@ -32,14 +32,29 @@ def formulas_of_definedness(system: TransitionSystem, texts: Sequence[Term]) -> 
 def formulas_of_nested_terms(
     system: TransitionSystem, texts: Sequence[Term], types: Mapping[Symbol, Term]
 ) -> Iterator[Template]:
-    """The atoms of the types for each part of the state that the texts index by another part."""
+    """The atoms of the types for each part of the state that the texts index by another part.
+
+    A variable that is indexed by one part is also indexed by all other parts with values in its domain.
+    """
     structure, seen = TypeStructure(system.definitions), set[Term]()
+    indexed: dict[Symbol, None] = {}
     for term, sorts in _terms(system, texts):
         nested = is_builtin(term, "APPLY") and variables_in(term.args[1], system.own)
         if nested and isinstance(term, Apply) and (type_ := type_of(term, structure, types)) is not None:
             for value in (v for v in read_off(term, sorts, system.definitions) if v.term not in seen):
                 seen.add(value.term)
                 for part, own in structure.parts(value.term, type_, value.parameters):
+                    yield from formulas_about(structure, part, own)
+            if isinstance(function := term.args[0], Apply) and function.op in types:
+                indexed[function.op] = None
+    for variable in indexed:
+        if not is_builtin(type_ := structure.unfolded(types[variable]), "[->]"):
+            continue
+        domain = {*structure.alternatives(type_.args[0])}
+        for index, values in structure.state_parts(types):
+            if len(index.parameters) < 2 and domain <= {*structure.alternatives(values)}:
+                value = builtin("APPLY", ref(variable), index.term)
+                for part, own in structure.parts(value, type_.args[1], index.parameters):
                     yield from formulas_about(structure, part, own)
 
 

@@ -8,10 +8,13 @@ from typing import Final
 from weakref import WeakKeyDictionary
 
 from tlaverify.kernel.binders import free_variables
-from tlaverify.kernel.mentions import mentions_next, variables_in
+from tlaverify.kernel.mentions import mentions_next, reached, variables_in
+from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term, is_builtin, is_builtin_of, ref
 from tlaverify.systems.system import TransitionSystem
 from tlaverify.systems.unfold import unfold_head
+
+_ARITHMETIC: Final = ("+", "-", "*", "^", "%", "\\div", "Len", "Cardinality")
 
 
 def assigned_variable(term: Term) -> Symbol | None:
@@ -24,12 +27,14 @@ def assigned_variable(term: Term) -> Symbol | None:
 class DataDependencies:
     """``guards`` has, for each action, the variables that decide whether it is enabled.
 
-    ``assigned`` has the variables to which it assigns a value other than their old one.
+    ``assigned`` has the variables to which it assigns a value other than their old one. ``_arithmetic`` has
+    those for which some step computes a number.
     """
 
     def __init__(self, system: TransitionSystem) -> None:
         self._definitions: Final = system.definitions
         self._sources: Final[defaultdict[Symbol, set[Symbol]]] = defaultdict(set)
+        self._arithmetic: Final[set[Symbol]] = set()
         self.guards: Final[dict[Term, set[Symbol]]] = {a.closed: set() for a in system.actions}
         self.assigned: Final[dict[Term, set[Symbol]]] = {action: set() for action in self.guards}
         for action in self.guards:
@@ -48,6 +53,15 @@ class DataDependencies:
                 todo.extend(self._sources[variable])
         return found
 
+    def may_grow(self, variable: Symbol) -> bool:
+        """Whether the variable can receive a computed number. Other numbers are only copied identifiers."""
+        return not self._arithmetic.isdisjoint(self.closure([variable]))
+
+    def _computes(self, value: Term) -> bool:
+        terms = (t for whole in reached([value], self._definitions) for t in subterms(whole))
+        computed = (t for t in terms if isinstance(t, Apply) and t.op.name in _ARITHMETIC)
+        return any(t.free or variables_in(t, self._definitions) for t in computed)
+
     def _visit(self, formula: Term, bound: Mapping[Symbol, set[Symbol]], action: Term) -> None:
         """``bound`` has the variables in the domain of each enclosing quantifier."""
 
@@ -63,9 +77,16 @@ class DataDependencies:
         if isinstance(term, Bind):
             domains = {b.symbol: read(b.domain) for b in term.bounds if b.domain is not None}
             guards.update(*domains.values())
+            if any(b.domain is not None and self._computes(b.domain) for b in term.bounds):
+                assigned = map(
+                    assigned_variable, (t for w in reached([term], self._definitions) for t in subterms(w))
+                )
+                self._arithmetic.update(filter(None, assigned))
             self._visit(term.body, {**bound, **domains}, action)
         elif isinstance(term, Apply) and (variable := assigned_variable(term)) is not None:
             self._sources[variable] |= read(term.args[1])
+            if self._computes(term.args[1]):
+                self._arithmetic.add(variable)
             if term.args[1] != ref(variable):
                 self.assigned[action].add(variable)
         elif is_builtin_of(term, ("/\\", "\\/", "IF", "CASE", "=>")):

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from tlaverify.evaluate.values import Value
 from tlaverify.infer.problem.additions import Additions
+from tlaverify.infer.problem.dependencies import dependencies_of
 from tlaverify.infer.problem.types import Typing
 from tlaverify.kernel.term import Symbol, Term, conjunction
 from tlaverify.systems.system import TransitionSystem
@@ -73,3 +74,14 @@ class Problem:
     def searched(self) -> Term:
         """The property for which the search finds an invariant."""
         return self.goal if self.plain is None else self.plain
+
+
+def with_wider_types(problem: Problem, sets: bool = False) -> Problem:
+    """Put Nat in place of intervals, in the types of the variables that hold computed numbers.
+
+    sets  whether to do the same for the elements of sets.
+    """
+    typing, grows = problem.typing, dependencies_of(problem.system).may_grow
+    wider = typing.wider(problem.system.definitions, sets=sets).types
+    types = {v: wider[v] if grows(v) else type_ for v, type_ in typing.types.items()}
+    return replace(problem, typing=typing.with_types(types))

@@ -34,7 +34,7 @@ from tlaverify.infer.open_step import open_step
 from tlaverify.infer.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
 from tlaverify.infer.premises.assumptions import false_without
 from tlaverify.infer.problem.dependencies import dependencies_of
-from tlaverify.infer.problem.problem import Problem
+from tlaverify.infer.problem.problem import Problem, with_wider_types
 from tlaverify.infer.samples.instances import Violated
 from tlaverify.infer.stages.state import Cost, InferenceRun, Turns
 from tlaverify.kernel.mentions import variables_in
@@ -103,8 +103,7 @@ def _start(run: InferenceRun, strategy: InferenceStrategy, problem: Problem) -> 
         run.on_slow()
         run.on_stage(strategy.announcement)
     if run.widened:
-        wider = problem.typing.wider(problem.system.definitions, sets=strategy.sizes.sequences)
-        problem = replace(problem, typing=wider)
+        problem = with_wider_types(problem, sets=strategy.sizes.sequences)
     run.on_status("exploring small instances")
     return _synthesis(run, problem, strategy)
 

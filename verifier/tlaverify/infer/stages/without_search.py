@@ -25,7 +25,7 @@ from tlaverify.infer.premises.extrema import extremum_corollaries
 from tlaverify.infer.premises.kept_types import with_inductive
 from tlaverify.infer.problem.dependencies import dependencies_of
 from tlaverify.infer.problem.fresh_names import unused_name
-from tlaverify.infer.problem.problem import Problem
+from tlaverify.infer.problem.problem import Problem, with_wider_types
 from tlaverify.infer.problem.types import Typing, typing_of
 from tlaverify.infer.stages.state import Cost, InferenceRun, Turns
 from tlaverify.infer.stages.with_lemmas import complete, search_and_prove
@@ -78,9 +78,9 @@ def without_lemmas(run: InferenceRun) -> Turns[Synthesised | None]:
     at_once = len(problem.related) < 2 or (bool(problem.typing.corollaries) and shared.typing is None)
     if at_once and not escaping and _has_cti(run, None) is False:  # no lemma seems missing
         return (yield from with_other_types(run, Cost.PROOF))
-    wider = run.problem.typing.wider(problem.system.definitions)
-    if any(wider.types[v] != problem.typing.types[v] for v in escaping):
-        run.problem, run.widened = replace(problem, typing=wider), True
+    wider = with_wider_types(run.problem)
+    if any(wider.typing.types[v] != problem.typing.types[v] for v in escaping):
+        run.problem, run.widened = wider, True
     return None
 
 

@@ -194,8 +194,12 @@ class _Names:
     def same(self, symbol: Symbol, other: str) -> Definition:
         """A definition of ``symbol`` with the body of the definition called ``other``."""
         new = self.definition(other)
-        if _is_copy(symbol):
-            new = self._for_copy(symbol, new)
+        self._require_no_substitution(symbol, new)
+        if (
+            "!" in symbol.name and (extra := symbol.arity - len(new.params)) > 0
+        ):  # the INSTANCE has parameters
+            params = (*self._module.definitions[symbol].params[:extra], *new.params)
+            new = replace(new, params=params, leibniz=(True,) * extra + new.leibniz)
         if symbol.arity != len(new.params):
             message = f"{symbol.name} and {other} have different numbers of arguments"
             raise self.refuse(message, symbol.name)
@@ -203,19 +207,19 @@ class _Names:
         body = new.body if replaced is None or replaced.recursive else _with_original(new.body, replaced)
         return Definition(symbol, new.params, body, new.leibniz, new.recursive, new.place)
 
-    def _for_copy(self, copy: Symbol, new: Definition) -> Definition:
-        """The replacement for an INSTANCE's copy of a definition, with the parameters of the INSTANCE.
+    def _require_no_substitution(self, symbol: Symbol, new: Definition) -> None:
+        """Refuse a replacement to which TLC would apply the substitutions of an INSTANCE.
 
-        TLC applies the substitutions of the INSTANCE to the replacement.  That has no effect unless the
-        replacement mentions a constant or variable that the instantiated module also has.
+        They have no effect unless the replacement mentions a parameter of the instantiated module.
         """
-        inside = {s for part in copy.scope.split("/")[1:] for s in self._declared_under(part)}
-        if shared := [s.name for s in symbols_in(new.body, self._module.definitions) if s in inside]:
-            message = f"{new.symbol.name} mentions {shared[0]} and replaces {copy.name} inside an INSTANCE"
-            raise self.refuse(f"{message}; this is not supported", copy.name.rpartition("!")[2])
-        extra = max(0, copy.arity - len(new.params)) if "!" in copy.name else 0
-        params = (*self._module.definitions[copy].params[:extra], *new.params)
-        return replace(new, params=params, leibniz=(True,) * extra + new.leibniz)
+        definitions, home = self._module.definitions, symbol.scope.rpartition("/")[2]
+        if symbol.kind is not Kind.DEFINED or not any(s.scope.endswith(f"/{home}") for s in definitions):
+            return
+        own = not _is_copy(symbol) and home in (self._module.name, *self._module.all_extends)
+        inside = set() if own else self._declared_under(home)
+        if shared := [s.name for s in symbols_in(new.body, definitions) if s in inside]:
+            message = f"{new.symbol.name} mentions {shared[0]} and replaces {symbol.name} inside an INSTANCE"
+            raise self.refuse(f"{message}; this is not supported", symbol.name.rpartition("!")[2])
 
     def _declared_under(self, module: str) -> set[Symbol]:
         """The constants and variables that the module's own definitions mention."""
@@ -227,7 +231,7 @@ class _Names:
         """The symbols that ``name`` stands for: a constant, definitions, or a built-in operator."""
         module, _, own = name.rpartition("!")
         if module:
-            return self._with_copies(module, own)
+            return self._with_copies(module, own) or self._inherited(name, value)
         entry = self._module.scope.lookup(own)
         if isinstance(entry, Declared):
             return [entry.symbol]
@@ -249,6 +253,19 @@ class _Names:
             if s.scope.rpartition("/")[2] == module and s.name.rpartition("!")[2] == name
             and (_is_copy(s) or s.name == name)
         ]
+
+    def _inherited(self, name: str, value: Value | None) -> list[Symbol]:
+        """The symbols for ``Module!Op`` if the module has Op from a module that it extends."""
+        module, _, own = name.rpartition("!")
+        homes = {
+            s.scope.rpartition("/")[2] for s in self._module.definitions if s.name.rpartition("!")[2] == own
+        }
+        homes = homes - {self._module.name} or homes
+        if len(homes) == 1:
+            return self._with_copies(homes.pop(), own)
+        if not homes and (own in OPERATORS or value is not None):
+            return []
+        raise self.refuse(f"module {module} has no definition {own} of its own", name)
 
     def definition(self, name: str) -> Definition:
         entry = self._module.scope.lookup(name)
