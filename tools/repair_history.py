@@ -1,9 +1,9 @@
 """Replay the commits of a repository in which a specification and its proof changed together.
 
-    python tools/repair_history.py REPOSITORY FOLDER [--list] [--budget FACTOR]
+    python tools/repair_history.py REPOSITORY FOLDER [--list] [--lines N] [--budget FACTOR]
 
 Each case is the new specification with the old proof.  If both are in one module, the old theorems replace
-the new ones of the same names.  A case counts only if no step of the old version fails here.
+the new ones of the same names.  A case is repaired if as many theorems are proved as in the old version.
 FOLDER keeps the modules and the results, so a run can be resumed.
 """
 
@@ -22,8 +22,6 @@ from repair_drill import VERIFY, run
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.proofs.edit import Edit, ModuleEditor
 from tlaverify.syntax import ast
-
-MAX_PROOF_LINES = 700
 
 
 class Repository:
@@ -106,21 +104,24 @@ def replay(
     def verify(version: str, *words: str) -> tuple[int, str, float]:
         return run([str(VERIFY), *words, file.name, *flags], folder / version)
 
-    if text.count("\n") > MAX_PROOF_LINES:
-        return "left out: too long"
+    def proved(version: str) -> int:
+        """The number of the module's theorems that are proved, possibly if unproved ones hold."""
+        output = verify(version, "all", "--output-format", "text", "--quiet")[1]
+        found = re.search(r"(?m)^(\d+)(?: of \d+)? theorems?,.*?(?:(\d+) theorems? conditional.*)?$", output)
+        return 0 if found is None else int(found[1]) + int(found[2] or 0)
+
     repository.export(f"{commit}^", file, folder / "old")
     repository.export(commit, file, folder / "mixed")
     (folder / "mixed" / file.name).write_text(text, encoding="utf-8")
-    if (before := verify("old", "all", "--fail-fast")[0]) not in (0, 11) or (
-        before == 11 and (before := verify("old", "all")[0]) != 11
-    ):
-        return f"left out: the old version has exit code {before}"
-    code, output, seconds = verify("mixed", "repair", "--write")
+    if not (before := min(proved("old"), len(_proofs(ModuleEditor(text))))):
+        return "left out: no old theorem is proved here"
+    if (broken := proved("mixed")) >= before:
+        return "still holds"
+    _, output, seconds = verify("mixed", "repair", "--write")
     (folder / "output.txt").write_text(output, encoding="utf-8")
-    changed = (folder / "mixed" / file.name).read_text(encoding="utf-8") != text
-    if code not in (0, before) or verify("mixed", "all")[0] not in (0, before):
-        return f"not repaired: exit code {code}"
-    return f"repaired in {seconds:.0f} s" if changed else "still holds"
+    after = proved("mixed")
+    word = "repaired" if after >= before else "not repaired"
+    return f"{word} in {seconds:.0f} s; theorems proved: {before}, then {broken}, then {after}"
 
 
 def main() -> int:
@@ -130,10 +131,17 @@ def main() -> int:
     parser.add_argument("repository", type=Path)
     parser.add_argument("folder", type=Path)
     parser.add_argument("--list", action="store_true", help="only list the cases")
+    parser.add_argument("--lines", type=int, default=700, help="leave out longer modules")
     parser.add_argument("--budget", default="1")
     given = parser.parse_args()
-    repository = Repository(given.repository)
+    repository, seen = Repository(given.repository), set[tuple[str, str]]()
     for commit, file, text in sorted(repository.cases(), key=lambda case: len(case[2])):
+        if (
+            text.count("\n") > given.lines
+            or (key := (text, repository.git("show", f"{commit}:{file}"))) in seen
+        ):
+            continue  # a rebased commit has the same texts
+        seen.add(key)
         folder = given.folder.resolve() / f"{commit}-{file.stem}"
         record = folder / "result.json"
         if not given.list and not record.exists():
