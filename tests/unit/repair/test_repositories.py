@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from tlaverify import api
 from tlaverify.cli.start import run
 
 SPEC = r"""---- MODULE C ----
@@ -124,3 +125,38 @@ def test_writing_one_proof_keeps_the_others() -> None:
     assert run(["infer", "C.tla", "--write"]) == 0
     assert run(["infer", "C.tla", "--property", "TypeOK", "--write", "CProof.tla"]) == 0
     assert "THEOREM BoundedHolds" in read("CProof.tla")
+
+
+def test_a_cited_lemma_that_a_person_adds_to_a_generated_module_is_not_auxiliary() -> None:
+    Path("P.tla").unlink()
+    assert run(["infer", "C.tla", "--write"]) == 0
+    own = "LEMMA Mine == 1 + 1 = 2 OBVIOUS\nTHEOREM Other == 2 > 1 BY Mine\nTHEOREM BoundedHolds"
+    write("CProof.tla", read("CProof.tla").replace("THEOREM BoundedHolds", own))
+    assert run(["ledger", "update"]) == 0
+    write("CProof.tla", read("CProof.tla").replace("1 + 1 = 2", "TRUE"))
+    assert run(["ledger", "check"]) == 13
+
+
+def test_a_skipped_model_and_the_file_of_another_tool_block_nothing() -> None:
+    write("C_witness.cfg", MODEL.format("Small"))
+    write("setup.cfg", "[metadata]\nname = counter\n")
+    write("tlaverify.toml", read("tlaverify.toml") + 'skip_models = ["C_witness.cfg"]\n')
+    assert run(["ledger", "update"]) == 0
+    assert run(["repair"]) == 0
+
+
+def test_a_proof_module_does_not_hide_the_only_specification() -> None:
+    Path("P.tla").unlink()
+    Path("C.cfg").rename("small.cfg")
+    assert run(["infer", ".", "--write"]) == 0
+    assert run(["ledger", "update"]) == 0
+    assert run(["ledger", "check"]) == 0
+
+
+def test_the_api_protects_an_invariant_that_a_distant_module_checks() -> None:
+    write("P.tla", proof := PROOF.replace("x <= N\n", "x <= N /\\ x <= 2\n"))
+    Path("far").mkdir()
+    write("far/away/MC.tla", "---- MODULE MC ----\nEXTENDS P\n====\n")
+    write("far/away/MC.cfg", MODEL.format("Inv"))
+    result = api.repair(Path("P.tla"), others=[Path("far/away/MC.tla")])
+    assert result.violations and result.after == proof

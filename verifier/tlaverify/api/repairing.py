@@ -18,13 +18,16 @@ from tlaverify.syntax.source import read_source, source_of
 
 def repair(
     module: Module, *, rename: Mapping[str, str] | None = None, assume: Sequence[str] = (),
-    max_states: int = MAX_STATES, ledgers: Path | None = None, job: Job | None = None,
+    max_states: int = MAX_STATES, ledgers: Path | None = None, others: Sequence[Path] = (),
+    job: Job | None = None,
 ) -> ModuleRepair:
     """Mend the proofs of the module, and check the new text. No file is written.
 
     The arguments are those of ``verify repair``. If the job is cancelled, the result has the old text.
 
     ledgers  the folder of the ledgers, whose digests identify renamed definitions.
+    others   module files that may use this one.  The definitions that they use stay as they are.  The job's
+             texts and the modules in the same folder or directly below it need not be listed.
     """
     job = job or Job()
     path, workspace = job.workspace(module)
@@ -33,8 +36,9 @@ def repair(
     except DiagnosticError as error:
         return ModuleRepair(path, "", "", errors=error.diagnostics, unreadable=True)
     digests = {} if ledgers is None else definition_digests(ledgers)
-    options = RepairOptions(rename or {}, tuple(assume), digests, max_states=max_states)
     texts = {Path(other.path): other.text for other in job.texts}
+    users = (*others, *(file for file in texts if file.is_file()))
+    options = RepairOptions(rename or {}, tuple(assume), digests, users, max_states)
     with CancellableProver(replace(job.options, refuter=REFUTER)) as prover:
         prover.pool.token = job.token
         try:

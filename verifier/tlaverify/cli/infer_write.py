@@ -125,6 +125,7 @@ def _update(
         file, read_source(file).text, roots
     )
     console.status()
+    console.lines([f"note: {note}" for note in result.notes])
     if not result.proved:
         console.text(f"{file} is not written, because its other theorems stay unproved: verify repair {file}")
         return None
