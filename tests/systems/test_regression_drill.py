@@ -156,12 +156,12 @@ FAIL: dict[str, tuple[str, Edit, list[str]]] = {
     "a guard weakened": (
         "paxos",
         replacing(PAXOS, ("m2.acc = a => m.bal >= m2.bal", "m2.acc = a => m.bal + 1 >= m2.bal")),
-        ["PaxosHistVarAuto!SafeAtStable/goal is", "changed definitions: PaxosHistVarAuto!Phase2b"],
+        ["error[violated]: the property Inv is now false, after 7 steps", "| Phase2b(a) =="],
     ),
     "a conjunct dropped": (
         "paxos",
         replacing(PAXOS, ('  /\\ ~ \\E m \\in sent : (m.type = "2a") /\\ (m.bal = b)\n', "")),
-        ["PaxosHistVarAuto!Inductive/goal is", "changed definitions: PaxosHistVarAuto!Phase2a"],
+        ["error[violated]: the property Inv is now false, after 5 steps", "| Phase2a(b) =="],
     ),
     "a proof OMITTED": (
         "paxos",
@@ -174,7 +174,7 @@ FAIL: dict[str, tuple[str, Edit, list[str]]] = {
     "a citation lost": (
         "paxos",
         replacing(PAXOS, (AGREEMENT, AGREEMENT.replace("QuorumAssumption ", ""))),
-        ["error[ledger-unproved]: PaxosHistVarAuto!Agreement/goal is"],
+        ["error[ledger-unproved]: PaxosHistVarAuto!Agreement: no violation was found", "Agreement/goal is"],
     ),
     "a theorem's statement changed": (
         "paxos",
@@ -226,18 +226,12 @@ FAIL: dict[str, tuple[str, Edit, list[str]]] = {
     "a guard dropped in a module that is extended": (
         "bakery",
         replacing(SYSTEM, ("  /\\ localCh[i][j] = 0\n", "")),
-        [
-            "BakeryDeconstructedAtomicAuto!Invariance!<1>2/goal is",
-            "changed definitions: BakeryDeconstructedAtomic!L2",
-        ],
+        ["error[violated]: the property Inv is now false, after 9 steps", "| L2(i, j) =="],
     ),
     "a guard changed in a module that is extended": (
         "bakery",
         replacing(SYSTEM, ("n > localNum[i][j]", "n >= localNum[i][j]")),
-        [
-            "theorem BakeryDeconstructedAtomicAuto!MutualExclusion says something else",
-            "changed definitions: BakeryDeconstructedAtomic!M",
-        ],
+        ["error[violated]: the property Inv is now false, after 9 steps", "| M(i) =="],
     ),
     "mutual exclusion emptied": (
         "bakery",
@@ -302,7 +296,8 @@ def test_a_weaker_solver_is_stopped_by_name(drill: Drill) -> None:
     """cvc5 alone, on a sliver of the budget, stands for a solver that proves less than the last one did."""
     done = drill.verify("ledger", "check", "paxos", "--solver", "cvc5", "--budget", "0.001")
     assert done.returncode == 13
-    assert "error[ledger-unproved]: PaxosHistVarAuto!Inductive/goal is unknown" in done.stdout
+    assert "error[ledger-unproved]: PaxosHistVarAuto!Inductive: no violation was found" in done.stdout
+    assert "PaxosHistVarAuto!Inductive/goal is unknown" in done.stdout
     assert "ledger-statement" not in done.stdout
 
 
