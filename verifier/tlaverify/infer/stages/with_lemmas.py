@@ -214,7 +214,9 @@ def search_and_prove(
     limits = [*((pause, 0.0) for pause in pauses if pause < rounds), (rounds, strategy.first_share)]
     graph: ProofGraph | Stop = Stop.PAUSED
     for turn, (limit, share) in enumerate(limits):
-        if turn or sum(o.size for o in synthesis.oracles) > _LARGE_CIRCUIT:
+        if sum(o.size for o in synthesis.oracles) > _LARGE_CIRCUIT:
+            yield Cost.LONG_SEARCH
+        elif turn:
             yield Cost.FALLBACK if synthesis.rounds <= _TURN_ROUNDS else Cost.LONG_SEARCH
         synthesis.assume(run.shared.proved.lemmas)
         graph = synthesis.run(limit, (lambda _: False) if by_action else proved, report, share)
