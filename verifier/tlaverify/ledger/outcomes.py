@@ -61,12 +61,18 @@ def condensed(
         elif name in broken or name in following:
             assumed = (c for c in group if c.code == "ledger-assumption" and c.message.endswith(_ASSUMED))
             yield from map(diagnostic_of, islice(assumed, 1))
+        elif _only_conditional(group) and any(root.partition("!")[0] == module for root in broken):
+            continue  # a generated lemma, whose assumptions the ledger does not list
         elif any(c.regression for c in group):
             yield from [_joined(group, clean)] * (name not in unreadable or module not in false)
         elif not (broken or false or unreadable):  # a new meaning matters once the proofs hold
             cause = group[0].cause if group[0].code == "ledger-statement" else None
             restated.setdefault((module, cause) if cause else name, []).extend(group)
     yield from (_joined(group, clean) for group in restated.values())
+
+
+def _only_conditional(group: Sequence[Change]) -> bool:
+    return all(" is conditional, but " in change.message for change in group)
 
 
 def needs_repair(change: Change) -> bool:
