@@ -299,8 +299,10 @@ def _prove(
         yield Cost.FULL_PROOF
         if plan.invariant.proved.keys() != run.shared.proved.by_name.keys():
             return (yield from search_and_prove(run, synthesis))
+        whole_steps = {} if plan.problem.steps else {"split": False}  # a property's premises stay split
         resumed = (
-            first.plan.with_steps(first.steps(first.unproved), optional=True, split=False) if first else plan
+            first.plan.with_steps(first.steps(first.unproved), optional=True, **whole_steps)
+            if first else plan
         )
         checked = check_with_repairs(resumed, checker)
     checked = drop_unused_assumptions(
