@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from string import digits
 
 from tlaverify.infer.certify.check import Checked
-from tlaverify.kernel.term import Term, is_builtin
+from tlaverify.kernel.binders import placeholder
+from tlaverify.kernel.rewrite import substitute
+from tlaverify.kernel.term import Symbol, Term, is_builtin, ref
 from tlaverify.properties.parts import FairAction, Liveness, PropertyPart
 from tlaverify.properties.proof.module import PropertyPlan
 from tlaverify.properties.reduction import Reduced
@@ -48,5 +51,9 @@ class PropertyOutcome:
 
 
 def _action(fair: FairAction) -> str:
+    """The action, with its parameters named as in the specification: without the numbers of ``Variables``."""
     assert is_builtin(fair.taken, "<<>>_")
-    return show(fair.taken.args[0], ONE_LINE)
+    names = {b.symbol: b.symbol.name.rstrip(digits) for b in fair.bounds}
+    distinct = len(set(names.values())) == len(names)
+    values: dict[Symbol, Term] = {s: ref(placeholder(name)) for s, name in names.items() if distinct}
+    return show(substitute(fair.taken.args[0], values), ONE_LINE)

@@ -53,8 +53,8 @@ def formulas_of_nested_terms(
         domain = {*structure.alternatives(type_.args[0])}
         for index, values in structure.state_parts(types):
             if len(index.parameters) < 2 and domain <= {*structure.alternatives(values)}:
-                value = builtin("APPLY", ref(variable), index.term)
-                for part, own in structure.parts(value, type_.args[1], index.parameters):
+                target = builtin("APPLY", ref(variable), index.term)
+                for part, own in structure.parts(target, type_.args[1], index.parameters):
                     yield from formulas_about(structure, part, own)
 
 
