@@ -77,7 +77,8 @@ def infer(file: Path) -> int:
 
 
 def test_the_whole_gallery_is_covered() -> None:
-    assert {file.stem for file in PROTOCOLS.glob("*.tla")} == PROPERTIES.keys()
+    protocols = (f for f in PROTOCOLS.glob("*.tla") if "VARIABLE" in f.read_text(encoding="utf-8"))
+    assert {file.stem for file in protocols} == PROPERTIES.keys()  # the others add properties to a protocol
 
 
 @pytest.mark.parametrize("change", CHANGES)

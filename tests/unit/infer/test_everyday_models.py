@@ -14,6 +14,8 @@ from tlaverify import api
 from tlaverify.cli.start import run
 from tlaverify.schedule.options import Options
 
+pytestmark = pytest.mark.slow
+
 MODELS = Path(__file__).parents[2] / "data" / "everyday"
 
 PAIRS = r"""---- MODULE Pairs ----
@@ -66,7 +68,7 @@ def replace_in(file: str, old: str, new: str) -> None:
         ("Turnstile", "NeverStuck", "Proc # {}", "holder' = None /\\ pc'", "holder' = p /\\ pc'"),
         ("Pool", "NotOvercommitted", "Used(Tenants) = Pages", "free + leased[t]", "free + 2"),
         pytest.param(
-            "Bank", "NoMoneyPrinted", "AmountsChange", "![b] = @ + n", "![b] = @ + 2", marks=pytest.mark.slow
+            "Bank", "NoMoneyPrinted", "AmountsChange", "![b] = @ + n", "![b] = @ + 2"
         ),
         ("Unrelated", "Alone", "busy", r"~busy /\ at[d]", "at[d]"),
     ],
@@ -83,7 +85,6 @@ def test_a_proof_and_its_false_twin(
     assert "violated" in {c["status"] for c in twin["checks"]}
 
 
-@pytest.mark.slow
 def test_invariants_share_lemmas_and_one_module_has_all_proofs(capsys: pytest.CaptureFixture[str]) -> None:
     names = ("TypeOK", "AtMostOnce", "NoPhantomCharge", "NothingLost")
     found = infer(

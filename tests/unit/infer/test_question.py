@@ -140,7 +140,8 @@ def test_constants_that_contradict_an_added_assumption_refute_nothing(ask: Ask) 
     )
     Path("Cap.cfg").write_text("SPECIFICATION Spec CONSTANT N = 2 INVARIANT Big", encoding="utf-8")
     found = ask("Cap.tla", "--assume", "N \\in Nat /\\ N > 2")
-    assert (found["exit"], statuses(found)) == (11, {"Big": "proved", "no deadlock": "not checked"})
+    unchecked = dict.fromkeys(("the model", "no deadlock"), "not checked")
+    assert (found["exit"], statuses(found)) == (11, {"Big": "proved", **unchecked})
     assert "the constants in Cap.cfg do not fit" in found["text"]
 
 

@@ -6,6 +6,8 @@ import json
 
 import pytest
 
+pytestmark = pytest.mark.slow
+
 COUNTER = r"""---- MODULE Counter ----
 EXTENDS Integers
 CONSTANT Limit
@@ -83,7 +85,6 @@ def test_a_theorem_that_does_not_cover_a_check_hides_no_violation(project, name)
     assert (code, outcome, verdicts[false]) == (13, "false", "violated")
 
 
-@pytest.mark.slow
 def test_an_assumption_that_only_a_replacement_makes_true_covers_nothing(project):
     project.edit(SPEC, "Small ==", "Allowed == 0..5\nAny == Nat\nSmall ==")
     project.edit("specs/CounterProof.tla", "Limit \\in 0..5", "Limit \\in Allowed\nUSE DEF Allowed")
@@ -91,7 +92,6 @@ def test_an_assumption_that_only_a_replacement_makes_true_covers_nothing(project
     assert gate(project)[2]["Small"] == "violated"
 
 
-@pytest.mark.slow
 def test_a_theorem_about_a_copy_of_the_specification_covers_nothing(project):
     project.file("specs/old").mkdir()
     project.file("specs/CounterProof.tla").rename(project.file("specs/old/CounterProof.tla"))
@@ -100,7 +100,6 @@ def test_a_theorem_about_a_copy_of_the_specification_covers_nothing(project):
     assert gate(project)[2]["Bounded"] == "violated"
 
 
-@pytest.mark.slow
 def test_no_ledger_excuses_a_violation(project):
     project.edit(CFG, "Bounded", "Bounded Init")
     before = project.state()
@@ -109,7 +108,6 @@ def test_no_ledger_excuses_a_violation(project):
     assert gate(project)[:2] == (10, "false")
 
 
-@pytest.mark.slow
 def test_an_unfinished_test_never_passes(project):
     project.edit(SPEC, "====", "Positive == n >= 0\n====")
     project.file(CFG).write_text("SPECIFICATION Wild\nCONSTANT Limit = 3\nINVARIANT Positive\n")
@@ -128,7 +126,6 @@ ACCEPTED = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", [*ACCEPTED, "deleted"])
 def test_a_change_of_the_model_gives_13_until_it_is_accepted(project, name):
     project.file(CFG).unlink() if name == "deleted" else project.edit(CFG, *ACCEPTED[name])
@@ -137,7 +134,6 @@ def test_a_change_of_the_model_gives_13_until_it_is_accepted(project, name):
     assert gate(project)[:2] == (0, "passed")
 
 
-@pytest.mark.slow
 def test_the_three_outcomes_are_short_and_stand_at_the_changed_action(project):
     def said(*flags):
         done = project.verify("ledger", "check", *flags)
@@ -158,7 +154,6 @@ def test_the_three_outcomes_are_short_and_stand_at_the_changed_action(project):
     assert gate(project)[:2] == (0, "passed")
 
 
-@pytest.mark.slow
 def test_a_lasso_that_needs_enabled_of_a_let_is_confirmed(project):
     """The evaluator must look into the LET to see that Stay is disabled, so that stuttering is fair."""
     more = "Stay == LET m == n IN n' = m\nFair == Spec /\\ WF_n(Stay)\nLive == <>(n = 1)\n===="
@@ -167,14 +162,12 @@ def test_a_lasso_that_needs_enabled_of_a_let_is_confirmed(project):
     assert gate(project)[2]["Live"] == "violated"
 
 
-@pytest.mark.slow
 def test_an_assumption_may_use_a_module_that_the_specification_lacks(project):
     project.edit("specs/CounterProof.tla", "TLAPS", "TLAPS, FiniteSets")
     project.edit("specs/CounterProof.tla", "Limit \\in 0..5", "Limit \\in 0..5 /\\ IsFiniteSet({Limit})")
     assert gate(project)[2]["Small"] == "proved"
 
 
-@pytest.mark.slow
 def test_only_the_first_failing_step_of_a_theorem_gets_the_whole_portfolio(new_project):
     steps = "".join(f"<1>{i}. N + {i} > {i} BY DEF N\n" for i in (1, 2, 3))
     project = new_project(

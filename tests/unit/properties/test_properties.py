@@ -17,6 +17,8 @@ from tlaverify.api.proving import FoundProof
 from tlaverify.cli.start import run
 from tlaverify.schedule.options import Options
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[3]
 Ask = Callable[..., dict[str, Any]]
 

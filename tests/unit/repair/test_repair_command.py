@@ -13,6 +13,8 @@ from pathlib import Path
 import pytest
 from lock_example import CANCEL, CONFIGURATION, NO_GUARD, PICKY, PROOF, SPEC, changed, write_lock
 
+pytestmark = pytest.mark.slow
+
 Verify = Callable[..., subprocess.CompletedProcess[str]]
 TWO = ("====", "Typed == free \\in BOOLEAN\n====")
 
@@ -126,7 +128,6 @@ def test_a_generated_module_follows_its_model_and_keeps_a_comment(verify: Verify
     assert verify("all").returncode == 0
 
 
-@pytest.mark.slow
 def test_a_check_that_is_given_up_takes_its_theorem_with_it(verify: Verify, generated: Path) -> None:
     assert verify("ledger", "update").returncode == 0
     edit(generated.with_name("Lock.tla"), NO_GUARD)

@@ -9,6 +9,8 @@ from lock_example import CANCEL, JOB, NO_GUARD, PICKY, PROOF, SPEC, changed, dif
 
 from tlaverify import api
 
+pytestmark = pytest.mark.slow
+
 
 def repaired(file: Path) -> api.ModuleRepair:
     """The repair, after the ordinary checker has proved its text."""
@@ -64,14 +66,12 @@ def test_a_name_that_the_specification_takes_is_freed(tmp_path: Path) -> None:
     assert result.after == changed(PROOF, ("Held", "Held1"), (" /\\ TRUE", "  /\\ TRUE"))
 
 
-@pytest.mark.slow
 def test_an_auxiliary_invariant_gets_the_missing_lemma(tmp_path: Path) -> None:
     result = repaired(write_lock(tmp_path, PICKY))
     assert any(change.startswith("auxiliary invariant: added") for change in result.changes)
     assert "Inv == Types /\\ Mutex /\\ Held /\\ " in result.after
 
 
-@pytest.mark.slow
 def test_a_false_lemma_is_dropped_and_listed(tmp_path: Path) -> None:
     proof = changed(
         PROOF, ("Inv == Types", 'Known == \\A p \\in Proc : pc[p] # "gone"\nInv == Known /\\ Types'),
@@ -82,7 +82,6 @@ def test_a_false_lemma_is_dropped_and_listed(tmp_path: Path) -> None:
     assert "\nKnown ==" in result.after and "Inv == Types /\\ Mutex /\\ Held\n" in result.after
 
 
-@pytest.mark.slow
 def test_an_invariant_that_a_theorem_states_gets_support_and_keeps_its_meaning(tmp_path: Path) -> None:
     result = repaired(write_lock(tmp_path, PICKY, proof=changed(PROOF, ("[]Mutex", "[]Inv"))))
     assert "Inv == Types /\\ Mutex /\\ Held\n" in result.after

@@ -9,6 +9,8 @@ import pytest
 from tlaverify import api
 from tlaverify.cli.start import run
 
+pytestmark = pytest.mark.slow
+
 SPEC = r"""---- MODULE C ----
 EXTENDS Integers
 CONSTANT N

@@ -22,7 +22,7 @@ from tlaverify.kernel.codes import CODES
         ("A == \\A x \\in S, y : z", (2, 20), "syntax", "without a bound", "every variable"),
         ("A == “x”", (2, 6), "syntax", "U+201C", "ASCII"),
         ("A == x\\A", (2, 7), "syntax", "unexpected \\A", "blank"),
-        ('A == "a\\q"', (2, 6), "syntax", "\\q is no escape", "escapes are"),
+        ('A == "a\\q"', (2, 6), "syntax", "\\q is not an escape", "escapes are"),
         ("A == {x' \\in S : y \\in T}", (2, 7), "syntax", "two ways", "parentheses"),
         ("VARIABLES x, IN", (2, 14), "reserved-word", "IN is a reserved word", "another name"),
         ("A == x \\in ASSUME", (2, 12), "reserved-word", "ASSUME is a reserved word", ""),
