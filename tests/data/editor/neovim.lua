@@ -45,7 +45,7 @@ wait_for("the quick fix", function()
   }, patience)
   for _, answer in pairs(answers or {}) do
     for _, action in ipairs(answer.result or {}) do
-      if action.kind == "quickfix" then fix = action end
+      if action.kind == "quickfix" and action.edit then fix = action end -- the repair is a command
     end
   end
   return fix ~= nil
