@@ -128,16 +128,19 @@ class Expressions(Chains):
 
     def _string(self, node: Node) -> Expr:
         inside = self.text(node)[1:-1]
+        span = self.span(node)
+        if span.line in self.blanked.tabs:  # the blanked text has spaces in place of the string's tabs
+            inside = self.source.line(span.line)[span.column : span.end_column - 2]
         for escape in _ESCAPE.findall(inside):
             if escape not in _ESCAPES:
                 self.fail(
                     "syntax",
                     f"\\{escape} is not an escape sequence",
-                    self.span(node),
+                    span,
                     hint='the escapes are \\" \\\\ \\t \\n \\f \\r',
                 )
         value = _ESCAPE.sub(lambda match: _ESCAPES[match[1]], inside)
-        return ast.StringLiteral(value, span=self.span(node))
+        return ast.StringLiteral(value, span=span)
 
     def _at(self, node: Node) -> Expr:
         return ast.At(span=self.span(node))
