@@ -233,6 +233,12 @@ class Units(Expressions):
             children = children[1:]
         op = self._arity(children[0])
         domain = self.expression(children[2]) if len(children) == 3 else None
+        if kind == "VARIABLE" and op.arity:
+            hint = f"declare an operator that depends on the state with NEW STATE {op.name}(_)"
+            self.fail("syntax", "a variable takes no arguments", op.span, hint=hint)
+        if domain is not None and (kind != "CONSTANT" or op.arity):
+            hint = "state the membership as an assumption of its own"
+            self.fail("syntax", "only a constant without arguments can have a domain", domain.span, hint=hint)
         last = op.span if domain is None else domain.span
         return ast.NewDecl(kind, op, domain, span=join(self.span(node), last))
 
