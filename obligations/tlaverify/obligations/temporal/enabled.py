@@ -45,7 +45,8 @@ def enabled_facts(
     """
     if not enabled or len(enabled) > _MAX_ACTIONS:
         return []
-    actions = [(atom(name), formula(action)) for name, action in enabled.items()]
+    known = list(enabled.items())  # translating an action adds the atoms of the ENABLEDs inside it
+    actions = [(atom(name), formula(action)) for name, action in known]
     now = [f.formula for f in facts if f.any_next]
     ever = [f.formula for f in facts if f.any_next and f.boxed]
     out: list[Formula] = []
