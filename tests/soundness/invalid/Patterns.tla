@@ -32,4 +32,12 @@ THEOREM Pt18 == ASSUME NEW p \in S, NEW q \in S, p # <<p[1], p[2]>>, q # <<q[1],
 OBVIOUS
 THEOREM Pt19 == [<<a, b>> \in {1, "x"} |-> a][1] = [<<a, b>> \in {1, "x"} |-> a]["x"] OBVIOUS
 THEOREM Pt20 == [<<a, b>> \in S |-> 1] = [p \in S |-> 1] OBVIOUS
+\* functions with different bodies need not agree on what is no pair
+THEOREM Pt21 == [<<a, b>> \in {<<>>} |-> 0] = [<<a, b>> \in {<<>>} |-> 1] OBVIOUS
+THEOREM Pt22 == \A j, k : [<<a, b>> \in {<<>>} |-> j] = [<<a, b>> \in {<<>>} |-> k] OBVIOUS
+THEOREM Pt23 == [<<a, b>> \in {<<1, 5, 6>>} |-> a] = [<<a, b>> \in {<<1, 5, 6>>} |-> 1] OBVIOUS
+THEOREM Pt24 == [<<a, b>> \in {<<>>}, c \in {1} |-> 0] = [<<a, b>> \in {<<>>}, c \in {1} |-> c] OBVIOUS
+\* and no expression names that value
+THEOREM Pt25 == [<<a, b>> \in {<<>>} |-> 0][<<>>] = <<>>[CHOOSE v : v \notin DOMAIN <<>>] OBVIOUS
+THEOREM Pt26 == [<<a, b>> \in {<<>>} |-> 0][<<>>] = <<<<>>, 0>>[0] OBVIOUS
 ====

@@ -14,4 +14,6 @@ THEOREM Vt07 == {<<a, b>> : <<b, a>> \in {<<1, 2>>}} = {<<2, 1>>} OBVIOUS
 THEOREM Vt08 == {<<a, b>> \in S : TRUE} \subseteq S OBVIOUS
 \* what is open for other arguments is open in the same way
 THEOREM Vt09 == ASSUME NEW R PROVE [<<a, b>> \in R |-> a] = [<<c, d>> \in R |-> c] OBVIOUS
+THEOREM Vt10 == [<<a, b>> \in {<<>>} |-> 1 + 1] = [<<a, b>> \in {<<>>} |-> 2] OBVIOUS
+THEOREM Vt11 == [<<a, b>> \in {<<>>, <<1, 5>>} |-> b][1, 5] = 5 OBVIOUS
 ====

@@ -238,6 +238,7 @@ STRICT: Final[dict[str, Rule]] = {
     "{}": lambda a, w: frozenset(a),
     "\\X": _product,
     "APPLY": lambda a, w: compare.apply_function(a[0], a[1], w),
+    "UNSPECIFIED": lambda a, w: Undefined(f"{to_text(a[0])} does not match the function's tuple pattern"),
     "DOMAIN": _domain,
     "[->]": _function_set,
     "<<>>": lambda a, w: a,

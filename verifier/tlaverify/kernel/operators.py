@@ -84,6 +84,8 @@ OPERATORS: Final[dict[str, Operator]] = {o.name: o for o in (
     _row("\\X", "set * -> set", "Cartesian product (flat)", infinite=True),
     # functions, tuples, records; r.f is APPLY(r, "f") and f[a, b] is APPLY(f, <<a, b>>)
     _row("APPLY", "function any -> any", "f[e]", partial=True),
+    # no module can write this operator, so no proof can assume anything about its values
+    _row("UNSPECIFIED", "any any -> any", "f[e] if e does not match the tuple pattern of f", partial=True),
     _row("DOMAIN", "function -> set", "domain"),
     _row("[->]", "set set -> set", "[S -> T]", infinite=True),
     # nested and several updates are nested EXCEPTs

@@ -6,11 +6,11 @@ A pattern over a product becomes bounds over its factors.  Other patterns are ex
     \\A <<x, y>> \\in S : P          is  \\A x, y : <<x, y>> \\in S => P
     {<<x, y>> \\in S : P}            is  {p \\in S : p = <<p[1], p[2]>> /\\ P}   (p[i] for the names in P)
     {e : <<x, y>> \\in S}            is  {e : p \\in {p \\in S : p = <<p[1], p[2]>>}}
-    [<<x, y>> \\in S |-> e]          is  [p \\in S |-> IF p = <<p[1], p[2]>> THEN e ELSE anything(p)]
+    [<<x, y>> \\in S |-> e]          is  [p \\in S |-> IF p = <<p[1], p[2]>> THEN e ELSE UNSPECIFIED(p, d)]
 
-If S contains elements that are not such tuples, TLA+ does not define the function's values for them.  The
-term must not define them either, so it uses another undefined value: ``anything(p)`` is p applied outside its
-domain, ``p[CHOOSE v : v \\notin DOMAIN p]``.
+If an element p of S is not such a tuple, "Specifying Systems" gives the function the value d: e with the
+components of ``CHOOSE z : FALSE`` for the names.  TLC reports an error instead.  So the term leaves the value
+unspecified, but lets it depend on d: functions that differ in d must not be equal.
 
 Source: "Specifying Systems", section 16.1.2 and table 3 (what a tuple pattern abbreviates).
 """
@@ -131,10 +131,13 @@ def function(groups: tuple[Group, ...], body: Term) -> Bind:
         # A pattern over a product is projected, too: the tuple is one of several arguments.
         p, shape, inner = _projected(group, body)
         if group.bounds() is None:
-            v = fresh("v")
-            outside = builtin("~", builtin("\\in", ref(v), builtin("DOMAIN", ref(p))))
-            anything = builtin("APPLY", ref(p), bind(Binder.CHOOSE, (Bound(v, None),), outside))
-            inner = builtin("IF", shape, inner, anything)
+            inner = builtin("IF", shape, inner, _unspecified_value(p, inner))
         body = inner
         bounds.append(Bound(p, group.domain))
     return bind(Binder.FUNCTION, bounds, body)
+
+
+def _unspecified_value(p: Symbol, body: Term) -> Term:
+    """The value of a function with this body for an argument ``p`` that does not match its tuple pattern."""
+    no_tuple = bind(Binder.CHOOSE, (Bound(fresh("z"), None),), builtin("FALSE"))
+    return builtin("UNSPECIFIED", ref(p), substitute(body, {p: no_tuple}))

@@ -236,6 +236,8 @@ class OneLine:
             return "<<" + ", ".join(map(f, args)) + ">>", ATOM
         if op == "APPLY":
             return self._application(args[0], args[1], names)
+        if op == "UNSPECIFIED":  # TLA+ has no name for it; a pair has no element 0
+            return f"<<{f(args[0])}, {f(args[1])}>>[0]", ATOM
         if op == "EXCEPT":
             return self._except(args, names), ATOM
         if op == "[->]":

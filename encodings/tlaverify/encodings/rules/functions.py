@@ -5,7 +5,15 @@ from __future__ import annotations
 from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import BindRule, Encoder, Env, Rule
 from tlaverify.encodings.forms import type_of
-from tlaverify.encodings.rules.by_form import apply, apply_uninterpreted, by_cases, domain, equal, is_function
+from tlaverify.encodings.rules.by_form import (
+    apply,
+    apply_uninterpreted,
+    by_cases,
+    domain,
+    equal,
+    is_function,
+    unspecified,
+)
 from tlaverify.encodings.smt import FALSE, TRUE, Expr
 from tlaverify.encodings.types import ANY, FunT, TupT, Type, closed, combine, flat, join, merge
 from tlaverify.encodings.values import FunVal, IntVal, IteVal, RecVal, SetVal, StrVal, TupVal, UVal, Value
@@ -14,6 +22,10 @@ from tlaverify.kernel.term import Apply, Bind
 
 def _apply(enc: Encoder, t: Apply, env: Env) -> Value:
     return apply(enc, enc.value(t.args[0], env), enc.value(t.args[1], env))
+
+
+def _unspecified(enc: Encoder, t: Apply, env: Env) -> Value:
+    return unspecified(enc, "unspecified", [enc.value(a, env) for a in t.args])
 
 
 def _domain(enc: Encoder, t: Apply, env: Env) -> Value:
@@ -145,5 +157,11 @@ def _pairs(enc: Encoder, domains: list[Value]) -> Value:
     return SetVal(member, types)
 
 
-RULES: dict[str, Rule] = {"APPLY": _apply, "DOMAIN": _domain, "[->]": _function_set, "EXCEPT": _except}
+RULES: dict[str, Rule] = {
+    "APPLY": _apply,
+    "UNSPECIFIED": _unspecified,
+    "DOMAIN": _domain,
+    "[->]": _function_set,
+    "EXCEPT": _except,
+}
 BINDERS: dict[str, BindRule] = {"FUNCTION": _function}
