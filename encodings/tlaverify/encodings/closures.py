@@ -10,7 +10,7 @@ from __future__ import annotations
 from typing import Any
 
 from tlaverify.encodings import smt
-from tlaverify.encodings.smt import BOOL, INT, Expr, U
+from tlaverify.encodings.smt import INT, Expr, U
 from tlaverify.kernel.dataclass import dataclass
 
 
@@ -64,16 +64,16 @@ def _abstract(e: Expr, keep: frozenset[Expr], parts: dict[Expr, Expr]) -> Expr:
     """``e`` with variables for its largest subterms that do not use ``keep``; adds these to ``parts``."""
     if e in keep:
         return e
-    movable = e.kind == "var" or (e.sort in (U, INT) and e.kind != "lit")
+    movable = e.op is smt.VARIABLE or (e.sort in (U, INT) and e.op is not smt.LITERAL)
     if movable and not e.free & keep:
         found = parts.get(e)
         if found is None:
             found = parts[e] = smt.var(f"p{len(parts)}", e.sort)
         return found
-    if e.kind == "quant":
+    if e.bound:
         inner = keep | frozenset(e.bound)
         pats = tuple(tuple(_abstract(t, inner, parts) for t in p) for p in e.pats)
-        return Expr("quant", e.op, (_abstract(e.args[0], inner, parts),), BOOL, e.bound, pats)
+        return smt.quantified(e.op, _abstract(e.args[0], inner, parts), e.bound, pats)
     if not e.args:
         return e
-    return Expr(e.kind, e.op, tuple(_abstract(a, keep, parts) for a in e.args), e.sort)
+    return e.with_args(tuple(_abstract(a, keep, parts) for a in e.args))

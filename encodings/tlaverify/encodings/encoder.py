@@ -230,7 +230,7 @@ class Encoder(Vocabulary):
             return v.e
         match v:
             case IntVal(e):
-                if e.op == "u2i!" and self.is_int(e.args[0]) == TRUE:
+                if e.name == "u2i!" and self.is_int(e.args[0]) == TRUE:
                     return e.args[0]
                 return self.int_u(e)
             case BoolVal(e):
@@ -364,7 +364,7 @@ class Encoder(Vocabulary):
         """Whether ``e`` converts the variable ``v`` of sort U to an integer, or tests if it is one."""
         if v not in e.free:
             return False
-        if e.kind == "app" and e.op in ("isint!", "u2i!") and e.args[0] == v:
+        if e.op is smt.APPLY and e.name in ("isint!", "u2i!") and e.args[0] == v:
             return True
         return any(self.casts(a, v) for a in e.args)
 
@@ -402,5 +402,5 @@ class Encoder(Vocabulary):
             return smt.ite(s.test, self.member(x, s.then), self.member(x, s.other))
         element, inside = self.to_u(x), self.to_u(s)
         if not inside.args and not inside.free:  # if {} is not in S but t is, then t # {}: compare the two
-            self._argument(f"in! {inside.op}", 0, element, x)
+            self._argument(f"in! {inside.name}", 0, element, x)
         return self.in_u(element, inside)

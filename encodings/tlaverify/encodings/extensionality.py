@@ -42,17 +42,15 @@ def mark_extensionality(enc: Encoder, e: Expr) -> Expr:
 
 
 def _mark(enc: Encoder, e: Expr, *, positive: bool) -> Expr:
-    if e.kind == "quant":
-        return Expr("quant", e.op, (_mark(enc, e.args[0], positive=positive),), BOOL, e.bound, e.pats)
-    if e.kind != "op":
-        return e
-    if e.op == "not":
+    if e.bound:
+        return smt.quantified(e.op, _mark(enc, e.args[0], positive=positive), e.bound, e.pats)
+    if e.op is smt.NOT:
         return smt.not_(_mark(enc, e.args[0], positive=not positive))
-    if e.op == "and":
+    if e.op is smt.AND:
         return smt.conj(_mark(enc, a, positive=positive) for a in e.args)
-    if e.op == "or":
+    if e.op is smt.OR:
         return smt.disj(_mark(enc, a, positive=positive) for a in e.args)
-    if e.op == "=" and not positive and e.args[0].sort == U and not any(map(_is_scalar, e.args)):
+    if e.op is smt.EQ and not positive and e.args[0].sort == U and not any(map(_is_scalar, e.args)):
         return smt.disj((e, *(smt.not_(smt.app("ext!", pair, BOOL)) for pair in _to_compare(*e.args))))
     return e
 
@@ -60,7 +58,7 @@ def _mark(enc: Encoder, e: Expr, *, positive: bool) -> Expr:
 def _to_compare(a: Expr, b: Expr) -> Iterator[tuple[Expr, Expr]]:
     """The pair ``a, b`` itself; if both apply the same operator, also the pairs of their arguments."""
     yield a, b
-    if a.op == b.op and a.kind == b.kind == "app":
+    if a.op is b.op is smt.APPLY and a.name == b.name:
         for pair in zip(a.args, b.args, strict=True):
             if pair[0] != pair[1] and pair[0].sort == U and not any(map(_is_scalar, pair)):
                 yield pair
@@ -68,4 +66,4 @@ def _to_compare(a: Expr, b: Expr) -> Iterator[tuple[Expr, Expr]]:
 
 def _is_scalar(e: Expr) -> bool:
     """Whether ``e`` is a number, a string or a Boolean.  Extensionality does not help with these."""
-    return e.op in ("i2u!", "true!", "false!") or e.op.startswith('"')
+    return e.name in ("i2u!", "true!", "false!") or e.name.startswith('"')

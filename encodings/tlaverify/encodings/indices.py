@@ -38,7 +38,7 @@ def _restated(e: Expr, splits: int, done: dict[tuple[Expr, int], Expr]) -> Expr:
         out = _restated(cases, splits - 1, done)
     else:
         args = tuple(_restated(a, splits, done) for a in e.args)
-        out = e if args == e.args else Expr(e.kind, e.op, args, e.sort, e.bound)
+        out = e if args == e.args else e.with_args(args)
         out = reduce(_shifted, (v for v in e.bound if v.sort == INT), out)
     return done.setdefault((e, splits), out)
 
@@ -46,12 +46,12 @@ def _restated(e: Expr, splits: int, done: dict[tuple[Expr, int], Expr]) -> Expr:
 def _split_off_last(e: Expr, index: Expr) -> Expr | None:
     """Apply the first equivalence if the guard is ``index <= n + 1`` and an IF tests ``index <= n``."""
     (body,) = e.args
-    for test in (t.args[0] for t in _terms(body, index) if _is(t, "ite")):
-        if _is(test, "<=") and test.args[0] == index and test.args[1].free <= e.free:
+    for test in (t.args[0] for t in _terms(body, index) if t.op is smt.ITE):
+        if test.op is smt.LE and test.args[0] == index and test.args[1].free <= e.free:
             last = smt.add(test.args[1], smt.integer(1))
             if (guard := smt.le(index, last)) in _guards(e.op, body):
                 at_last, rest = smt.replace(body, {index: last}), _decided(body, {test: TRUE, guard: TRUE})
-                if e.op == "forall":
+                if e.op is smt.FORALL:
                     return smt.conj(smt.forall(e.bound, b) for b in (at_last, smt.implies(test, rest)))
                 return smt.disj(smt.exists(e.bound, b) for b in (at_last, smt.conj((test, rest))))
     return None
@@ -59,19 +59,22 @@ def _split_off_last(e: Expr, index: Expr) -> Expr | None:
 
 def _shifted(e: Expr, index: Expr) -> Expr:
     """Apply the second equivalence if the index is an argument of functions only as ``index + c``."""
-    arguments = {a for t in _terms(e.args[0], index) if t.kind == "app" for a in t.args}
-    sums = [a for a in arguments if _is(a, "+") and a.args[0] == index and a.args[1].kind == "lit"]
+    arguments = {a for t in _terms(e.args[0], index) if t.op is smt.APPLY for a in t.args}
+    sums = [a for a in arguments if a.op is smt.PLUS and a.args[0] == index and a.args[1].op is smt.LITERAL]
     if len(sums) != 1 or index in arguments:
         return e
     body = smt.replace(e.args[0], {index: smt.sub(index, sums[0].args[1])})
-    return Expr(e.kind, e.op, (body,), e.sort, e.bound)
+    return e.with_args((body,))
 
 
 def _split_domain(e: Expr, index: Expr) -> Expr | None:
     """Apply the third equivalence if a guard ``index \\in DOMAIN s`` or ``index <= n`` contains an IF."""
-    guards = (g for g in _guards(e.op, *e.args) if g.args[:1] == (index,) and (g.op == "in!" or _is(g, "<=")))
-    for limit in (g.args[1] for g in guards if g.op == "<=" or g.args[1].op == "dom!"):
-        test = next((t.args[0] for t in _terms(limit) if _is(t, "ite")), None)
+    for guard in _guards(e.op, *e.args):
+        in_domain = guard.name == "in!" and guard.args[1].name == "dom!"
+        if guard.args[:1] != (index,) or not (in_domain or guard.op is smt.LE):
+            continue
+        limit = guard.args[1]
+        test = next((t.args[0] for t in _terms(limit) if t.op is smt.ITE), None)
         if test is not None and test.free <= e.free:
             cases = (_guarded(e, _decided(e.args[0], {test: value})) for value in (TRUE, FALSE))
             return smt.ite(test, *cases)
@@ -80,18 +83,18 @@ def _split_domain(e: Expr, index: Expr) -> Expr | None:
 
 def _guarded(e: Expr, body: Expr) -> Expr:
     """The quantifier of ``e`` with another body, in which the comparisons among its guards are TRUE."""
-    guards = [g for g in _guards(e.op, body) if _is(g, "<=")]
+    guards = [g for g in _guards(e.op, body) if g.op is smt.LE]
     rest = _decided(body, dict.fromkeys(guards, TRUE))
-    if e.op == "forall":
+    if e.op is smt.FORALL:
         return smt.forall(e.bound, smt.implies(smt.conj(guards), rest))
     return smt.exists(e.bound, smt.conj((*guards, rest)))
 
 
-def _guards(quantifier: str, body: Expr) -> list[Expr]:
+def _guards(quantifier: smt.Op, body: Expr) -> list[Expr]:
     """The conjuncts under ``\\E``, or the negated disjuncts under ``\\A``."""
-    if quantifier == "forall":
-        return [smt.not_(part) for part in body.args] if _is(body, "or") else []
-    return list(body.args) if _is(body, "and") else []
+    if quantifier is smt.FORALL:
+        return [smt.not_(part) for part in body.args] if body.op is smt.OR else []
+    return list(body.args) if body.op is smt.AND else []
 
 
 def _decided(e: Expr, values: Mapping[Expr, Expr]) -> Expr:
@@ -105,14 +108,10 @@ def _replaced(e: Expr, free: frozenset[Expr], done: dict[Expr, Expr]) -> Expr:
     if (args := tuple(_replaced(a, free, done) for a in e.args)) == e.args:
         out = e
     elif e.bound:
-        out = (smt.forall if e.op == "forall" else smt.exists)(e.bound, args[0])
+        out = (smt.forall if e.op is smt.FORALL else smt.exists)(e.bound, args[0])
     else:
         out = smt.rebuild(e, args)
     return done.setdefault(e, out)
-
-
-def _is(e: Expr, operator: str) -> bool:
-    return e.kind == "op" and e.op == operator
 
 
 def _terms(e: Expr, variable: Expr | None = None) -> Iterator[Expr]:

@@ -58,7 +58,7 @@ class Knowledge:
 
     def assuming(self, e: Expr) -> _Assumption:
         """Inside the ``with``, assume ``e``: expressions built there need only be right where ``e`` holds."""
-        return _Assumption(self, e.args if e.kind == "op" and e.op == "and" else (e,))
+        return _Assumption(self, e.args if e.op is smt.AND else (e,))
 
     def enter(self, parts: tuple[Expr, ...]) -> None:
         """Add local assumptions."""
@@ -74,7 +74,7 @@ class Knowledge:
 
     def assume(self, e: Expr) -> None:
         """Add a lasting assumption: a hypothesis that has been asserted."""
-        parts = e.args if e.kind == "op" and e.op == "and" else (e,)
+        parts = e.args if e.op is smt.AND else (e,)
         self._assumed.extend(parts)
         for p in parts:
             self._note(p)
@@ -104,7 +104,7 @@ class Knowledge:
 
     def _note(self, e: Expr) -> None:
         self._true[e] = self._true.get(e, 0) + 1
-        if e.op == "not" and e.kind == "op":
+        if e.op is smt.NOT:
             self._false[e.args[0]] = self._false.get(e.args[0], 0) + 1
         if e.compares is not None:
             self._bounds.note(e)
@@ -113,36 +113,35 @@ class Knowledge:
         if e.compares is not None:
             self._bounds.forget(e)
         _decrement(self._true, e)
-        if e.op == "not" and e.kind == "op":
+        if e.op is smt.NOT:
             _decrement(self._false, e.args[0])
 
     def simplify(self, e: Expr) -> Expr:
         """TRUE or FALSE if the known facts decide ``e`` without a solver, else ``e``, maybe simplified."""
         if e in self._true:
             return TRUE
-        kind = e.kind
-        if kind == "lit":
+        op = e.op
+        if op is smt.LITERAL:
             return FALSE if smt.not_(e) in self._true else e
         if e in self._false:
             return FALSE
-        if kind != "op":
+        if e.name or e.bound:
             return e
         self.step()
-        op = e.op
-        if op == "not" and e.args[0] in self._true:
+        if op is smt.NOT and e.args[0] in self._true:
             return FALSE
         if e.compares is not None:
             decided = self._bounds.decide(e)
             if decided is not None:
                 return TRUE if decided else FALSE
-        if op == "=":
+        if op is smt.EQ:
             mirrored = smt.mirrored(e)
             return TRUE if mirrored in self._true else FALSE if mirrored in self._false else e
-        if op == "and":
+        if op is smt.AND:
             return smt.conj([self.simplify(a) for a in e.args])
-        if op == "or":
+        if op is smt.OR:
             return smt.disj([self.simplify(a) for a in e.args])
-        if op == "not":
+        if op is smt.NOT:
             return smt.not_(self.simplify(e.args[0]))
         return e
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from typing import Final
 
+from tlaverify.encodings import smt
 from tlaverify.encodings.smt import BOOL, Expr
 
 _MAX_TRIGGERS: Final = 3
@@ -34,8 +35,8 @@ def without_loop(e: Expr) -> tuple[Expr, tuple[tuple[Expr, ...], ...]] | None:
     patterns = tuple(p for p in (_covered(t, wanted, guards) for t in terms) if p)
     if not patterns:
         return None
-    parts = (*(Expr("op", "not", (g,), BOOL) for g in guards), *core)
-    return Expr("quant", e.op, (Expr("op", "or", parts, BOOL),), BOOL, bound), patterns
+    parts = (*(Expr(smt.NOT, (g,), BOOL) for g in guards), *core)
+    return smt.quantified(e.op, Expr(smt.OR, parts, BOOL), bound), patterns
 
 
 def _flattened(e: Expr) -> tuple[tuple[Expr, ...], list[Expr], list[Expr]]:
@@ -43,16 +44,16 @@ def _flattened(e: Expr) -> tuple[tuple[Expr, ...], list[Expr], list[Expr]]:
     bound: tuple[Expr, ...] = ()
     guards: list[Expr] = []
     core: list[Expr] = []
-    while e.kind == "quant" and e.op == "forall" and not e.pats:
+    while e.op is smt.FORALL and not e.pats:
         bound += e.bound
         body = e.args[0]
         rest: list[Expr] = []
-        for p in body.args if body.kind == "op" and body.op == "or" else (body,):
-            if p.kind == "op" and p.op == "not" and p.args[0].kind == "app" and p.args[0].args:
+        for p in body.args if body.op is smt.OR else (body,):
+            if p.op is smt.NOT and p.args[0].op is smt.APPLY and p.args[0].args:
                 guards.append(p.args[0])
             else:
                 rest.append(p)
-        inner = [p for p in rest if p.kind == "quant" and p.op == "forall"]
+        inner = [p for p in rest if p.op is smt.FORALL]
         others = [p for p in rest if p is not inner[0]] if len(inner) == 1 else rest
         taken = frozenset(bound).union(*(p.free for p in (*guards, *core, *others)))
         if len(inner) != 1 or not taken.isdisjoint(inner[0].bound):
@@ -67,7 +68,7 @@ def _flattened(e: Expr) -> tuple[tuple[Expr, ...], list[Expr], list[Expr]]:
 
 def _recurs(guard: Expr, bound: frozenset[Expr], e: Expr) -> bool:
     """Whether ``e`` contains the guard, applied to a larger term with the guarded variable."""
-    if e.kind == "app" and e.op == guard.op and len(e.args) == len(guard.args) and e != guard:
+    if e.op is smt.APPLY and e.name == guard.name and len(e.args) == len(guard.args) and e != guard:
         pairs = list(zip(guard.args, e.args, strict=True))
         if all(a == b or (a in bound and b.args and a in b.free) for a, b in pairs):
             return True
@@ -79,16 +80,16 @@ def _closure_triggers(guards: list[Expr], wanted: frozenset[Expr], core: list[Ex
     if len(core) != 1:
         return []
     (atom,) = core
-    fed = [g for g in guards if g.op == atom.op and _recurs(g, wanted, atom)]
+    fed = [g for g in guards if g.name == atom.name and _recurs(g, wanted, atom)]
     return [
         a for g in fed for a, b in zip(atom.args, g.args, strict=True)
-        if a != b and a.kind == "app" and a.free & wanted and _plain(a)
+        if a != b and a.op is smt.APPLY and a.free & wanted and _plain(a)
     ][:_MAX_TRIGGERS]  # fmt: skip
 
 
 def _collect_candidates(e: Expr, wanted: frozenset[Expr], found: dict[Expr, None]) -> None:
     """Collect the terms in ``e`` that apply a defined operator, or that name a set, function or sequence."""
-    ours = e.kind == "app" and e.sort != BOOL and e.args and named(e)
+    ours = e.op is smt.APPLY and e.sort != BOOL and e.args and named(e)
     if ours and e.free & wanted and e.free <= wanted and _plain(e):
         found[e] = None
     for a in e.args:
@@ -97,11 +98,11 @@ def _collect_candidates(e: Expr, wanted: frozenset[Expr], found: dict[Expr, None
 
 def named(e: Expr) -> bool:
     """Whether ``e`` applies a defined operator, or the symbol of a set, function or sequence."""
-    return "/" in e.op or e.op.startswith(("fcn!", "set!", "seq!", "Append!", "Tail!", "\\o!"))
+    return "/" in e.name or e.name.startswith(("fcn!", "set!", "seq!", "Append!", "Tail!", "\\o!"))
 
 
 def _plain(e: Expr) -> bool:
-    return e.kind in ("var", "lit") or (e.kind == "app" and all(map(_plain, e.args)))
+    return e.op in (smt.VARIABLE, smt.LITERAL) or (e.op is smt.APPLY and all(map(_plain, e.args)))
 
 
 def _covered(t: Expr, wanted: frozenset[Expr], guards: list[Expr]) -> tuple[Expr, ...]:

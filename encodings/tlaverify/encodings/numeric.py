@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import zip_longest
 
+from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import Unencodable
 from tlaverify.encodings.names import symbol_text
 from tlaverify.encodings.smt import BOOL, INT, TRUE, Expr
@@ -33,7 +34,7 @@ def numeric_script(assertions: Iterable[SmtAssertion], names: Sequence[str] = ()
             kept.append((part, name))
     if not any(e.quantified for e, _ in kept):
         raise Unencodable("there is no quantifier over numbers alone")
-    constants = {c.op: c.sort for e, _ in kept for c in _constants(e)}
+    constants = {c.name: c.sort for e, _ in kept for c in _constants(e)}
     lines = ["(set-logic ALL)"]
     lines += [f"(declare-fun {symbol_text(name)} () {sort})" for name, sort in sorted(constants.items())]
     lines += [f"(assert (! {text(e)} :named |{n}|))" if n else f"(assert {text(e)})" for e, n in kept]
@@ -42,22 +43,22 @@ def numeric_script(assertions: Iterable[SmtAssertion], names: Sequence[str] = ()
 
 def _numeric_part(e: Expr) -> Expr | None:
     """The conjunction of the conjuncts that are about numbers alone; None if there are none."""
-    if e.kind == "op" and e.op == "and":
+    if e.op is smt.AND:
         kept = tuple(a for a in e.args if _is_numeric(a))
-        return None if not kept else kept[0] if len(kept) == 1 else Expr("op", "and", kept, BOOL)
+        return None if not kept else kept[0] if len(kept) == 1 else Expr(smt.AND, kept, BOOL)
     return e if _is_numeric(e) else None
 
 
 def _is_numeric(e: Expr) -> bool:
     return all(
-        part.sort in (INT, BOOL) and not (part.kind == "app" and part.args)
+        part.sort in (INT, BOOL) and not (part.op is smt.APPLY and part.args)
         and all(b.sort in (INT, BOOL) for b in part.bound)
         for part in _parts(e)
     )
 
 
 def _constants(e: Expr) -> Iterator[Expr]:
-    return (part for part in _parts(e) if part.kind == "app")
+    return (part for part in _parts(e) if part.op is smt.APPLY)
 
 
 def _parts(e: Expr) -> Iterator[Expr]:

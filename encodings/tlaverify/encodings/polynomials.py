@@ -23,7 +23,7 @@ from typing import Any, Final, TypeAlias
 
 from tlaverify.encodings import smt
 from tlaverify.encodings.names import symbol_text
-from tlaverify.encodings.smt import BOOL, FALSE, INT, TRUE, Expr
+from tlaverify.encodings.smt import FALSE, INT, TRUE, Expr
 from tlaverify.kernel.dataclass import dataclass
 
 _MAX_MONOMIALS: Final = 60
@@ -31,7 +31,7 @@ _MAX_DEGREE: Final = 12
 _MAX_RESOURCE_UNITS: Final = 200_000
 """Z3's rlimit for one confirmation: a few milliseconds."""
 
-_ARITHMETIC: Final = ("+", "-", "*")
+_ARITHMETIC: Final = (smt.PLUS, smt.MINUS, smt.TIMES)
 
 
 def normalize(assertions: Iterable[Expr], expand: Expand | None = None) -> list[Expr]:
@@ -85,22 +85,22 @@ class Polynomial:
                 down = smt.add(down, part)
         return up, down
 
-    def comparison(self, op: str) -> Expr:
+    def comparison(self, op: smt.Op) -> Expr:
         """The formula ``self op 0``, where op is ``=`` or ``<=``, divided by the greatest common divisor."""
         if not self.monomials:
-            return TRUE if (self.constant == 0 if op == "=" else self.constant <= 0) else FALSE
+            return TRUE if (self.constant == 0 if op is smt.EQ else self.constant <= 0) else FALSE
         divisor = gcd(*(c for _, c in self.monomials))
-        if op == "=":
+        if op is smt.EQ:
             if self.constant % divisor:
                 return FALSE
             if self.monomials[0][1] < 0:
                 divisor = -divisor
         rest = -self.constant // divisor  # rounded down, because the left side is an integer
         up, down = Polynomial(tuple((m, c // divisor) for m, c in self.monomials), 0).sides()
-        if up == smt.integer(0) and op == "<=":
+        if up == smt.integer(0) and op is smt.LE:
             return smt.le(smt.integer(-rest), down)
         right = smt.add(down, smt.integer(rest))
-        return smt.eq(up, right) if op == "=" else smt.le(up, right)
+        return smt.eq(up, right) if op is smt.EQ else smt.le(up, right)
 
 
 Expand: TypeAlias = Callable[[Expr, tuple[Expr, ...]], Polynomial]
@@ -118,13 +118,13 @@ def expanded(e: Expr, indeterminates: tuple[Expr, ...]) -> Polynomial:
     def value(e: Expr) -> Any:
         if e in values:
             return values[e]
-        if e.kind == "lit":
-            return made(int(e.op))
+        if e.op is smt.LITERAL:
+            return made(int(e.name))
         out, *rest = (value(a) for a in e.args)
-        if e.op == "-" and not rest:
+        if e.op is smt.MINUS and not rest:
             return -out
         for r in rest:
-            out = out + r if e.op == "+" else out - r if e.op == "-" else out * r
+            out = out + r if e.op is smt.PLUS else out - r if e.op is smt.MINUS else out * r
         return out
 
     monomials: list[tuple[Expr, int]] = []
@@ -134,7 +134,7 @@ def expanded(e: Expr, indeterminates: tuple[Expr, ...]) -> Polynomial:
         for x, power in zip(indeterminates, powers, strict=True):
             for _ in range(power):
                 product = smt.mul(product, x)
-        if product.kind == "lit":
+        if product.op is smt.LITERAL:
             constant = int(coefficient)
         else:
             monomials.append((product, int(coefficient)))
@@ -149,21 +149,21 @@ def _indeterminates(terms: Iterable[Expr]) -> tuple[Expr, ...]:
         e = todo.pop()
         if _is_arithmetic(e) or _is_comparison(e):
             todo.extend(e.args)
-        elif e.kind != "lit":
+        elif e.op is not smt.LITERAL:
             found[e] = None
     return tuple(sorted(found, key=lambda e: (len(text := repr(e)), text)))
 
 
 def _is_arithmetic(e: Expr) -> bool:
-    return e.kind == "op" and e.sort == INT and e.op in _ARITHMETIC
+    return e.sort == INT and e.op in _ARITHMETIC
 
 
 def _is_comparison(e: Expr) -> bool:
-    return e.kind == "op" and (e.op == "<=" or (e.op == "=" and e.args[0].sort == INT))
+    return (e.op is smt.LE or (e.op is smt.EQ and e.args[0].sort == INT))
 
 
 def _is_product(e: Expr) -> bool:
-    return _is_arithmetic(e) and e.op == "*" and sum(a.kind != "lit" for a in e.args) > 1
+    return _is_arithmetic(e) and e.op is smt.TIMES and sum(a.op is not smt.LITERAL for a in e.args) > 1
 
 
 def multiplies(expression: Expr) -> bool:
@@ -174,7 +174,7 @@ def multiplies(expression: Expr) -> bool:
         e = todo.pop()
         if e.args and id(e) not in seen:
             seen.add(id(e))
-            if e.op == "*" and _is_product(e):
+            if e.op is smt.TIMES and _is_product(e):
                 return True
             todo.extend(e.args)
     return False
@@ -182,12 +182,12 @@ def multiplies(expression: Expr) -> bool:
 
 def _size(e: Expr) -> tuple[int, int]:
     """Upper bounds for the number of monomials and for the degree after expansion."""
-    if e.kind == "lit":
+    if e.op is smt.LITERAL:
         return 1, 0
     if not _is_arithmetic(e):
         return 1, 1
     sizes = [_size(a) for a in e.args]
-    if e.op != "*":
+    if e.op is not smt.TIMES:
         return sum(n for n, _ in sizes), max(d for _, d in sizes)
     return prod(n for n, _ in sizes), sum(d for _, d in sizes)
 
@@ -209,10 +209,10 @@ class _Normalizer:
         return found
 
     def _rewritten(self, e: Expr) -> Expr:
-        if e.kind == "quant":
+        if e.bound:
             body = self.rewrite(e.args[0])
             # keep all bound variables, even those that cancelled out: triggers may contain them
-            return Expr("quant", e.op, (body,), BOOL, e.bound, e.pats) if body.kind != "lit" else body
+            return smt.quantified(e.op, body, e.bound, e.pats) if body.op is not smt.LITERAL else body
         if _is_arithmetic(e) or _is_comparison(e):
             shell = self._shell(e)
             return self._normal_form(shell) if _is_arithmetic(shell) or _is_comparison(shell) else shell
@@ -228,7 +228,7 @@ class _Normalizer:
         terms = e.args if _is_comparison(e) else (e,)
         if not any(map(_is_nonlinear, terms)):
             return e
-        difference = Expr("op", "-", terms, INT) if len(terms) == 2 else e
+        difference = Expr(smt.MINUS, terms, INT) if len(terms) == 2 else e
         count, degree = _size(difference)
         if count > _MAX_MONOMIALS or degree > _MAX_DEGREE:
             return e
@@ -253,9 +253,9 @@ def _is_nonlinear(e: Expr) -> bool:
 
 def _text(e: Expr, names: Mapping[Expr, Expr]) -> str:
     if e in names:
-        return symbol_text(names[e].op)
-    if e.kind == "lit":
-        return f"(- {e.op[1:]})" if e.op.startswith("-") else e.op
+        return symbol_text(names[e].name)
+    if e.op is smt.LITERAL:
+        return f"(- {e.name[1:]})" if e.name.startswith("-") else e.name
     return f"({e.op} {' '.join(_text(a, names) for a in e.args)})"
 
 

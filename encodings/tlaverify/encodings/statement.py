@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from functools import cached_property
 from typing import Final
 
+from tlaverify.encodings import smt
 from tlaverify.encodings.indices import with_plain_indices
 from tlaverify.encodings.names import symbol_text
 from tlaverify.encodings.polynomials import multiplies, normalize
@@ -43,7 +44,7 @@ class SmtAssertion:
 
     @cached_property
     def symbols(self) -> frozenset[str]:
-        """The operators and symbols that occur, including those in triggers."""
+        """The symbols that occur, including those in triggers."""
         return _symbols(self.triggered)
 
     @cached_property
@@ -69,7 +70,7 @@ def _symbols(expression: Expr) -> frozenset[str]:
         if id(e) in seen:
             continue
         seen.add(id(e))
-        out.add(e.op)
+        out.add(e.name)
         todo.extend(e.args)
         for p in e.pats:
             todo.extend(p)
@@ -86,17 +87,17 @@ def _text(e: Expr, made: dict[int, str]) -> str:
     known = made.get(id(e))
     if known is not None:
         return known
-    if e.kind == "lit":
-        return f"(- {e.op[1:]})" if e.op.startswith("-") else e.op
-    if e.kind == "quant":
-        bound = " ".join(f"({symbol_text(b.op)} {b.sort})" for b in e.bound)
+    if e.op is smt.LITERAL:
+        return f"(- {e.name[1:]})" if e.name.startswith("-") else e.name
+    if e.bound:
+        bound = " ".join(f"({symbol_text(b.name)} {b.sort})" for b in e.bound)
         body = _text(e.args[0], made)
         if e.pats:
             pats = " ".join(f":pattern ({' '.join(_text(t, made) for t in p)})" for p in e.pats)
             body = f"(! {body} {pats})"
         out = f"({e.op} ({bound}) {body})"
     else:
-        head = e.op if e.kind == "op" else symbol_text(e.op)
+        head = symbol_text(e.name) if e.name else e.op.text
         out = f"({head} {' '.join([_text(a, made) for a in e.args])})" if e.args else head
     if len(out) > MAX_TEXT:
         raise TooLong

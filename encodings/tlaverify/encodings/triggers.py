@@ -30,29 +30,29 @@ def add_triggers(e: Expr, polarity: int = 1) -> Expr:
     """
     if not e.quantified:
         return e
-    if e.kind == "quant":
+    if e.bound:
         return _quantifier(e, polarity)
     match e.op:
-        case "not":
+        case smt.NOT:
             return smt.not_(add_triggers(e.args[0], -polarity))
-        case "and":
+        case smt.AND:
             return smt.conj(add_triggers(a, polarity) for a in e.args)
-        case "or":
+        case smt.OR:
             return smt.disj(add_triggers(a, polarity) for a in e.args)
-        case "ite" if e.sort == BOOL:
+        case smt.ITE if e.sort == BOOL:
             test, a, b = e.args
             if polarity and test.quantified:  # as two implications, the test has a definite polarity in each
                 return add_triggers(smt.conj((smt.implies(test, a), smt.disj((test, b)))), polarity)
             return smt.ite(add_triggers(test, 0), add_triggers(a, polarity), add_triggers(b, polarity))
-        case "=" if e.args[0].sort == BOOL and polarity:
+        case smt.EQ if e.args[0].sort == BOOL and polarity:
             a, b = e.args
             both = smt.conj((smt.implies(a, b), smt.implies(b, a)))
             return add_triggers(both, polarity)
-    return Expr(e.kind, e.op, tuple(add_triggers(a, 0) for a in e.args), e.sort)
+    return e.with_args(tuple(add_triggers(a, 0) for a in e.args))
 
 
 def _quantifier(e: Expr, polarity: int) -> Expr:
-    if polarity == (1 if e.op == "forall" else -1):
+    if polarity == (1 if e.op is smt.FORALL else -1):
         flattened = without_loop(e)
         if flattened is not None:
             whole, patterns = flattened
@@ -64,7 +64,7 @@ def _quantifier(e: Expr, polarity: int) -> Expr:
         return _rebuilt(e, body, given)
     chosen, covered = _covering_guards(e.op, body, wanted)
     loose = tuple(v for v in e.bound if v not in covered)
-    universal = polarity == (1 if e.op == "forall" else -1)
+    universal = polarity == (1 if e.op is smt.FORALL else -1)
     if not loose:
         extra = _other_triggers(body, wanted, chosen) if universal or not polarity else ()
         return _rebuilt(e, body, (tuple(chosen), *extra))
@@ -73,10 +73,10 @@ def _quantifier(e: Expr, polarity: int) -> Expr:
     marks = tuple(smt.app(INT_MARK if v.sort == INT else ANY_MARK, (v,), BOOL) for v in loose)
     if not universal:
         # existential variables become Skolem constants, which get the mark; with polarity 0 it also guards
-        join = "or" if e.op == "forall" else "and"
-        parts = body.args if body.kind == "op" and body.op == join else (body,)
-        marked = tuple(smt.not_(m) for m in marks) if e.op == "forall" else marks
-        return _rebuilt(e, Expr("op", join, (*marked, *parts), BOOL), ((*chosen, *marks),))
+        join = smt.OR if e.op is smt.FORALL else smt.AND
+        parts = body.args if body.op is join else (body,)
+        marked = tuple(smt.not_(m) for m in marks) if e.op is smt.FORALL else marks
+        return _rebuilt(e, Expr(join, (*marked, *parts), BOOL), ((*chosen, *marks),))
     others = _body_triggers(body, wanted, frozenset(loose), chosen)
     if others and any(v.sort == U for v in loose):
         return _rebuilt(e, body, others)
@@ -84,10 +84,10 @@ def _quantifier(e: Expr, polarity: int) -> Expr:
 
 
 def _rebuilt(e: Expr, body: Expr, pats: tuple[tuple[Expr, ...], ...]) -> Expr:
-    return Expr("quant", e.op, (body,), BOOL, e.bound, pats)
+    return smt.quantified(e.op, body, e.bound, pats)
 
 
-def _covering_guards(kind: str, body: Expr, wanted: frozenset[Expr]) -> tuple[list[Expr], set[Expr]]:
+def _covering_guards(kind: smt.Op, body: Expr, wanted: frozenset[Expr]) -> tuple[list[Expr], set[Expr]]:
     chosen: list[Expr] = []
     covered: set[Expr] = set()
     for g in _guards(kind, body):
@@ -98,14 +98,14 @@ def _covering_guards(kind: str, body: Expr, wanted: frozenset[Expr]) -> tuple[li
     return chosen, covered
 
 
-def _guards(kind: str, body: Expr) -> list[Expr]:
+def _guards(kind: smt.Op, body: Expr) -> list[Expr]:
     """The relational atoms that guard the body: negated disjuncts of ``\\A``, or conjuncts of ``\\E``."""
-    if kind == "exists":
-        parts = body.args if body.kind == "op" and body.op == "and" else (body,)
-        return [p for p in parts if p.kind == "app" and p.args]
-    parts = body.args if body.kind == "op" and body.op == "or" else (body,)
-    inner = [p.args[0] for p in parts if p.kind == "op" and p.op == "not"]
-    return [p for p in inner if p.kind == "app" and p.args]
+    if kind is smt.EXISTS:
+        parts = body.args if body.op is smt.AND else (body,)
+        return [p for p in parts if p.op is smt.APPLY and p.args]
+    parts = body.args if body.op is smt.OR else (body,)
+    inner = [p.args[0] for p in parts if p.op is smt.NOT]
+    return [p for p in inner if p.op is smt.APPLY and p.args]
 
 
 def _body_triggers(
@@ -135,11 +135,11 @@ def _other_triggers(
     """
     found: dict[Expr, None] = {}
     _applications(body, wanted, found)
-    domains = {g.args[1].args[0] for g in chosen if g.op == "in!" and g.args[1].op == "dom!"}
+    domains = {g.args[1].args[0] for g in chosen if g.name == "in!" and g.args[1].name == "dom!"}
     full = [t for t in found if wanted <= t.free]
     ours = [t for t in full if any(map(named, (t, *parts_of(t))))]
     least = [t for t in ours if not any(o is not t and o in parts_of(t) for o in ours)][:3]
-    applied = [t for t in full if t.op == "app!" and t.args[0] in domains and t not in least]
+    applied = [t for t in full if t.name == "app!" and t.args[0] in domains and t not in least]
     return tuple((t,) for t in (*least, *applied[:2]))
 
 
@@ -161,12 +161,12 @@ def _collect(e: Expr, wanted: frozenset[Expr], found: dict[Expr, None], seen: se
     if id(e) in seen or e.free.isdisjoint(wanted):
         return
     seen.add(id(e))
-    if e.kind == "quant":
+    if e.bound:
         inner: dict[Expr, None] = {}
         _collect(e.args[0], wanted, inner, set())
         found.update((t, None) for t in inner if t.free.isdisjoint(e.bound))
         return
-    if e.kind == "app" and e.args and e.applied and e.op not in _CASTS:
+    if e.op is smt.APPLY and e.args and e.applied and e.name not in _CASTS:
         found[e] = None
     for a in e.args:
         _collect(a, wanted, found, seen)

@@ -72,15 +72,15 @@ class Vocabulary(Knowledge):
         return self.constant("true!", U)
 
     def is_int(self, u: Expr) -> Expr:
-        if u.op == "i2u!":
+        if u.name == "i2u!":
             return TRUE
-        if u.kind == "op" and u.op == "ite":
+        if u.op is smt.ITE:
             return smt.ite(u.args[0], self.is_int(u.args[1]), self.is_int(u.args[2]))
         self.theories["integers"] = None
         return self.simplify(self.call("isint!", (u,), BOOL))
 
     def u2i(self, u: Expr) -> Expr:
-        if u.op == "i2u!":
+        if u.name == "i2u!":
             return u.args[0]
         self.theories["integers"] = None
         return self.call("u2i!", (u,), INT)
@@ -193,7 +193,7 @@ class Vocabulary(Knowledge):
 
     def _close(self, kind: str, x: Expr, bodies: tuple[Expr, ...]) -> LiftedTerm:
         c = self._closures.name(kind, x, bodies)
-        self.call(c.term.op, c.term.args, U)
+        self.call(c.term.name, c.term.args, U)
         if not c.term.free:
             self.closed_terms[c.term] = None
             if self._forming:

@@ -57,19 +57,23 @@ def value(e: Expr, variables: Mapping[Expr, int], meaning: Callable[..., int]) -
         if not bound:
             return value(e.args[0], known, meaning)
         cases = (quantified(bound[1:], {**known, bound[0]: x}) for x in RANGES[bound[0].sort])
-        return all(cases) if e.op == "forall" else any(cases)
+        return all(cases) if e.op is smt.FORALL else any(cases)
 
     args = (value(a, variables, meaning) for a in e.args)
-    match e.kind:
-        case "var":
+    match e.op:
+        case smt.VARIABLE:
             return variables[e]
-        case "lit":
-            return e == smt.TRUE if e.sort == BOOL else int(e.op)
-        case "quant":
+        case smt.LITERAL:
+            return e == smt.TRUE if e.sort == BOOL else int(e.name)
+        case smt.FORALL | smt.EXISTS:
             return quantified(e.bound, variables)
-        case "app":
-            return meaning(e.op, e.sort, *args)
-    return all(args) if e.op == "and" else any(args) if e.op == "or" else OPERATORS[e.op](*args)
+        case smt.APPLY:
+            return meaning(e.name, e.sort, *args)
+        case smt.AND:
+            return all(args)
+        case smt.OR:
+            return any(args)
+    return OPERATORS[e.op.text](*args)
 
 
 @settings(max_examples=250, deadline=None)

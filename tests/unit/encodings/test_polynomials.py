@@ -35,10 +35,10 @@ Values = Mapping[str, int]
 
 def value(e: Expr, at: Values) -> int | bool:
     """The value at a point, where ``f(n)`` is ``3 * n + 1``."""
-    if e.kind == "lit":
-        return e.op == "true" if e.sort == BOOL else int(e.op)
+    if e.op is smt.LITERAL:
+        return e is smt.TRUE if e.sort == BOOL else int(e.name)
     args = [value(a, at) for a in e.args]
-    match e.op:
+    match e.name or e.op.text:
         case "f":
             return 3 * args[0] + 1
         case "+":
@@ -53,7 +53,7 @@ def value(e: Expr, at: Values) -> int | bool:
             return args[0] <= args[1]
         case "not":
             return not args[0]
-    return at[e.op]
+    return at[e.name]
 
 
 def terms(most: int) -> st.SearchStrategy[Expr]:

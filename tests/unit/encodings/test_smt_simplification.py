@@ -15,12 +15,12 @@ VARIABLES = [("?x", INT), ("?y", INT), ("?u", U), ("?b", BOOL)]
 
 
 def text(e: Expr) -> str:
-    if e.kind == "lit":
-        return f"(- {e.op[1:]})" if e.op.startswith("-") else e.op
-    if e.kind == "quant":
-        bound = " ".join(f"({symbol_text(v.op)} {v.sort})" for v in e.bound)
+    if e.op is smt.LITERAL:
+        return f"(- {e.name[1:]})" if e.name.startswith("-") else e.name
+    if e.bound:
+        bound = " ".join(f"({symbol_text(v.name)} {v.sort})" for v in e.bound)
         return f"({e.op} ({bound}) {text(e.args[0])})"
-    head = e.op if e.kind == "op" else symbol_text(e.op)
+    head = symbol_text(e.name) if e.name else e.op.text
     return f"({head} {' '.join(map(text, e.args))})" if e.args else head
 
 
@@ -80,7 +80,7 @@ def formulas(depth: int) -> st.SearchStrategy[Pair]:
 
         def build(p: tuple[list[Expr], Pair]) -> Pair:
             bound, body = p
-            decls = " ".join(f"({symbol_text(v.op)} {v.sort})" for v in bound)
+            decls = " ".join(f"({symbol_text(v.name)} {v.sort})" for v in bound)
             return Pair(make(bound, body.e), f"({kind} ({decls}) {body.plain})")
 
         variables = st.sampled_from(VARIABLES).map(lambda v: smt.var(*v))
@@ -125,7 +125,7 @@ def test_simplified_formulas_are_equivalent(pair: Pair) -> None:
 def test_replacement_is_substitution(pair: Pair, by: Pair) -> None:
     x = smt.var(*VARIABLES[0])
     replaced = smt.replace(pair.e, {x: by.e})
-    plain = f"(let (({symbol_text(x.op)} {by.plain})) {pair.plain})"
+    plain = f"(let (({symbol_text(x.name)} {by.plain})) {pair.plain})"
     assert difference(text(replaced), plain) != z3.sat
 
 

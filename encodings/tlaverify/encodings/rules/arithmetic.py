@@ -113,11 +113,11 @@ def _power(enc: Encoder, t: Apply, env: Env) -> Value:
 
     def use(args: tuple[Value, ...]) -> Value:
         guard, (x, n) = _integers(enc, args)
-        if n.kind == "lit" and 1 <= int(n.op) <= 8:
+        if n.op is smt.LITERAL and 1 <= int(n.name) <= 8:
 
             def product() -> Value:
                 out = x
-                for _ in range(int(n.op) - 1):
+                for _ in range(int(n.name) - 1):
                     out = smt.mul(out, x)
                 return IntVal(out)
 
@@ -136,10 +136,10 @@ def _bitwise_and(enc: Encoder, t: Apply, env: Env) -> Value:
     def use(args: tuple[Value, ...]) -> Value:
         guard, ints = _integers(enc, args)
         natural = smt.conj((guard, *(smt.le(smt.integer(0), i) for i in ints)))
-        x, y = ints if ints[1].kind == "lit" else ints[::-1]
-        mask = int(y.op) if y.kind == "lit" else -1
-        if x.kind == "lit":
-            found = smt.integer(int(x.op) & mask)
+        x, y = ints if ints[1].op is smt.LITERAL else ints[::-1]
+        mask = int(y.name) if y.op is smt.LITERAL else -1
+        if x.op is smt.LITERAL:
+            found = smt.integer(int(x.name) & mask)
         elif mask >= 0 and not mask & (mask + 1):
             found = smt.mod(x, smt.integer(mask + 1))
         else:

@@ -262,7 +262,7 @@ def _define(enc: Encoder, a: RelVal, b: Value) -> Expr:
             out.append(_definition(enc, a, name, t, b, tuple(bound), tuple(bound)))
             cast = [v for v in bound if v.sort == U and enc.casts(out[-1].args[0], v)] if out[-1].args else []
             if cast:
-                ints = {v: var(f"{v.op}.i", INT) for v in cast}
+                ints = {v: var(f"{v.name}.i", INT) for v in cast}
                 leaves = tuple(enc.to_u(IntVal(ints[v])) if v in ints else v for v in bound)
                 out.append(_definition(enc, a, name, t, b, tuple(ints.get(v, v) for v in bound), leaves))
     covered = {t for _, t in a.parts}
@@ -285,9 +285,9 @@ def _definition(
 
 def _atoms(e: Expr, bound: frozenset[Expr]) -> list[Expr]:
     """The relational atoms in ``e`` that contain all variables in ``bound``."""
-    if e.kind == "app" and e.sort == BOOL and bound <= e.free:
+    if e.op is smt.APPLY and e.sort == BOOL and bound <= e.free:
         return [e]
-    if e.kind == "op" and e.sort == BOOL and e.op in ("and", "or", "not", "ite", "="):
+    if e.sort == BOOL and e.op in (smt.AND, smt.OR, smt.NOT, smt.ITE, smt.EQ):
         return [x for a in e.args for x in _atoms(a, bound)]
     return []
 

@@ -34,7 +34,7 @@ def _domain(enc: Encoder, t: Apply, env: Env) -> Value:
 
 def _function_set(enc: Encoder, t: Apply, env: Env) -> Value:
     source, target = enc.value(t.args[0], env), enc.value(t.args[1], env)
-    named = isinstance(source, UVal) and source.e.kind == "var"
+    named = isinstance(source, UVal) and source.e.op is smt.VARIABLE
 
     def member(f: Value) -> Expr:
         own = domain(enc, f)

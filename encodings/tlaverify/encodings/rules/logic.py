@@ -61,7 +61,7 @@ def _eq_by_name(enc: Encoder, t: Apply, env: Env) -> Value:
     """An asserted equation: between elements and, if one side has no form, also between values of sort U."""
     a, b = enc.value(t.args[0], env), enc.value(t.args[1], env)
     e = equal(enc, a, b)
-    if e.kind == "lit" or not (_is_set_and_opaque(a, b) or _is_set_and_opaque(b, a)):
+    if e.op is smt.LITERAL or not (_is_set_and_opaque(a, b) or _is_set_and_opaque(b, a)):
         return BoolVal(e)
     return BoolVal(smt.conj((e, smt.eq(enc.to_u(a), enc.to_u(b)))))
 
