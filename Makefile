@@ -71,7 +71,7 @@ lint: .venv/.dev-stamp
 	$(BIN)/ruff check verifier encodings obligations tests tools bench docs
 	$(BIN)/mypy
 	$(BIN)/lint-imports
-	$(BIN)/python tools/lint_binders.py
+	$(BIN)/python tools/lint_kernel.py
 
 # Every page is read again: an incremental build would miss a link whose target has gone.
 docs: .venv/.docs-stamp

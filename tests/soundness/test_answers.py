@@ -13,7 +13,8 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.kernel.sequent import Hypothesis, Obligation
+from tlaverify.kernel.hypotheses import assume
+from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import builtin
 from tlaverify.kernel.verdict import Error, Proved, prove_trivial, verdict_on
 from tlaverify.obligations.generate import obligations_of
@@ -24,8 +25,8 @@ HERE = Path(__file__).parent
 
 VARIANTS = {
     "another goal": lambda o: replace(o, goal=builtin("TRUE")),
-    "one fact more": lambda o: replace(o, hypotheses=(*o.hypotheses, Hypothesis(o.goal))),
-    "other facts": lambda o: replace(o, hypotheses=(Hypothesis(builtin("FALSE")),)),
+    "one fact more": lambda o: replace(o, hypotheses=(*o.hypotheses, assume(o.goal, {}))),
+    "other facts": lambda o: replace(o, hypotheses=(assume(builtin("FALSE"), {}),)),
 }
 
 

@@ -3,8 +3,8 @@
 Each theorem there is false or does not follow from what its proof may use; the comment
 above it says why.  An obligation that is omitted counts as proved here, so that the
 remaining ones of the theorem must hold the mistake, unless the comment ends in
-``[omitted]``.  The modules of ``refused/`` must either be refused with a diagnostic or
-stay unproved.
+``[omitted]``.  The modules of ``refused/`` have errors: each of their theorems must be refused
+with a diagnostic or stay unproved.
 
 ``make test-ci`` asks Z3 with a tiny budget, because a mistake in an encoding usually makes a query
 contradictory, which shows at once; ``make test`` does so for the first strategy only.
@@ -39,7 +39,7 @@ from tlaverify.kernel.verdict import (
     prove_temporal,
     prove_trivial,
 )
-from tlaverify.obligations.generate import TheoremObligations, obligations_of
+from tlaverify.obligations.generate import TheoremObligations, generate, obligations_of
 from tlaverify.obligations.temporal import decide_temporal
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.run import immediate_verdict
@@ -147,10 +147,11 @@ def test_never_proved_by_temporal_reasoning() -> None:
 @pytest.mark.parametrize("path", sorted((HERE / "refused").glob("*.tla")), ids=lambda p: p.stem)
 def test_refused_or_unproved(path: Path, answers: SqliteCache) -> None:
     try:
-        program = load_module(path)
-        found = obligations_of(program.main, program)
+        program = load_module(path, refused=True)
     except DiagnosticError:
         return
-    own = tuple(t for t in found if t.id.startswith(f"{path.stem}!"))
+    # An error in one theorem must not excuse the others.
+    found, _ = generate(program.main, program)
+    own = tuple(t for t in found if t.id.startswith(f"{path.stem}!") and t.keyword == "THEOREM")
     by_solver = verdicts(own, "untyped", answers, THOROUGH)
     assert [wrongly_proved(own, outcomes) for outcomes in by_solver.values()] == [[], []]

@@ -22,6 +22,8 @@ from random_sequents import C, D, S, Sequents, U
 
 from tlaverify.encodings.horizon import within_horizon
 from tlaverify.encodings.sequent import Splitting, split
+from tlaverify.kernel.declarations import map_terms
+from tlaverify.kernel.hypotheses import restate
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import map_children
 from tlaverify.kernel.sequent import Definition, Obligation
@@ -43,7 +45,6 @@ from tlaverify.obligations.expand import Expander
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.obligations.prepare import prepare
 from tlaverify.obligations.replace import terms_of
-from tlaverify.semantics.instantiation import map_terms
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.load import load_module
 
@@ -119,7 +120,7 @@ def changed(obligation: Obligation, change: Callable[[Term], Term]) -> Obligatio
             operator = change(Lambda(d.params, d.body))
             assert isinstance(operator, Lambda)
             definitions[symbol] = replace(d, params=operator.params, body=operator.body)
-    hypotheses = tuple(replace(h, statement=map_terms(h.statement, change)) for h in obligation.hypotheses)
+    hypotheses = tuple(restate(h, map_terms(h.statement, change)) for h in obligation.hypotheses)
     return replace(obligation, hypotheses=hypotheses, goal=change(obligation.goal), definitions=definitions)
 
 

@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
+from tlaverify.kernel import hypotheses
+from tlaverify.kernel.declarations import declared_in, open_sequent
 from tlaverify.kernel.diagnostic import error_at
-from tlaverify.kernel.sequent import Cited, Hypothesis, New, Place, Sequent
-from tlaverify.kernel.term import Level, Symbol, Term
-from tlaverify.obligations.context import Context, ContextFact, assumed, assumptions, holds_always
+from tlaverify.kernel.sequent import Cited, Place, Sequent
+from tlaverify.kernel.term import Symbol, Term
+from tlaverify.obligations.context import Context, ContextFact, assumptions
 from tlaverify.obligations.emit import Emitter
 from tlaverify.semantics import elaborate
 from tlaverify.semantics.elaborate import BackendFact, FormulaFact, ModuleFact, NamedFact, StepFact
@@ -48,7 +50,8 @@ def _cite_one(context: Context, fact: ast.Expr, number: int, step: str, emitter:
         case BackendFact(backend=backend):
             return replace(context, backends=context.backends | _pragmas(backend))
         case StepFact(entry=entry):
-            return context.with_facts(_usable(_cited(entry.data, entry.name, place)))
+            facts = _cited(entry.data, entry.name, place)
+            return context.with_facts(_recall(context, f, place) for f in facts)
         case NamedFact(entry=named, statement=statement):
             return context.with_facts((stated(context.scope, named, statement),))
         case ModuleFact(entries=entries):
@@ -86,8 +89,14 @@ def _cited(data: object, name: str, place: Place) -> tuple[ContextFact, ...]:
     return data
 
 
-def _usable(facts: Iterable[ContextFact]) -> Iterable[ContextFact]:
-    return (replace(f, usable=True) for f in facts)
+def _recall(context: Context, fact: ContextFact, place: Place) -> ContextFact:
+    """The fact of an earlier step, now usable.  Under ``[]ASSUME``, it must hold in all states."""
+    found = fact if context.antecedent.admits(fact.hypothesis) else context.find(fact.hypothesis.statement)
+    if found is None:
+        message = f"{fact.hypothesis.name} is about the present state, and []PROVE is about all states"
+        hint = "prove it without assumptions about the present state"
+        raise error_at("unknown-fact", message, place, hints=(hint,))
+    return replace(found, usable=True)
 
 
 def stated(scope: Scope, entry: FactEntry, statement: Term | Sequent) -> ContextFact:
@@ -95,11 +104,8 @@ def stated(scope: Scope, entry: FactEntry, statement: Term | Sequent) -> Context
 
     A theorem holds in every state.  So does an assumption, because its level must be constant.
     """
-    name = entry.name
-    if entry.theorem:
-        fact = Hypothesis(statement, name, True, entry.place, Level.CONSTANT)
-    else:
-        fact = assumed(statement, scope.definitions, name, entry.place)
+    rule = hypotheses.theorem if entry.theorem else hypotheses.module_assumption
+    fact = rule(statement, entry.name, entry.place)
     return ContextFact(fact, usable=True, rests=(_cited_fact(scope, entry),))
 
 
@@ -130,21 +136,19 @@ def _cite_formula(
     known = context.find(formula)
     if known is not None:
         return context.with_facts((replace(known, usable=True, domain=False),))
-    necessitable = context.boxed or holds_always(formula, context.definitions)
-    fact = Hypothesis(formula, "", necessitable, place, context.under)
-    return context.with_facts((ContextFact(fact, usable=True),))
+    return context.with_facts((ContextFact(context.conclude(formula, "", place), usable=True),))
 
 
 def _cite_sequent(
     context: Context, sequent: Sequent, number: int, step: str, place: Place, emitter: Emitter
 ) -> Context:
     """Cite an ASSUME/PROVE statement: it is proved under its own assumptions."""
-    news = tuple(e.symbol for e in sequent.context if isinstance(e, New))
-    scope = replace(context.scope, declared=(*context.scope.declared, *news))
-    facts = assumptions(sequent, context.definitions, "", True, place)
-    emitter.emit(context.enter(sequent, facts, scope), step, "fact", place, suffix=f"fact{number}")
-    necessitable = context.boxed or holds_always(sequent, context.definitions)
-    return context.with_facts((ContextFact(Hypothesis(sequent, "", necessitable, place), usable=True),))
+    declared = context.scope.declared
+    opened = open_sequent(sequent, step, len(declared))
+    scope = replace(context.scope, declared=(*declared, *declared_in(opened)))
+    facts = assumptions(opened, context.definitions, "", True, place)
+    emitter.emit(context.enter(opened, facts, scope), step, "fact", place, suffix=f"fact{number}")
+    return context.with_facts((ContextFact(context.conclude(sequent, "", place), usable=True),))
 
 
 def hide(context: Context, node: ast.UseHide) -> Context:

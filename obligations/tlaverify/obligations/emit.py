@@ -46,14 +46,19 @@ class Emitter:
             self.refuse(context, step, suffix or kind, place, self.lost)
             return
         goal = context.goal if goal is None else goal
-        hypotheses = (*context.usable(), *extra)
+        context.antecedent.require_in_scope(goal)
+        usable = context.usable()
+        hypotheses = (*usable, *extra)
+        for hypothesis in hypotheses[len(usable) :]:
+            context.antecedent.require_fact(hypothesis)
         definitions = context.definitions
         formulas = self._formulas((goal, *(h.statement for h in hypotheses)), context)
         # most obligations share one object
         visible = context.visible if formulas <= context.visible else context.visible | formulas
         if "autouse" in context.backends:
             visible = frozenset(definitions)
-        hidden, around = context.hidden()
+        unusable = [fact.hypothesis for fact in context.facts if not fact.usable]
+        hidden, around = context.around.unused(usable, unusable)
         self.obligations.append(
             Obligation(
                 id=self._name(f"{step}/{suffix or kind}"),

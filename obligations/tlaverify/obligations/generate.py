@@ -8,12 +8,13 @@ from dataclasses import replace
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Cited, Hypothesis, Obligation, Place, Sequent
-from tlaverify.kernel.term import Level, Symbol, Term, builtin
+from tlaverify.kernel.term import Symbol, Term, builtin
 from tlaverify.obligations.cite import cite, hide, stated
-from tlaverify.obligations.context import HINTS, Around, Context, ContextFact, assumptions
+from tlaverify.obligations.context import Context, ContextFact, assumptions
 from tlaverify.obligations.emit import Emitter
 from tlaverify.obligations.proofs import prove
 from tlaverify.obligations.temporal_goals import is_temporal
+from tlaverify.obligations.unused import Around, imported_facts, with_fact
 from tlaverify.semantics.program import (
     AssumedUnit,
     ModuleInfo,
@@ -140,7 +141,7 @@ def proof_contexts(module: ModuleInfo) -> tuple[ProofContext, ...]:
 def _from_the_start(module: ModuleInfo) -> Iterator[ProofContext]:
     formulas = frozenset(_formula_names(module.scope.names.values()))
     before = tuple(_before(module, a) for a in module.assumes if a.module != module.name)
-    state = _State(around=tuple(_extended(module))[-HINTS:], before=before, formulas=formulas)
+    state = _State(around=imported_facts(module), before=before, formulas=formulas)
     return _contexts(module, state)
 
 
@@ -153,26 +154,6 @@ def _formula_names(entries: Iterable[Entry]) -> Iterator[Symbol]:
             yield from _formula_names(entry.members.values())
 
 
-def _extended(module: ModuleInfo) -> Iterator[Hypothesis]:
-    """For hints: the facts of extended and instantiated modules, those of the library first."""
-    found: dict[int, FactEntry] = {}
-    todo = list(module.scope.names.values())
-    while todo:
-        entry = todo.pop(0)
-        if isinstance(entry, InstanceEntry):
-            todo.extend(entry.members.values())
-        elif isinstance(entry, FactEntry) and not entry.params:
-            found[id(entry)] = entry
-    for entry in sorted(found.values(), key=lambda e: not e.library):
-        if (entry.assumed or entry.theorem) and (entry.module != module.name or "!" in entry.name):
-            yield _around(entry.statement, entry.name, entry.place, entry.assumed)
-
-
-def _around(statement: Term | Sequent, name: str, place: Place, assumed: bool) -> Hypothesis:
-    """The hypothesis by which hints refer to a module's fact.  An assumption has constant level."""
-    return Hypothesis(statement, name, assumed, place, Level.CONSTANT if assumed else Level.TEMPORAL)
-
-
 def _before(module: ModuleInfo, entry: FactEntry) -> ContextFact:
     """A theorem or assumption as a fact that is known but not usable."""
     return replace(stated(module.scope, entry, entry.statement), usable=False)
@@ -183,11 +164,9 @@ def _contexts(module: ModuleInfo, state: _State) -> Iterator[ProofContext]:
         if isinstance(unit, (TheoremUnit, RefusedUnit)):
             yield ProofContext(f"{module.name}!{unit.id}", module, unit, state)
         if isinstance(unit, (TheoremUnit, AssumedUnit)):
-            assumed = isinstance(unit, AssumedUnit)
-            if assumed or unit.name is not None:
-                fact = _around(unit.statement, unit.name or "", unit.place, assumed)
-                before = (*state.before, _before(module, unit.entry))
-                state = replace(state, around=(*state.around, fact)[-HINTS:], before=before)
+            if isinstance(unit, AssumedUnit) or unit.name is not None:
+                around = with_fact(state.around, unit.entry, unit.name or "")
+                state = replace(state, around=around, before=(*state.before, _before(module, unit.entry)))
         elif isinstance(unit, UseHideUnit):
             own = f"{module.name}!{unit.id}"
             try:
@@ -205,7 +184,7 @@ def _contexts(module: ModuleInfo, state: _State) -> Iterator[ProofContext]:
 
 
 def _initial_context(module: ModuleInfo, unit: TheoremUnit, state: _State) -> Context:
-    statement = unit.statement
+    statement = unit.opened
     sequent = statement if isinstance(statement, Sequent) else Sequent((), statement)
     context = state.context(unit.inner, sequent.goal)
     place = module.source.place(unit.node.statement.span)

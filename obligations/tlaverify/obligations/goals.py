@@ -10,26 +10,26 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from tlaverify.kernel.binders import fresh_like, instantiate
+from tlaverify.kernel.declarations import local_constant
 from tlaverify.kernel.diagnostic import error_at
+from tlaverify.kernel.hypotheses import assume
+from tlaverify.kernel.leibniz import is_leibniz
 from tlaverify.kernel.lint import checked_pass
-from tlaverify.kernel.operators import OPERATOR_LEVEL
-from tlaverify.kernel.rewrite import children, expand_call, map_children
-from tlaverify.kernel.sequent import Definition, Hypothesis, Place
+from tlaverify.kernel.rewrite import expand_call, map_children
+from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import (
     Apply,
     Bind,
     Binder,
     Kind,
-    Lambda,
     Level,
     Symbol,
     Term,
     builtin,
     is_builtin,
-    is_builtin_of,
     ref,
 )
-from tlaverify.obligations.context import Context, ContextFact, assumed
+from tlaverify.obligations.context import Context, ContextFact
 from tlaverify.obligations.emit import Emitter
 from tlaverify.semantics import elaborate
 from tlaverify.semantics.levels import level_of
@@ -74,8 +74,9 @@ def have(context: Context, node: ast.Have, step: str, name: str | None, emitter:
         raise error_at("proof-goal", "HAVE needs a goal that is an implication", place)
     premise, conclusion = goal.args
     formula = elaborate.expression(node.formula, context.scope)
-    emitter.emit(context, step, "have", place, goal=formula, extra=(Hypothesis(premise),))
-    fact = ContextFact(assumed(formula, context.definitions, name or "", place), usable=name is None)
+    given = ContextFact(assume(premise, context.definitions), usable=True)
+    emitter.emit(context.assume((given,)), step, "have", place, goal=formula)
+    fact = ContextFact(assume(formula, context.definitions, name or "", place), usable=name is None)
     return replace(context.assume((fact,)), goal=conclusion)
 
 
@@ -111,10 +112,10 @@ def take(context: Context, node: ast.Take, step: str, name: str | None, emitter:
             goal = goal.args[1]
         inside = [builtin("\\in", ref(n.symbol), n.domain) for n in introduced.news if n.domain is not None]
         facts = [
-            ContextFact(assumed(f, context.definitions, name or "", place), True, True)
+            ContextFact(assume(f, context.definitions, name or "", place), True, True)
             for f in (*inside, *introduced.facts)
         ]
-        context = replace(context.assume(facts), scope=introduced.scope)
+        context = context.declare((new.symbol for new in introduced.news), introduced.scope).assume(facts)
     return replace(context, goal=goal)
 
 
@@ -130,7 +131,7 @@ def witness(context: Context, node: ast.Witness, step: str, emitter: Emitter) ->
     place = context.scope.place(node.span)
     goal = context.goal
     start = context
-    for number, expr in enumerate(node.exprs, 1):
+    for expr in node.exprs:
         goal = unfold_head(goal, context.definitions)
         if not isinstance(goal, Bind) or goal.binder is not Binder.EXISTS:
             raise error_at("proof-goal", "WITNESS needs a goal that is an existential formula", place)
@@ -145,7 +146,7 @@ def witness(context: Context, node: ast.Witness, step: str, emitter: Emitter) ->
             emitter.support(context, step, "domain", place, term)
             if own != domain:
                 emitter.support(context, step, "domain", place, builtin("\\subseteq", own, domain))
-        context, value = _rigid(context, goal, value, f"{step}/{number}", place)
+        context, value = _rigid(context, goal, value, step, place)
         goal = instantiate(goal, (value,))
     return replace(context, goal=goal)
 
@@ -156,29 +157,10 @@ def _rigid(context: Context, goal: Bind, value: Term, origin: str, place: Place)
     if level_of(value, context.definitions) is Level.CONSTANT:
         return context, value
     opened = fresh_like(variable)
-    if _transparent(instantiate(goal, (ref(opened),)), opened, context.definitions):
+    if is_leibniz(instantiate(goal, (ref(opened),)), {opened}, context.definitions):
         return context, value
-    symbol = Symbol(variable.name.replace("$", "_"), Kind.CONSTANT, 0, Level.CONSTANT, origin)
-    scope = replace(context.scope, declared=(*context.scope.declared, symbol))
-    equal = Hypothesis(builtin("=", ref(symbol), value), "", False, place)
-    return replace(context.assume((ContextFact(equal, usable=True),)), scope=scope), ref(symbol)
-
-
-def _transparent(term: Term, variable: Symbol, definitions: Mapping[Symbol, Definition]) -> bool:
-    """Whether ``variable`` only occurs where a term is evaluated in the present state."""
-    if variable not in term.free:
-        return True
-    if isinstance(term, Apply):
-        if is_builtin_of(term, OPERATOR_LEVEL):
-            return False
-        if term.op.kind is not Kind.BUILTIN and term.args:
-            definition = definitions.get(term.op)
-            if any(isinstance(a, Lambda) for a in term.args):
-                return False
-            if term.op.kind is Kind.DEFINED and (definition is None or not all(definition.leibniz)):
-                return False
-            if term.op.kind is Kind.OPAQUE and term.op.level is not Level.CONSTANT:
-                return False  # NEW STATE P(_) may stand for ``P(e) == e' = 0``
-    elif not isinstance(term, Bind) or term.binder.temporal:
-        return False
-    return all(_transparent(c, variable, definitions) for c in children(term))
+    declared = context.scope.declared
+    symbol = local_constant(variable.name.replace("$", "_"), origin, len(declared))
+    context = context.declare((symbol,), replace(context.scope, declared=(*declared, symbol)))
+    equal = assume(builtin("=", ref(symbol), value), context.definitions, "", place)
+    return context.assume((ContextFact(equal, usable=True),)), ref(symbol)

@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping
 from typing import Final
 
-from tlaverify.kernel.binders import forall, fresh, lambda_
+from tlaverify.kernel import rules
+from tlaverify.kernel.binders import forall, free_variables, fresh
 from tlaverify.kernel.dataclass import dataclass
+from tlaverify.kernel.instantiation import NotInstantiable, instantiate_schema
+from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.lint import check_first_order
-from tlaverify.kernel.rewrite import replace_symbols
+from tlaverify.kernel.rigidity import is_rigid
 from tlaverify.kernel.sequent import New, Obligation, Sequent
-from tlaverify.kernel.term import Apply, Bound, Lambda, Symbol, Term, builtin, is_builtin
+from tlaverify.kernel.term import Bound, Kind, Level, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.kernel.work import at_most
 from tlaverify.obligations.distributed import Distributor
 from tlaverify.obligations.formula import Schema, close, has_schema, matrix
@@ -18,11 +21,13 @@ from tlaverify.obligations.one_point import eliminate_all
 from tlaverify.obligations.opaque import Opaque
 from tlaverify.obligations.prime import distribute_prime
 from tlaverify.obligations.recursion import Specialiser, Unfolding, recursive_facts
-from tlaverify.obligations.replace import symbols_of, terms_of
-from tlaverify.obligations.schema import instances, is_constant
+from tlaverify.obligations.replace import terms_of
+from tlaverify.obligations.schema import propose_values
 
 MAX_STEPS: Final = 4_000_000
 """The largest number of steps for preparing an obligation, and again for making its sequents."""
+_MAX_INSTANCES: Final = 8
+"""The largest number of instances of one schema."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,14 +90,18 @@ class _Preparation:
         terms: list[Term] = []
         names: list[str] = []
         schemas: list[tuple[Schema, str]] = []
+        seen: set[Term | Sequent] = set()
         for hypothesis in self._obligation.hypotheses:
             statement = hypothesis.statement
+            if statement in seen:  # facts can differ only in when they hold, which does not matter here
+                continue
+            seen.add(statement)
             formula: Term | None
             if not isinstance(statement, Sequent):
                 formula = self.term(statement)
             elif has_schema(statement):
                 schema = matrix(statement, self.distributed, self._opaque.hidden_in)
-                if schema is not None and is_constant(schema):
+                if schema is not None and _is_constant(schema):
                     schemas.append((schema, hypothesis.name))
                 continue
             else:
@@ -115,60 +124,53 @@ class _Preparation:
         return Prepared(tuple(terms), goal, tuple(names), recursive)
 
     def _instances(self, schema: Schema) -> Iterator[Term]:
-        """First-order instances of a schema."""
-        facts = [
-            self.distributed(h.statement)
-            for h in self._obligation.hypotheses
-            if isinstance(h.statement, Term)
-        ]
-        goal = self.distributed(self._obligation.goal)
-        for instance, later, variables in instances(schema, goal, facts, self._operators()):
-            values = {symbol: self._prepare_instance(value) for symbol, value in later.items()}
-            elements: list[New | Term] = []
-            for e in instance.elements:
-                if not isinstance(e, New):
-                    elements.append(replace_symbols(self._prepare_instance(e), values))
-                    continue
-                domain = (
-                    None if e.domain is None else replace_symbols(self._prepare_instance(e.domain), values)
-                )
-                if e.symbol not in values:
-                    elements.append(New(e.symbol, domain))
-                elif domain is not None:
-                    elements.append(builtin("\\in", values[e.symbol], domain))
-            conclusion = replace_symbols(self._prepare_instance(instance.goal), values)
-            formula = close(Schema((), tuple(elements), conclusion), self._opaque.hidden_in)
-            if formula is not None:
-                yield forall((Bound(v, None) for v in variables if v in formula.free), formula)
+        """First-order instances of a schema of constant level."""
+        seen: set[object] = set()
+        for values in propose_values(schema, self._obligation, self.distributed):
+            formula = self._instance(schema, values)
+            if formula is not None and formula not in seen:
+                seen.add(formula)
+                yield formula
+            if len(seen) == _MAX_INSTANCES:
+                return
+
+    def _instance(self, schema: Schema, values: Mapping[Symbol, Term]) -> Term | None:
+        """The instance for these values, for all values of their free variables; None if the rule refuses it.
+
+        An operator can read its arguments in another state, so it needs rigid ones.  Therefore a value that
+        can change is first represented by a rigid variable, and replaces it once the formula is first-order.
+        """
+        around = free_variables(builtin("<<>>", *values.values()))
+        if not values.keys() >= set(schema.operators) or not all(v.rigid and not v.arity for v in around):
+            return None
+        later = {s: fresh(s.name) for s, value in values.items() if not s.arity and not is_rigid(value)}
+        first = {**values, **{symbol: ref(variable) for symbol, variable in later.items()}}
+        try:
+            instance = instantiate_schema(Sequent(schema.elements, schema.goal), first, self._definitions)
+        except NotInstantiable:
+            return None
+        late_values = [self._prepare_instance(values[symbol]) for symbol in later]
+        whole = matrix(instance, self._prepare_instance, self._opaque.hidden_in)
+        formula = None if whole is None else close(whole, self._opaque.hidden_in)
+        if formula is None:
+            return None
+        general = rules.assume(forall((Bound(v, None) for v in (*around, *later.values())), formula))
+        formula = rules.instantiate(general, [*map(ref, around), *late_values]).term
+        return forall((Bound(v, None) for v in around if v in formula.free), formula)
 
     def _prepare_instance(self, term: Term) -> Term:
         """The first-order form of an instance: the substitution may have put a rigid term under a prime."""
         return self._opaque.hide(self._specialiser.specialise(distribute_prime(term, self._definitions)))
 
-    def _operators(self) -> Sequence[Lambda]:
-        """The operators that the proof defines or declares and that the obligation uses.
 
-        These are likely values for the operator of a schema.
-        """
-        mentioned = _mentioned(self._obligation)
-        out: list[Lambda] = []
-        for definition in reversed(list(self._obligation.definitions.values())):
-            symbol = definition.symbol
-            if "!" not in symbol.scope or symbol not in mentioned or not definition.params:
-                continue
-            if any(p.arity for p in definition.params):
-                continue
-            params = tuple(fresh(p.name) for p in definition.params)
-            body = self.distributed(Apply(symbol, tuple(Apply(p, ()) for p in params)))
-            out.append(lambda_(params, body))
-        for symbol in self._obligation.declared:
-            if "!" in symbol.scope and symbol in mentioned and symbol.arity:
-                params = tuple(fresh(f"p{n}") for n in range(symbol.arity))
-                out.append(lambda_(params, Apply(symbol, tuple(Apply(p, ()) for p in params))))
-        return out
+def _is_constant(schema: Schema) -> bool:
+    """Whether the schema is about values only.
 
-
-def _mentioned(obligation: Obligation) -> frozenset[Symbol]:
-    memo: dict[Term, frozenset[Symbol]] = {}
-    statements = (obligation.goal, *(h.statement for h in obligation.hypotheses))
-    return frozenset(s for term in terms_of(statements) for s in symbols_of(term, memo))
+    Otherwise its NEW symbols can stand for more than values, and ``matrix`` must not quantify over them.
+    """
+    levels = Levels()
+    declared = (e.symbol for e in schema.elements if isinstance(e, New))
+    terms = terms_of((Sequent(schema.elements, schema.goal),))
+    if any(symbol.kind is not Kind.CONSTANT for symbol in declared):
+        return False
+    return all(levels.of(term) is Level.CONSTANT for term in terms)

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from tlaverify.kernel.declarations import close_sequent
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.kernel.sequent import Hypothesis, Place, Sequent
+from tlaverify.kernel.hypotheses import assume
+from tlaverify.kernel.sequent import Place, Sequent
 from tlaverify.kernel.term import Symbol, Term, builtin, ref
 from tlaverify.obligations.cite import cite, hide
-from tlaverify.obligations.context import Context, ContextFact, assumed, assumptions, holds_always
+from tlaverify.obligations.context import Context, ContextFact, assumptions
 from tlaverify.obligations.emit import Emitter
 from tlaverify.obligations.goals import have, take, witness
 from tlaverify.obligations.outline import step_names
@@ -164,7 +166,7 @@ class _Walk:
         context = self._context
         facts = assumptions(sequent, context.definitions, name or "", name is None, place)
         inside = context.enter(sequent, facts, inner)
-        statement: Term | Sequent = sequent if sequent.context or sequent.boxed else sequent.goal
+        statement = _closed(sequent)
         cited = tuple(f for f in facts if not f.domain)
         inside = self._named(inside, step, name, cited, statement, inner)
         case = isinstance(step.body, ast.CaseStep)
@@ -176,10 +178,7 @@ class _Walk:
 
     def _fact(self, statement: Term | Sequent, name: str | None, usable: bool, place: Place) -> ContextFact:
         """The fact for a statement that is proved here."""
-        necessitable = self._context.boxed or holds_always(statement, self._context.definitions)
-        return ContextFact(
-            Hypothesis(statement, name or "", necessitable, place, self._context.under), usable
-        )
+        return ContextFact(self._context.conclude(statement, name or "", place), usable)
 
     def _suffices(
         self, step: ast.Step, statement: ast.Expr | ast.AssumeProve, own: str, name: str | None, place: Place
@@ -187,7 +186,7 @@ class _Walk:
         """SUFFICES: prove the goal from the sequent; then prove the sequent's goal under its assumptions."""
         context = self._context
         sequent, inner = elaborate.assume(statement, self._with_at(own))
-        whole: Term | Sequent = sequent if sequent.context or sequent.boxed else sequent.goal
+        whole = _closed(sequent)
         fact = self._fact(whole, name, True, place)
         inside = self._named(context.with_facts((fact,)), step, name, (fact,), whole)
         temporal = is_temporal(whole, context.definitions)
@@ -216,13 +215,14 @@ class _Walk:
                 facts.append(self._assumed(inside, name, True, place, domain=True))
         cited += [self._assumed(f, name, True, place, domain=True) for f in introduced.facts]
         cited.append(self._assumed(body, name, name is None, place))
-        after = replace(context.assume((*facts, *cited)), scope=introduced.scope)
+        picked = (new.symbol for new in introduced.news)
+        after = context.declare(picked, introduced.scope).assume((*facts, *cited))
         self._context = self._named(after, step, name, tuple(cited))
 
     def _assumed(
         self, statement: Term, name: str | None, usable: bool, place: Place, domain: bool = False
     ) -> ContextFact:
-        return ContextFact(assumed(statement, self._context.definitions, name or "", place), usable, domain)
+        return ContextFact(assume(statement, self._context.definitions, name or "", place), usable, domain)
 
     def _define(self, units: tuple[ast.Unit, ...], own: str) -> tuple[Symbol, ...]:
         """Add the definitions of a DEFINE and return their symbols; those of an INSTANCE are not visible."""
@@ -230,6 +230,11 @@ class _Walk:
         shown = {d.symbol for d in definitions if d.symbol.scope == own and "!" not in d.symbol.name}
         self._context = replace(self._context, scope=scope, visible=self._context.visible | shown)
         return tuple(d.symbol for d in definitions)
+
+
+def _closed(sequent: Sequent) -> Term | Sequent:
+    """The statement of a step as a fact."""
+    return close_sequent(sequent) if sequent.context or sequent.boxed else sequent.goal
 
 
 def _is_only_cited(step: ast.Step) -> bool:
@@ -252,5 +257,3 @@ def _right_side(
         if isinstance(part, ast.Name) and infix and len(part.args) == 2:
             return Meaning(elaborate.expression(part.args[1], scope))
     return old
-
-

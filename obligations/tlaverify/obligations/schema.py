@@ -1,9 +1,7 @@
-"""Instantiate facts that declare operators (schemas): ``ASSUME NEW P(_), ... PROVE \\A n \\in Nat : P(n)``.
+"""Propose values for the operators of a schema: ``ASSUME NEW P(_), ... PROVE \\A n \\in Nat : P(n)``.
 
-A schema of constant level is valid for every operator on values.  At a given step of a behaviour, any formula
-with a rigid parameter is such an operator, whatever its level.  So every instance is a fact, however it was
-found.  The rigid symbols of the schema stand for values: flexible terms may only replace them after the
-conversion to first-order logic.
+This is a search.  The kernel's rule checks each proposal (``kernel.instantiation``), so a wrong one costs
+only a proof.
 
 The definitions in the terms here are expanded and their primes distributed, but no subterm is opaque yet.  An
 operator may be an argument, as in ``WFDefOn(R, S, Def)``.
@@ -16,10 +14,9 @@ lambda-abstraction", 1991.  The operators that the proof defines are tried, too.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from tlaverify.kernel.binders import bind, fresh, lambda_, open_bind, open_lambda, release
-from tlaverify.kernel.operators import OPERATOR_LEVEL
 from tlaverify.kernel.rewrite import (
     beta,
     canonical,
@@ -29,16 +26,13 @@ from tlaverify.kernel.rewrite import (
     subterms,
     with_symbols,
 )
-from tlaverify.kernel.rigidity import is_rigid
-from tlaverify.kernel.sequent import New
+from tlaverify.kernel.sequent import New, Obligation
 from tlaverify.kernel.term import (
     Apply,
     Bind,
     Binder,
     Kind,
     Lambda,
-    Let,
-    Level,
     Symbol,
     Term,
     builtin,
@@ -46,73 +40,56 @@ from tlaverify.kernel.term import (
     ref,
 )
 from tlaverify.obligations.formula import Schema
-from tlaverify.obligations.replace import symbols_of
+from tlaverify.obligations.replace import symbols_of, terms_of
 
-_MAX_INSTANCES = 8
 _MAX_CANDIDATES = 400
 _MAX_REWRITTEN = 40
 
 
-def is_constant(schema: Schema) -> bool:
-    """Whether all parts of the schema are of constant level, so that it is about values only."""
-    terms = [schema.goal]
-    for element in schema.elements:
-        if not isinstance(element, New):
-            terms.append(element)
-        elif element.symbol.kind is not Kind.CONSTANT:
-            return False
-        elif element.domain is not None:
-            terms.append(element.domain)
-    return all(_is_constant(part) for term in terms for part in subterms(term))
+def propose_values(
+    schema: Schema, obligation: Obligation, distribute: Callable[[Term], Term]
+) -> Iterator[dict[Symbol, Term]]:
+    """Values for all operators of a schema and for some of its other symbols, the most promising first.
 
+    distribute  expands the definitions of a term, and distributes its primes.
 
-def _is_constant(part: Term) -> bool:
-    if isinstance(part, Let):
-        return False
-    if isinstance(part, Bind):
-        return not part.binder.temporal
-    if not isinstance(part, Apply):
-        return True
-    if part.op.kind is Kind.BUILTIN:
-        return part.op.name not in OPERATOR_LEVEL
-    return part.op.kind is not Kind.VARIABLE and part.op.level is Level.CONSTANT
-
-
-def instances(
-    schema: Schema, goal: Term, facts: Sequence[Term], operators: Sequence[Lambda]
-) -> list[tuple[Schema, dict[Symbol, Term], tuple[Symbol, ...]]]:
-    """At most ``_MAX_INSTANCES`` instances of a schema of constant level, the most promising first.
-
-    The instances contain no declared operators.  Each instance comes with:
-
-    - flexible values for its remaining declared symbols.  The caller substitutes them after the conversion to
-      first-order logic.
-    - fresh rigid variables, over which the instance is universally valid.  They stand for the variables that
-      the obligation binds around the matched term.
+    The free variables of the values are fresh and rigid.  They stand for the variables that the obligation
+    binds around the matched term.
     """
-    out: list[tuple[Schema, dict[Symbol, Term], tuple[Symbol, ...]]] = []
-    seen: set[tuple[object, ...]] = set()
-    for solution in _solutions(schema, goal, facts, operators):
-        instance = _instantiate(schema, solution)
-        parts = (e if isinstance(e, Term) else e.symbol for e in instance.elements)
-        key = (*parts, instance.goal, *_flexible(solution).items())
-        if key in seen:
+    facts = [distribute(h.statement) for h in obligation.hypotheses if isinstance(h.statement, Term)]
+    operators = _local_operators(obligation, distribute)
+    seen: set[frozenset[tuple[Symbol, Term]]] = set()
+    for solution in _solutions(schema, distribute(obligation.goal), facts, operators):
+        if (key := frozenset(solution.items())) in seen:
             continue
         seen.add(key)
         variables, values = release(builtin("<<>>", *solution.values()))
-        if any(v.arity for v in variables):
+        if not any(v.arity for v in variables):
+            yield dict(zip(solution, children(values), strict=True))
+
+
+def _local_operators(obligation: Obligation, distribute: Callable[[Term], Term]) -> list[Lambda]:
+    """The operators that the proof defines or declares and that the obligation uses.
+
+    These are likely values for the operator of a schema.
+    """
+    memo: dict[Term, frozenset[Symbol]] = {}
+    statements = (obligation.goal, *(h.statement for h in obligation.hypotheses))
+    mentioned = frozenset(s for term in terms_of(statements) for s in symbols_of(term, memo))
+    out: list[Lambda] = []
+    for definition in reversed(list(obligation.definitions.values())):
+        symbol = definition.symbol
+        if "!" not in symbol.scope or symbol not in mentioned or not definition.params:
             continue
-        if variables:
-            solution = dict(zip(solution, children(values), strict=True))
-            instance = _instantiate(schema, solution)
-        out.append((instance, _flexible(solution), variables))
-        if len(out) == _MAX_INSTANCES:
-            break
+        if any(p.arity for p in definition.params):
+            continue
+        params = tuple(fresh(p.name) for p in definition.params)
+        out.append(lambda_(params, distribute(Apply(symbol, tuple(map(ref, params))))))
+    for symbol in obligation.declared:
+        if "!" in symbol.scope and symbol in mentioned and symbol.arity:
+            params = tuple(fresh(f"p{n}") for n in range(symbol.arity))
+            out.append(lambda_(params, Apply(symbol, tuple(map(ref, params)))))
     return out
-
-
-def _flexible(solution: dict[Symbol, Term]) -> dict[Symbol, Term]:
-    return {s: v for s, v in solution.items() if not s.arity and not is_rigid(v)}
 
 
 def _solutions(
@@ -249,23 +226,6 @@ def _candidates(terms: Iterable[Term]) -> Iterator[Term]:
                 seen.add(part)
                 if isinstance(part, (Bind, Apply)) and (not isinstance(part, Apply) or part.args):
                     yield part
-
-
-def _instantiate(schema: Schema, solution: dict[Symbol, Term]) -> Schema:
-    """The schema with values for its operators, and for those of its symbols that have rigid values."""
-    values = {s: v for s, v in solution.items() if s.arity or is_rigid(v)}
-    elements: list[New | Term] = []
-    for element in schema.elements:
-        if isinstance(element, New):
-            domain = None if element.domain is None else replace_symbols(element.domain, values)
-            value = values.get(element.symbol)
-            if value is None:
-                elements.append(New(element.symbol, domain))
-            elif domain is not None and element.symbol.arity == 0:
-                elements.append(builtin("\\in", value, domain))
-        else:
-            elements.append(replace_symbols(element, values))
-    return Schema((), tuple(elements), replace_symbols(schema.goal, values))
 
 
 class _Match:

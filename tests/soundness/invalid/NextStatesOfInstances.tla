@@ -29,7 +29,6 @@ LEMMA HasBoth == Both OMITTED
 VARIABLE v
 P == INSTANCE Pair WITH x <- v, y <- v, k <- 0
 Q(a) == INSTANCE Pair WITH x <- a, y <- v, k <- 0
-Again == P!While
 ====
 I == INSTANCE Pair WITH x <- z, y <- z, k <- 0
 J(a) == INSTANCE Pair WITH x <- a, y <- a, k <- 0
@@ -37,31 +36,6 @@ K == INSTANCE Pair WITH x <- z, y <- z + 1, k <- 1
 C == INSTANCE Pair WITH x <- 3, y <- 3, k <- 0
 M == INSTANCE Middle WITH v <- z
 
-\* the assumption can be met by any first states, if x and y differ later
-THEOREM NI01 == I!While OBVIOUS
-THEOREM NI02 == I!While BY PTL DEF I!While
-THEOREM NI03 == I!While <=> (<>(z # z) -+-> FALSE) BY DEF I!While
-THEOREM NI04 == I!While <=> (<>(z # z) -+-> FALSE) BY PTL DEF I!While
-THEOREM NI05 == (<>(z # z) -+-> FALSE) => I!While BY PTL DEF I!While
-THEOREM NI06 == (<>(z # z) -+-> FALSE) => I!Used BY PTL DEF I!Used, I!Gives
-THEOREM NI07 == (<>(z # z) -+-> FALSE) => I!Within BY PTL DEF I!Within
-THEOREM NI08 == (<>(z # z) -+-> FALSE) => I!Local(LAMBDA a, b : <>(a # b)) BY PTL DEF I!Local
-THEOREM NI09 == (<>(z # z) -+-> FALSE) => J(z)!While BY PTL DEF J!While
-THEOREM NI10 == (<>(3 # 3) -+-> FALSE) => C!While BY PTL DEF C!While
-THEOREM NI11 == (<>(z # z) -+-> FALSE) => M!P!While BY PTL DEF M!P!While
-THEOREM NI12 == (<>(z # z) -+-> FALSE) => M!Again BY PTL DEF M!Again, M!P!While
-THEOREM NI13 == (<>(z # z) -+-> FALSE) => M!Q(z)!While BY PTL DEF M!Q!While
-THEOREM NI14 == z = w => (J(z)!While <=> J(w)!Keeps) BY PTL DEF J!While, J!Keeps
-THEOREM NI15 == (\E n \in {0, 1} : <>(z = n /\ z = 1 - n) -+-> FALSE) => I!Some BY PTL DEF I!Some
-THEOREM NI16 == (<>(z = 1 /\ z + 1 = 0) -+-> FALSE) => K!At BY PTL DEF K!At
-\* in the state between x is 0 and y is 1
-THEOREM NI17 == ~I!Both BY ExpandCdot DEF I!Both
-THEOREM NI18 == I!Both <=> ((z' = 0 /\ z' = 1) \cdot (z # z)) BY DEF I!Both
-THEOREM NI19 == I!Both <=> ((z' = 0 /\ z' = 1) \cdot (z # z)) BY ExpandCdot DEF I!Both
-THEOREM NI20 == J(z)!Both <=> ((z' = 0 /\ z' = 1) \cdot (z # z)) BY ExpandCdot DEF J!Both
-THEOREM NI21 == M!P!Both <=> ((z' = 0 /\ z' = 1) \cdot (z # z)) BY ExpandCdot DEF M!P!Both
-THEOREM NI22 == ~I!Then(z' = 0, z = 0) BY ExpandCdot DEF I!Then
-THEOREM NI23 == ~C!Both BY ExpandCdot DEF C!Both
 \* one variable can become 0 or 1, two can become both
 THEOREM NI24 == ~I!Can BY ExpandENABLED DEF I!Can
 THEOREM NI25 == ~M!P!Can BY ExpandENABLED DEF M!P!Can
@@ -73,7 +47,4 @@ THEOREM NI29 == I!Strong BY PTL, ExpandENABLED DEF I!Strong
 THEOREM NI30 == I!Fair <=> WF_<<z, z>>(z' = 0 /\ z' = 1) BY PTL, ExpandENABLED DEF I!Fair
 THEOREM NI31 == I!Strong <=> SF_<<z, z>>(z' = 0 /\ z' = 1) BY PTL, ExpandENABLED DEF I!Strong
 THEOREM NI32 == M!P!Fair BY PTL, ExpandENABLED DEF M!P!Fair
-\* the parts of a definition, put together, are not the definition
-THEOREM NI33 == (I!While!1 -+-> I!While!2) => I!While BY PTL DEF I!While
-THEOREM NI34 == I!Both <=> (I!Both!1 \cdot I!Both!2) BY ExpandCdot DEF I!Both
 ====

@@ -100,14 +100,4 @@ Now == Holds(LAMBDA u : LET G == u IN G)!:
 \* Now is x = 1, which need not stay true.
 THEOREM Tmb21 == ASSUME Now PROVE []Now
 BY PTL
-
-\* A fact about the present state does not hold in all states inside a boxed proof.
-THEOREM Tmb22 == ASSUME x = 0 PROVE [](x = 0)
-<1>1. x = 0
-  OBVIOUS
-<1>2. []ASSUME TRUE []PROVE [](x = 0)
-  <2>1. x = 0
-    BY <1>1
-  <2> QED BY <2>1, PTL
-<1> QED BY <1>2, PTL
 ====

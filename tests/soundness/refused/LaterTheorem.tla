@@ -3,5 +3,5 @@
 EXTENDS Integers, TLAPS
 
 THEOREM First == 1 = 2 BY Second
-THEOREM Second == 1 = 2 BY First
+LEMMA Second == 1 = 2 BY First
 ====

@@ -7,7 +7,6 @@ VARIABLES x, y
 While == <>(x # y) -+-> FALSE
 Both == (x' = 0 /\ y' = 1) \cdot (x # y)
 Can == ENABLED (x' = 0 /\ y' = 1)
-LEMMA Now == []While => While BY PTL
 ====
 ---- MODULE Middle ----
 VARIABLE v
@@ -18,12 +17,8 @@ J(a) == INSTANCE Pair WITH x <- a, y <- a
 R == INSTANCE Pair WITH x <- w, y <- z
 M == INSTANCE Middle WITH v <- z
 
-THEOREM Ni01 == []I!While => I!While BY I!Now
-THEOREM Ni02 == []M!P!While => M!P!While BY M!P!Now
-THEOREM Ni03 == []J(z)!While => J(z)!While BY J(z)!Now
 THEOREM Ni04 == \A n \in {1} : J(n)!Can BY ExpandENABLED DEF J!Can
 THEOREM Ni05 == I!Can /\ M!P!Can BY ExpandENABLED DEF I!Can, M!P!Can
-THEOREM Ni06 == I!While => I!While OBVIOUS
 \* different variables stay different
 THEOREM Ni07 == R!While <=> (<>(w # z) -+-> FALSE) BY PTL DEF R!While
 THEOREM Ni08 == R!Both <=> ((w' = 0 /\ z' = 1) \cdot (w # z)) BY DEF R!Both

@@ -6,7 +6,7 @@ import pickle
 from collections.abc import Mapping
 from pathlib import Path
 
-import lint_binders
+import lint_kernel
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
@@ -174,6 +174,6 @@ def test_the_suite_checks_terms_after_each_pass(wrong) -> None:
 )
 def test_make_lint_refuses_binders_outside_the_kernel(line: str) -> None:
     head = "from tlaverify.kernel.term import Bind as B, Kind, Lambda, Let, Symbol\n"
-    assert [n for n, _ in lint_binders.violations(head + line)] == [2]
-    assert not list(lint_binders.violations(head + "Symbol('x', Kind.CONSTANT), isinstance(t, B)"))
-    assert "lint_binders.py" in (Path(lint_binders.ROOT) / "Makefile").read_text(encoding="utf-8")
+    assert [n for n, _ in lint_kernel.violations(head + line)] == [2]
+    assert not list(lint_kernel.violations(head + "Symbol('x', Kind.CONSTANT), isinstance(t, B)"))
+    assert "lint_kernel.py" in (Path(lint_kernel.ROOT) / "Makefile").read_text(encoding="utf-8")

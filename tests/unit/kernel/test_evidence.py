@@ -9,9 +9,10 @@ from dataclasses import replace
 import pytest
 
 from tlaverify.encodings.encode import encode
-from tlaverify.kernel.sequent import Hypothesis, Obligation
+from tlaverify.kernel.hypotheses import assume_always, theorem
+from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
-from tlaverify.kernel.term import Apply, Level, Num, builtin
+from tlaverify.kernel.term import Apply, Num, builtin
 from tlaverify.kernel.verdict import (
     Answer,
     ClosedTableau,
@@ -114,7 +115,7 @@ def test_a_verdict_cannot_be_written_down_or_changed(true: Obligation) -> None:
     assert result_for(true, pickle.loads(pickle.dumps(proved))).proved, "workers send it"
 
 
-ZERO = Hypothesis(builtin("=", Num(0), Num(0)))
+ZERO = theorem(builtin("=", Num(0), Num(0)))
 
 CHANGES: dict[str, Callable[[Obligation], Obligation]] = {
     "id": lambda o: replace(o, id="Level!Falls/other"),
@@ -122,7 +123,7 @@ CHANGES: dict[str, Callable[[Obligation], Obligation]] = {
     "a fact more": lambda o: replace(o, hypotheses=(*o.hypotheses, ZERO)),
     "a fact less": lambda o: replace(o, hypotheses=o.hypotheses[1:]),
     "what a fact was proved under": lambda o: replace(
-        o, hypotheses=(replace(o.hypotheses[0], under=Level.ACTION, necessitable=True), *o.hypotheses[1:])
+        o, hypotheses=(assume_always(o.hypotheses[0].statement, o.hypotheses[0].name), *o.hypotheses[1:])
     ),
     "what may be expanded": lambda o: replace(o, visible=frozenset()),
     "what a definition says": lambda o: replace(

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import pytest
 
+from tlaverify.kernel.declarations import close_sequent, open_sequent
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.hypotheses import theorem
 from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.sequent import Definition, Hypothesis, New, Obligation, Place, Sequent
+from tlaverify.kernel.sequent import Definition, New, Obligation, Place, Sequent
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -56,6 +58,14 @@ def define(
     return Definition(symbol, params, body, (leibniz,) * len(params))
 
 
+def closed(fact: Term | Sequent) -> Term | Sequent:
+    """The fact with its NEW symbols bound, as the elaboration gives it."""
+    if isinstance(fact, Term):
+        return fact
+    context = tuple(e if isinstance(e, New) else closed(e) for e in fact.context)
+    return close_sequent(open_sequent(Sequent(context, fact.goal, fact.boxed), "M!Fact", 0))
+
+
 def run(
     goal: Term,
     *facts: Term | Sequent,
@@ -65,7 +75,7 @@ def run(
     return prepare(
         Obligation(
             "M!T/goal", "M!T", "goal", HERE, (x, y, c),
-            tuple(Hypothesis(f) for f in facts), goal,
+            tuple(theorem(closed(f)) for f in facts), goal,
             {d.symbol: d for d in definitions}, frozenset(d.symbol for d in visible),
         )
     )

@@ -9,7 +9,8 @@ import pytest
 
 from tlaverify.audit.dependencies import Dependencies
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
-from tlaverify.kernel.sequent import Hypothesis, Obligation, Place
+from tlaverify.kernel.hypotheses import assume
+from tlaverify.kernel.sequent import Obligation, Place
 from tlaverify.kernel.term import Kind, Symbol, ref
 from tlaverify.kernel.verdict import Error, Omitted, Refuted, Unknown, prove_trivial
 from tlaverify.obligations.step_outline import StepOutline
@@ -33,7 +34,7 @@ def obligation(own_id, line, omitted=False):
         "goal",
         place(line),
         (p.op,),
-        (Hypothesis(p),),
+        (assume(p, {}),),
         p,
         {},
         frozenset(),

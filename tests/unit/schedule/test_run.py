@@ -12,7 +12,8 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.kernel.sequent import Definition, Hypothesis, Obligation
+from tlaverify.kernel.hypotheses import theorem
+from tlaverify.kernel.sequent import Definition, Obligation
 from tlaverify.kernel.term import Kind, Num, Str, Symbol, Term, builtin
 from tlaverify.kernel.verdict import Answer, Error, Omitted, Proved, Unknown
 from tlaverify.schedule.options import Options
@@ -136,7 +137,7 @@ def test_nothing_to_do(options: Settings) -> None:
 
 def test_trivial_and_omitted_need_no_worker(obligation: Make, options: Settings) -> None:
     goal = Str("p")
-    trivial = obligation("p", hypotheses=(Hypothesis(goal),))
+    trivial = obligation("p", hypotheses=(theorem(goal),))
     omitted = obligation("smt: (assert false)", "q", omitted=True)
     results = run([trivial, omitted], options(encoder="no.such.module:f")).results
     assert isinstance(results[0].verdict, Proved) and results[0].verdict.solver == "trivial"
@@ -341,7 +342,7 @@ def test_terms_too_deep_to_send(obligation: Make, options: Settings) -> None:
     term: Term = Num(0)
     for _ in range(30_000):
         term = builtin("NOT", term)
-    deep = obligation("x", "deep", hypotheses=(Hypothesis(term),))
+    deep = obligation("x", "deep", hypotheses=(theorem(term),))
     results = run([deep, obligation("smt: (assert false)", "p")], options(jobs=1)).results
     assert isinstance(results[0].verdict, Error)
     assert results[1].proved

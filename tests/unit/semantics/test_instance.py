@@ -9,7 +9,8 @@ import pytest
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Sequent
-from tlaverify.kernel.term import Apply, Kind, Level, Term
+from tlaverify.kernel.term import Apply, Level, Term
+from tlaverify.obligations.generate import obligations_of
 from tlaverify.semantics.printing import show
 from tlaverify.semantics.program import Program
 from tlaverify.semantics.scope import Defined, FactEntry, InstanceEntry, Interpreted, Unsupported
@@ -243,28 +244,35 @@ def test_let_around_enabled(load: Load) -> None:
     assert body(program, "I", "A") == "\\E x_next1 : x_next1 = 1"
 
 
-def test_composition_is_opaque(load: Load) -> None:
-    program = load(
-        "VARIABLE u\nI == INSTANCE In WITH x <- <<u>>", In="VARIABLE x\nA == (x' = 1) \\cdot (x' = 2)"
-    )
-    entry = member(program, "I", "A")
-    assert isinstance(entry, Defined)
-    (symbol,) = {t.op for t in subterms(entry.definition.body) if isinstance(t, Apply)}
-    assert symbol.kind is Kind.OPAQUE and symbol.level is Level.ACTION
+@pytest.mark.parametrize(
+    ("inner", "reason"),
+    [
+        ("A == (x' = 1) \\cdot (x' = 2)", "its \\cdot cannot be written"),
+        ("RECURSIVE F(_)\nF(n) == IF n = 0 THEN x' ELSE F(n)\nA == ENABLED (F(1) = 1)", "its ENABLED cannot"),
+        ("B == <>(x = 1) -+-> TRUE\nA == ~B", "its -+-> cannot"),
+        ("RECURSIVE A, B\nA == B /\\ ENABLED A\nB == x' = 1 /\\ A", "its ENABLED cannot"),
+    ],
+)
+@pytest.mark.parametrize("use", ["C == I!A", "C == I!A!1", "THEOREM TRUE BY DEF I!A", "THEOREM TRUE BY I!A"])
+def test_a_refused_definition_cannot_be_used(load: Load, inner: str, reason: str, use: str) -> None:
+    text, inner = "VARIABLE u\nI == INSTANCE In WITH x <- <<u>>\n", f"VARIABLE x\n{inner}\nInit == x = 0"
+    assert body(load(text, In=inner), "I", "Init") == "<<u>> = 0"
+    with pytest.raises(DiagnosticError) as caught:
+        program = load(text + use, In=inner)
+        obligations_of(program.main, program)
+    (diagnostic,) = caught.value.diagnostics
+    assert diagnostic.code == "unsupported" and "`I!A` cannot be used" in diagnostic.message
+    assert reason in diagnostic.message
 
 
-def test_recursive_operator_under_enabled_is_opaque(load: Load) -> None:
-    program = load(
-        "VARIABLE u\nI == INSTANCE In WITH x <- <<u>>",
-        In="VARIABLE x\nRECURSIVE F(_)\nF(n) == IF n = 0 THEN x' ELSE F(n)\n"
-        "A(n) == \\A m \\in {n} : ENABLED (F(m) = 1)",
-    )
-    assert isinstance(member(program, "I", "A"), Defined)
-    assert body(program, "I", "A") == "\\A m \\in {n} : I!ENABLED$1(m)"
+def test_a_recursive_constant_operator_stays_under_enabled(load: Load) -> None:
+    inner = "VARIABLE x\nRECURSIVE F(_)\nF(n) == IF n = 0 THEN 1 ELSE F(0)\nA == ENABLED (F(x)' = x)"
+    program = load("VARIABLE u\nI == INSTANCE In WITH x <- <<u>>", In=inner)
+    assert body(program, "I", "A") == "\\E x_next1 : F(x_next1) = <<u>>"
 
 
 def test_operator_with_a_parameter_under_enabled(load: Load) -> None:
-    """Inside the module it is expanded; from outside it cannot be used."""
+    """Inside the module it is expanded; from outside it takes constants only."""
     inner = (
         "VARIABLE x\nP(A) == ENABLED A\nQ == P(x' = 1)\nP2(A) == P(A /\\ x' = 1)\nQ2 == P2(x' = 2)\n"
         "L == LET R(A) == P(A) IN R(x' = 1)\nH(F(_), a) == F(a)\nK == H(LAMBDA A : ENABLED A, x' = 1)\n"
@@ -275,12 +283,13 @@ def test_operator_with_a_parameter_under_enabled(load: Load) -> None:
     assert body(program, "I", "Q2") == "\\E x_next1 : x_next1 = 2 /\\ x_next1 = 1"
     assert body(program, "I", "L") == "\\E x_next1 : x_next1 = 1"
     assert body(program, "I", "N") == "\\E x_next1 : x_next1 = 1"
-    for name in ("P", "P2", "K", "O"):
-        entry = member(program, "I", name)
-        assert isinstance(entry, Defined)
-        # Never expanded, and not a function of its argument's value.
-        assert entry.definition.recursive and not any(entry.definition.leibniz)
-    assert load("VARIABLE u\nI == INSTANCE In WITH x <- <<u>>\nB == I!P(u' = u)", In=inner)
+    for name in ("K", "O"):
+        assert isinstance(member(program, "I", name), Unsupported)
+    assert body(program, "I", "P2") == "\\E x_next1 : A /\\ x_next1 = 1"
+    for use in ("I!P(u' = u)", "I!P2(u = 1)", "LET G(b) == I!P(b) IN G(u)"):
+        with pytest.raises(DiagnosticError) as caught:
+            load(f"VARIABLE u\nI == INSTANCE In WITH x <- <<u>>\nB == {use}", In=inner)
+        assert caught.value.diagnostics[0].code == "level"
 
 
 def test_a_theorem_that_cannot_be_carried_over_is_no_fact(load: Load) -> None:

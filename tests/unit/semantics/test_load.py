@@ -155,7 +155,7 @@ def test_theorems_and_scopes(load: Load) -> None:
     assert first.before.lookup("A") is None
     x = second.inner.lookup("x")
     assert x is not None and second.before.lookup("x") is None
-    assert second.inner.declared[-1].scope == "M!line 4"
+    assert second.inner.declared[-1].scope.startswith("M!line 4!")
     assert second.inner.declared[-1].kind is Kind.CONSTANT
 
 

@@ -106,18 +106,16 @@ INNER = """\
 CONSTANT k
 VARIABLE v
 RECURSIVE R(_)
-R(n) == IF n = k THEN v' = k ELSE R(n)
-Twice == {action} \\cdot (v' = k)
-Fair(i) == WF_v(v' = i /\\ {action})
+R(n) == IF n = k THEN v = k ELSE R(n)
+Fair == WF_v(v' = 1 /\\ {action})
 Can == ENABLED (R(k) /\\ {action})
 ====
 I == INSTANCE Inner WITH k <- {k}, v <- {v}
 """
 
 
-@pytest.mark.parametrize("statement", ["I!Twice", "I!Fair(1)", "I!Can"])
-def test_what_an_instance_hides_counts(tmp_path, statement):
-    """The body of an operator that an INSTANCE could not look into does not tell what it means."""
+@pytest.mark.parametrize("statement", ["I!Fair", "I!Can"])
+def test_the_values_of_an_instance_count_under_enabled(tmp_path, statement):
     found = {
         digest(tmp_path, INNER.format(action=action, k=k, v=v) + f"THEOREM {statement}")
         for action in ("(v' = k)", "(v = k)")

@@ -164,7 +164,7 @@ def test_steps_and_their_parts(proof: Make) -> None:
     assert isinstance(first, FormulaFact) and isinstance(first.formula, Term)
     assert show(first.formula) == "z \\in {1}"
     new = sequent.context[0]
-    assert isinstance(new, New) and new.symbol.scope == "M!Goal!<1>1"
+    assert isinstance(new, New) and new.symbol.scope.startswith("M!Goal!<1>1!")
     # Outside the step's proof z has no meaning, so what mentions it cannot be named.
     outside = Proof(before.bind_step(entry), made.steps)
     with pytest.raises(DiagnosticError) as caught:

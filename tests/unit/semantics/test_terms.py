@@ -62,8 +62,7 @@ MEANINGS = [
     (
         "",
         "[<<x, y>> \\in {1} |-> x]",
-        "[x_y_ \\in {1} |-> IF x_y_ = <<x_y_[1], x_y_[2]>> THEN x_y_[1] "
-        "ELSE <<x_y_, (CHOOSE z : FALSE)[1]>>[0]]",
+        "[<<x, y>> \\in {1} |-> x]",
     ),
     (
         "",

@@ -9,11 +9,13 @@ import pytest
 
 from tlaverify.kernel.binders import fresh, lambda_
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.hypotheses import Antecedent, assume, assume_always
+from tlaverify.kernel.persistence import persists
 from tlaverify.kernel.sequent import Definition, Hypothesis, New, Obligation, Place, Sequent
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Level, Num, Symbol, Term, builtin, ref
 from tlaverify.kernel.verdict import ClosedTableau, Proved, prove_temporal
 from tlaverify.obligations.ptl import Closed, Exhausted, Satisfiable, decide, holds
-from tlaverify.obligations.temporal import abstract_obligation, decide_temporal, persists
+from tlaverify.obligations.temporal import abstract_obligation, decide_temporal
 
 Fact = Term | Sequent
 PLACE = Place("m.tla", 1, 1, 1, 2)
@@ -110,10 +112,16 @@ DEFINITIONS = {
 }
 
 
+def proved_under(level: Level, fact: Fact) -> Hypothesis:
+    """The fact, proved under an assumption of this level that need not stay true unless it is constant."""
+    assumption = assume(ref(Symbol("Given", Kind.OPAQUE, level=level)), DEFINITIONS)
+    return Antecedent().add(assumption).conclude(fact, DEFINITIONS, "", PLACE)
+
+
 def obligation(
     goal: Term, now: Iterable[Fact] = (), boxed: Iterable[Fact] = (), defs: Iterable[Symbol] = ()
 ) -> Obligation:
-    facts = [*(Hypothesis(t) for t in now), *(Hypothesis(t, necessitable=True) for t in boxed)]
+    facts = [*(proved_under(Level.TEMPORAL, t) for t in now), *map(assume_always, boxed)]
     return Obligation(
         "M!T/goal", "M!T", "goal", PLACE, (), tuple(facts), goal, DEFINITIONS, frozenset(defs),
         backends=frozenset({"ptl"}),
@@ -405,10 +413,10 @@ def enabled(a: Term) -> Term:
     return builtin("ENABLED", a)
 
 
-def proves_under(level: Level, goal: Term, facts: Iterable[Term], necessitable: bool = False) -> bool:
+def proves_under(level: Level, goal: Term, facts: Iterable[Term]) -> bool:
     """Whether the goal follows from facts that were proved under assumptions of this level."""
     o = obligation(goal)
-    o = replace(o, hypotheses=tuple(Hypothesis(f, necessitable=necessitable, under=level) for f in facts))
+    o = replace(o, hypotheses=tuple(proved_under(level, f) for f in facts))
     return isinstance(decide_temporal(o), ClosedTableau)
 
 
@@ -426,7 +434,7 @@ def test_enabled_is_monotonic() -> None:
     assert not proves(goal, boxed=[imp(act, move)])  # boxed, but perhaps since [][Next]_vars was assumed
     # at this instant only, unless it holds at all
     assert not proves_under(Level.STATE, box(goal), [imp(act, move)])
-    assert proves_under(Level.CONSTANT, box(goal), [imp(act, move)], necessitable=True)
+    assert proves_under(Level.CONSTANT, box(goal), [imp(act, move)])
     # the state formulas of the instant count
     assert proves_under(Level.STATE, goal, [imp(land(ref(P), act), move), ref(P)])
     assert not proves_under(Level.STATE, goal, [imp(land(prime(ref(P)), act), move)])

@@ -21,6 +21,7 @@ from tlaverify.answers.subject import Question, Subject, read_subject, replaced_
 from tlaverify.evaluate.values import Value
 from tlaverify.infer.problem.additions import open_module
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.hypotheses import rename
 from tlaverify.kernel.term import Symbol, builtin
 from tlaverify.modelcheck.checker import ModelChecker
 from tlaverify.modelcheck.instances import check_small_instances, evaluate_assumptions, lacks_initial_state
@@ -225,7 +226,7 @@ class _Session:
         wider, added = open_module(self._workspace, file, self._options.roots, self._question.assumed, ())
         facts = (a.hypothesis for a in in_module(system, wider).assumptions)
         assumed = evaluate_assumptions(
-            instance, (replace(h, name="") for h in facts if h.name in added.assumed)
+            instance, (rename(h, "", h.place) for h in facts if h.name in added.assumed)
         )
         if assumed.false:
             why = (

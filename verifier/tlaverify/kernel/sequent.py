@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import dataclasses
 from collections.abc import Mapping
 from dataclasses import field
 from functools import lru_cache
 from typing import Protocol
 
 from tlaverify.kernel.dataclass import dataclass
-from tlaverify.kernel.term import Apply, Lambda, Level, Symbol, Term
+from tlaverify.kernel.term import Lambda, Level, Symbol, Term
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,8 +39,6 @@ class Definition:
     ``leibniz[i]`` tells whether equal values of parameter i give equal results.  It is false if the body
     primes the parameter, or uses it under ENABLED or a temporal operator.  Such an operator must not become
     an uninterpreted function.
-    ``hides`` has the terms that determine the operator's meaning but are not in the body.  It is used for
-    INSTANCEs whose substitution could not be carried out completely.
     """
 
     symbol: Symbol
@@ -48,17 +47,11 @@ class Definition:
     leibniz: tuple[bool, ...] = ()
     recursive: bool = False
     place: Place | None = field(default=None, compare=False)
-    hides: tuple[Term, ...] = ()
 
     @property
     def operator(self) -> Lambda:
         """``LAMBDA params : body``."""
         return _lambda(self.params, self.body, id(self.body))
-
-    @property
-    def opaque(self) -> bool:
-        """Whether it is ``I!Op == I!Op``, from an instance whose substitution could not be carried out."""
-        return self.recursive and isinstance(self.body, Apply) and self.body.op == self.symbol
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,37 +64,57 @@ class New:
 
 @dataclass(frozen=True, slots=True)
 class Sequent:
-    """``ASSUME context PROVE goal``.  Each element may use the symbols that are declared before it."""
+    """``ASSUME context PROVE goal``.  Each element may use the symbols that are declared before it.
+
+    ``kernel.declarations`` opens and closes these declarations.
+    """
 
     context: tuple[New | Term | Sequent, ...]
     goal: Term
     boxed: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class Hypothesis:
-    """A fact with the name that cites it (``<1>2``, ``TypeOK`` ...); the name is empty if the fact has none.
+@dataclasses.dataclass(frozen=True, slots=True, eq=False)
+class Assumption:
+    """One act of assuming a statement in a proof.  Only ``kernel.hypotheses`` makes assumptions.
 
-    ``statement`` is a Sequent if the cited theorem or step is an ASSUME/PROVE.
-    ``necessitable``: the fact was proved from constant-level or boxed assumptions only.  So it holds in every
-    state of the behaviour, and ``[]`` of it is a fact, too.
-    ``under``: the highest level of the assumptions that it was proved from; for an assumption, its own level.
-    If that is STATE or lower, the fact holds whatever the next state is.
+    level     the statement's level.
+    persists  whether the statement stays true in all later states of the behaviour.
     """
 
     statement: Term | Sequent
-    name: str = ""
-    necessitable: bool = False
-    place: Place | None = field(default=None, compare=False)
-    under: Level = Level.TEMPORAL
+    level: Level
+    persists: bool
+
+
+@dataclasses.dataclass(frozen=True, slots=True, init=False)
+class Hypothesis:
+    """A fact with the assumptions that it depends on.  Only the rules in ``kernel.hypotheses`` make one.
+
+    statement     a closed Sequent if the cited theorem or step is an ASSUME/PROVE.
+    name          the name that cites it (``<1>2``, ``TypeOK`` ...); empty if it has none.
+    assumed       whether the fact was assumed, and not proved.
+    necessitable  whether it holds in all later states of the behaviour, so that ``[]`` of it is a fact, too.
+    under         the highest level of the assumptions.  If that is STATE or lower, the fact holds whatever
+                  the next state is.
+    """
+
+    statement: Term | Sequent
+    name: str
+    assumed: bool
+    necessitable: bool
+    under: Level
+    assumptions: frozenset[Assumption] = field(compare=False, repr=False)
+    place: Place | None = field(compare=False)
+
+    def __init__(self, *_: object, **__: object) -> None:
+        raise TypeError("a Hypothesis is made by kernel.hypotheses only")
 
     @property
     def is_assumption(self) -> bool:
-        """For a hidden fact: whether it is an assumption of a module, not the fact of a step."""
-        return (
-            self.necessitable and self.under is Level.CONSTANT
-            and isinstance(self.statement, Term) and not self.name.startswith("<")
-        )
+        """Whether it is a constant formula that a module or a theorem assumes, not the fact of a step."""
+        constant = self.under is Level.CONSTANT and isinstance(self.statement, Term)
+        return self.assumed and constant and not self.name.startswith("<")
 
 
 Path = tuple[tuple[str, int], ...]

@@ -11,9 +11,9 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.hypotheses import module_assumption
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import expand_call, map_children
-from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin
 from tlaverify.modelcheck.checker import ModelChecker
 from tlaverify.modelcheck.instances import AssumptionValues, evaluate_assumptions
@@ -181,7 +181,7 @@ class ConfiguredModel:
         if replaced := finite.replaced_in([*filter(None, [check.formula]), *assumed]):
             return f"the model replaces {', '.join(replaced)}"
         for formula in assumed:
-            values = evaluate_assumptions(finite.instance, [Hypothesis(formula)])
+            values = evaluate_assumptions(finite.instance, [module_assumption(formula)])
             if values != AssumptionValues():
                 how = "false" if values.false else "not known"
                 return f"it assumes {show(formula, ONE_LINE)}, which is {how} for the model's constants"

@@ -9,6 +9,7 @@ from typing import Final, TypeAlias
 
 from tlaverify.explain.citations.missing import definitions_around, with_additions
 from tlaverify.kernel.binders import bind, fresh, open_bind
+from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
 from tlaverify.kernel.term import Bind, Binder, Level, Term, free_name, is_builtin
@@ -21,7 +22,6 @@ from tlaverify.proof_search.premise_selection import helpful_steps, worth_expand
 from tlaverify.proof_search.prover import BRIEF, QUICK, BudgetedProver, Effort
 from tlaverify.proof_search.shapes import implication
 from tlaverify.proofs.draft import ByProof, Draft, DraftStep, OpenLeaf, StepsProof
-from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.printing import Writer, called, show
 
 OPEN: Final = OpenLeaf()
@@ -68,7 +68,7 @@ class Subgoal:
         self, given: Sequence[Term], offered: Sequence[Term], goal: Term
     ) -> tuple[tuple[Term, ...], ByProof] | None:
         """Return the formulas of ``offered`` that ``goal`` needs besides ``given``, and the citations."""
-        names = {Hypothesis(t, f"<0>{n}"): t for n, t in enumerate(offered)}
+        names = {assume(t, self.obligation.definitions, f"<0>{n}"): t for n, t in enumerate(offered)}
         # formulas at the front are dropped first
         order = sorted(names, key=lambda h: not is_builtin(h.statement, "'"))
         found = self.suffices(self._query(given, goal), tuple(order))
@@ -131,7 +131,7 @@ class Subgoal:
         """The obligation ``given |- goal`` for an arbitrary state or step of any behaviour."""
         obligation = self.obligation
         rigid = tuple(h for h in obligation.hypotheses if h.necessitable)
-        facts = tuple(Hypothesis(t, under=level_of(t, obligation.definitions)) for t in given)
+        facts = tuple(assume(t, obligation.definitions) for t in given)
         return replace(
             obligation, goal=goal, hypotheses=(*rigid, *facts), level=Level.ACTION, hidden=(), around=(),
         )

@@ -10,10 +10,11 @@ from collections.abc import Callable, Iterator
 from dataclasses import replace
 from typing import Final
 
+from tlaverify.kernel.hypotheses import restate
+from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.rewrite import conjuncts, subterms
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin
-from tlaverify.obligations.temporal.levels import Levels
 from tlaverify.schedule.result import Parts
 from tlaverify.semantics.printing import show
 from tlaverify.systems.actions import disjuncts
@@ -136,7 +137,7 @@ def _with_case(obligation: Obligation, assumed: Term, case: Term) -> Obligation:
         return term
 
     facts = tuple(
-        replace(h, statement=put(h.statement)) if isinstance(h.statement, Term) else h
+        restate(h, put(h.statement)) if isinstance(h.statement, Term) else h
         for h in obligation.hypotheses
     )
     return replace(obligation, hypotheses=facts, goal=put_in_goal(obligation.goal))

@@ -13,9 +13,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from tlaverify.kernel.dataclass import dataclass
+from tlaverify.kernel.declarations import local_constant
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.sequent import Definition, New, Sequent
-from tlaverify.kernel.term import Kind, Lambda, Level, Symbol, Term, builtin, ref
+from tlaverify.kernel.term import Kind, Lambda, Symbol, Term, builtin, ref
 from tlaverify.semantics import statements
 from tlaverify.semantics.definitions import define_operator, run_units
 from tlaverify.semantics.expressions import Elaborator
@@ -106,11 +107,12 @@ def formula(node: ast.Expr, scope: Scope) -> Term:
 
 
 def statement(node: ast.Expr | ast.AssumeProve, scope: Scope) -> Term | Sequent:
-    return statements.statement(Elaborator(scope), node, scope)[0]
+    """Elaborate a formula, or an ASSUME/PROVE to a closed sequent."""
+    return statements.as_fact(statements.statement(Elaborator(scope), node, scope)[0])
 
 
 def assume(node: ast.Expr | ast.AssumeProve, scope: Scope) -> tuple[Sequent, Scope]:
-    """Elaborate a statement as a Sequent (for a formula, without context), and return its inner scope."""
+    """Elaborate a statement to an open Sequent (for a formula, without context), with its inner scope."""
     stated, inner = statements.statement(Elaborator(scope), node, scope)
     return (stated if isinstance(stated, Sequent) else Sequent((), stated)), inner
 
@@ -128,7 +130,7 @@ def introduce(binds: Sequence[ast.BindGroup], scope: Scope) -> Introduced:
     for group, bind in zip(groups, binds, strict=True):
         plain = group.bounds()
         for i, bound in enumerate(group.symbols):
-            symbol = Symbol(bound.name, Kind.CONSTANT, 0, Level.CONSTANT, scope.origin)
+            symbol = local_constant(bound.name, scope.origin, len(scope.declared))
             span = bind.name_spans[i] if i < len(bind.name_spans) else bind.span
             scope = scope.declare(bound.name, symbol, scope.place(span))
             declared[bound] = ref(symbol)
@@ -197,7 +199,7 @@ def step_entry(
     if isinstance(body, (ast.Assertion, ast.Suffices)):
         if stated is None or inner is None:
             again, within = statements.statement(Elaborator(scope), body.statement, scope)
-            stated = again if stated is None else stated
+            stated = statements.as_fact(again) if stated is None else stated
             inner = within if inner is None else inner
         sequent = isinstance(statements.strip_label(body.statement), ast.AssumeProve)
         text = Text(body.statement, scope, inner=inner if sequent else None, operands=_operands(body))

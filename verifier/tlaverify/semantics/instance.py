@@ -12,10 +12,12 @@ from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING
 
 from tlaverify.kernel.binders import lambda_, open_lambda
+from tlaverify.kernel.declarations import map_terms
+from tlaverify.kernel.instantiation import NotInstantiable
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Symbol, Term, builtin, conjunction
-from tlaverify.semantics.instantiation import Instantiation, NotCarried, map_terms
+from tlaverify.semantics.instantiation import ModuleInstance
 from tlaverify.semantics.problems import refuse
 from tlaverify.semantics.scope import (
     Broken,
@@ -52,6 +54,8 @@ def instantiate(elab: Elaborator, node: ast.InstanceDef, scope: Scope) -> tuple[
             old = scope.lookup(name)
             if old is None:
                 added[name] = entry
+            elif isinstance(entry, Unsupported) or isinstance(old, Unsupported):
+                continue
             elif not same_meaning(old, entry) and sort_of(old) != sort_of(entry):
                 # If a name has two definitions, the first one is used, as by the TLA+ tools.
                 elab.check_new(name, scope, node.span)
@@ -73,7 +77,7 @@ def instantiate_in_let(elab: Elaborator, node: ast.InstanceDef, scope: Scope) ->
     """Elaborate an INSTANCE in a LET.  Its names represent fully expanded operators."""
     if node.name is not None:
         elab.check_new(node.name, scope, node.span)
-    work = _Instance(elab, node, scope, in_let=True)
+    work = _Instance(elab, node, scope)
     members = _Inlined(work, node, scope)
     if node.name is not None:
         return scope.bind(node.name, InstanceEntry(node.name, node.module, work.params, members, True))
@@ -102,7 +106,7 @@ def sort_of(entry: Entry) -> str:
     return type(entry).__name__
 
 
-class _Instance(Instantiation):
+class _Instance(ModuleInstance):
     """The names that an INSTANCE creates."""
 
     def members(self) -> dict[str, Entry]:
@@ -118,29 +122,30 @@ class _Instance(Instantiation):
         """One entry with the substitution applied; None if INSTANCE does not import it."""
         if isinstance(entry, Defined):
             old = entry.definition.symbol
-            if old not in self.touched and old not in self.risky:
+            try:
+                new = self.copy(old)
+            except NotInstantiable as error:
+                return Unsupported(self.prefix + old.name, self.reason(error))
+            if new is None:
                 return entry
-            definition = self.definitions[self.symbol(old)]
-            known = not definition.recursive or entry.definition.recursive
-            return Defined(
-                definition,
-                self.infos[definition.symbol],
-                self._text(entry.text) if known else None,
-                entry.backend,
-            )
+            return Defined(self.definitions[new], self.infos[new], self._text(entry.text), entry.backend)
         if isinstance(entry, Interpreted):
             return entry if not self.params else None
         if isinstance(entry, FactEntry):
             try:
                 return self._fact(entry)
-            except NotCarried as error:
-                return Unsupported(self.prefix + entry.name, str(error))
+            except NotInstantiable as error:
+                return Unsupported(self.prefix + entry.name, self.reason(error))
         if isinstance(entry, InstanceEntry):
             inner = {n: e for n, m in entry.members.items() if (e := self.entry(m)) is not None}
             return InstanceEntry(self.prefix + entry.name, entry.module, (*self.params, *entry.params), inner)
         if isinstance(entry, (Broken, Unsupported)):
             return entry
         return None
+
+    def reason(self, error: NotInstantiable) -> str:
+        """Why a member of this instance cannot be used."""
+        return f"the substitution of INSTANCE {self.module.name} does not apply, because {error}"
 
     def _text(self, text: Text | None) -> Text | None:
         if text is None:
@@ -151,8 +156,9 @@ class _Instance(Instantiation):
             term = term if before is None else before(term)
             try:
                 return self.term(term)
-            except NotCarried as error:
-                raise refuse("unsupported", str(error), self.scope, self.node.span) from None
+            except NotInstantiable as error:
+                message = f"a subexpression cannot be used: {self.reason(error)}"
+                raise refuse("unsupported", message, self.scope, self.node.span) from None
 
         return Text(text.body, text.scope, text.params, work, (*self.params, *text.prefix), text.inner)
 
@@ -160,17 +166,13 @@ class _Instance(Instantiation):
         statement = entry.statement
         if entry.theorem:
             statement = _under(tuple(a.statement for a in self.module.assumes if not a.params), statement)
-        symbol = (
-            None
-            if entry.symbol is None
-            else (self.symbol(entry.symbol) if entry.symbol in self.touched else entry.symbol)
-        )
+        symbol = entry.symbol and (self.copy(entry.symbol) or entry.symbol)
         return FactEntry(
             self.prefix + entry.name,
             entry.keyword,
             entry.module,
             entry.path,
-            self.statement(statement),
+            map_terms(statement, self.term),
             symbol,
             entry.place,
             (*self.params, *entry.params),
@@ -196,11 +198,7 @@ class _Inlined(Mapping[str, Entry]):
         if not isinstance(entry, Defined):
             raise KeyError(name)
         d, work = entry.definition, self._work
-        if d.symbol in work.risky:
-            return Unsupported(
-                name, "a parameter occurs under ENABLED, and variables are replaced by expressions"
-            )
-        if d.symbol not in work.touched:
+        if d.symbol not in work.touched and d.symbol not in work.binding:
             return entry
         own, body = open_lambda(d.operator)
         try:
@@ -214,8 +212,8 @@ class _Inlined(Mapping[str, Entry]):
             ) from None
         try:
             body = work.term(body)
-        except NotCarried as error:
-            return Unsupported(name, str(error))
+        except NotInstantiable as error:
+            return Unsupported(name, work.reason(error))
         params = (*work.params, *own)
         return Meaning(lambda_(params, body) if params else body, len(params))
 

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from tlaverify.kernel.binders import open_lambda
+from tlaverify.kernel.leibniz import is_leibniz_operator
 from tlaverify.kernel.term import Apply, Kind, Lambda, Level, Symbol, Term, ref
 from tlaverify.semantics.problems import did_you_mean, refuse
 from tlaverify.semantics.scope import Scope
@@ -99,7 +100,8 @@ def parameter_limits(
 def _check_level(
     elab: Elaborator, module: ModuleInfo, symbol: Symbol, value: Term, span: ast.Span, scope: Scope
 ) -> None:
-    if isinstance(value, Lambda) and not elab.levels.of(value.body).fragile.isdisjoint(value.params):
+    """Refuse a value as TLA+ does, for the whole module.  The kernel's rule checks each term again."""
+    if isinstance(value, Lambda) and not is_leibniz_operator(value, scope.definitions):
         # The module's theorems assume that operators are functions of values: a = b implies F(a) = F(b).
         raise refuse(
             "bad-substitution",

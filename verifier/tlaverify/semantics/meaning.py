@@ -102,12 +102,9 @@ class _Writer:
         self.put("]")
 
     def definition(self, definition: Definition) -> None:
-        """Write a definition's parameters, body and hidden terms, but not its name."""
+        """Write a definition's parameters and body, but not its name."""
         self.put(f"== {int(definition.recursive)}")
         self._lambda(definition.params, definition.body, {})
-        for hidden in definition.hides:
-            self.put("hides")
-            self.term(hidden, {})
 
     def term(self, term: Term, levels: _Levels) -> None:
         """Write a term in prefix form.  Each node contains its number of arguments."""

@@ -328,7 +328,8 @@ class _Module:
         if unit.name is not None:
             self.elab.check_new(unit.name, scope, unit.span)
         before = scope
-        stated, inner = statements.statement(self.elab, unit.statement, scope.at(f"{scope.origin}!{ident}"))
+        opened, inner = statements.statement(self.elab, unit.statement, scope.at(f"{scope.origin}!{ident}"))
+        stated = statements.as_fact(opened)
         if not isinstance(stated, Sequent):
             inner = scope
         text = statements.text_of(unit.statement, before, inner)
@@ -351,7 +352,8 @@ class _Module:
             own = replace(entry, theorem=False)
             inner = (inner if symbol is None else after).bind(unit.name, own)
             after = after.bind(unit.name, entry)
-        return after, TheoremUnit(ident, unit.name, unit.keyword, stated, entry, unit, before, inner, place)
+        made = TheoremUnit(ident, unit.name, unit.keyword, stated, entry, unit, before, inner, place, opened)
+        return after, made
 
     def _refused(
         self, unit: ast.Theorem | ast.RefusedTheorem, scope: Scope, ident: str, why: str

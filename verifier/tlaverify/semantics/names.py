@@ -207,6 +207,8 @@ class Names(LevelChecks):
                 node.span,
                 hints=("write I(x)!Op(y): the arguments of Op come after Op",) if misplaced.params else (),
             )
+        if isinstance(entry, Unsupported):
+            raise _unsupported(entry, scope, node.span)
         return entry, used, args
 
     def _unknown(self, name: str, scope: Scope, span: ast.Span) -> DiagnosticError:
@@ -349,8 +351,7 @@ class Names(LevelChecks):
         """The arities of the entry's parameters.  Raises DiagnosticError if it is not an operator."""
         if isinstance(entry, Broken):
             raise already_reported()
-        if isinstance(entry, Unsupported):
-            raise refuse("unsupported", f"`{entry.name}` cannot be used: {entry.reason}", scope, node.span)
+        assert not isinstance(entry, Unsupported)  # ``resolve`` has refused it
         if isinstance(entry, (InstanceEntry, ModuleEntry)):
             what = entry.name if isinstance(entry, InstanceEntry) else "a module"
             raise refuse("unknown-identifier", f"{what} is a module, not an operator", scope, node.span)
@@ -382,6 +383,12 @@ class Names(LevelChecks):
         params = anonymous(arities)
         refs: tuple[Term, ...] = tuple(eta(p) for p in params)
         return lambda_(params, self.applied(entry, refs, [node.span] * arity, node, scope))
+
+
+def _unsupported(entry: Unsupported, scope: Scope, span: ast.Span) -> DiagnosticError:
+    """The error for a use of a member of an instance that the instantiation rule refuses."""
+    hint = "replace the variables by different variables, or use the parts without ENABLED and fairness"
+    return refuse("unsupported", f"`{entry.name}` cannot be used: {entry.reason}", scope, span, hints=(hint,))
 
 
 def anonymous(arities: Sequence[int]) -> tuple[Symbol, ...]:

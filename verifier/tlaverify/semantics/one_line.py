@@ -33,6 +33,7 @@ from tlaverify.kernel.term import (
     is_builtin,
     is_builtin_of,
 )
+from tlaverify.semantics.patterns import tuple_patterns
 from tlaverify.syntax.operators import CANONICAL, OPERATORS, RESERVED, Fix
 
 Names = Mapping[Symbol, str]
@@ -236,7 +237,7 @@ class OneLine:
             return "<<" + ", ".join(map(f, args)) + ">>", ATOM
         if op == "APPLY":
             return self._application(args[0], args[1], names)
-        if op == "UNSPECIFIED":  # TLA+ has no name for it; a pair has no element 0
+        if op == "UNSPECIFIED":  # only outside its function; it has no name, but a pair has no element 0
             return f"<<{f(args[0])}, {f(args[1])}>>[0]", ATOM
         if op == "EXCEPT":
             return self._except(args, names), ATOM
@@ -309,7 +310,23 @@ class OneLine:
             names = {**names, **_kept(own)}
         return " ".join(parts)
 
+    def _with_patterns(self, term: Bind, names: Names) -> str | None:
+        """``[<<x, y>> \\in S |-> e]`` for a function that was written with tuple patterns; else None."""
+        found = tuple_patterns(term)
+        if found is None:
+            return None
+        groups, body = found
+        inner, parts = names, []
+        for group in groups:
+            assert group.domain is not None
+            inner, shown = self.fresh(group.symbols, inner)
+            pattern = f"<<{', '.join(shown)}>>" if group.tupled else shown[0]
+            parts.append(f"{pattern} \\in {self.flat(group.domain, names, 5)}")
+        return f"[{', '.join(parts)} |-> {self.flat(body, inner)}]"
+
     def _bind(self, term: Bind, names: Names) -> tuple[str, int]:
+        if (function := self._with_patterns(term, names)) is not None:
+            return function, ATOM
         inner, shown = self.fresh([b.symbol for b in term.bounds], names)
         body = self.flat(term.body, inner)
         if term.binder not in (Binder.FILTER, Binder.MAP, Binder.FUNCTION):

@@ -14,6 +14,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from tlaverify.kernel.binders import lambda_, let, open_lambda
+from tlaverify.kernel.declarations import close_sequent, free_locals
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.rewrite import beta
 from tlaverify.kernel.sequent import Sequent
@@ -59,7 +60,7 @@ def select(
 ) -> Term | Sequent:
     """Resolve the path of ``node``.  ``entry`` is the meaning of its first ``used`` components.
 
-    Returns a Lambda if parameters are left open, and a Sequent if the path names an ASSUME/PROVE.
+    Returns a Lambda if parameters are left open, and a closed Sequent if the path names an ASSUME/PROVE.
     """
     text = _text(entry, node, scope)
     rest = list(node.path[used:])
@@ -76,7 +77,11 @@ def select(
         params.append(symbol)
     position = _Position(text.body, inner, params, operands=text.operands)
     walker = _Walker(elab, scope, text, args)
-    return walker.run(position, rest, node)
+    found = walker.run(position, rest, node)
+    if escaped := free_locals(found).difference(scope.declared):
+        message = f"this is in the scope of NEW {min(s.name for s in escaped)}, but the reference is not"
+        raise refuse("subexpression", message, scope, node.span)
+    return found
 
 
 def _text(entry: Entry, node: ast.OpApp, scope: Scope) -> Text:
@@ -393,7 +398,7 @@ class _Walker:
                     "an ASSUME/PROVE of a definition with parameters cannot be named", node.span
                 )
             sequent, _ = assume_prove(self.elab, body, at.scope)
-            return sequent
+            return close_sequent(sequent)
         if isinstance(body, ast.NewDecl):
             entry = at.scope.lookup(body.op.name)
             if body.domain is None or not isinstance(entry, Declared):

@@ -134,7 +134,7 @@ class Writer:
                 if here.path(t.op) is not None:
                     continue
                 definition = here.definition(t.op)
-                if definition is None or definition.opaque:
+                if definition is None:
                     if t.op not in self.new:
                         _, (self.new[t.op],) = self._printer.fresh((t.op,), {**self.new, **names})
                 else:

@@ -63,6 +63,7 @@ class TheoremUnit:
     before  the scope before the theorem, in which ``node.statement`` was elaborated.  It contains the facts
             and definitions that the proof may use.
     inner   ``before`` with the NEW symbols of the statement's ASSUME: the scope of the proof.
+    opened  the statement with the symbols of ``inner``.  In ``statement``, an ASSUME/PROVE is closed.
     """
 
     id: str
@@ -74,6 +75,7 @@ class TheoremUnit:
     before: Scope
     inner: Scope
     place: Place
+    opened: Term | Sequent
 
 
 @dataclass(frozen=True, slots=True, eq=False)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from tlaverify.kernel.declarations import close_sequent, local_symbol
 from tlaverify.kernel.sequent import New, Sequent
 from tlaverify.kernel.term import Kind, Level, Term, declared_symbol
 from tlaverify.semantics.problems import refuse
@@ -30,12 +31,13 @@ def declare(elab: Elaborator, node: ast.NewDecl, scope: Scope) -> tuple[New, Sco
     if node.domain is not None:
         domain = elab.expression(node.domain, scope)
         elab.require(domain, Level.ACTION, node.domain.span, scope, "a set")
-    symbol = declared_symbol(node.op.name, kind, node.op.arity, level, scope.origin)
+    like = declared_symbol(node.op.name, kind, node.op.arity, level)
+    symbol = local_symbol(like, scope.origin, len(scope.declared))
     return New(symbol, domain), scope.declare(node.op.name, symbol, scope.place(node.span))
 
 
 def assume_prove(elab: Elaborator, node: ast.AssumeProve, scope: Scope) -> tuple[Sequent, Scope]:
-    """Elaborate an ASSUME/PROVE.  Also returns the scope inside it."""
+    """Elaborate an ASSUME/PROVE to an open sequent.  Also returns the scope inside it."""
     context: list[New | Term | Sequent] = []
     for a in node.assumes:
         if isinstance(a, ast.NewDecl):
@@ -44,8 +46,8 @@ def assume_prove(elab: Elaborator, node: ast.AssumeProve, scope: Scope) -> tuple
             continue
         inner = strip_label(a)
         if isinstance(inner, ast.AssumeProve):
-            nested, _ = assume_prove(elab, inner, scope.at(f"{scope.origin}/{len(context)}"))  # its own NEWs
-            context.append(nested)
+            nested, _ = assume_prove(elab, inner, scope)
+            context.append(close_sequent(nested))
         else:
             context.append(elab.body(inner, scope))
     goal = strip_label(node.prove)
@@ -60,6 +62,11 @@ def statement(elab: Elaborator, node: ast.Expr, scope: Scope) -> tuple[Term | Se
     if isinstance(inner, ast.AssumeProve):
         return assume_prove(elab, inner, scope)
     return elab.body(inner, scope), scope
+
+
+def as_fact(stated: Term | Sequent) -> Term | Sequent:
+    """A result of ``statement`` as it is cited: the NEW symbols of an ASSUME/PROVE are bound."""
+    return close_sequent(stated) if isinstance(stated, Sequent) else stated
 
 
 def text_of(node: ast.Expr, scope: Scope, inner: Scope) -> Text:

@@ -12,10 +12,22 @@ Source: "Specifying Systems", sections 16.2.3 and 17.6.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Set
+from contextlib import suppress
 
-from tlaverify.kernel.binders import exists, fresh, inline_first
-from tlaverify.kernel.rewrite import beta, map_children
+from tlaverify.kernel.binders import (
+    exists,
+    fresh,
+    inline_first,
+    lambda_,
+    let,
+    open_first,
+    open_lambda,
+    open_let,
+)
+from tlaverify.kernel.instantiation import BINDS_VARIABLES
+from tlaverify.kernel.operators import OPERATOR_LEVEL
+from tlaverify.kernel.rewrite import beta, expand_call, map_children, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
     Apply,
@@ -23,11 +35,13 @@ from tlaverify.kernel.term import (
     Kind,
     Lambda,
     Let,
+    LetDef,
     Level,
     Symbol,
     Term,
     builtin,
     is_builtin,
+    is_builtin_of,
     ref,
 )
 
@@ -36,26 +50,65 @@ class CannotUnfold(Exception):
     """The formula mentions an operator that cannot be expanded."""
 
 
-def angle_action(action: Term, sub: Term) -> Term:
-    """``A /\\ v' # v``."""
-    return builtin("/\\", action, builtin("~", builtin("=", builtin("'", sub), sub)))
+def unfold_enabled(term: Term, definitions: Mapping[Symbol, Definition], binding: Set[Symbol]) -> Term:
+    """An equivalent term without ENABLED, WF and SF.  Those that cannot be expanded stay.
+
+    binding  the operators that may put an argument under ENABLED; their calls are expanded.
+    """
+
+    def binds(part: Term) -> bool:
+        return is_builtin_of(part, BINDS_VARIABLES) or (isinstance(part, Apply) and part.op in binding)
+
+    def unfold(part: Term) -> Term:
+        with suppress(CannotUnfold):
+            if is_builtin(part, "ENABLED"):
+                return _enabled(expand_all(part.args[0], definitions, keep_recursive=True), definitions)
+            if is_builtin_of(part, ("WF_", "SF_")):
+                sub, action = part.args
+                changes = builtin("~", builtin("=", builtin("'", sub), sub))
+                step = expand_all(builtin("/\\", action, changes), definitions, keep_recursive=True)
+                disabled = builtin("~", _enabled(step, definitions))
+                return _fairness(part.op.name, disabled, builtin("<<>>_", unfold(action), unfold(sub)))
+            if isinstance(part, Apply) and part.op in binding and not definitions[part.op].recursive:
+                return unfold(expand_call(definitions[part.op], part.args))
+            # The definitions of a LET may prime the variables that ENABLED binds.
+            if isinstance(part, Let) and any(map(binds, subterms(part))):
+                return unfold(without_let(part))
+        return map_children(part, unfold)
+
+    return unfold(term)
 
 
-def expand_all(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
-    """Expand all definitions and LETs.  Raises CannotUnfold at a recursive operator."""
-    if isinstance(term, Apply):
-        args = tuple(expand_all(a, definitions) for a in term.args)
-        if term.op.kind is Kind.DEFINED:
-            d = definitions.get(term.op)
-            if d is None or d.recursive:
-                raise CannotUnfold(term.op.name)
-            operator = expand_all(d.operator, definitions)
-            assert isinstance(operator, Lambda)
-            return beta(operator, args)
-        return Apply(term.op, args)
-    if isinstance(term, Let):
-        return expand_all(without_let(term), definitions)
-    return map_children(term, lambda t: expand_all(t, definitions))
+def _fairness(name: str, disabled: Term, step: Term) -> Term:
+    """The definition of WF or SF."""
+    again = builtin("[]", builtin("<>", step))
+    outer, inner = ("[]", "<>") if name == "WF_" else ("<>", "[]")
+    return builtin("\\/", builtin(outer, builtin(inner, disabled)), again)
+
+
+def expand_all(term: Term, definitions: Mapping[Symbol, Definition], *, keep_recursive: bool = False) -> Term:
+    """Expand all definitions and LETs.  Raises CannotUnfold at a recursive one, unless it is to be kept."""
+
+    def expand(part: Term) -> Term:
+        if isinstance(part, Let) and not part.defs[0].recursive:
+            return expand(inline_first(part))
+        if isinstance(part, Let):
+            if not keep_recursive:
+                raise CannotUnfold(part.defs[0].symbol.name)
+            first, rest = open_first(part)
+            return let((LetDef(first.symbol, first.params, expand(first.body), True),), expand(rest))
+        if not isinstance(part, Apply) or part.op.kind is not Kind.DEFINED:
+            return map_children(part, expand)
+        d = definitions.get(part.op)
+        if d is None or (d.recursive and not keep_recursive):
+            raise CannotUnfold(part.op.name)
+        if d.recursive:
+            return map_children(part, expand)
+        operator = expand(d.operator)
+        assert isinstance(operator, Lambda)
+        return beta(operator, tuple(map(expand, part.args)))
+
+    return expand(term)
 
 
 def without_let(term: Let) -> Term:
@@ -69,63 +122,77 @@ def without_let(term: Let) -> Term:
     return out
 
 
-def enabled(action: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+def _enabled(action: Term, definitions: Mapping[Symbol, Definition]) -> Term:
     """``ENABLED action`` without ENABLED: a quantifier binds new variables in place of the primed ones.
 
-    Raises CannotUnfold if the action mentions an operator that cannot be expanded.
+    The action's definitions are expanded, except the recursive ones.  Raises CannotUnfold.
     """
-    return _enabled(expand_all(action, definitions))
+
+    def without_enabled(term: Term) -> Term:
+        """Replace inner ENABLEDs first, because each binds the primed variables of its own action."""
+        if is_builtin(term, "ENABLED"):
+            return _enabled(term.args[0], definitions)
+        return map_children(term, without_enabled)
+
+    step = _Step(definitions)
+    body = step.read(without_enabled(action), primed=False)
+    variables = sorted(step.next_values, key=lambda v: (v.name, v.scope))
+    return exists((Bound(step.next_values[v], None) for v in variables), body)
 
 
-def _enabled(action: Term) -> Term:
-    primed: dict[Symbol, Symbol] = {}
-    body = _next(_without_enabled(action), False, primed)
-    return exists((Bound(primed[v], None) for v in sorted(primed, key=lambda v: (v.name, v.scope))), body)
+class _Step:
+    """Replaces the primed variables of an action by bound variables, which it collects in ``next_values``."""
 
+    def __init__(self, definitions: Mapping[Symbol, Definition]) -> None:
+        self.next_values: dict[Symbol, Symbol] = {}
+        self._definitions = definitions
+        # For the parameters and operators that the action binds: whether their binder is under a prime.
+        self._bound: dict[Symbol, bool] = {}
 
-def _without_enabled(term: Term) -> Term:
-    """Replace inner ENABLEDs first, because each binds the primed variables of its own action."""
-    if is_builtin(term, "ENABLED"):
-        return _enabled(term.args[0])
-    return map_children(term, _without_enabled)
+    def read(self, term: Term, primed: bool) -> Term:
+        """The term without primes; ``primed`` tells whether it is under a prime.  Raises CannotUnfold."""
+        if isinstance(term, Lambda):
+            params, body = open_lambda(term)
+            self._bound |= dict.fromkeys(params, primed)
+            return lambda_(params, self.read(body, primed))
+        if isinstance(term, Let):
+            defs, body = open_let(term)
+            self._bound |= dict.fromkeys((s for d in defs for s in (d.symbol, *d.params)), primed)
+            read = [LetDef(d.symbol, d.params, self.read(d.body, primed), d.recursive) for d in defs]
+            return let(read, self.read(body, primed))
+        if isinstance(term, Apply):
+            op = term.op
+            if op.kind is Kind.VARIABLE:
+                return self._next_value(op) if primed else term
+            if is_builtin_of(term, OPERATOR_LEVEL):
+                return self._action(term, primed)
+            if not self._is_function(op, primed):
+                raise CannotUnfold(op.name)
+        return map_children(term, lambda part: self.read(part, primed))
 
+    def _next_value(self, variable: Symbol) -> Term:
+        if variable not in self.next_values:
+            self.next_values[variable] = fresh(f"{variable.name}$next1")
+        return ref(self.next_values[variable])
 
-def _next(term: Term, prime: bool, primed: dict[Symbol, Symbol]) -> Term:
-    """Replace primed variables by bound symbols, which are collected in ``primed``."""
-    if isinstance(term, Apply):
-        op = term.op
-        if op.kind is Kind.VARIABLE:
-            if not prime:
-                return term
-            if op not in primed:
-                primed[op] = fresh(f"{op.name}$next1")
-            return ref(primed[op])
-        if not op.rigid or (op.kind is Kind.OPAQUE and op.level is not Level.CONSTANT):
-            raise CannotUnfold(op.name)
-        if op.kind is Kind.BUILTIN:
-            return _operator(term, prime, primed)
-    return map_children(term, lambda t: _next(t, prime, primed))
+    def _is_function(self, op: Symbol, primed: bool) -> bool:
+        """Whether the operator, at this place, reads the next state only through its arguments."""
+        if not op.rigid:  # an argument or a definition that was read in one state is wrong in the other
+            return self._bound.get(op) is primed
+        if op.level is Level.CONSTANT:
+            return True
+        definition = self._definitions.get(op)
+        return definition is not None and op.level is Level.STATE and not primed and all(definition.leibniz)
 
-
-def _operator(term: Apply, prime: bool, primed: dict[Symbol, Symbol]) -> Term:
-    name = term.op.name
-
-    def go(t: Term, p: bool) -> Term:
-        return _next(t, p, primed)
-
-    if name in ("'", "UNCHANGED", "[]_", "<<>>_") and prime:
-        raise CannotUnfold("a prime under a prime")
-    if name == "'":
-        return go(term.args[0], True)
-    if name == "UNCHANGED":
-        return builtin("=", go(term.args[0], True), go(term.args[0], False))
-    if name == "[]_":
-        action, sub = term.args
-        return builtin("\\/", go(action, False), builtin("=", go(sub, True), go(sub, False)))
-    if name == "<<>>_":
-        action, sub = term.args
-        same = builtin("=", go(sub, True), go(sub, False))
-        return builtin("/\\", go(action, False), builtin("~", same))
-    if name in ("\\cdot", "[]", "<>", "~>", "-+->", "WF_", "SF_"):
-        raise CannotUnfold(name)
-    return map_children(term, lambda t: go(t, prime))
+    def _action(self, term: Apply, primed: bool) -> Term:
+        name = term.op.name
+        if primed or name not in ("'", "UNCHANGED", "[]_", "<<>>_"):
+            raise CannotUnfold(name)
+        later = term.args[-1]
+        if name == "'":
+            return self.read(later, True)
+        same = builtin("=", self.read(later, True), self.read(later, False))
+        if name == "UNCHANGED":
+            return same
+        action = self.read(term.args[0], False)
+        return builtin("\\/", action, same) if name == "[]_" else builtin("/\\", action, builtin("~", same))

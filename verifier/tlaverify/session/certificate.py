@@ -170,7 +170,7 @@ class _Comparison:
         if isinstance(term, Let) and not any(d.recursive for d in term.defs):
             return self._normal(without_let(term), definitions)
         definition = definitions.get(term.op) if isinstance(term, Apply) else None
-        if definition is None or definition.recursive or definition.hides or not isinstance(term, Apply):
+        if definition is None or definition.recursive or not isinstance(term, Apply):
             return term
         if term.op in self._conjecture_definitions and called(term.op, self._names):
             return term

@@ -10,10 +10,10 @@ from collections import Counter
 from collections.abc import Iterable, Sequence, Set
 from dataclasses import replace
 
+from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.sequent import Obligation, Place
 from tlaverify.kernel.term import Kind, Symbol, Term, builtin, ref
-from tlaverify.obligations.context import assumed
 from tlaverify.semantics.levels import level_of
 from tlaverify.systems.system import Action, TransitionSystem
 
@@ -79,7 +79,7 @@ def _obligation(
     definitions = system.definitions
     own = tuple(dict.fromkeys(facts))
     assumptions = (f.hypothesis for f in system.assumptions)
-    hypotheses = (*assumptions, *(assumed(f, definitions, "", place) for f in own))
+    hypotheses = (*assumptions, *(assume(f, definitions, "", place) for f in own))
     name = f"{system.module.name}!{system.name}!{step}"
     return Obligation(
         f"{name}/goal", name, "goal", place, (*system.module.scope.declared, *new), hypotheses, goal,

@@ -2,9 +2,8 @@
 
 abstraction  makes the propositional formula, and explains why this is sound.
 normal       decides which formulas share an atom.
-levels       decides which atoms are rigid, and which are about the next instant.
+unprime      decides which atoms are about the next instant.
 local        converts ASSUME/PROVE facts to formulas.
-persist      finds formulas that stay true once they are true.
 enabled      derives facts about ENABLED from facts about actions.
 distribute   prepares temporal formulas for first-order reasoning.
 arbitrary    proves quantified temporal goals for arbitrary constants.
@@ -14,7 +13,6 @@ substituted  explains a failure in which WF of a substituted action was taken fo
 
 from tlaverify.obligations.temporal.abstraction import Abstraction, abstract_obligation
 from tlaverify.obligations.temporal.leaf import decide_temporal
-from tlaverify.obligations.temporal.persist import persists
 from tlaverify.obligations.temporal.present import facts_of_the_present
 from tlaverify.obligations.temporal.substituted import mistaken_fairness
 
@@ -24,5 +22,4 @@ __all__ = [
     "decide_temporal",
     "facts_of_the_present",
     "mistaken_fairness",
-    "persists",
 ]

@@ -13,7 +13,7 @@ gives a sequence of valuations, which satisfies everything that the translation 
   its state-dependent parts are primed.  Other actions say nothing about ``next``.
 - A formula of constant level has the same truth value in the whole behaviour, so its atom is rigid.  So is
   the atom of a quantified fairness condition.  An atom that stays true once it is true equals its own ``[]``
-  (``persist``).
+  (``kernel.persistence``).
 - ``ENABLED A`` is an atom.  ``enabled`` uses that it is true iff A is true for some next state.
 - Formulas with the same normal form (``normal``) share an atom.
 - Quantified temporal formulas, ``\\EE``, ``-+->`` and hidden definitions are atoms.  This is a coalescing in
@@ -23,7 +23,7 @@ gives a sequence of valuations, which satisfies everything that the translation 
   equivalence because its variable is rigid.
 
 A fact is used at the present instant.  Its ``[]`` is only used if ``Hypothesis.necessitable`` says that the
-fact was proved from constant-level or boxed assumptions alone.
+fact holds at all later instants, too (``kernel.hypotheses``).
 """
 
 from __future__ import annotations
@@ -32,6 +32,8 @@ from collections.abc import Mapping
 
 from tlaverify.kernel.binders import bind, open_bind
 from tlaverify.kernel.dataclass import dataclass
+from tlaverify.kernel.levels import Levels
+from tlaverify.kernel.persistence import Persistence, stays
 from tlaverify.kernel.sequent import Definition, Obligation, Sequent
 from tlaverify.kernel.term import (
     Apply,
@@ -64,10 +66,9 @@ from tlaverify.obligations.ptl.formula import (
     not_,
 )
 from tlaverify.obligations.temporal.enabled import TemporalFact, enabled_facts
-from tlaverify.obligations.temporal.levels import Levels, unprime
 from tlaverify.obligations.temporal.local import local_formula
 from tlaverify.obligations.temporal.normal import Normaliser
-from tlaverify.obligations.temporal.persist import Persistence, stays
+from tlaverify.obligations.temporal.unprime import unprime
 
 
 @dataclass(frozen=True, slots=True)

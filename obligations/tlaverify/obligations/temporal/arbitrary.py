@@ -15,6 +15,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from tlaverify.kernel.binders import instantiate, open_bind
+from tlaverify.kernel.hypotheses import restate
+from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import (
@@ -32,7 +34,6 @@ from tlaverify.kernel.term import (
 from tlaverify.obligations.actions import expand_actions
 from tlaverify.obligations.expand import Expander
 from tlaverify.obligations.temporal.distribute import distribute_modalities
-from tlaverify.obligations.temporal.levels import Levels
 
 _SCOPE = "arbitrary$"  # not a legal module name
 
@@ -64,7 +65,7 @@ def for_arbitrary_constants(obligation: Obligation) -> Obligation | None:
     if not new:
         return None
     facts = [
-        replace(h, statement=instance)
+        restate(h, instance)
         for h in obligation.hypotheses if isinstance(h.statement, Term)
         for instance in _instances(distribute_modalities(expand_actions(expander.expand(h.statement))), new)
     ]

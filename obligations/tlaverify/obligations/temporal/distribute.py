@@ -9,6 +9,7 @@ If S may change and Q is temporal, ``[](\\A i \\in S : Q)`` becomes ``\\A i : []
 from __future__ import annotations
 
 from tlaverify.kernel.binders import bind, map_body, open_bind
+from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.rewrite import map_children
 from tlaverify.kernel.term import (
@@ -24,7 +25,6 @@ from tlaverify.kernel.term import (
     is_builtin,
     ref,
 )
-from tlaverify.obligations.temporal.levels import Levels
 
 
 @checked_pass()

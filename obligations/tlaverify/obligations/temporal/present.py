@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from tlaverify.kernel.hypotheses import theorem
 from tlaverify.kernel.sequent import Hypothesis, Obligation
 from tlaverify.kernel.verdict import ClosedTableau
 from tlaverify.obligations.ptl import DEFAULT_BUDGET
@@ -30,7 +31,5 @@ def facts_of_the_present(obligation: Obligation, budget: int = DEFAULT_BUDGET) -
 
 
 def _follows(obligation: Obligation, boxed: list[int], budget: int) -> bool:
-    facts = tuple(
-        replace(h, necessitable=h.necessitable or i in boxed) for i, h in enumerate(obligation.hypotheses)
-    )
+    facts = tuple(theorem(h.statement) if i in boxed else h for i, h in enumerate(obligation.hypotheses))
     return isinstance(decide_temporal(replace(obligation, hypotheses=facts), budget), ClosedTableau)

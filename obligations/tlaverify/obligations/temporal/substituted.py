@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from tlaverify.kernel.hypotheses import restate
 from tlaverify.kernel.rewrite import map_children
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Apply, Bind, Binder, Term, builtin, is_builtin
@@ -25,7 +26,7 @@ def mistaken_fairness(obligation: Obligation) -> tuple[Term, ...]:
     expander = Expander(obligation.definitions, obligation.visible)
     found: dict[Term, None] = {}
     facts = tuple(
-        replace(h, statement=_as_written(expander.expand(h.statement), found))
+        restate(h, _as_written(expander.expand(h.statement), found))
         if isinstance(h.statement, Term) else h
         for h in obligation.hypotheses
     )

@@ -17,7 +17,7 @@ from tlaverify.evaluate.evaluate import truth
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Hypothesis, Obligation
-from tlaverify.kernel.term import Kind, Level, Symbol, Term
+from tlaverify.kernel.term import Kind, Symbol, Term
 from tlaverify.obligations.replace import terms_of
 from tlaverify.schedule.options import Options
 from tlaverify.semantics.printing import called
@@ -257,16 +257,11 @@ def with_additions(obligation: Obligation, additions: Sequence[Addition]) -> Obl
     facts = tuple(a for a in additions if isinstance(a, Hypothesis))
     return replace(
         obligation,
-        hypotheses=(*map(_cited, facts), *obligation.hypotheses),
+        hypotheses=(*facts, *obligation.hypotheses),
         hidden=tuple(h for h in obligation.hidden if h not in facts),
         around=tuple(h for h in obligation.around if h not in facts),
         visible=obligation.visible | symbols,
     )
-
-
-def _cited(fact: Hypothesis) -> Hypothesis:
-    """The fact as a hypothesis when it is cited.  Theorems and assumptions of modules hold in all states."""
-    return fact if fact.name.startswith("<") else replace(fact, necessitable=True, under=Level.CONSTANT)
 
 
 def _facts(obligation: Obligation, reached: set[Symbol]) -> list[Hypothesis]:

@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.hypotheses import restate
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import replace_terms, subterms
 from tlaverify.kernel.sequent import Hypothesis, New, Obligation, Sequent
@@ -74,7 +75,7 @@ def _squares(obligation: Obligation) -> Iterator[Apply]:
 def _with(fact: Hypothesis, values: Mapping[Term, Term]) -> Hypothesis:
     """Replace subformulas of the fact according to ``values``. Facts that declare symbols are unchanged."""
     formula = _formula(fact.statement)
-    return fact if formula is None else replace(fact, statement=replace_terms(formula, values))
+    return fact if formula is None else restate(fact, replace_terms(formula, values))
 
 
 def _follows(obligation: Obligation) -> bool:

@@ -18,6 +18,7 @@ from tlaverify.explain.counterexample.blame import rows
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of
 from tlaverify.explain.counterexample.machine import machine_of
 from tlaverify.kernel.binders import instantiate
+from tlaverify.kernel.hypotheses import assume, restate
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import expand_call, subterms
 from tlaverify.kernel.sequent import Definition, Hypothesis, Obligation, Sequent
@@ -117,7 +118,8 @@ class _Opening:
         return tuple(dict.fromkeys(facts))
 
     def _add(self, term: Term, origin: Hypothesis | None, step: bool) -> None:
-        self.facts.append(replace(origin, statement=term) if origin is not None else Hypothesis(term))
+        definitions = self.obligation.definitions
+        self.facts.append(assume(term, definitions) if origin is None else restate(origin, term))
         if step:
             self.steps.append(term)
 

@@ -16,9 +16,9 @@ from tlaverify.infer.premises.missing_assumptions import likely_assumptions
 from tlaverify.infer.premises.model_assumptions import instantiated
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
+from tlaverify.kernel.hypotheses import module_assumption
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.sequent import Hypothesis
-from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.obligations.context import ContextFact
 from tlaverify.semantics.printing import show
 from tlaverify.states.bounds import StateBounds
@@ -102,7 +102,7 @@ def lacking(problem: Problem, trace: Trace) -> Iterator[Term]:
     system = problem.system
     values = trace.instance.constants
     for formula in (*_instantiated(system, values), *_meeting(system, trace), *disjoint(system, values)):
-        assumed = ContextFact(Hypothesis(formula, necessitable=True, under=Level.CONSTANT), True)
+        assumed = ContextFact(module_assumption(formula), True)
         if _holds(problem.goal, replace(system, assumptions=(*system.assumptions, assumed))):
             yield formula
 

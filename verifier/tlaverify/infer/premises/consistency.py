@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from tlaverify.explain.vacuity.contradiction import context_of_assumptions
 from tlaverify.infer.premises.model_assumptions import holds_in_model
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.kernel.diagnostic import Annotation, DiagnosticError
+from tlaverify.kernel.hypotheses import rename
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.semantics.printing import show
@@ -63,4 +62,4 @@ def _named_by_formula(fact: Hypothesis, problem: Problem) -> Hypothesis:
     """Name an assumption of the command line by its formula, because it has no place in a file."""
     if fact.name not in problem.additions.assumed or not isinstance(fact.statement, Term):
         return fact
-    return replace(fact, name=f"--assume '{show(fact.statement)}'", place=None)
+    return rename(fact, f"--assume '{show(fact.statement)}'", None)

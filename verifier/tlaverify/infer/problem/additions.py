@@ -9,10 +9,10 @@ from typing import Final
 
 from tlaverify.infer.problem.fresh_names import unused_name
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.hypotheses import module_assumption
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Term, builtin, is_builtin
 from tlaverify.obligations.context import ContextFact
-from tlaverify.obligations.context import assumed as assumption
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.semantics.scope import Defined
 from tlaverify.session.workspace import Workspace
@@ -97,7 +97,7 @@ def with_assumptions(
         origins[name] = origin
         if is_builtin(formula, "\\notin"):  # the parser's form, in which the written proof will have it
             formula = builtin("~", builtin("\\in", *formula.args))
-        facts.append(ContextFact(assumption(formula, system.definitions, name, system.place), usable=True))
+        facts.append(ContextFact(module_assumption(formula, name, system.place), usable=True))
     return replace(system, assumptions=tuple(facts)), replace(additions, assumed=origins)
 
 

@@ -11,7 +11,7 @@ from dataclasses import replace
 from itertools import islice, product
 from typing import Final
 
-from tlaverify.kernel.sequent import Hypothesis
+from tlaverify.kernel.hypotheses import theorem
 from tlaverify.kernel.term import Level, Term, builtin, is_builtin, is_builtin_of, negation
 from tlaverify.proof_search.inferred import InferredInvariants
 from tlaverify.proof_search.problem import Subgoal, numbered, with_qed
@@ -41,7 +41,7 @@ def bridges(problem: Subgoal) -> Iterator[StepsProof]:
     known = invariants_at(replace(problem, inferred=InferredInvariants()), claim)
     holds = problem.hold(known, [builtin("=>", *pair) for pair in pairs], quickly=True)
     true = {
-        Hypothesis(implication((*known, a), b), f"<0>{n}", necessitable=True, under=Level.CONSTANT): (a, b)
+        theorem(implication((*known, a), b), f"<0>{n}"): (a, b)
         for n, (a, b) in enumerate(pairs) if holds[n]
     }
     if true and (found := problem.suffices(problem.obligation, tuple(true))) is not None:

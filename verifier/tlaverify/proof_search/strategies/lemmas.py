@@ -12,8 +12,8 @@ from itertools import islice
 from typing import Final
 
 from tlaverify.encodings.matching import covers, match
+from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.rewrite import substitute
-from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.proof_search.constructions import building_blocks, space_of
 from tlaverify.proof_search.facts import relevant, symbols_in
@@ -98,7 +98,7 @@ def in_next_state(problem: Subgoal) -> Iterator[StepsProof]:
         if f.level is Level.STATE and isinstance(f.hypothesis.statement, Term) and f.name.isidentifier()
     ]
     primed = {
-        Hypothesis(builtin("'", f.hypothesis.statement), f"<0>{f.name}"): f
+        assume(builtin("'", f.hypothesis.statement), obligation.definitions, f"<0>{f.name}"): f
         for f in relevant(facts, symbols_in((obligation.goal,)), _MAX_PRIMED_THEOREMS)
         if isinstance(f.hypothesis.statement, Term)
     }

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 
+from tlaverify.kernel.binders import inline_first
+from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.rewrite import expand_call
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Level, Symbol, Term, is_builtin
-from tlaverify.obligations.expand import Expander
-from tlaverify.obligations.temporal.levels import Levels
 
 
 class Persistence(NamedTuple):
@@ -56,8 +56,7 @@ class _Observer:
         if self._levels.of(term) is Level.CONSTANT:
             return _BOTH
         if isinstance(term, Let):
-            expanded = Expander({}, frozenset()).expand(term)
-            return _NEITHER if isinstance(expanded, Let) else self.stays(expanded)
+            return _NEITHER if term.defs[0].recursive else self.stays(inline_first(term))
         if isinstance(term, Bind):
             return self._quantifier(term)
         if not isinstance(term, Apply):

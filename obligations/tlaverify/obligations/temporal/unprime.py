@@ -1,40 +1,14 @@
-"""Compute the level of a term after definitions are expanded, and remove a prime from a term."""
+"""Remove a prime from a term."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 
 from tlaverify.kernel.binders import bind, open_bind
+from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.operators import OPERATOR_LEVEL
-from tlaverify.kernel.rewrite import children
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Bound, Kind, Level, Symbol, Term, is_builtin
-
-
-class Levels:
-    """Computes and caches the levels of terms."""
-
-    def __init__(self) -> None:
-        self._cache: dict[Term, Level] = {}
-
-    def of(self, term: Term) -> Level:
-        """The level of a term; a term with ``\\EE`` or ``\\AA`` is temporal."""
-        known = self._cache.get(term)
-        if known is None:
-            known = self._cache[term] = self._of(term)
-        return known
-
-    def _of(self, term: Term) -> Level:
-        inner = max((self.of(c) for c in children(term)), default=Level.CONSTANT)
-        if isinstance(term, Apply):
-            op = term.op
-            if op.kind is Kind.BUILTIN:
-                return OPERATOR_LEVEL.get(op.name, inner)
-            own = Level.STATE if op.kind is Kind.VARIABLE else op.level
-            return max(own, inner)
-        if isinstance(term, Bind) and term.binder.temporal:
-            return Level.TEMPORAL
-        return inner
 
 
 def unprime(term: Term, definitions: Mapping[Symbol, Definition]) -> Term | None:
