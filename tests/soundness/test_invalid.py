@@ -27,7 +27,6 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.term import Level
 from tlaverify.kernel.verdict import (
     Answer,
-    ClosedTableau,
     Error,
     Omitted,
     Outcome,
@@ -36,11 +35,10 @@ from tlaverify.kernel.verdict import (
     Unknown,
     Verdict,
     prove,
-    prove_temporal,
     prove_trivial,
 )
 from tlaverify.obligations.generate import TheoremObligations, generate, obligations_of
-from tlaverify.obligations.temporal import decide_temporal
+from tlaverify.obligations.temporal.leaf import decide_temporal
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.run import immediate_verdict
 from tlaverify.schedule.sqlite_cache import SqliteCache
@@ -134,13 +132,18 @@ def test_never_proved(strategy: str, budgets: dict[str, float], answers: SqliteC
         assert sum(isinstance(v, Proved) and v.solver in budgets for v in outcomes.values()) >= 20
 
 
-def test_never_proved_by_temporal_reasoning() -> None:
+def test_never_proved_by_temporal_reasoning(answers: SqliteCache) -> None:
     verdict: dict[str, Verdict] = {}
     for t in checked():
         for o in t.obligations:
             closed = decide_temporal(o) if "ptl" in o.backends or o.level is Level.TEMPORAL else None
-            proved = prove_temporal(closed, 0.0) if isinstance(closed, ClosedTableau) else None
-            verdict[o.id] = Omitted() if o.omitted else proved or prove_trivial(o) or Unknown("")
+            if o.omitted:
+                verdict[o.id] = Omitted()
+            elif isinstance(closed, tuple) and not o.refused:
+                verdict[o.id] = proof(closed, "z3", 1.0, answers)
+                assert isinstance(verdict[o.id], Proved), f"the certificate of {o.id} is wrong"
+            else:
+                verdict[o.id] = prove_trivial(o) or Unknown("")
     assert wrongly_proved(checked(), verdict) == []
 
 

@@ -70,7 +70,7 @@ def test_z3_alone_proves_it_whatever_the_seed(seed):
     todo = [o for name in MODULES for o in obligations(SPECS / f"{name}.tla")]
     results = run(todo, Options(jobs=1, seed=seed, solvers=("z3",))).results
     assert [r.id for r in results if not isinstance(r.verdict, Proved)] == []
-    assert {r.verdict.solver for r in results} <= {"z3", "ptl", "trivial"}
+    assert {r.verdict.solver for r in results} <= {"z3", "trivial"}
 
 
 def test_the_typed_encoding_proves_the_whole_inductive_step_without_a_proof():

@@ -15,18 +15,16 @@ from tlaverify.kernel.statement import obligation_digest
 from tlaverify.kernel.term import Apply, Num, builtin
 from tlaverify.kernel.verdict import (
     Answer,
-    ClosedTableau,
     Error,
     Outcome,
     Proved,
     Query,
     prove,
-    prove_temporal,
     prove_trivial,
     text_digest,
 )
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.obligations.temporal import decide_temporal
+from tlaverify.obligations.temporal.leaf import decide_temporal
 from tlaverify.schedule.result import result_for
 from tlaverify.semantics.load import load_module
 from tlaverify.solvers.driver import load_driver
@@ -91,15 +89,16 @@ def test_no_pairing_of_queries_and_answers_proves_what_is_false(false: Obligatio
     assert prove([], "") is None
 
 
-def test_a_tableau_proves_its_own_obligation_only(obligations: dict[str, Obligation]) -> None:
+def test_a_certificate_proves_its_own_obligation_only(obligations: dict[str, Obligation]) -> None:
     stays = obligations["Level!Stays"]
-    tableau = decide_temporal(stays)
-    assert isinstance(tableau, ClosedTableau)
-    proved = prove_temporal(tableau, 0.0)
+    queries = decide_temporal(stays)
+    assert isinstance(queries, tuple)
+    (query,) = queries
+    said = Outcome(Answer.UNSAT, "z3", "5", asked=text_digest(query.text))
+    proved = prove([(query, said)], "")
     assert proved is not None and result_for(stays, proved).proved
     other = obligations["Level!Falls"]
-    assert prove_temporal(replace(tableau, obligation=other), 0.0) is None
-    assert prove_temporal(ClosedTableau(other, 1), 0.0) is None
+    assert prove([(replace(query, obligation=other), said)], "") is None
     assert not result_for(other, proved).proved
 
 

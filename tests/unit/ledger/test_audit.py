@@ -66,7 +66,7 @@ def test_what_everything_rests_on(project):
         ("axiom", "Base!Big"): ["Top!Uses", "Base!Middle"],
         ("assume", "Base!NatN"): ["Top!Uses", "Base!Known"],
     }
-    assert rests["Top!Always"] == {("ptl", "ptl 1"): ["Top!Always"]}
+    assert rests["Top!Always"] == {("ptl", "ptl 2"): ["Top!Always"]}
     assert rests["Top!Trusts"] == {("trusted-library", "FiniteSetTheorems!FS_EmptySet"): ["Top!Trusts"]}
     assert rests["Top!Hopes"] == {
         ("unproved", "Top!Wrong"): ["Top!Hopes", "Top!Wrong"],
@@ -100,7 +100,7 @@ def test_which_theorems_of_the_library_are_proved(project):
         ("Top!Uses", "axiom", 11, "Top!Uses rests on Base!Big (axiom)"),
         ("Top!Uses", "omitted", 11, "by way of Top!Uses -> Base!Middle -> Base!Left"),
         ("Top!Trusts", "trusted-library", 11, "Top!Trusts rests on FiniteSetTheorems!FS_EmptySet"),
-        ("Top!Always", "ptl", 11, "Top!Always rests on ptl 1"),
+        ("Top!Always", "ptl", 11, "Top!Always rests on ptl 2"),
         # what rests on a theorem that is not proved is none itself
         ("Top!Hopes", "omitted,axiom,trusted-library", 11, ""),
         ("Top!Nothing", "axiom", 12, "nothing matches"),

@@ -261,15 +261,16 @@ def test_temporal_obligations(obligation: Make, options: Settings) -> None:
     ptl = frozenset({"ptl"})
     goals = {
         "valid": ptl, "invalid": ptl, "smt: (assert false)": ptl, "raise": ptl,
-        "only beta: (assert true)": ptl,
+        "only beta: (assert true)": ptl, "wrongly valid": ptl,
     }
     obligations = [obligation(g, f"o{n}", backends=b) for n, (g, b) in enumerate(goals.items())]
     results = run(obligations, options()).results
     verdicts = [r.verdict for r in results]
-    assert isinstance(verdicts[0], Proved) and verdicts[0].solver == "ptl"
+    assert isinstance(verdicts[0], Proved) and verdicts[0].encoding == "temporal/2"
     assert isinstance(verdicts[2], Proved) and verdicts[2].solver == "z3"
     assert isinstance(verdicts[3], Error)
     assert isinstance(verdicts[4], Unknown) and "propositional temporal logic" in verdicts[4].reason
+    assert isinstance(verdicts[5], Error) and "rejects the certificate" in verdicts[5].reason
     (result,) = run([obligation("valid", backends=frozenset())], options()).results
     assert not result.proved
 

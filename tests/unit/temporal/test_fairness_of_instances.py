@@ -9,7 +9,7 @@ import pytest
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.obligations.temporal import mistaken_fairness
+from tlaverify.obligations.temporal.substituted import mistaken_fairness
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.run import run
 from tlaverify.semantics.load import load_module

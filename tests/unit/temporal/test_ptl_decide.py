@@ -3,16 +3,20 @@
 from __future__ import annotations
 
 import itertools
+from collections.abc import Sequence
 from functools import cache
 
 import pytest
+import z3
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from tlaverify.obligations.ptl import Closed, Exhausted, Formula, Lasso, Satisfiable, decide, holds
+from tlaverify.obligations.ptl.certificate import Layer, certificate_query
+from tlaverify.obligations.ptl.decide import Closed, Exhausted, Satisfiable, decide
 from tlaverify.obligations.ptl.formula import (
     FALSE,
     TRUE,
+    Formula,
     always,
     atom,
     conj,
@@ -24,8 +28,16 @@ from tlaverify.obligations.ptl.formula import (
     not_,
     until,
 )
+from tlaverify.obligations.ptl.lasso import Lasso, holds, nodes
 
 P, Q, R, S = atom("p"), atom("q"), atom("r"), atom("s")
+
+
+def is_accepted(f: Formula, rigid: tuple[str, ...], layers: Sequence[Layer]) -> bool:
+    """Whether Z3 accepts the certificate that the formula has no model."""
+    solver = z3.SimpleSolver()
+    solver.from_string(certificate_query(f, frozenset(rigid), layers))
+    return bool(solver.check() == z3.unsat)
 
 
 def is_valid(f: Formula, rigid: tuple[str, ...] = ()) -> bool:
@@ -34,7 +46,7 @@ def is_valid(f: Formula, rigid: tuple[str, ...] = ()) -> bool:
     if isinstance(result, Satisfiable):
         assert holds(not_(f), result.lasso)
     else:
-        assert result == Closed(result.states)
+        assert is_accepted(not_(f), rigid, result.layers)
     return isinstance(result, Closed)
 
 
@@ -142,8 +154,8 @@ def test_many_invariants_and_fairness_conditions() -> None:
 def test_budget_is_in_steps() -> None:
     atoms = [atom(f"a{i}") for i in range(14)]
     f = conj([gf(iff(a, next_(not_(b)))) for a in atoms for b in atoms])
-    assert decide(f, budget=50) == Exhausted(50)
-    assert decide(f, budget=50) == decide(f, budget=50)
+    assert decide(f, budget=5) == Exhausted(5)
+    assert decide(f, budget=5) == decide(f, budget=5)
 
 
 # -- random formulas against all lassos up to a bound ---------------------------------------------------
@@ -186,7 +198,7 @@ def check(f: Formula, names: tuple[str, ...], rigid: tuple[str, ...], bound: int
         for v in (*lasso.prefix, *lasso.loop):
             assert all(v.get(r, False) == (lasso.prefix + lasso.loop)[0].get(r, False) for r in rigid)
     else:
-        assert isinstance(result, Closed)
+        assert isinstance(result, Closed) and is_accepted(f, rigid, result.layers)
         assert not any(holds(f, lasso) for lasso in lassos(names, rigid, bound))
 
 
@@ -217,3 +229,34 @@ def test_excluded_middle_and_conjunctions(f: Formula, g: Formula) -> None:
     assert isinstance(both[0], Satisfiable) or isinstance(both[1], Satisfiable)
     if isinstance(both[2], Satisfiable):
         assert isinstance(both[0], Satisfiable) and isinstance(both[3], Satisfiable)
+
+
+# -- certificates that are wrong ------------------------------------------------------------------------
+
+
+@settings(max_examples=300, deadline=None)
+@given(formulas(("p", "q"), 6), st.data())
+def test_no_certificate_is_accepted_for_a_formula_with_a_model(f: Formula, data: st.DataObject) -> None:
+    if not any(holds(f, lasso) for lasso in lassos(("p", "q"), ("q",), 2)):
+        return
+    parts = st.sampled_from([g for node in nodes(f) for g in (node, not_(node))])
+    states = st.lists(st.lists(parts, max_size=2).map(tuple), min_size=1, max_size=3).map(tuple)
+    layers = data.draw(st.lists(st.builds(Layer, states, st.none() | parts), max_size=3))
+    everything = Layer(((f,), *((g,) for g in nodes(f) if g.args)), data.draw(st.none() | parts))
+    assert not is_accepted(f, ("q",), layers)
+    assert not is_accepted(f, ("q",), [*layers, everything])
+
+
+def test_a_certificate_needs_each_of_its_parts() -> None:
+    never = conj((eventually(P), always(not_(P))))
+    result = decide(never)
+    assert isinstance(result, Closed) and is_accepted(never, (), result.layers)
+    (layer,) = result.layers
+    assert not is_accepted(never, (), [Layer(layer.states, None)])
+    assert not is_accepted(never, (), [Layer(layer.states, eventually(Q))])
+    assert not is_accepted(never, (), [Layer(layer.states, always(not_(P)))])
+    assert not is_accepted(eventually(P), (), result.layers)
+    changes = conj((P, next_(not_(P))))
+    rigid = decide(changes, ("p",))
+    assert isinstance(rigid, Closed) and is_accepted(changes, ("p",), rigid.layers)
+    assert not is_accepted(changes, (), rigid.layers)

@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 import pytest
+import z3
 
 from tlaverify.kernel.binders import fresh, lambda_
 from tlaverify.kernel.diagnostic import DiagnosticError
@@ -13,9 +14,10 @@ from tlaverify.kernel.hypotheses import Antecedent, assume, assume_always
 from tlaverify.kernel.persistence import persists
 from tlaverify.kernel.sequent import Definition, Hypothesis, New, Obligation, Place, Sequent
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Level, Num, Symbol, Term, builtin, ref
-from tlaverify.kernel.verdict import ClosedTableau, Proved, prove_temporal
-from tlaverify.obligations.ptl import Closed, Exhausted, Satisfiable, decide, holds
-from tlaverify.obligations.temporal import abstract_obligation, decide_temporal
+from tlaverify.obligations.ptl.decide import Closed, Exhausted, Satisfiable, decide
+from tlaverify.obligations.ptl.lasso import holds
+from tlaverify.obligations.temporal.abstraction import abstract_obligation
+from tlaverify.obligations.temporal.leaf import decide_temporal
 
 Fact = Term | Sequent
 PLACE = Place("m.tla", 1, 1, 1, 2)
@@ -131,14 +133,20 @@ def obligation(
 def proves(
     goal: Term, now: Iterable[Fact] = (), boxed: Iterable[Fact] = (), defs: Iterable[Symbol] = ()
 ) -> bool:
-    o = obligation(goal, now, boxed, defs)
+    return is_proved(obligation(goal, now, boxed, defs))
+
+
+def is_proved(o: Obligation) -> bool:
     result = decide_temporal(o)
     assert not isinstance(result, Exhausted)
     if isinstance(result, Satisfiable):
         assert holds(abstract_obligation(o).formula, result.lasso)
-    if isinstance(result, ClosedTableau):
-        assert isinstance(prove_temporal(result, 0.0), Proved)
-    return isinstance(result, ClosedTableau)
+        return False
+    for query in result:
+        solver = z3.SimpleSolver()
+        solver.from_string(query.text)
+        assert solver.check() == z3.unsat
+    return True
 
 
 STEP = imp(land(ref(Inv), step(ref(Next), ref(vars_))), prime(ref(Inv)))
@@ -417,7 +425,7 @@ def proves_under(level: Level, goal: Term, facts: Iterable[Term]) -> bool:
     """Whether the goal follows from facts that were proved under assumptions of this level."""
     o = obligation(goal)
     o = replace(o, hypotheses=tuple(proved_under(level, f) for f in facts))
-    return isinstance(decide_temporal(o), ClosedTableau)
+    return is_proved(o)
 
 
 def test_enabled_is_monotonic() -> None:

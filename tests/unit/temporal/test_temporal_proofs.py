@@ -8,10 +8,11 @@ import pytest
 
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.kernel.verdict import ClosedTableau, Unknown
+from tlaverify.kernel.verdict import Unknown
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.obligations.ptl import Exhausted
-from tlaverify.obligations.temporal import decide_temporal, facts_of_the_present
+from tlaverify.obligations.ptl.decide import Exhausted
+from tlaverify.obligations.temporal.leaf import decide_temporal
+from tlaverify.obligations.temporal.present import facts_of_the_present
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.run import run
 from tlaverify.semantics.load import load_module
@@ -50,7 +51,7 @@ def closed(tmp_path: Path, proof: str) -> list[bool]:
         if o.backends & {"ptl", "enabledaxioms"}:
             result = decide_temporal(o)
             assert not isinstance(result, Exhausted)
-            out.append(isinstance(result, ClosedTableau))
+            out.append(isinstance(result, tuple))
     return out
 
 

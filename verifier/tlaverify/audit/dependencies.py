@@ -14,7 +14,7 @@ from typing import Final, Protocol
 
 from tlaverify.kernel.identity import Identity, identity_of
 from tlaverify.kernel.sequent import Cited, Place
-from tlaverify.kernel.verdict import Omitted, Proved, word, worst
+from tlaverify.kernel.verdict import Omitted, Proved, is_temporal_encoding, word, worst
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.schedule.result import Result
 
@@ -25,7 +25,7 @@ KINDS: Final[Mapping[str, str]] = {
     "omitted": "a step or theorem whose proof is OMITTED or missing",
     "unproved": "a step that is not proved",
     "unchecked": "a theorem that was not checked in this run",
-    "ptl": "the temporal decision procedure of this program",
+    "ptl": "this program's translation of a step to propositional temporal logic",
 }
 """The kinds of dependencies that a theorem can have, other than solvers."""
 
@@ -187,8 +187,8 @@ def _own(theorem: _Theorem) -> Iterator[Dependency]:
     for result in theorem.results:
         match result.verdict:
             case Proved() as proof:
-                if proof.solver == "ptl":
-                    yield Dependency("ptl", f"ptl {proof.version}", chain, result.place)
+                if is_temporal_encoding(proof.encoding):
+                    yield Dependency("ptl", f"ptl {proof.encoding.partition('/')[2]}", chain, result.place)
             case Omitted():
                 yield Dependency("omitted", result.step, chain, result.place)
             case failed:

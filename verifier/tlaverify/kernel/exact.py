@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.kernel.verdict import ClosedTableau, Query
+from tlaverify.kernel.verdict import Query
 
 
 def exact_queries(obligation: Obligation, texts: Sequence[str], encoding: str) -> tuple[Query, ...]:
@@ -22,15 +22,3 @@ def exact_queries(obligation: Obligation, texts: Sequence[str], encoding: str) -
     for query in queries:
         object.__setattr__(query, "exact", True)
     return queries
-
-
-def closed_tableau(obligation: Obligation, states: int) -> ClosedTableau:
-    """Create the evidence of a closed tableau.  The caller guarantees that the obligation is valid.
-
-    The reason must be that the propositional abstraction of its negation has no model.
-
-    states  the number of states in the tableau.
-    """
-    tableau = ClosedTableau(obligation, states)
-    object.__setattr__(tableau, "exact", True)
-    return tableau

@@ -1,8 +1,8 @@
 """Queries, the answers of solvers, and verdicts.
 
-Only the functions below can create a ``Proved``: ``prove`` from the answer ``unsat`` to exact queries,
-``prove_trivial`` from a goal that is identical to a usable hypothesis, and ``prove_temporal`` from the
-temporal decision procedure.  ``restore`` recreates a ``Proved`` that one of them created and ``seal`` stored.
+Only the functions below can create a ``Proved``: ``prove`` from the answer ``unsat`` to exact queries, and
+``prove_trivial`` from a goal that is identical to a usable hypothesis.  ``restore`` recreates a ``Proved``
+that one of them created and ``seal`` stored.
 
 The evidence alone determines what is proved.  A query contains its obligation, an answer contains the digest
 of the query's text, and a ``Proved`` contains the digest of the statement.  Evidence is valid only if
@@ -43,17 +43,9 @@ class Query:
     exact: bool = field(default=False, init=False)
 
 
-@dataclass(frozen=True, slots=True)
-class ClosedTableau:
-    """Evidence that the propositional abstraction of the negated obligation has no model.
-
-    states  the number of states in the tableau.
-    exact   this implies that the obligation is valid; as for a Query.
-    """
-
-    obligation: Obligation = field(repr=False)
-    states: int
-    exact: bool = field(default=False, init=False)
+def is_temporal_encoding(encoding: str) -> bool:
+    """Whether queries of this encoding check a certificate of the temporal decision procedure."""
+    return encoding.startswith("temporal/")
 
 
 class Answer(Enum):
@@ -230,13 +222,6 @@ def prove_trivial(obligation: Obligation) -> Proved | None:
         for h in obligation.hypotheses
     )
     return _proved(obligation, "trivial", "1", "trivial") if hit else None
-
-
-def prove_temporal(tableau: ClosedTableau, seconds: float) -> Proved | None:
-    """``Proved`` for the obligation of a closed tableau, else None; seconds: the wall time that it took."""
-    if type(tableau) is not ClosedTableau or not tableau.exact:
-        return None
-    return _proved(tableau.obligation, "ptl", "1", "temporal/1", "", tableau.states, seconds)
 
 
 Sealed = list[str | int | float]

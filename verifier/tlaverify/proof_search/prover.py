@@ -10,7 +10,7 @@ from typing import Final
 from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
-from tlaverify.kernel.verdict import Refuted
+from tlaverify.kernel.verdict import Refuted, is_temporal_encoding
 from tlaverify.schedule.cache import Cache
 from tlaverify.schedule.options import REFUTER, Options
 from tlaverify.schedule.portfolio import probing
@@ -109,7 +109,7 @@ class BudgetedProver:
     def by_solver(self, obligation: Obligation) -> Effort | None:
         """Like ``prove`` with the effort QUICK, but without proofs by the temporal decision procedure."""
         result = self._results([obligation], QUICK)[0]
-        by_rules = result.attempts and result.attempts[-1].encoding == "ptl"
+        by_rules = result.attempts and is_temporal_encoding(result.attempts[-1].encoding)
         return None if by_rules else _effort_for_similar(result, QUICK)
 
     def _results(
@@ -139,7 +139,9 @@ def _effort_for_similar(result: Result, effort: Effort) -> Effort | None:
         return None
     last = result.attempts[-1] if result.attempts else None
     if last is None or last.outcome is None or not last.digest:
-        return _TEMPORAL if last is not None and last.encoding == "ptl" else effort
+        return effort
+    if is_temporal_encoding(last.encoding):
+        return _TEMPORAL
     share = last.outcome.resources / last.budget if last.budget else 1.0
     factor = effort.factor * min(1.0, max(MIN_FACTOR, _WORK_MARGIN * share))
     encodings = (last.encoding.partition("/")[0],)

@@ -10,8 +10,8 @@ REFUTER = "tlaverify.explain.refute:refute"
 ENCODER = "tlaverify.encodings.encode:encode"
 """The encoder that worker processes import, as ``module:function``."""
 
-DECIDER = "tlaverify.obligations.temporal:decide_temporal"
-"""The temporal decision procedure for the workers; it returns a ``ClosedTableau`` or a failure."""
+DECIDER = "tlaverify.obligations.temporal.leaf:decide_temporal"
+"""The temporal decision procedure for the workers; it returns queries or a failure."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,7 +5,8 @@ A portfolio is a TOML file:
     total = 12.0                  # nominal seconds for all passes of an obligation together
     [[pass]]
     name = "typed quick"          # for reports
-    kind = "smt"                  # "smt" (default), "ptl" (the temporal decision procedure) or
+    kind = "smt"                  # "smt" (default), "ptl" (the temporal decision procedure, whose
+                                  # certificates the first solver checks) or
                                   # "finite" (the search for a counterexample; without it, that comes last)
     encoding = "typed-def"        # a strategy of the encoder
     solver = "z3"                 # a driver

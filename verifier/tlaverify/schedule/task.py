@@ -19,7 +19,6 @@ from tlaverify.kernel.term import Level
 from tlaverify.kernel.verdict import (
     Answer,
     Cause,
-    ClosedTableau,
     Error,
     NotApplicable,
     Outcome,
@@ -28,11 +27,10 @@ from tlaverify.kernel.verdict import (
     Refuted,
     Unknown,
     Verdict,
-    prove_temporal,
     text_digest,
 )
 from tlaverify.kernel.work import OutOfWork
-from tlaverify.obligations.ptl import Exhausted, Satisfiable
+from tlaverify.obligations.ptl.decide import Exhausted, Satisfiable
 from tlaverify.schedule.cache import disagreement, is_cacheable, is_reusable
 from tlaverify.schedule.hinted import HINT, HintedProof, Hinting
 from tlaverify.schedule.portfolio import Pass
@@ -250,7 +248,7 @@ class PortfolioRun:
         counterexample = self._counterexample()
         return None if counterexample is None else Refuted(counterexample)
 
-    def _temporal(self, step: Pass) -> Proved | Unknown | None:
+    def _temporal(self, step: Pass) -> Verdict | None:
         """Run the temporal decision procedure if the step is temporal or cites PTL or an axiom of ENABLED.
 
         Returns Unknown if the reason for the failure is known, so that no other pass needs to be tried.
@@ -265,22 +263,38 @@ class PortfolioRun:
         try:
             result = self.tools.function(self.tools.plan.decider)(self.obligation)
             seconds = time.perf_counter() - started
-            proved = prove_temporal(result, seconds) if isinstance(result, ClosedTableau) else None
+            queries = result if isinstance(result, tuple) else ()
             wrong = instance_fairness_note(self.obligation) if isinstance(result, Satisfiable) else ""
-            cause, note = (Cause.NONE, wrong) if proved or wrong else _failure_of(result, self.obligation)
+            cause, note = (Cause.NONE, wrong) if queries or wrong else _failure_of(result, self.obligation)
         except Exception as problem:
-            (cause, note), proved = _encoder_failure(problem), None
+            (cause, note), queries = _encoder_failure(problem), ()
             seconds = time.perf_counter() - started
-        answer = Answer.UNSAT if proved else Answer.ERROR if cause is Cause.DEFECT else Answer.UNKNOWN
+        answer = Answer.UNSAT if queries else Answer.ERROR if cause is Cause.DEFECT else Answer.UNKNOWN
         outcome = Outcome(answer, "ptl", "1", note, 0, seconds, cause=cause)
         self._finish(replace(attempt, outcome=outcome))
-        return proved or (Unknown(wrong, seconds=seconds, attempts=(outcome,)) if wrong else None)
+        if queries:
+            return self._check_certificates(step, queries)
+        return Unknown(wrong, seconds=seconds, attempts=(outcome,)) if wrong else None
+
+    def _check_certificates(self, step: Pass, queries: tuple[Query, ...]) -> Verdict | None:
+        """Give the certificates of the temporal decision procedure to the portfolio's first solver."""
+        solver = next(p.solver for p in self.tools.plan.portfolio.passes if p.kind == "smt")
+        budget = max(step.budget, 1.0)  # the search has done the hard part: a small factor must not undo it
+        check = replace(step, name=f"{step.name} certificate", solver=solver, budget=budget)
+        verdict = self._ask_all(check, queries)
+        last = self.attempts[-1].outcome
+        if last is not None and last.answer is Answer.SAT:
+            return Error(f"{_INTERNAL}: {solver} rejects the certificate of the temporal decision procedure")
+        return verdict
 
     def _smt(self, step: Pass) -> Verdict | None:
-        made = self._queries(step)
+        return self._ask_all(step, self._queries(step).queries)
+
+    def _ask_all(self, step: Pass, queries: tuple[Query, ...]) -> Verdict | None:
+        """The verdict if the pass's solver finds all queries unsatisfiable."""
         answered: list[tuple[Query, Outcome]] = []
         budgets: list[int] = []
-        for query in made.queries:
+        for query in queries:
             answer = self._ask(step, query)
             if answer is None or answer[0].answer is not Answer.UNSAT:
                 return None

@@ -8,7 +8,8 @@ from typing import Final
 
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Answer, Outcome
-from tlaverify.obligations.temporal import facts_of_the_present, mistaken_fairness
+from tlaverify.obligations.temporal.present import facts_of_the_present
+from tlaverify.obligations.temporal.substituted import mistaken_fairness
 from tlaverify.schedule.result import Attempt
 from tlaverify.semantics.printing import show
 from tlaverify.solvers.pool import Death, death

@@ -11,8 +11,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
-from tlaverify.kernel.term import Level
-from tlaverify.kernel.verdict import Answer, Proved
+from tlaverify.kernel.verdict import Answer, Proved, is_temporal_encoding
 from tlaverify.schedule.result import Confirmation, Result
 from tlaverify.session.results import reason
 
@@ -79,17 +78,13 @@ def confirm(
     """Try to confirm each of these proofs.  Returns one Confirmation for each, in the same order.
 
     First it tries the other solvers, then each encoding that the first proof did not use, until one with a
-    different text succeeds.  Raises KeyboardInterrupt.
+    different text succeeds.  The certificate of a temporal step has only one encoding.
+    Raises KeyboardInterrupt.
     """
     proofs = [_Proof(o, r, r.verdict) for o, r in proved if isinstance(r.verdict, Proved)]
     if len(proofs) < len(proved):
         raise ValueError("only what is proved can be confirmed")
-    solved: list[_Proof] = []
-    for proof in proofs:
-        if proof.obligation.level is Level.TEMPORAL:
-            proof.alike, proof.failed = False, "no solver knows temporal logic"
-        elif proof.proved.solver != _TRIVIAL:
-            solved.append(proof)
+    solved = [proof for proof in proofs if proof.proved.solver != _TRIVIAL]
 
     def again(chosen: Sequence[_Proof], **changes: tuple[str, ...]) -> None:
         from tlaverify.schedule.run import run_or_raise
@@ -112,8 +107,9 @@ def confirm(
     for solver in dict.fromkeys(p.proved.solver for p in solved):
         others = tuple(s for s in options.solvers if s not in _parts(solver))
         again([p for p in solved if p.proved.solver == solver], solvers=others)
+    encoded = [p for p in solved if not is_temporal_encoding(p.proved.encoding)]
     for encoding in _ENCODINGS:
-        left = [p for p in solved if not p.encoding and _strategy(p.proved) != encoding]
+        left = [p for p in encoded if not p.encoding and _strategy(p.proved) != encoding]
         again(left, encodings=(encoding,))
     return [_confirmation(p) for p in proofs]
 

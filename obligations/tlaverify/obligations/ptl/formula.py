@@ -122,17 +122,25 @@ def until(f: Formula, g: Formula) -> Formula:
     return eventually(g) if f == TRUE else Formula("until", (f, g))
 
 
-def nodes(f: Formula) -> Iterator[Formula]:
-    """The distinct subformulas, each after its arguments."""
-    done: set[Formula] = set()
-    stack: list[tuple[Formula, bool]] = [(f, False)]
-    while stack:
-        node, ready = stack.pop()
-        if node in done:
-            continue
-        if ready:
-            done.add(node)
-            yield node
-        else:
-            stack.append((node, True))
-            stack.extend((a, False) for a in reversed(node.args) if a not in done)
+def push_negation(f: Formula) -> Formula:
+    """An equivalent formula that is no negation, unless it negates an atom or an ``until``."""
+    if f.op != "not" or f.args[0].op in ("atom", "until"):
+        return f
+    inner = f.args[0]
+    if inner.op == "iff":
+        return push_negation(iff(inner.args[0], not_(inner.args[1])))
+    negated = [not_(a) for a in inner.args]
+    if inner.op in ("and", "or"):
+        return push_negation(disj(negated) if inner.op == "and" else conj(negated))
+    dual = {"next": next_, "always": eventually, "eventually": always}[inner.op]
+    return push_negation(dual(*negated))
+
+
+def conjuncts(f: Formula) -> Iterator[Formula]:
+    """Formulas whose conjunction is equivalent to ``f``."""
+    f = push_negation(f)
+    if f.op != "and":
+        yield f
+        return
+    for part in f.args:
+        yield from conjuncts(part)

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 
 from tlaverify.kernel.dataclass import dataclass
-from tlaverify.obligations.ptl.formula import Formula, nodes
+from tlaverify.obligations.ptl.formula import Formula
 
 Valuation = Mapping[str, bool]
 
@@ -19,6 +19,22 @@ class Lasso:
 
     prefix: tuple[Valuation, ...]
     loop: tuple[Valuation, ...]
+
+
+def nodes(f: Formula) -> Iterator[Formula]:
+    """The distinct subformulas, each after its arguments."""
+    done: set[Formula] = set()
+    stack: list[tuple[Formula, bool]] = [(f, False)]
+    while stack:
+        node, ready = stack.pop()
+        if node in done:
+            continue
+        if ready:
+            done.add(node)
+            yield node
+        else:
+            stack.append((node, True))
+            stack.extend((a, False) for a in reversed(node.args) if a not in done)
 
 
 def truth_table(f: Formula, lasso: Lasso) -> dict[Formula, list[bool]]:

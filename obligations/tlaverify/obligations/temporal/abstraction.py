@@ -75,13 +75,15 @@ from tlaverify.obligations.temporal.unprime import unprime
 class Abstraction:
     """A propositional formula that is unsatisfiable only if the obligation is valid.
 
-    atoms  maps each atom to its formula.
-    rigid  the atoms whose truth values never change.
+    atoms         maps each atom to its formula.
+    rigid         the atoms whose truth values never change.
+    side_queries  the formula uses facts about ENABLED, which hold if these queries are unsatisfiable.
     """
 
     formula: Formula
     atoms: Mapping[str, Term]
     rigid: frozenset[str]
+    side_queries: tuple[str, ...]
 
 
 def abstract_obligation(obligation: Obligation) -> Abstraction:
@@ -103,7 +105,7 @@ def abstract_obligation(obligation: Obligation) -> Abstraction:
     goal = abstractor.formula(obligation.goal)
     rules = enabled_facts(abstractor.enabled, abstractor.expanded, facts, frozenset(abstractor.rigid))
     formula = conj((*(f.formula for f in facts), *rules, not_(goal)))
-    return Abstraction(formula, dict(abstractor.atoms), frozenset(abstractor.rigid))
+    return Abstraction(formula, dict(abstractor.atoms), frozenset(abstractor.rigid), tuple(rules.values()))
 
 
 class Abstractor:
@@ -205,8 +207,8 @@ class Abstractor:
         still = distribute_prime(unchanged(subscript), self._definitions)
         step = builtin("/\\", action, builtin("~", still))
         enabled, taken = self._walk(builtin("ENABLED", step)), self._walk(step)
-        if name == "WF_":
-            return disj((always(eventually(not_(enabled))), always(eventually(taken))))
+        if name == "WF_":  # one []<> for both disjuncts, so that the tableau does not branch
+            return always(eventually(implies(enabled, taken)))
         return implies(always(eventually(enabled)), always(eventually(taken)))
 
     def _prime(self, term: Apply) -> Formula:

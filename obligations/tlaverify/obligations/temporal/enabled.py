@@ -14,7 +14,8 @@ from collections.abc import Callable, Mapping, Sequence
 
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.term import Term
-from tlaverify.obligations.ptl import Closed, decide
+from tlaverify.obligations.ptl.certificate import certificate_query
+from tlaverify.obligations.ptl.decide import Closed, decide
 from tlaverify.obligations.ptl.formula import FALSE, TRUE, Formula, always, atom, conj, implies, not_
 
 _MAX_ACTIONS = 6  # with more actions, there are too many pairs to try
@@ -37,31 +38,34 @@ class TemporalFact:
 def enabled_facts(
     enabled: Mapping[str, Term], formula: Callable[[Term], Formula], facts: Sequence[TemporalFact],
     rigid: frozenset[str],
-) -> list[Formula]:
+) -> dict[Formula, str]:
     """The implications between atoms ``ENABLED A`` that follow from the facts.
+
+    Each comes with a query.  It may be used only if that query is unsatisfiable.
 
     enabled  maps each such atom to its action.
     formula  translates an action to a propositional formula.
     """
     if not enabled or len(enabled) > _MAX_ACTIONS:
-        return []
+        return {}
     known = list(enabled.items())  # translating an action adds the atoms of the ENABLEDs inside it
     actions = [(atom(name), formula(action)) for name, action in known]
     now = [f.formula for f in facts if f.any_next]
     ever = [f.formula for f in facts if f.any_next and f.boxed]
-    out: list[Formula] = []
+    out: dict[Formula, str] = {}
     for left, a in [*actions, (TRUE, TRUE)]:
         for right, b in [*actions, (FALSE, FALSE)]:
             if left == right or (left, right) == (TRUE, FALSE):
                 continue
             rule = implies(left, right)
-            if _follows(ever, a, b, rigid):
-                out.append(always(rule))
-            elif len(ever) < len(now) and _follows(now, a, b, rigid):
-                out.append(rule)
+            if query := _certify(conj((*ever, a, not_(b))), rigid):
+                out[always(rule)] = query
+            elif len(ever) < len(now) and (query := _certify(conj((*now, a, not_(b))), rigid)):
+                out[rule] = query
     return out
 
 
-def _follows(facts: Sequence[Formula], a: Formula, b: Formula, rigid: frozenset[str]) -> bool:
-    result = decide(conj((*facts, a, not_(b))), rigid, _MAX_TABLEAU_STEPS)
-    return isinstance(result, Closed)
+def _certify(formula: Formula, rigid: frozenset[str]) -> str | None:
+    """The query that checks that the formula has no model; None if no certificate is found."""
+    result = decide(formula, rigid, _MAX_TABLEAU_STEPS)
+    return certificate_query(formula, rigid, result.layers) if isinstance(result, Closed) else None

@@ -2,33 +2,48 @@
 
 from __future__ import annotations
 
-from tlaverify.kernel.exact import closed_tableau
+from typing import Final
+
+from tlaverify.kernel.exact import exact_queries
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.kernel.verdict import ClosedTableau
-from tlaverify.obligations.ptl import DEFAULT_BUDGET, Closed, Exhausted, Satisfiable, decide
-from tlaverify.obligations.ptl.decide import Result
+from tlaverify.kernel.verdict import Query
+from tlaverify.obligations.ptl.certificate import certificate_query
+from tlaverify.obligations.ptl.decide import DEFAULT_BUDGET, Closed, Exhausted, Satisfiable, decide
 from tlaverify.obligations.temporal.abstraction import abstract_obligation
 from tlaverify.obligations.temporal.arbitrary import for_arbitrary_constants
+
+ENCODING: Final = "temporal/2"
+"""The name and version of the encoding of certificates."""
 
 
 def decide_temporal(
     obligation: Obligation, budget: int = DEFAULT_BUDGET
-) -> ClosedTableau | Satisfiable | Exhausted:
+) -> tuple[Query, ...] | Satisfiable | Exhausted:
     """Search for a model of the negated obligation by the temporal decision procedure.
 
-    Returns a ClosedTableau if there is none, so that the obligation is proved.  Returns Open with a model if
-    there is one; this is not a counterexample, because atoms are abstractions.  Returns Exhausted after
-    ``budget`` steps.  If the goal is quantified, it is then tried for arbitrary constants.
+    If there is none, returns queries that check the certificates: the obligation is valid if all are
+    unsatisfiable.  Returns Satisfiable with a model if there is one; this is not a counterexample, because
+    atoms are abstractions.  Returns Exhausted after ``budget`` steps.  If the goal is quantified, it is then
+    tried for arbitrary constants.
 
     Raises DiagnosticError for a prime around an action or a temporal formula.
     """
     found = _decide(obligation, budget)
-    if not isinstance(found, Closed) and (opened := for_arbitrary_constants(obligation)) is not None:
+    if not isinstance(found, list) and (opened := for_arbitrary_constants(obligation)) is not None:
         again = _decide(opened, budget)
-        found = again if isinstance(again, Closed) else found
-    return closed_tableau(obligation, found.states) if isinstance(found, Closed) else found
+        found = again if isinstance(again, list) else found
+    return exact_queries(obligation, found, ENCODING) if isinstance(found, list) else found
 
 
-def _decide(obligation: Obligation, budget: int) -> Result:
+def is_temporal_tautology(obligation: Obligation, budget: int = DEFAULT_BUDGET) -> bool:
+    """Whether the search finds certificates.  No solver checks them, so this serves for advice only."""
+    return isinstance(decide_temporal(obligation, budget), tuple)
+
+
+def _decide(obligation: Obligation, budget: int) -> list[str] | Satisfiable | Exhausted:
     abstraction = abstract_obligation(obligation)
-    return decide(abstraction.formula, abstraction.rigid, budget)
+    found = decide(abstraction.formula, abstraction.rigid, budget)
+    if not isinstance(found, Closed):
+        return found
+    query = certificate_query(abstraction.formula, abstraction.rigid, found.layers)
+    return [query, *abstraction.side_queries]

@@ -6,9 +6,8 @@ from dataclasses import replace
 
 from tlaverify.kernel.hypotheses import theorem
 from tlaverify.kernel.sequent import Hypothesis, Obligation
-from tlaverify.kernel.verdict import ClosedTableau
-from tlaverify.obligations.ptl import DEFAULT_BUDGET
-from tlaverify.obligations.temporal.leaf import decide_temporal
+from tlaverify.obligations.ptl.decide import DEFAULT_BUDGET
+from tlaverify.obligations.temporal.leaf import is_temporal_tautology
 
 
 def facts_of_the_present(obligation: Obligation, budget: int = DEFAULT_BUDGET) -> tuple[Hypothesis, ...]:
@@ -32,4 +31,4 @@ def facts_of_the_present(obligation: Obligation, budget: int = DEFAULT_BUDGET) -
 
 def _follows(obligation: Obligation, boxed: list[int], budget: int) -> bool:
     facts = tuple(theorem(h.statement) if i in boxed else h for i, h in enumerate(obligation.hypotheses))
-    return isinstance(decide_temporal(replace(obligation, hypotheses=facts), budget), ClosedTableau)
+    return is_temporal_tautology(replace(obligation, hypotheses=facts), budget)

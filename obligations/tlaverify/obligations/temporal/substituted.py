@@ -13,9 +13,8 @@ from tlaverify.kernel.hypotheses import restate
 from tlaverify.kernel.rewrite import map_children
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Apply, Bind, Binder, Term, builtin, is_builtin
-from tlaverify.kernel.verdict import ClosedTableau
 from tlaverify.obligations.expand import Expander
-from tlaverify.obligations.temporal.leaf import decide_temporal
+from tlaverify.obligations.temporal.leaf import is_temporal_tautology
 
 
 def mistaken_fairness(obligation: Obligation) -> tuple[Term, ...]:
@@ -34,7 +33,7 @@ def mistaken_fairness(obligation: Obligation) -> tuple[Term, ...]:
     if not found:
         return ()
     other = replace(obligation, hypotheses=facts, goal=goal)
-    return tuple(found) if isinstance(decide_temporal(other), ClosedTableau) else ()
+    return tuple(found) if is_temporal_tautology(other) else ()
 
 
 def _as_written(term: Term, found: dict[Term, None]) -> Term:

@@ -20,11 +20,12 @@ import threading
 from dataclasses import replace
 from pathlib import Path
 
-from tlaverify.kernel.exact import closed_tableau, exact_queries
+from tlaverify.kernel.exact import exact_queries
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Str
 from tlaverify.kernel.verdict import NotApplicable, Query
-from tlaverify.obligations.ptl import Lasso, Satisfiable
+from tlaverify.obligations.ptl.decide import Satisfiable
+from tlaverify.obligations.ptl.lasso import Lasso
 
 
 def encode(obligation: Obligation, strategy: str) -> tuple[Query, ...]:
@@ -83,8 +84,7 @@ def decide(obligation: Obligation) -> object:
     assert isinstance(obligation.goal, Str)
     if "raise" in obligation.goal.value:
         raise KeyError("surprise")
-    return (
-        closed_tableau(obligation, 3)
-        if obligation.goal.value == "valid"
-        else Satisfiable(Lasso((), ({},)), 1)
-    )
+    if "valid" in obligation.goal.value.split():
+        certificate = "(assert true)" if "wrongly" in obligation.goal.value else "(assert false)"
+        return exact_queries(obligation, [certificate], "temporal/2")
+    return Satisfiable(Lasso((), ({},)))

@@ -15,10 +15,9 @@ from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import replace_terms, subterms
 from tlaverify.kernel.sequent import Hypothesis, New, Obligation, Sequent
 from tlaverify.kernel.term import Apply, Level, Term, builtin, conjunction, is_builtin
-from tlaverify.kernel.verdict import ClosedTableau
 from tlaverify.kernel.work import OutOfWork
 from tlaverify.obligations.replace import terms_of
-from tlaverify.obligations.temporal.leaf import decide_temporal
+from tlaverify.obligations.temporal.leaf import is_temporal_tautology
 from tlaverify.semantics.printing import show
 
 
@@ -80,7 +79,7 @@ def _with(fact: Hypothesis, values: Mapping[Term, Term]) -> Hypothesis:
 
 def _follows(obligation: Obligation) -> bool:
     try:
-        return isinstance(decide_temporal(obligation), ClosedTableau)
+        return is_temporal_tautology(obligation)
     except (DiagnosticError, OutOfWork):
         return False
 
