@@ -6,9 +6,10 @@ A file is trusted if a mistake in it can make a false theorem ``proved``.  The l
 
 from __future__ import annotations
 
+import ast
 import re
 import textwrap
-from itertools import groupby
+from itertools import chain, groupby
 from pathlib import Path
 
 import grimp
@@ -19,11 +20,32 @@ BLOCK = re.compile(r"(?<=<!-- tools/trusted.py writes this list -->\n```\n).*?(?
 
 ROOTS = ("semantics.load", "obligations.generate", "obligations.temporal.leaf", "encodings.encode")
 """From the text of a module to the evidence for an obligation."""
-UNTRUSTED = (
-    "encodings.horizon", "encodings.instances", "encodings.matching", "encodings.witnesses",
-    "encodings.equations", "encodings.cases", "encodings.unfold", "kernel.lint",
+CHECKED = {
+    "kernel.rules": (
+        "encodings.horizon", "encodings.instances", "encodings.matching", "encodings.witnesses",
+        "encodings.equations", "encodings.cases", "encodings.unfold",
+    ),
+    "kernel.instantiation": ("obligations.schema",),
+    "encodings.lemmas": ("encodings.cardinality", "encodings.extrema", "encodings.powers"),
+    "encodings.quantifiers": ("encodings.triggers", "encodings.loops"),
+    "encodings.extensionality": ("encodings.comparisons",),
+    "encodings.identities": ("encodings.polynomials",),
+    "encodings.confine": ("encodings.form_sources",),
+    "encodings.shared_prefix": ("encodings.stating",),
+    "obligations.recursion.facts": ("obligations.recursion.guess",),
+    "obligations.ptl.certificate": ("obligations.ptl.decide",),
+}
+"""The searches that trusted code calls, by the trusted module that checks their results."""
+WORDING = (
+    "kernel.diagnostic", "syntax.explain", "syntax.labels", "semantics.problems", "semantics.name_errors",
+    "obligations.temporal_goals",
 )
-"""Passes whose results the kernel's rules derive, and the checker of terms."""
+"""Modules that only word or raise errors.  ``returned_by_wording`` shows that they return nothing else."""
+ADVICE = ("semantics.naming", "obligations.unused")
+"""Modules that fill an obligation's ``names``, ``hidden`` and ``around``, which no prover reads."""
+ARBITRARY = ("obligations.visibility", "obligations.temporal.term_order")
+"""Modules whose every result is sound: a set of definitions to expand, and a key for sorting."""
+UNTRUSTED = (*chain.from_iterable(CHECKED.values()), *WORDING, *ADVICE, *ARBITRARY, "kernel.lint")
 ALONE = (
     "audit.dependencies", "session.cited", "session.run", "session.results", "session.unchanged",
     "schedule.result", "schedule.record", "schedule.sqlite_cache", "schedule.module_cache", "solvers.request",
@@ -42,6 +64,20 @@ def trusted() -> list[Path]:
         found += graph.find_modules_directly_imported_by(module) - skipped - set(found)
     modules = (m.removeprefix("tlaverify.").replace(".", "/") for m in (*found, *ALONE))
     return sorted({_file(module) for module in modules}, key=lambda file: (_folder(file), file.name))
+
+
+def returned_by_wording() -> set[str]:
+    """The return types of all functions that trusted files import from the modules in ``WORDING``."""
+    returned = set()
+    for file in trusted():
+        for node in ast.walk(ast.parse(file.read_text(encoding="utf-8"))):
+            if not isinstance(node, ast.ImportFrom):
+                continue
+            if (module := (node.module or "").removeprefix("tlaverify.")) in WORDING:
+                body = ast.parse(_file(module.replace(".", "/")).read_text(encoding="utf-8")).body
+                types = {f.name: f.returns for f in body if isinstance(f, ast.FunctionDef) and f.returns}
+                returned |= {ast.unparse(types[a.name]) for a in node.names if a.name in types}
+    return returned
 
 
 def _file(module: str) -> Path:

@@ -12,7 +12,7 @@ from __future__ import annotations
 import os
 import random
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from functools import cache
 from pathlib import Path
 from typing import Final
@@ -22,6 +22,7 @@ import pytest
 from tlaverify.encodings.cardinality import cardinality_facts
 from tlaverify.encodings.choices import choice_facts
 from tlaverify.encodings.extrema import extremum_facts
+from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.powers import power_facts
 from tlaverify.encodings.sequent import OpenSequent, Splitting, split
 from tlaverify.evaluate.evaluate import Interpretation, Operator, evaluate, truth
@@ -29,6 +30,7 @@ from tlaverify.evaluate.values import Undefined, Value
 from tlaverify.kernel.binders import bind, forall, fresh, map_body, release
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import map_children, subterms
+from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.sequent import Definition, Obligation
 from tlaverify.kernel.term import (
     Apply,
@@ -54,8 +56,8 @@ pytestmark = pytest.mark.slow
 
 HERE: Final = Path(__file__).parent
 INTERPRETATIONS: Final = int(os.environ.get("TLAVERIFY_INTERPRETATIONS", "2"))
-PASSES: Final = {
-    "choices": choice_facts, "extrema": extremum_facts, "powers": power_facts, "sizes": cardinality_facts,
+SEARCHES: Final[dict[str, Callable[..., Iterator[Fact]]]] = {
+    "extrema": extremum_facts, "powers": power_facts, "sizes": cardinality_facts,
 }
 
 Definitions = Mapping[Symbol, Definition]
@@ -134,11 +136,22 @@ def verdicts(axiom: Term, definitions: Definitions, premise: Term | None = None)
             yield truth(whole.args[1], meaning)
 
 
+def _axioms(name: str, sequent: OpenSequent) -> Iterator[Term]:
+    """The formulas that a pass adds to a sequent, under the hypotheses that they use."""
+    if name == "choices":
+        yield from choice_facts(sequent.hypotheses, sequent.goal)
+        return
+    lemmas = Lemmas()
+    for fact in SEARCHES[name](sequent.hypotheses, sequent.goal, lemmas):
+        used = [h for h in sequent.hypotheses if h in fact.hypotheses]
+        yield builtin("=>", builtin("/\\", *used), fact.term) if used else fact.term
+
+
 def _check_pass(name: str) -> None:
     axioms: dict[Term, Obligation] = {}
     for obligation, _, sequents in prepared():
         for sequent in sequents:
-            axioms |= dict.fromkeys(PASSES[name](sequent.hypotheses, sequent.goal), obligation)
+            axioms |= dict.fromkeys(_axioms(name, sequent), obligation)
     seen: Counter[object] = Counter()
     for axiom, obligation in axioms.items():
         found = list(verdicts(axiom, obligation.definitions))
@@ -191,7 +204,7 @@ def _check_first_order_forms() -> None:
 
 def test_axioms_are_true() -> None:
     """One test, because preparing the obligations takes longer than most of the checks."""
-    for name in PASSES:
+    for name in ("choices", *SEARCHES):
         _check_pass(name)
     _check_recursion()
     _check_first_order_forms()

@@ -15,7 +15,7 @@ from typing import Final
 from tlaverify.kernel import rules
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rules import Fact
-from tlaverify.kernel.term import Kind, Symbol, Term, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_builtin, is_builtin_of
 
 _MAX_CASES: Final = 4
 """The largest number of cases; a hypothesis with more is left to the solver."""
@@ -49,3 +49,25 @@ def _subject(h: Term) -> Term:
 def _symbols(t: Term) -> frozenset[Symbol]:
     """The constants and variables without parameters that occur in the term."""
     return frozenset(s for s in symbols_in(t) if s.kind in (Kind.CONSTANT, Kind.VARIABLE) and not s.arity)
+
+
+def _determines(t: Term) -> bool:
+    """Whether a disjunct contains an equation that determines a primed variable."""
+    if isinstance(t, Bind):
+        return t.binder is Binder.EXISTS and _determines(t.body)
+    if not isinstance(t, Apply) or t.op.kind is not Kind.BUILTIN:
+        return False
+    if t.op.name in ("/\\", "\\/", "IF"):
+        return any(_determines(a) for a in t.args)
+    return t.op.name == "=" and any(is_builtin(s, "'") for a in t.args for s in _sides(a))
+
+
+def _sides(t: Term) -> tuple[Term, ...]:
+    return t.args if is_builtin(t, "<<>>") else (t,)
+
+
+def count_actions(h: Term) -> int:
+    """The number of cases of a disjunction or IF that determines a primed variable; else 0."""
+    if not is_builtin_of(h, ("\\/", "IF")) or not _determines(h):
+        return 0
+    return 2 if h.op.name == "IF" else len(h.args)

@@ -1,36 +1,35 @@
-"""Confinement: find a form for each constant and variable from the hypotheses.
+"""Confinement: give a constant or variable the form that a hypothesis says it has.
 
 A symbol only gets a form other than "some value" from a hypothesis at the top level of the sequent: a
 membership ``v \\in S``, an inclusion ``v \\subseteq S`` or an equation ``v' = e``.  This is sound: if the
 hypothesis is false in a model, the sequent holds there anyway; if it is true, the symbol's value has that
 form.  The hypothesis itself is asserted, too, in terms of that form.
 
-The set or the equation may use other symbols, which get their forms first.  Circular dependencies are cut by
-leaving one symbol without a form.  ``Confinement`` selects the hypotheses from the terms alone; the forms are
-made when a symbol is first needed.
+``form_sources`` selects the hypotheses and their order.  This module checks its choices: the sequent has
+these hypotheses, and nothing has used a symbol before it gets its form.
 """
 
 from __future__ import annotations
 
-from collections.abc import Container, Mapping
-from dataclasses import field, replace
-from functools import lru_cache
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import replace
 from math import prod
 from typing import Final, TypeAlias
 
 from tlaverify.encodings.encoder import Encoder, Unencodable
 from tlaverify.encodings.forms import symbolic
 from tlaverify.encodings.rules.by_form import domain_equation
-from tlaverify.encodings.sequent import OpenSequent
 from tlaverify.encodings.types import ANY, AnyT, SetT, Type, join
 from tlaverify.encodings.values import FunVal, SetVal, UVal, Value
 from tlaverify.kernel.dataclass import dataclass
-from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term, is_builtin
+from tlaverify.kernel.rules import RuleError
+from tlaverify.kernel.term import Kind, Symbol, Term, builtin, ref
 
 Key: TypeAlias = tuple[Symbol, bool]
 """A symbol, and whether it is primed."""
 
 _MAX_TYPE_COMBINATIONS: Final = 24
+_MEMBERSHIPS: Final = ("\\in", "\\subseteq")
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,121 +64,18 @@ class FormSource:
         return (*others, *sets)
 
 
-class Confinement:
-    """The FormSource of each symbol of one sequent, in dependency order."""
-
-    def __init__(self, goal: OpenSequent, options: FormOptions) -> None:
-        self._steps: dict[Key, FormSource] = {}
-        if not options.typed:
-            return
-        found = _collect(goal)
-        waiting = dict.fromkeys([*found.equations, *found.memberships, *found.domains])
-        while waiting:
-            key = _next(found, waiting)
-            del waiting[key]
-            self._steps[key] = _step(found, key, waiting)
-
-    def needed(self, term: Term, given: Container[Key]) -> list[FormSource]:
-        """The FormSources that ``term`` needs, in dependency order. Keys in ``given`` are skipped."""
-        wanted: set[Key] = set()
-        todo = list(_keys(term))
-        while todo:
-            key = todo.pop()
-            step = self._steps.get(key)
-            if step is not None and key not in given and key not in wanted:
-                wanted.add(key)
-                for t in step.terms:
-                    todo.extend(_keys(t))
-        return [s for k, s in self._steps.items() if k in wanted] if wanted else []
-
-
-@dataclass(slots=True)
-class _Candidates:
-    memberships: dict[Key, list[tuple[str, Term]]] = field(default_factory=dict)
-    equations: dict[Key, list[Term]] = field(default_factory=dict)
-    domains: dict[Key, Term] = field(default_factory=dict)
-
-
-def _collect(goal: OpenSequent) -> _Candidates:
-    out = _Candidates()
-    for h in goal.hypotheses:
-        if not isinstance(h, Apply) or h.op.kind is not Kind.BUILTIN or len(h.args) != 2:
-            continue
-        left, right = h.args
-        equation = domain_equation(h)
-        if equation is not None:
-            key = _key(equation[0])
-            if key is not None and key not in _keys(equation[1]):
-                out.domains.setdefault(key, equation[1])
-        if h.op.name in ("\\in", "\\subseteq"):
-            key = _key(left)
-            if key is not None and key not in _keys(right):
-                out.memberships.setdefault(key, []).append((h.op.name, right))
-        elif h.op.name == "=":
-            for a, b in ((left, right), (right, left)):
-                key = _key(a)
-                if key is not None and (key[1] or key[0].kind is Kind.VARIABLE) and key not in _keys(b):
-                    out.equations.setdefault(key, []).append(b)
-                    break
-    return out
-
-
-def _key(t: Term) -> Key | None:
-    """The key of ``t`` if it is a constant, a variable or a primed variable, otherwise None."""
-    if not isinstance(t, Apply):
-        return None
-    if is_builtin(t, "'"):
-        inner = t.args[0]
-        if isinstance(inner, Apply) and inner.op.kind is Kind.VARIABLE:
-            return inner.op, True
-        return None
-    if t.op.kind in (Kind.CONSTANT, Kind.VARIABLE) and not t.args and t.op.arity == 0:
-        return t.op, False
-    return None
-
-
-@lru_cache(1024)
-def _keys(t: Term) -> frozenset[Key]:
-    """The constants, variables and primed variables in ``t``."""
-    out: set[Key] = set()
-    todo: list[Term] = [t]
-    while todo:
-        s = todo.pop()
-        key = _key(s)
-        if key is not None:
-            out.add(key)
-        elif isinstance(s, Apply):
-            todo.extend(s.args)
-        elif isinstance(s, Bind):
-            todo.append(s.body)
-            todo.extend(b.domain for b in s.bounds if b.domain is not None)
-    return frozenset(out)
-
-
-def _uses(found: _Candidates, key: Key) -> frozenset[Key]:
-    if key in found.equations:
-        return _keys(found.equations[key][0])
-    own = (found.domains[key],) if key in found.domains else ()
-    return frozenset().union(*(_keys(s) for s in (*own, *(s for _, s in found.memberships.get(key, ())))))
-
-
-def _next(found: _Candidates, waiting: dict[Key, None]) -> Key:
-    for key in waiting:
-        if not any(k in waiting and k != key for k in _uses(found, key)):
-            return key
-    # a circular dependency: do not use this symbol's equation
-    key = next(iter(waiting))
-    found.equations.pop(key, None)
-    return key
-
-
-def _step(found: _Candidates, key: Key, waiting: dict[Key, None]) -> FormSource:
-    equation = next((e for e in found.equations.get(key, ()) if _keys(e).isdisjoint(waiting)), None)
-    sets = tuple((how, s) for how, s in found.memberships.get(key, ()) if _keys(s).isdisjoint(waiting))
-    domain = found.domains.get(key)
-    return FormSource(
-        key, equation, sets, domain if domain is None or _keys(domain).isdisjoint(waiting) else None
-    )
+def check_sources(steps: Iterable[FormSource], hypotheses: Collection[Term]) -> None:
+    """Raises RuleError unless the hypotheses say all that the steps claim about their symbols."""
+    for step in steps:
+        symbol, primed = step.key
+        own = builtin("'", ref(symbol)) if primed else ref(symbol)
+        claims = [builtin(how, own, s) in hypotheses and how in _MEMBERSHIPS for how, s in step.memberships]
+        if (value := step.equation) is not None:
+            claims.append(builtin("=", own, value) in hypotheses or builtin("=", value, own) in hypotheses)
+        if step.domain is not None:
+            claims.append((own, step.domain) in map(domain_equation, hypotheses))
+        if not all(claims):
+            raise RuleError(f"no hypothesis gives {symbol.name} its form")
 
 
 def give_form(
@@ -214,7 +110,7 @@ def _give_form(
     if step.equation is not None:
         v = _try_value(enc, step.equation)
         if v is not None:
-            enc.symbols[step.key] = _defined(enc, v, name, options)
+            _set_form(enc, step.key, _defined(enc, v, name, options))
             return
     best: tuple[Type, ...] | None = None
     for how, s in step.memberships:
@@ -233,7 +129,13 @@ def _give_form(
                 return
         else:
             alternatives[symbol] = len(best)
-    enc.symbols[step.key] = symbolic(enc, best[choice.get(symbol, 0) if len(best) > 1 else 0], name)
+    _set_form(enc, step.key, symbolic(enc, best[choice.get(symbol, 0) if len(best) > 1 else 0], name))
+
+
+def _set_form(enc: Encoder, key: Key, form: Value) -> None:
+    if key in enc.symbols:
+        raise RuleError(f"{key[0].name} was used before it got its form")
+    enc.symbols[key] = form
 
 
 def _precision_score(types: tuple[Type, ...]) -> int:

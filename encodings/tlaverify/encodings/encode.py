@@ -13,13 +13,12 @@ from tlaverify.encodings.encoder import Unencodable
 from tlaverify.encodings.sequent import OpenSequent, Splitting, split
 from tlaverify.encodings.shared_prefix import SharedPrefix
 from tlaverify.encodings.statement import MAX_TEXT, TooLong
-from tlaverify.encodings.stating import EVERYTHING, Digests, Hint, Stating, digest
+from tlaverify.encodings.stating import Digests, Hint, Stating, apply_hint, digest, digests_of
 from tlaverify.encodings.uninterpreted import without_values
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.exact import exact_queries
 from tlaverify.kernel.garbage import uncollected
 from tlaverify.kernel.lint import check_first_order
-from tlaverify.kernel.rules import separate
 from tlaverify.kernel.sequent import Definition, Obligation
 from tlaverify.kernel.term import Symbol
 from tlaverify.kernel.verdict import NotApplicable, Query, text_digest
@@ -72,7 +71,7 @@ def encode(obligation: Obligation, strategy: str, hint: Hint | None = None) -> t
     Raises NotApplicable if the strategy cannot encode the obligation, or if the hint names a hypothesis that
     it does not have.  Raises KeyError if ``strategy`` is not one of STRATEGIES.
     """
-    texts = _texts(obligation, strategy, lambda goals: _hinted(hint, goals))
+    texts = _texts(obligation, strategy, lambda goals: apply_hint(hint, [g.hypotheses for g in goals]))
     return exact_queries(obligation, [t for group in texts for t in group], f"{strategy}/{VERSION}")
 
 
@@ -90,11 +89,7 @@ def encode_named(obligation: Obligation, strategy: str) -> tuple[tuple[Query, ..
 def hypotheses_of(obligation: Obligation, strategy: str) -> tuple[Digests, ...]:
     """The hypotheses of each sequent of ``obligation`` under a strategy.  Raises as ``encode`` does."""
     with _encoding():
-        return tuple(map(_hypotheses, _sequents(_work_for(obligation), strategy)))
-
-
-def _hypotheses(goal: OpenSequent) -> Digests:
-    return frozenset(map(digest, separate(goal.hypotheses)))
+        return tuple(digests_of(g.hypotheses) for g in _sequents(_work_for(obligation), strategy))
 
 
 def form_digest(obligation: Obligation) -> str:
@@ -107,18 +102,6 @@ def form_digest(obligation: Obligation) -> str:
         return ""
     marks = " ".join(map(digest, (*given.hypotheses, given.goal)))
     return text_digest(marks)
-
-
-def _hinted(hint: Hint | None, goals: Sequence[OpenSequent]) -> list[Stating]:
-    """Choose the hypotheses to state in each sequent."""
-    if hint is None:
-        return [EVERYTHING] * len(goals)
-    if len(hint.used) == len(goals):
-        return [Stating(used, hint.known) for used in hint.used]
-    if hint.known is None:
-        raise Unencodable("the hint is for another number of sequents")
-    some = frozenset[str]().union(*hint.used)
-    return [Stating(some & _hypotheses(goal), hint.known) for goal in goals]
 
 
 def _texts(

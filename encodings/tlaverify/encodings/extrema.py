@@ -5,33 +5,34 @@ After:  ``S # {} /\ (\A x \in S : x \in Nat) => \E x \in S : \A y \in S : x <= y
 
 The CHOOSE may also compare a part of each element, as in ``\A n \in S : n.bal <= m.bal``.
 
-Each formula is valid: Nat is well ordered, and a finite or bounded set of integers has a greatest element.  A
-solver for first-order logic cannot derive these facts, because they need induction.
+A solver for first-order logic cannot derive these facts, because they need induction.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from tlaverify.encodings.cardinality import finite
+from tlaverify.encodings.binder_names import spell_like
 from tlaverify.encodings.choices import closed_choices
-from tlaverify.kernel.binders import exists, forall, fresh, open_bind
+from tlaverify.encodings.lemmas import Lemmas
+from tlaverify.kernel.binders import bind, lambda_, open_bind
 from tlaverify.kernel.rewrite import children, substitute, subterms
-from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Term, builtin, conjunction, is_builtin, ref
+from tlaverify.kernel.rules import Fact
+from tlaverify.kernel.term import Apply, Bind, Binder, Term, is_builtin, ref
 
 
-def extremum_facts(hypotheses: Sequence[Term], goal: Term) -> Iterator[Term]:
-    """Valid formulas that give conditions under which the sequent's least and greatest elements exist."""
+def extremum_facts(hypotheses: Sequence[Term], goal: Term, lemmas: Lemmas) -> Iterator[Fact]:
+    """Instances of lemmas that say when the sequent's least and greatest elements exist."""
     choices = closed_choices(hypotheses, goal)
     if not choices:
         return
     parts = (t for whole in (goal, *hypotheses) for t in subterms(whole))
     counts = any(isinstance(t, Apply) and t.op.scope == "FiniteSets" for t in parts)
     for choice in choices:
-        yield from _facts(choice, counts)
+        yield from _facts(choice, counts, lemmas)
 
 
-def _facts(choice: Bind, counts: bool) -> Iterator[Term]:
+def _facts(choice: Bind, counts: bool, lemmas: Lemmas) -> Iterator[Fact]:
     """The formulas for one CHOOSE.
 
     counts  whether the sequent mentions finite sets; otherwise no set can be shown to be finite.
@@ -47,20 +48,10 @@ def _facts(choice: Bind, counts: bool) -> Iterator[Term]:
     least, greatest = more == substitute(less, {x: ref(y)}), less == substitute(more, {x: ref(y)})
     if least == greatest or y in (less if least else more).free:
         return
-    value = less if least else more
-    there_is = exists((bound,), every)
-    some = exists((bound,), builtin("TRUE"))
-    if least:
-        yield builtin("=>", conjunction([some, _all(bound, value, "Nat")]), there_is)
-    else:
-        limit = fresh(f"{x.name}$limit")
-        below = forall((bound,), builtin("<=", value, ref(limit)))
-        bounded = exists((Bound(limit, builtin("Int")),), below)
-        yield builtin("=>", conjunction([some, _all(bound, value, "Int"), bounded]), there_is)
+    value = lambda_([x], less if least else more)
+    names = ["LeastNatural" if least else "GreatestBounded"]
     if counts:
-        yield builtin("=>", conjunction([some, _all(bound, value, "Int"), finite(bound.domain)]), there_is)
-
-
-def _all(bound: Bound, value: Term, kind: str) -> Term:
-    """``\\A x \\in S : value \\in kind``."""
-    return forall((bound,), builtin("\\in", value, builtin(kind)))
+        names.append("LeastFinite" if least else "GreatestFinite")
+    for name in names:
+        # This is the premise of the axiom of CHOOSE, which is discharged if it is spelled the same.
+        yield spell_like(lemmas.instance(name, value, bound.domain), bind(Binder.EXISTS, (bound,), every))

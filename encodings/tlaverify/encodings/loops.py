@@ -15,15 +15,15 @@ from tlaverify.encodings.smt import BOOL, Expr
 _MAX_TRIGGERS: Final = 3
 
 
-def without_loop(e: Expr) -> tuple[Expr, tuple[tuple[Expr, ...], ...]] | None:
-    """Merge nested universal quantifiers into one, and find triggers in the conclusion.
+def loop_triggers(
+    bound: tuple[Expr, ...], guards: list[Expr], core: list[Expr]
+) -> tuple[tuple[Expr, ...], ...]:
+    """Triggers in the conclusion of ``\\A bound : guards => core``, where ``core`` has the disjuncts.
 
-    Returns the merged quantifier and its triggers, each a tuple of terms.  Returns None if no guard recurs in
-    the conclusion, so that there is no loop, or if no term is a suitable trigger.
+    Empty if no guard recurs in the conclusion, so that there is no loop, or if no term is a suitable trigger.
     """
-    bound, guards, core = _flattened(e)
     if not any(_recurs(g, frozenset(bound), c) for g in guards for c in core):
-        return None
+        return ()
     wanted = frozenset(bound)
     found: dict[Expr, None] = {}
     for c in core:
@@ -32,38 +32,7 @@ def without_loop(e: Expr) -> tuple[Expr, tuple[tuple[Expr, ...], ...]] | None:
     best = [t for t in found if len(t.free & wanted) == most > 1]
     least = [t for t in best if not any(o is not t and o in parts_of(t) for o in best)][:_MAX_TRIGGERS]
     terms = least or _closure_triggers(guards, wanted, core)
-    patterns = tuple(p for p in (_covered(t, wanted, guards) for t in terms) if p)
-    if not patterns:
-        return None
-    parts = (*(Expr(smt.NOT, (g,), BOOL) for g in guards), *core)
-    return smt.quantified(e.op, Expr(smt.OR, parts, BOOL), bound), patterns
-
-
-def _flattened(e: Expr) -> tuple[tuple[Expr, ...], list[Expr], list[Expr]]:
-    """Split nested universal quantifiers into their variables, their guards, and the other disjuncts."""
-    bound: tuple[Expr, ...] = ()
-    guards: list[Expr] = []
-    core: list[Expr] = []
-    while e.op is smt.FORALL and not e.pats:
-        bound += e.bound
-        body = e.args[0]
-        rest: list[Expr] = []
-        for p in body.args if body.op is smt.OR else (body,):
-            if p.op is smt.NOT and p.args[0].op is smt.APPLY and p.args[0].args:
-                guards.append(p.args[0])
-            else:
-                rest.append(p)
-        inner = [p for p in rest if p.op is smt.FORALL]
-        others = [p for p in rest if p is not inner[0]] if len(inner) == 1 else rest
-        taken = frozenset(bound).union(*(p.free for p in (*guards, *core, *others)))
-        if len(inner) != 1 or not taken.isdisjoint(inner[0].bound):
-            core.extend(rest)
-            break
-        core.extend(others)
-        e = inner[0]
-    else:
-        core.append(e)
-    return bound, guards, core
+    return tuple(p for p in (_covered(t, wanted, guards) for t in terms) if p)
 
 
 def _recurs(guard: Expr, bound: frozenset[Expr], e: Expr) -> bool:

@@ -12,9 +12,8 @@ from typing import Final
 from tlaverify.encodings import smt
 from tlaverify.encodings.encoder import Encoder
 from tlaverify.encodings.names import symbol_text
-from tlaverify.encodings.smt import BOOL, INT, TRUE, Expr, U
+from tlaverify.encodings.smt import ANY_MARK, BOOL, INT, INT_MARK, TRUE, Expr, U
 from tlaverify.encodings.statement import MAX_TEXT, SmtAssertion, TooLong, stated, text
-from tlaverify.encodings.triggers import ANY_MARK, INT_MARK
 from tlaverify.encodings.values import BoolVal, IntVal
 from tlaverify.kernel.term import Kind
 
@@ -74,7 +73,7 @@ def script(enc: Encoder, assertions: Iterable[SmtAssertion], names: Sequence[str
         enc.theories["extensionality"] = None
     marks: list[Expr] = []
     if ANY_MARK in used:
-        marks += [smt.app(ANY_MARK, (e,), BOOL) for e in _universe_constants(enc)]
+        marks += [smt.mark(e) for e in _universe_constants(enc)]
     axioms = stated(enc.axioms.values())
     theories = [t for t in _THEORIES if t in enc.theories]
     for t in theories:
@@ -85,7 +84,7 @@ def script(enc: Encoder, assertions: Iterable[SmtAssertion], names: Sequence[str
         enc.signature.setdefault(ANY_MARK, ((U,), BOOL))
     if INT_MARK in used:
         enc.signature.setdefault(INT_MARK, ((INT,), BOOL))
-        marks = [smt.app(INT_MARK, (e,), BOOL) for e in _integer_constants(enc)] + marks
+        marks = [smt.mark(e) for e in _integer_constants(enc)] + marks
     if "STRING!" in enc.signature:  # its elements are stated below
         enc.signature.setdefault("in!", ((U, U), BOOL))
     lines = ["(set-logic ALL)", f"(declare-sort {U} 0)"]

@@ -8,7 +8,7 @@ constants in place of existential variables.
 from __future__ import annotations
 
 from tlaverify.encodings.cardinality import cardinality_facts
-from tlaverify.encodings.cases import hypothesis_to_split
+from tlaverify.encodings.cases import count_actions, hypothesis_to_split
 from tlaverify.encodings.choices import choice_facts
 from tlaverify.encodings.discharge import AlphaSet, discharge, unknown_conjuncts
 from tlaverify.encodings.equations import rewritten
@@ -16,6 +16,7 @@ from tlaverify.encodings.extrema import extremum_facts
 from tlaverify.encodings.frame import is_preserved, without_preserved
 from tlaverify.encodings.horizon import within_horizon
 from tlaverify.encodings.instances import instances
+from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.matching import lemma_instances
 from tlaverify.encodings.named import equate_values
 from tlaverify.encodings.powers import power_facts
@@ -148,11 +149,15 @@ def _elaborate(state: Branch, goal: Term, how: Splitting) -> Term:
     denials = negated_goal_instances(known, goal)
     for fact in denials:
         state.add(fact, goal)
-    extrema = list(extremum_facts(known, goal))
-    for axiom in (*choice_facts(known, goal), *extrema, *power_facts(known, goal)):
+    for axiom in choice_facts(known, goal):
         state.assume(axiom)
-    for axiom in cardinality_facts((*known, *(f.term for f in denials), *extrema), goal) if how.sizes else ():
-        state.assume(axiom)
+    lemmas = Lemmas()
+    extrema = list(extremum_facts(known, goal, lemmas))
+    facts = [*extrema, *power_facts(known, goal, lemmas)]
+    if how.sizes:
+        facts += cardinality_facts(known, goal, lemmas, [f.term for f in (*denials, *extrema)])
+    for fact in facts:
+        state.assume(rules.consequence(fact, lemmas.stated.union(known)))
     _discharge(state)
     if _contradictory(state) or is_builtin(unknown_conjuncts(goal, AlphaSet(state.known)), "TRUE"):
         return builtin("TRUE")
@@ -260,35 +265,13 @@ def _has_constant_domains(goal: Bind) -> bool:
     )
 
 
-def _determines(t: Term) -> bool:
-    """Whether a disjunct contains an equation that determines a primed variable."""
-    if isinstance(t, Bind):
-        return t.binder is Binder.EXISTS and _determines(t.body)
-    if not isinstance(t, Apply) or t.op.kind is not Kind.BUILTIN:
-        return False
-    if t.op.name in ("/\\", "\\/", "IF"):
-        return any(_determines(a) for a in t.args)
-    return t.op.name == "=" and any(is_builtin(s, "'") for a in t.args for s in _sides(a))
-
-
-def _sides(t: Term) -> tuple[Term, ...]:
-    return t.args if is_builtin(t, "<<>>") else (t,)
-
-
-def _cases(h: Term) -> int:
-    """The number of cases of a disjunction or IF that determines a primed variable; else 0."""
-    if not is_builtin_of(h, ("\\/", "IF")) or not _determines(h):
-        return 0
-    return 2 if h.op.name == "IF" else len(h.args)
-
-
 def _split_actions(state: Branch) -> list[Branch]:
     done: list[Branch] = []
     todo = [state]
     while todo:
         s = todo.pop(0)
-        cut = next((h for h in s.hypotheses if _cases(h)), None)
-        if cut is None or len(done) + len(todo) + _cases(cut) > _MAX_SEQUENTS:
+        cut = next((h for h in s.hypotheses if count_actions(h)), None)
+        if cut is None or len(done) + len(todo) + count_actions(cut) > _MAX_SEQUENTS:
             done.append(s)
             continue
         todo = _branches(s, cut, rules.assume(cut)) + todo

@@ -13,9 +13,10 @@ from functools import lru_cache
 from typing import Final, TypeAlias
 
 from tlaverify.encodings import smt
-from tlaverify.encodings.confine import Confinement, FormOptions, FormSource, Key, give_form
+from tlaverify.encodings.confine import FormOptions, FormSource, Key, check_sources, give_form
 from tlaverify.encodings.encoder import Encoder, Mark
 from tlaverify.encodings.extensionality import compare_arguments, mark_extensionality
+from tlaverify.encodings.form_sources import Confinement
 from tlaverify.encodings.numeric import numeric_script
 from tlaverify.encodings.rules import BINDERS, RULES
 from tlaverify.encodings.rules.by_form import asserted
@@ -26,6 +27,7 @@ from tlaverify.encodings.statement import SmtAssertion
 from tlaverify.encodings.stating import EVERYTHING, Stating
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rules import RuleError, separate
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Kind, Symbol, Term, is_builtin
 
@@ -95,9 +97,13 @@ class SharedPrefix:
         given: set[Key] = set()
         contradictory = False
         hypotheses = stating.chosen(goal.hypotheses)
+        known = frozenset(goal.hypotheses)
+        if hypotheses is not goal.hypotheses and not known.union(separate(known)).issuperset(hypotheses):
+            raise RuleError("a hint has added a hypothesis")
         count = len(hypotheses)
         for n, hypothesis in enumerate(hypotheses):
             steps = confinement.needed(hypothesis, given)
+            check_sources(steps, known)
             given.update(s.key for s in steps)
             contradictory = self._set_hypothesis(n, hypothesis, steps, choice, not stating.named)
             if contradictory:  # the hypotheses up to here contradict one another
@@ -109,13 +115,17 @@ class SharedPrefix:
             statements = [s.statement for s in self._encoded]
             ends: list[Expr] = []
             if not contradictory:
-                self._give_forms(confinement.needed(goal.goal, given), choice)
+                steps = confinement.needed(goal.goal, given)
+                check_sources(steps, known)
+                self._give_forms(steps, choice)
                 ends = self._negated(goal.goal)
             alternatives = dict(self._alternatives)
             # if types were chosen, the contradiction may come from the choice and not from the sequent
             if self._options.typed and not alternatives and FALSE in (*self._last_assertion(), *ends):
                 return goal, alternatives
             names = stating.names(hypotheses[:count])
+            if any("|" in name or "\\" in name for name in names):
+                raise RuleError("the name of an assertion is no SMT-LIB symbol")
             whole = [*statements, *map(SmtAssertion, ends)]
             if numeric:
                 return numeric_script(whole, names), alternatives

@@ -176,6 +176,15 @@ def app(name: str, args: tuple[Expr, ...], sort: str) -> Expr:
     return Expr(APPLY, args, sort, name)
 
 
+INT_MARK: Final = "int?"
+ANY_MARK: Final = "any?"
+
+
+def mark(e: Expr) -> Expr:
+    """A formula that is true in the intended model, and lets a trigger match ``e``."""
+    return app(INT_MARK if e.sort == INT else ANY_MARK, (e,), BOOL)
+
+
 def integer(value: int) -> Expr:
     return Expr(LITERAL, (), INT, str(value))
 
@@ -309,6 +318,16 @@ def add(a: Expr, b: Expr) -> Expr:
     if y is not None and a.op is PLUS and a.args[1].op is LITERAL:
         return add(a.args[0], integer(int(a.args[1].name) + y))
     return Expr(PLUS, (a, b), INT)
+
+
+def is_arithmetic(e: Expr) -> bool:
+    """Whether it is a sum, a difference or a product."""
+    return e.op in (PLUS, MINUS, TIMES)
+
+
+def is_comparison(e: Expr) -> bool:
+    """Whether it compares two integers."""
+    return e.op is LE or (e.op is EQ and e.args[0].sort == INT)
 
 
 def neg(a: Expr) -> Expr:

@@ -7,11 +7,12 @@ from functools import cached_property
 from typing import Final
 
 from tlaverify.encodings import smt
+from tlaverify.encodings.identities import normalize
 from tlaverify.encodings.indices import with_plain_indices
 from tlaverify.encodings.names import symbol_text
-from tlaverify.encodings.polynomials import multiplies, normalize
+from tlaverify.encodings.polynomials import multiplies
+from tlaverify.encodings.quantifiers import add_triggers
 from tlaverify.encodings.smt import Expr
-from tlaverify.encodings.triggers import add_triggers
 
 MAX_TEXT: Final = 8_000_000
 """The largest number of characters for the axioms of a script, and also for its other assertions.
@@ -54,7 +55,7 @@ class SmtAssertion:
 
 
 def stated(statements: Iterable[SmtAssertion]) -> list[SmtAssertion]:
-    """The statements, with nonlinear integer terms in normal form (see ``polynomials``)."""
+    """The statements, with nonlinear integer terms in normal form (see ``identities``)."""
     kept = list(statements)
     if not any(s.multiplies for s in kept):
         return kept

@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import base64
 import hashlib
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from functools import lru_cache
 from typing import Final, TypeAlias
 
@@ -78,6 +78,23 @@ class Stating:
 
 
 EVERYTHING: Final = Stating()
+
+
+def apply_hint(hint: Hint | None, sequents: Sequence[Sequence[Term]]) -> list[Stating]:
+    """Choose the hypotheses to state, given those of each sequent.  Raises Unencodable for a stale hint."""
+    if hint is None:
+        return [EVERYTHING] * len(sequents)
+    if len(hint.used) == len(sequents):
+        return [Stating(used, hint.known) for used in hint.used]
+    if hint.known is None:
+        raise Unencodable("the hint is for another number of sequents")
+    some = frozenset[str]().union(*hint.used)
+    return [Stating(some & digests_of(hypotheses), hint.known) for hypotheses in sequents]
+
+
+def digests_of(hypotheses: Iterable[Term]) -> Digests:
+    """The digests of the conjuncts of the hypotheses."""
+    return frozenset(map(digest, separate(hypotheses)))
 
 
 def used(core: Iterable[str]) -> Digests:

@@ -1,11 +1,11 @@
-"""Triggers for quantifiers: the patterns that make a solver instantiate them.
+"""Choose triggers for quantifiers: the patterns that make a solver instantiate them.
 
 The trigger of a bounded quantifier is its guard: ``sent(..)`` for ``\\A m \\in sent``, and ``in!(x, S)`` for
 ``\\A x \\in S``.  A variable without a guard gets a mark as trigger, ``int?`` or ``any?``.  A mark is an
 uninterpreted predicate that is true for all values in the intended model; it is asserted for constants and
 for existential variables.
 
-Triggers never change the meaning of a formula, and marks do not change it in the intended model.
+No choice can change the meaning of a formula: ``quantifiers`` only attaches what is chosen here.
 """
 
 from __future__ import annotations
@@ -14,77 +14,41 @@ from itertools import combinations
 from typing import Final
 
 from tlaverify.encodings import smt
-from tlaverify.encodings.loops import named, parts_of, without_loop
-from tlaverify.encodings.smt import BOOL, INT, Expr, U
+from tlaverify.encodings.loops import named, parts_of
+from tlaverify.encodings.smt import ANY_MARK, INT, INT_MARK, Expr, U
 
-INT_MARK: Final = "int?"
-ANY_MARK: Final = "any?"
 _MAX_TRIGGERS: Final = 6
 _CASTS: Final = ("i2u!", "isint!", "u2i!", INT_MARK, ANY_MARK)
 
 
-def add_triggers(e: Expr, polarity: int = 1) -> Expr:
-    """Add a trigger to every quantifier in the formula.
+Triggers = tuple[tuple[Expr, ...], ...]
 
-    polarity  +1 if the formula is asserted, -1 if its negation is, 0 if it occurs with both polarities.
+
+def choose_triggers(e: Expr, polarity: int) -> tuple[Triggers, tuple[Expr, ...]]:
+    """The triggers for a quantifier, and the variables that its body should mark.
+
+    polarity  +1 if the quantifier is asserted, -1 if its negation is, 0 if it occurs with both polarities.
     """
-    if not e.quantified:
-        return e
-    if e.bound:
-        return _quantifier(e, polarity)
-    match e.op:
-        case smt.NOT:
-            return smt.not_(add_triggers(e.args[0], -polarity))
-        case smt.AND:
-            return smt.conj(add_triggers(a, polarity) for a in e.args)
-        case smt.OR:
-            return smt.disj(add_triggers(a, polarity) for a in e.args)
-        case smt.ITE if e.sort == BOOL:
-            test, a, b = e.args
-            if polarity and test.quantified:  # as two implications, the test has a definite polarity in each
-                return add_triggers(smt.conj((smt.implies(test, a), smt.disj((test, b)))), polarity)
-            return smt.ite(add_triggers(test, 0), add_triggers(a, polarity), add_triggers(b, polarity))
-        case smt.EQ if e.args[0].sort == BOOL and polarity:
-            a, b = e.args
-            both = smt.conj((smt.implies(a, b), smt.implies(b, a)))
-            return add_triggers(both, polarity)
-    return e.with_args(tuple(add_triggers(a, 0) for a in e.args))
-
-
-def _quantifier(e: Expr, polarity: int) -> Expr:
-    if polarity == (1 if e.op is smt.FORALL else -1):
-        flattened = without_loop(e)
-        if flattened is not None:
-            whole, patterns = flattened
-            return _rebuilt(whole, add_triggers(whole.args[0], polarity), patterns)
-    body = add_triggers(e.args[0], polarity)
-    wanted = frozenset(e.bound)
+    (body,), wanted = e.args, frozenset(e.bound)
     given = tuple(p for p in e.pats if all(t.applied for t in p))
     if given:
-        return _rebuilt(e, body, given)
+        return given, ()
     chosen, covered = _covering_guards(e.op, body, wanted)
     loose = tuple(v for v in e.bound if v not in covered)
     universal = polarity == (1 if e.op is smt.FORALL else -1)
     if not loose:
         extra = _other_triggers(body, wanted, chosen) if universal or not polarity else ()
-        return _rebuilt(e, body, (tuple(chosen), *extra))
+        return (tuple(chosen), *extra), ()
     if any(v.sort not in (INT, U) for v in loose):  # Booleans need no trigger: there are only two
-        return _rebuilt(e, body, ())
-    marks = tuple(smt.app(INT_MARK if v.sort == INT else ANY_MARK, (v,), BOOL) for v in loose)
+        return (), ()
+    by_marks = (*chosen, *map(smt.mark, loose))
     if not universal:
         # existential variables become Skolem constants, which get the mark; with polarity 0 it also guards
-        join = smt.OR if e.op is smt.FORALL else smt.AND
-        parts = body.args if body.op is join else (body,)
-        marked = tuple(smt.not_(m) for m in marks) if e.op is smt.FORALL else marks
-        return _rebuilt(e, Expr(join, (*marked, *parts), BOOL), ((*chosen, *marks),))
+        return (by_marks,), loose
     others = _body_triggers(body, wanted, frozenset(loose), chosen)
     if others and any(v.sort == U for v in loose):
-        return _rebuilt(e, body, others)
-    return _rebuilt(e, body, ((*chosen, *marks), *others))
-
-
-def _rebuilt(e: Expr, body: Expr, pats: tuple[tuple[Expr, ...], ...]) -> Expr:
-    return smt.quantified(e.op, body, e.bound, pats)
+        return others, ()
+    return (by_marks, *others), ()
 
 
 def _covering_guards(kind: smt.Op, body: Expr, wanted: frozenset[Expr]) -> tuple[list[Expr], set[Expr]]:

@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 
 from tlaverify.kernel import hypotheses
 from tlaverify.kernel.declarations import declared_in, open_sequent
 from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.sequent import Cited, Place, Sequent
-from tlaverify.kernel.term import Symbol, Term
+from tlaverify.kernel.term import Term
 from tlaverify.obligations.context import Context, ContextFact, assumptions
 from tlaverify.obligations.emit import Emitter
+from tlaverify.obligations.visibility import definitions_named
 from tlaverify.semantics import elaborate
 from tlaverify.semantics.elaborate import BackendFact, FormulaFact, ModuleFact, NamedFact, StepFact
 from tlaverify.semantics.scope import Backend, FactEntry, Scope
@@ -36,11 +37,6 @@ def cite(
     for number, fact in enumerate(facts, 1):
         context = _cite_one(context, fact, number, step, emitter)
     return context.forget(before) if only else context
-
-
-def definitions_named(scope: Scope, defs: Iterable[ast.OpApp]) -> frozenset[Symbol]:
-    """The symbols that a DEF list names."""
-    return frozenset(s for d in defs for s in elaborate.resolve_definition(d, scope))
 
 
 def _cite_one(context: Context, fact: ast.Expr, number: int, step: str, emitter: Emitter) -> Context:

@@ -9,7 +9,8 @@ from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Cited, Definition, Hypothesis, Obligation, Place, Sequent
 from tlaverify.kernel.term import Level, Symbol, Term
 from tlaverify.obligations.context import Context
-from tlaverify.obligations.replace import symbols_of, terms_of
+from tlaverify.obligations.replace import terms_of
+from tlaverify.obligations.visibility import visible_in
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.naming import NamesAt
 
@@ -52,11 +53,7 @@ class Emitter:
         for hypothesis in hypotheses[len(usable) :]:
             context.antecedent.require_fact(hypothesis)
         definitions = context.definitions
-        formulas = self._formulas((goal, *(h.statement for h in hypotheses)), context)
-        # most obligations share one object
-        visible = context.visible if formulas <= context.visible else context.visible | formulas
-        if "autouse" in context.backends:
-            visible = frozenset(definitions)
+        visible = visible_in((goal, *(h.statement for h in hypotheses)), context, self._symbols)
         unusable = [fact.hypothesis for fact in context.facts if not fact.usable]
         hidden, around = context.around.unused(usable, unusable)
         self.obligations.append(
@@ -88,20 +85,6 @@ class Emitter:
                 context.definitions, frozenset(), refused=why, names=NamesAt(context.scope),
             )
         )
-
-    def _formulas(self, statements: Iterable[Term | Sequent], context: Context) -> frozenset[Symbol]:
-        """The names of theorems that occur in the statements, directly or through visible definitions."""
-        seen: set[Symbol] = set()
-        todo = [s for term in terms_of(statements) for s in symbols_of(term, self._symbols)]
-        while todo:
-            symbol = todo.pop()
-            if symbol in seen or not (symbol in context.visible or symbol in context.formulas):
-                continue
-            seen.add(symbol)
-            definition = context.definitions.get(symbol)
-            if definition is not None:
-                todo.extend(symbols_of(definition.body, self._symbols))
-        return context.formulas & seen
 
     def support(
         self, context: Context, step: str, kind: str, place: Place, goal: Term, suffix: str = ""
@@ -137,4 +120,3 @@ def _level(statements: Iterable[Term | Sequent], definitions: Mapping[Symbol, De
         if level is Level.TEMPORAL:
             break
     return level
-

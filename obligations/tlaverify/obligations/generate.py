@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from dataclasses import replace
 
 from tlaverify.kernel.dataclass import dataclass
@@ -13,8 +13,8 @@ from tlaverify.obligations.cite import cite, hide, stated
 from tlaverify.obligations.context import Context, ContextFact, assumptions
 from tlaverify.obligations.emit import Emitter
 from tlaverify.obligations.proofs import prove
-from tlaverify.obligations.temporal_goals import is_temporal
 from tlaverify.obligations.unused import Around, imported_facts, with_fact
+from tlaverify.obligations.visibility import formula_names
 from tlaverify.semantics.program import (
     AssumedUnit,
     ModuleInfo,
@@ -24,7 +24,7 @@ from tlaverify.semantics.program import (
     TheoremUnit,
     UseHideUnit,
 )
-from tlaverify.semantics.scope import Entry, FactEntry, InstanceEntry, Scope
+from tlaverify.semantics.scope import FactEntry, Scope
 from tlaverify.syntax import ast
 
 _TRUE = builtin("TRUE")
@@ -139,19 +139,10 @@ def proof_contexts(module: ModuleInfo) -> tuple[ProofContext, ...]:
 
 
 def _from_the_start(module: ModuleInfo) -> Iterator[ProofContext]:
-    formulas = frozenset(_formula_names(module.scope.names.values()))
+    formulas = frozenset(formula_names(module.scope.names.values()))
     before = tuple(_before(module, a) for a in module.assumes if a.module != module.name)
     state = _State(around=imported_facts(module), before=before, formulas=formulas)
     return _contexts(module, state)
-
-
-def _formula_names(entries: Iterable[Entry]) -> Iterator[Symbol]:
-    """The names of theorems and assumptions, which are always expanded when used as formulas."""
-    for entry in entries:
-        if isinstance(entry, FactEntry) and entry.symbol is not None:
-            yield entry.symbol
-        elif isinstance(entry, InstanceEntry):
-            yield from _formula_names(entry.members.values())
 
 
 def _before(module: ModuleInfo, entry: FactEntry) -> ContextFact:
@@ -197,8 +188,7 @@ def _theorem(
 ) -> tuple[TheoremObligations, tuple[Diagnostic, ...]]:
     own = f"{module.name}!{unit.id}"
     emitter = Emitter(lost=lost)
-    temporal = is_temporal(unit.statement, context.definitions)
-    prove(context, proof, own, module.source.place(unit.node.statement.span), emitter, temporal=temporal)
+    prove(context, proof, own, module.source.place(unit.node.statement.span), emitter, stated=unit.statement)
     made = TheoremObligations(
         own, unit.id, unit.keyword, module.source.place(unit.node.span), unit.statement,
         tuple(emitter.obligations),

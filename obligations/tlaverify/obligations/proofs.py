@@ -14,7 +14,7 @@ from tlaverify.obligations.context import Context, ContextFact, assumptions
 from tlaverify.obligations.emit import Emitter
 from tlaverify.obligations.goals import have, take, witness
 from tlaverify.obligations.outline import step_names
-from tlaverify.obligations.temporal_goals import check_constant, is_temporal, require_constant
+from tlaverify.obligations.temporal_goals import check_pick, check_step
 from tlaverify.semantics import elaborate
 from tlaverify.semantics.scope import Broken, Meaning, Scope
 from tlaverify.syntax import ast
@@ -22,18 +22,18 @@ from tlaverify.syntax import ast
 
 def prove(
     context: Context, proof: ast.Proof | None, step: str, place: Place, emitter: Emitter, kind: str = "goal",
-    temporal: bool = False,
+    stated: Term | Sequent | None = None,
 ) -> None:
     """Emit the obligations of a proof of ``context``'s goal.
 
     step      the id of the proved theorem or step; ``place`` is the place of its statement.
     kind      the kind of the obligation if the proof is a leaf.
-    temporal  whether the proved statement is temporal (see ``check_constant``).
+    stated    the statement that is proved, for the level rules of its steps; by default the goal.
 
     Errors are reported to ``emitter``, and the traversal goes on after them.
     """
     if isinstance(proof, ast.Steps):
-        _Walk(context, step, emitter, temporal).run(proof)
+        _Walk(context, step, emitter, stated or context.goal).run(proof)
         return
     suffix = "pick" if kind == "pick" else "goal"
     if isinstance(proof, ast.Unreadable):
@@ -54,11 +54,11 @@ def prove(
 class _Walk:
     """Traverses the steps of one proof in order."""
 
-    def __init__(self, context: Context, parent: str, emitter: Emitter, temporal: bool) -> None:
+    def __init__(self, context: Context, parent: str, emitter: Emitter, stated: Term | Sequent) -> None:
         self._context = context
         self._parent = parent
         self._emitter = emitter
-        self._temporal = temporal
+        self._stated = stated
         self._at: Meaning | None = None
 
     def run(self, proof: ast.Steps) -> None:
@@ -86,11 +86,10 @@ class _Walk:
         context = self._context
         scope = context.scope
         place = scope.place(step.body.span)
-        if self._temporal:
-            check_constant(step.body, scope)
+        check_step(step.body, self._stated, scope)
         match step.body:
             case ast.Qed():
-                prove(context, step.proof, own, place, self._emitter, temporal=self._temporal)
+                prove(context, step.proof, own, place, self._emitter, stated=self._stated)
             case ast.Assertion(statement=statement):
                 self._assert(step, statement, own, name, place)
             case ast.CaseStep(condition=condition):
@@ -169,9 +168,8 @@ class _Walk:
         statement = _closed(sequent)
         cited = tuple(f for f in facts if not f.domain)
         inside = self._named(inside, step, name, cited, statement, inner)
-        case = isinstance(step.body, ast.CaseStep)
-        temporal = self._temporal if case else is_temporal(statement, context.definitions)
-        prove(inside, step.proof, own, place, self._emitter, temporal=temporal)
+        stated = self._stated if isinstance(step.body, ast.CaseStep) else statement
+        prove(inside, step.proof, own, place, self._emitter, stated=stated)
         fact = self._fact(statement, name, name is None, place)
         after = context.with_facts((fact,))
         self._context = self._named(after, step, name, (fact,), statement)
@@ -189,8 +187,7 @@ class _Walk:
         whole = _closed(sequent)
         fact = self._fact(whole, name, True, place)
         inside = self._named(context.with_facts((fact,)), step, name, (fact,), whole)
-        temporal = is_temporal(whole, context.definitions)
-        prove(inside, step.proof, own, place, self._emitter, kind="suffices", temporal=temporal)
+        prove(inside, step.proof, own, place, self._emitter, kind="suffices", stated=whole)
         facts = assumptions(sequent, context.definitions, name or "", name is None, place)
         after = context.enter(sequent, facts, inner)
         cited = tuple(f for f in facts if not f.domain)
@@ -200,11 +197,9 @@ class _Walk:
         """PICK: prove that such values exist; then add rigid constants for them."""
         context = self._context
         exists = elaborate.formula(ast.Quant("\\E", node.binds, node.body, span=node.span), context.scope)
-        temporal = is_temporal(exists, context.definitions)
-        if temporal:
-            require_constant([b.domain for b in node.binds], context.scope, "a bound of PICK")
+        check_pick(node, exists, context.scope)
         asked = self._named(replace(context, goal=exists), step, name, ())
-        prove(asked, step.proof, own, place, self._emitter, "pick", temporal)
+        prove(asked, step.proof, own, place, self._emitter, "pick")
         introduced = elaborate.introduce(node.binds, context.scope.at(own))
         body = elaborate.expression(node.body, introduced.scope)
         cited: list[ContextFact] = []

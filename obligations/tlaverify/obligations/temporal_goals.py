@@ -4,6 +4,8 @@ A temporal statement is about a whole behaviour, so a proof must not split it by
 state. Therefore, the formulas of HAVE and CASE, the values of WITNESS and the bounds of TAKE must be of
 constant level. So must the bounds of a PICK with a temporal formula.  Source: SANY's level rules for proofs
 (``TheoremNode``), as of TLA+ version 2.
+
+Soundness does not depend on these rules: ``kernel.hypotheses`` knows which assumptions are about one state.
 """
 
 from __future__ import annotations
@@ -36,20 +38,30 @@ def is_temporal(statement: Term | Sequent, definitions: Mapping[Symbol, Definiti
     return any(is_temporal(p, definitions) for p in parts)
 
 
-def check_constant(step: ast.Node, scope: Scope) -> None:
-    """Raise DiagnosticError if a step in the proof of a temporal statement breaks the level rules."""
+def check_step(step: ast.Node, proving: Term | Sequent, scope: Scope) -> None:
+    """Raise DiagnosticError if a step in the proof of ``proving`` breaks the level rules."""
+    if not isinstance(step, ast.CaseStep | ast.Have | ast.Witness | ast.Take):
+        return
+    if not is_temporal(proving, scope.definitions):
+        return
     match step:
         case ast.CaseStep(condition=condition):
-            require_constant([condition], scope, "CASE")
+            _require_constant([condition], scope, "CASE")
         case ast.Have(formula=formula):
-            require_constant([formula], scope, "HAVE")
+            _require_constant([formula], scope, "HAVE")
         case ast.Witness(exprs=exprs):
-            require_constant(exprs, scope, "WITNESS")
+            _require_constant(exprs, scope, "WITNESS")
         case ast.Take(binds=binds):
-            require_constant([b.domain for b in binds], scope, "TAKE")
+            _require_constant([b.domain for b in binds], scope, "TAKE")
 
 
-def require_constant(expressions: Iterable[ast.Expr | None], scope: Scope, word: str) -> None:
+def check_pick(step: ast.Pick, exists: Term, scope: Scope) -> None:
+    """Raise DiagnosticError if a PICK with the formula ``exists`` breaks the level rules."""
+    if is_temporal(exists, scope.definitions):
+        _require_constant([b.domain for b in step.binds], scope, "a bound of PICK")
+
+
+def _require_constant(expressions: Iterable[ast.Expr | None], scope: Scope, word: str) -> None:
     """Raise DiagnosticError for the first expression that is not of constant level."""
     for node in expressions:
         if node is None:

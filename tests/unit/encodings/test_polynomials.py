@@ -5,6 +5,7 @@ from __future__ import annotations
 import subprocess
 import sys
 from collections.abc import Callable, Mapping
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -12,7 +13,8 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from tlaverify.encodings import smt
-from tlaverify.encodings.polynomials import Polynomial, confirmed, expanded, normalize
+from tlaverify.encodings.identities import confirmed, normalize
+from tlaverify.encodings.polynomials import Polynomial, expanded, normal_form
 from tlaverify.encodings.smt import BOOL, INT, Expr, U, add, eq, forall, integer, le, mul, neg, sub
 
 X, Y, Z = (smt.app(name, (), INT) for name in "xyz")
@@ -147,7 +149,7 @@ def test_what_is_not_confirmed_is_not_used() -> None:
         return Polynomial(out.monomials, out.constant + 1)
 
     for e in (f(mul(X, add(Y, integer(1)))), le(mul(X, Y), mul(Y, X)), eq(mul(X, Y), Z)):
-        assert normalize([e], wrong) == [e]
+        assert normalize([e], partial(normal_form, expand=wrong)) == [e]
 
 
 def test_large_powers_are_left_alone() -> None:
@@ -179,7 +181,7 @@ def test_sympy_is_imported_for_products_only() -> None:
     code = """
 import sys
 from tlaverify.encodings import smt
-from tlaverify.encodings.polynomials import normalize
+from tlaverify.encodings.identities import normalize
 x, y = (smt.app(n, (), smt.INT) for n in "xy")
 linear = smt.le(smt.mul(smt.integer(2), smt.add(x, y)), smt.mul(smt.sub(y, x), smt.integer(3)))
 assert normalize([linear])[0] is linear

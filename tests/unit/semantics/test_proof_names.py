@@ -10,6 +10,7 @@ import pytest
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import New, Sequent
 from tlaverify.kernel.term import Kind, Level, Term
+from tlaverify.obligations.visibility import resolve_definition
 from tlaverify.semantics import elaborate
 from tlaverify.semantics.elaborate import BackendFact, FormulaFact, ModuleFact, NamedFact, StepFact
 from tlaverify.semantics.printing import show
@@ -50,7 +51,7 @@ class Proof:
     def defs(self, number: int) -> list[str]:
         by = self.steps[number].proof
         assert isinstance(by, ast.By)
-        return [s.name for d in by.defs for s in elaborate.resolve_definition(d, self.scope)]
+        return [s.name for d in by.defs for s in resolve_definition(d, self.scope)]
 
 
 @pytest.fixture

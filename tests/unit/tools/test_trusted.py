@@ -6,3 +6,13 @@ import trusted
 def test_the_list_of_trusted_files_is_true() -> None:
     (listed,) = trusted.BLOCK.findall(trusted.DOCUMENT.read_text(encoding="utf-8"))
     assert listed == trusted.listing(), "run python tools/trusted.py, and read the difference"
+
+
+def test_each_search_has_a_trusted_checker() -> None:
+    listed = {".".join(f.relative_to(trusted.ROOT).with_suffix("").parts[2:]) for f in trusted.trusted()}
+    assert listed >= trusted.CHECKED.keys()
+
+
+def test_wording_modules_return_only_errors_and_text() -> None:
+    text = {"str", "tuple[str, ...]"}
+    assert trusted.returned_by_wording() == {"Diagnostic", "DiagnosticError", "None", *text}

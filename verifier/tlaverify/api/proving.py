@@ -31,10 +31,10 @@ from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.program import TheoremUnit
 from tlaverify.session.certificate import Conjecture, certify
 from tlaverify.session.contexts import consistency_of_proof
+from tlaverify.session.fact_checker import FactChecker
 from tlaverify.session.project import Project, SelectedModule, SelectedTheorem
 from tlaverify.session.prove import Prover
 from tlaverify.session.results import covers
-from tlaverify.session.standing import FactChecker
 from tlaverify.session.usage import UsageProblem
 
 if TYPE_CHECKING:

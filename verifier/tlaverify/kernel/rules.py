@@ -20,7 +20,7 @@ from typing import Final, TypeGuard
 from tlaverify.kernel import binders
 from tlaverify.kernel.compute import computed
 from tlaverify.kernel.operators import is_operator
-from tlaverify.kernel.rewrite import children, conjuncts
+from tlaverify.kernel.rewrite import canonical, children, conjuncts
 from tlaverify.kernel.rigidity import is_modal, is_rigid, occurs_under_modality
 from tlaverify.kernel.substitution import map_in_place, require_fresh, with_body
 from tlaverify.kernel.term import Bind, Binder, Bound, Lambda, Term, builtin, disjunction, is_builtin, ref
@@ -212,6 +212,13 @@ def _disjuncts(t: Term) -> tuple[Term, ...]:
     return (t,)
 
 
+def modus_ponens(implication: Fact, premise: Fact) -> Fact:
+    """``P => Q`` and P give Q.  Raises RuleError for other facts."""
+    if not is_builtin(implication.term, "=>") or implication.term.args[0] != premise.term:
+        raise RuleError("the fact is not the premise of the implication")
+    return _derived(implication.term.args[1], implication, premise)
+
+
 def conjunct(fact: Fact, number: int) -> Fact:
     """The fact with only one of the ``conjuncts`` of the conclusion below its ``prefix``, counted from 0."""
 
@@ -319,6 +326,13 @@ class _Rewriter:
             rules = {a: b for a, b in self._rules.items() if is_rigid(a) and is_rigid(b)}
             self._rigid = _Rewriter(rules, rigid=True)
         return self._rigid
+
+
+def renaming(left: Term, right: Term) -> Fact:
+    """The valid equation between closed terms that differ only in the names of bound variables."""
+    if left.free or right.free or canonical(left) != canonical(right):
+        raise RuleError("the terms differ")
+    return Fact(_KEY, builtin("=", left, right), frozenset())
 
 
 def enumeration(elements: Sequence[Term]) -> Fact:

@@ -1,6 +1,6 @@
 """The interface of the elaboration for the generation of obligations.
 
-It elaborates expressions, statements, declarations, definitions in proofs, facts, and the names in DEF lists.
+It elaborates expressions, statements, declarations, definitions in proofs, and facts.
 
 All functions are pure: they take a Scope and return terms or an extended Scope.  All raise DiagnosticError
 with the place in the text and, for unknown names, a hint.  New symbols get ``scope.origin`` as their
@@ -10,7 +10,7 @@ with the same name.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.declarations import local_constant
@@ -23,16 +23,14 @@ from tlaverify.semantics.expressions import Elaborator
 from tlaverify.semantics.instance import instantiate, put
 from tlaverify.semantics.names import BUILTIN_ARITY
 from tlaverify.semantics.paths import select
-from tlaverify.semantics.problems import already_reported, did_you_mean, refuse
+from tlaverify.semantics.problems import did_you_mean, refuse
 from tlaverify.semantics.scope import (
     Backend,
-    Broken,
     Defined,
+    Entry,
     FactEntry,
     Forward,
     InstanceEntry,
-    Interpreted,
-    Meaning,
     ModuleEntry,
     OperatorInfo,
     Scope,
@@ -155,7 +153,7 @@ def define(
         elab.within(inner)
         if isinstance(u, ast.InstanceDef):
             new, added = instantiate(elab, u, inner)
-            return new, tuple(_definitions_in(added.values()))
+            return new, tuple(definitions_in(added.values()))
         if not isinstance(u, (ast.OpDef, ast.FnDef)):
             raise refuse("not-a-definition", "only definitions are allowed in DEFINE", inner, u.span)
         new, entry = define_operator(elab, u, inner)
@@ -169,13 +167,14 @@ def define(
     return result, tuple(d for ds in found for d in ds)
 
 
-def _definitions_in(entries: object) -> list[Definition]:
+def definitions_in(entries: Iterable[Entry]) -> list[Definition]:
+    """The definitions among the entries, and among the members of their instances."""
     out: list[Definition] = []
-    for entry in entries:  # type: ignore[attr-defined]
+    for entry in entries:
         if isinstance(entry, Defined):
             out.append(entry.definition)
         elif isinstance(entry, InstanceEntry):
-            out.extend(_definitions_in(entry.members.values()))
+            out.extend(definitions_in(entry.members.values()))
     return out
 
 
@@ -298,57 +297,3 @@ def _module_fact(name: str, node: ast.OpApp, scope: Scope) -> ModuleFact:
             hints=did_you_mean(name, known),
         )
     return ModuleFact(name, entries)
-
-
-def resolve_definition(node: ast.OpApp, scope: Scope) -> tuple[Symbol, ...]:
-    """The defined symbols for a name in a DEF list (``Foo``, ``I!Op``, ``Dec!\\ll``).
-
-    ``I`` alone means all operators of an instance, ``MODULE M`` all of a module.  The result is empty for
-    pragmas and for the interpreted operators of standard modules, whose meaning is always known.  Built-in
-    operators, declared symbols and unknown names are refused.
-    """
-    first = node.path[0]
-    assert isinstance(first, ast.Name)
-    if first.name.startswith("MODULE "):
-        name = first.name.removeprefix("MODULE ").strip()
-        return tuple(
-            e.definition.symbol
-            for e in scope.names.values()
-            if isinstance(e, Defined) and e.definition.symbol.scope.split("/")[0] == name
-        )
-    if len(node.path) == 1 and first.name in BUILTIN_ARITY:
-        raise refuse(
-            "not-a-definition",
-            f"`{first.name}` belongs to the language and has no definition",
-            scope,
-            node.span,
-            hints=("leave it out: its meaning is always known",),
-        )
-    entry = scope.lookup(first.name)
-    if isinstance(entry, InstanceEntry) and len(node.path) == 1:
-        return tuple(d.symbol for d in _definitions_in(entry.members.values()))
-    entry, used, _ = Elaborator(scope).resolve(node, scope)
-    if used < len(node.path):
-        raise refuse("not-a-definition", "a DEF list names definitions, not subexpressions", scope, node.span)
-    if isinstance(entry, Defined):
-        return (entry.definition.symbol,)
-    if isinstance(entry, (Interpreted, Meaning)):
-        return ()
-    if isinstance(entry, Broken):
-        raise already_reported()
-    if isinstance(entry, InstanceEntry):
-        return tuple(d.symbol for d in _definitions_in(entry.members.values()))
-    if isinstance(entry, FactEntry) and entry.symbol is not None:
-        return (entry.symbol,)
-    if (
-        isinstance(entry, StepEntry)
-        and isinstance(entry.data, tuple)
-        and all(isinstance(s, Symbol) for s in entry.data)
-    ):
-        return entry.data
-    raise refuse(
-        "not-a-definition",
-        f"`{first.name}` is not defined by a definition, so DEF cannot expand it",
-        scope,
-        node.span,
-    )

@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from abc import abstractmethod
 from collections.abc import Sequence
-from typing import Any, Final
+from typing import Final
 
 from tlaverify.kernel.binders import eta, fresh, lambda_
-from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.operators import OPERATORS
 from tlaverify.kernel.rewrite import beta, expand_call
 from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Apply, Lambda, Level, Symbol, Term, builtin, ref
 from tlaverify.semantics.level_checks import LEVEL_WORDS, LevelChecks
 from tlaverify.semantics.levels import ARGUMENT_LIMITS, TEMPORAL_ARGUMENTS
+from tlaverify.semantics.name_errors import redefinition, unknown_name, unsupported_member, written_name
 from tlaverify.semantics.problems import already_reported, did_you_mean, refuse
 from tlaverify.semantics.scope import (
     ANY_NAME,
@@ -118,15 +118,7 @@ class Names(LevelChecks):
         old = scope.lookup(name)
         if old is None and name not in BUILTIN_ARITY:
             return
-        place = _place_of(old)
-        raise refuse(
-            "redefinition",
-            f"`{name}` already has a meaning here",
-            scope,
-            span,
-            "declared again",
-            other=(place, "its first meaning") if place is not None else None,
-        )
+        raise redefinition(name, old, scope, span)
 
     def application(self, node: ast.OpApp, scope: Scope) -> Term:
         path = node.path
@@ -163,7 +155,7 @@ class Names(LevelChecks):
                 raise refuse("subexpression", f"`{first.name}` has no subexpressions", scope, node.span)
             if scope.lookup(ANY_NAME) is not None:
                 raise already_reported()
-            raise self._unknown(first.name, scope, first.span if first.span.line else node.span)
+            raise unknown_name(first.name, scope, first.span if first.span.line else node.span)
         args = list(first.args)
         used = 1
         misplaced: InstanceEntry | None = None
@@ -208,28 +200,8 @@ class Names(LevelChecks):
                 hints=("write I(x)!Op(y): the arguments of Op come after Op",) if misplaced.params else (),
             )
         if isinstance(entry, Unsupported):
-            raise _unsupported(entry, scope, node.span)
+            raise unsupported_member(entry, scope, node.span)
         return entry, used, args
-
-    def _unknown(self, name: str, scope: Scope, span: ast.Span) -> DiagnosticError:
-        if name.startswith("<"):
-            steps = [n for n in scope.names if n.startswith("<")]
-            return refuse(
-                "unknown-step",
-                f"there is no step {name} that can be cited here",
-                scope,
-                span,
-                hints=did_you_mean(name, steps),
-            )
-        visible = [n for n in scope.names if not n.startswith(("<", "MODULE "))]
-        return refuse(
-            "unknown-identifier",
-            f"`{name}` is not declared or defined",
-            scope,
-            span,
-            "unknown here",
-            did_you_mean(name, visible),
-        )
 
     def _builtin(self, name: ast.Name, arity: int, node: ast.OpApp, scope: Scope) -> Term:
         op = name.name
@@ -262,7 +234,7 @@ class Names(LevelChecks):
     def apply(self, entry: Entry, nodes: Sequence[ast.Expr], node: ast.Expr, scope: Scope) -> Term:
         """Apply the meaning of an entry to arguments in the text."""
         arities = self._arities(entry, node, scope)
-        name = _written(node)
+        name = written_name(node)
         if len(nodes) != len(arities):
             wanted = f"{len(arities)} argument{'s' * (len(arities) != 1)}" if arities else "no arguments"
             raise refuse("arity", f"`{name}` takes {wanted}, not {len(nodes)}", scope, node.span)
@@ -283,7 +255,7 @@ class Names(LevelChecks):
                 if limit is not Level.TEMPORAL and self.levels.level(args[i]) > limit:
                     raise refuse(
                         "level",
-                        f"argument {i + 1} of `{_written(node)}` may be at most {LEVEL_WORDS[limit]}, "
+                        f"argument {i + 1} of `{written_name(node)}` may be at most {LEVEL_WORDS[limit]}, "
                         f"this is {LEVEL_WORDS[self.levels.level(args[i])]}",
                         scope,
                         spans[i],
@@ -298,7 +270,7 @@ class Names(LevelChecks):
             ):
                 raise refuse(
                     "level",
-                    f"`{_written(node)}` applies its operator argument to an expression whose level is "
+                    f"`{written_name(node)}` applies its operator argument to an expression whose level is "
                     "too high",
                     scope,
                     node.span,
@@ -374,7 +346,7 @@ class Names(LevelChecks):
             if not args and arities:
                 raise refuse(
                     "arity",
-                    f"{what} must be an operator of {arity} arguments, `{_written(node)}` takes "
+                    f"{what} must be an operator of {arity} arguments, `{written_name(node)}` takes "
                     f"{len(arities)}",
                     scope,
                     node.span,
@@ -385,12 +357,6 @@ class Names(LevelChecks):
         return lambda_(params, self.applied(entry, refs, [node.span] * arity, node, scope))
 
 
-def _unsupported(entry: Unsupported, scope: Scope, span: ast.Span) -> DiagnosticError:
-    """The error for a use of a member of an instance that the instantiation rule refuses."""
-    hint = "replace the variables by different variables, or use the parts without ENABLED and fairness"
-    return refuse("unsupported", f"`{entry.name}` cannot be used: {entry.reason}", scope, span, hints=(hint,))
-
-
 def anonymous(arities: Sequence[int]) -> tuple[Symbol, ...]:
     """Fresh parameters with these arities."""
     return tuple(fresh(f"e${i + 1}", a, rigid=False) for i, a in enumerate(arities))
@@ -398,17 +364,3 @@ def anonymous(arities: Sequence[int]) -> tuple[Symbol, ...]:
 
 def _is_name(component: ast.Name | ast.Select | ast.Args, op: str) -> bool:
     return isinstance(component, ast.Name) and component.name == op and len(component.args) == 2
-
-
-def _written(node: ast.Expr) -> str:
-    if isinstance(node, ast.OpApp):
-        return "!".join(c.name for c in node.path if isinstance(c, ast.Name))
-    return "this operator"
-
-
-def _place_of(entry: Entry | None) -> Any:
-    if isinstance(entry, Defined):
-        return entry.definition.place
-    if isinstance(entry, (Broken, InstanceEntry, ModuleEntry, Meaning)):
-        return None
-    return getattr(entry, "place", None)

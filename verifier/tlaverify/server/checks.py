@@ -14,9 +14,9 @@ from tlaverify.schedule.job import Goal
 from tlaverify.schedule.portfolio import probing
 from tlaverify.server.fixes import with_citations
 from tlaverify.server.reading import ReadText, whole_module
+from tlaverify.session.fact_checker import FactChecker
 from tlaverify.session.project import Project
 from tlaverify.session.prove import Cancellation, Prover
-from tlaverify.session.standing import FactChecker
 
 _MAX_HINTS: Final = 3
 """If more obligations fail, the reason is hardly a single missing citation."""

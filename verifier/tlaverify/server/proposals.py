@@ -22,10 +22,10 @@ from tlaverify.schedule.job import Goal
 from tlaverify.semantics.program import TheoremUnit
 from tlaverify.server.state import ModuleState
 from tlaverify.session.contexts import consistency_of_proof
+from tlaverify.session.fact_checker import FactChecker
 from tlaverify.session.project import Project, SelectedModule
 from tlaverify.session.prove import Cancellation, Prover
 from tlaverify.session.shorter_proofs import ShorterProofs
-from tlaverify.session.standing import FactChecker
 
 
 class NothingFound(Exception):

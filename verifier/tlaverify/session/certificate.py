@@ -26,7 +26,7 @@ from tlaverify.semantics.printing import called, show
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.semantics.unfold import without_let
 from tlaverify.session.project import Project, SelectedModule
-from tlaverify.session.standing import FactChecker
+from tlaverify.session.standing import Standing
 from tlaverify.systems.unfold import all_conjuncts, unfold_head
 
 if TYPE_CHECKING:
@@ -70,7 +70,7 @@ class Certificate:
 
 def certify(
     asked: Conjecture, module: ModuleInfo, statement: Term | Sequent, obligations: Sequence[Obligation],
-    standing: FactChecker, selected: SelectedModule,
+    standing: Standing, selected: SelectedModule,
 ) -> Certificate:
     """Check a theorem of ``module`` whose ``obligations`` are all proved.
 
@@ -98,7 +98,7 @@ def certify_module(
         proof.path, module.name, (), module, proof.program, outlines=proof.outline, snapshot=proof,
         roots=proof.roots,
     )
-    standing = FactChecker(Project((selected,)), prover.options, prover.pool)
+    standing = Standing(Project((selected,)), prover.options, prover.pool)
     for theorem in proof.theorems.values():  # ``obligations`` already includes all their citations
         standing.learn(selected, theorem.id, "" if theorem.obligations else "omitted")
     return certify(asked, module, module.theorems[-1].statement, obligations, standing, selected)

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Final
 
 from tlaverify.schedule.options import REFUTER
 from tlaverify.schedule.run import run_or_raise
-from tlaverify.session.standing import FactChecker
+from tlaverify.session.fact_checker import FactChecker
 
 if TYPE_CHECKING:  # most of these imports are needed only after a failure
     from tlaverify.explain.citations.missing import MissingCitations

@@ -47,8 +47,8 @@ def hint_lines(
     from tlaverify.explain.citations.stuttering import left_out_stuttering
     from tlaverify.schedule.portfolio import probing
     from tlaverify.schedule.run import run_or_raise as ask
+    from tlaverify.session.fact_checker import FactChecker
     from tlaverify.session.recursion import unused_equations
-    from tlaverify.session.standing import FactChecker
 
     probe = probing(options)
 

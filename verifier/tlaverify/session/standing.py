@@ -1,26 +1,24 @@
-"""Check whether a fact may be suggested: it must be proved and consistent with the step's facts."""
+"""Find out whether the theorems that a proof cites are proved themselves."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.schedule.options import REFUTER
 from tlaverify.session.cited import add_cited, module_at
-from tlaverify.session.contexts import proves_anything
 from tlaverify.session.project import Project, SelectedModule, SelectedTheorem
-from tlaverify.session.results import covers
 
 if TYPE_CHECKING:
-    from tlaverify.kernel.sequent import Cited, Hypothesis, Obligation, Place
+    from tlaverify.kernel.sequent import Cited, Obligation, Place
     from tlaverify.obligations.step_outline import StepOutline
     from tlaverify.schedule.options import Options
     from tlaverify.schedule.worker_pool import WorkerPool
 
 
 @dataclass(frozen=True, slots=True)
-class _Stated:
+class Stated:
     """A theorem or step with its obligations."""
 
     module: SelectedModule
@@ -28,30 +26,14 @@ class _Stated:
     obligations: tuple[Obligation, ...]
 
 
-class FactChecker:
-    """Checks facts that a step could cite, by proving them."""
+class Standing:
+    """Proves cited theorems when it is asked about them, and remembers the results."""
 
     def __init__(self, project: Project, options: Options, pool: WorkerPool) -> None:
         self._project: Final = project
         self._options: Final = replace(options, refuter=REFUTER, parts=False, fail_fast=False)
         self._pool: Final = pool
         self._states: Final[dict[tuple[str, str], str]] = {}
-
-    def __call__(self, obligation: Obligation, added: Sequence[Hypothesis]) -> dict[Hypothesis, str]:
-        """Return the problem of each fact in ``added``. Facts without a problem are omitted.
-
-        A problem is "contradictory", "refuted", "unknown", "omitted" or "error".
-        """
-        module = next(
-            (m for m in self._project.modules for t in m.theorems if covers(t.outline.id, obligation.step)),
-            None,
-        )
-        if module is None or not added:
-            return {}
-        if proves_anything(module, obligation, self._options, self._pool):
-            return dict.fromkeys(added, "contradictory")
-        states = {fact: self._state(module, obligation, fact) for fact in added}
-        return {fact: state for fact, state in states.items() if state}
 
     def unproved(self, module: SelectedModule, obligations: Sequence[Obligation]) -> dict[Cited, str]:
         """The unproved theorems that these obligations of ``module`` depend on, with their states.
@@ -67,14 +49,7 @@ class FactChecker:
         """Record a new proof. ``state`` is that of an unproved dependency, or "" if there is none."""
         self._states[str(module.path), theorem] = state
 
-    def _state(self, module: SelectedModule, obligation: Obligation, fact: Hypothesis) -> str:
-        if fact.is_assumption or not fact.name or fact.place is None:
-            return ""
-        if fact.name.startswith("<"):
-            return self._state_of(self._step(module, obligation, fact.name))
-        return self._state_of(self._stated(module, fact.place))
-
-    def _state_of(self, stated: _Stated | None) -> str:
+    def _state_of(self, stated: Stated | None) -> str:
         """The state of a theorem or step; empty for library facts and for assumptions of the proof."""
         if stated is None:
             return ""
@@ -96,16 +71,7 @@ class FactChecker:
             return "refuted" if "refuted" in states else states[0]
         return "" if run.verdict == "proved" else run.verdict
 
-    def _step(self, module: SelectedModule, obligation: Obligation, name: str) -> _Stated | None:
-        """The step that is called ``name`` at the place of the obligation."""
-        theorem = next(t.outline for t in module.theorems if covers(t.outline.id, obligation.step))
-        step = next((s for s in _above(theorem, obligation.step) if s.name == name), None)
-        if step is None or module.snapshot is None:
-            return None
-        made = module.snapshot.obligations(theorem.id)
-        return _Stated(module, step, tuple(o for o in made if covers(step.id, o.step)))
-
-    def _stated(self, module: SelectedModule, place: Place) -> _Stated | None:
+    def _stated(self, module: SelectedModule, place: Place) -> Stated | None:
         """The theorem at a place in ``module`` or in a module that it can cite."""
         other = module_at(self._project, place.path, module)
         if other is None or other.snapshot is None:
@@ -113,12 +79,5 @@ class FactChecker:
         start = place.line, place.column
         for outline in other.outlines:
             if (outline.place.line, outline.place.column) == start:
-                return _Stated(other, outline, other.snapshot.obligations(outline.id))
+                return Stated(other, outline, other.snapshot.obligations(outline.id))
         return None
-
-
-def _above(theorem: StepOutline, step: str) -> Iterator[StepOutline]:
-    """The siblings of ``step`` and of its enclosing steps, the nearest first."""
-    around = [s for s in theorem.walk() if s.id != step and covers(s.id, step)]
-    for outer in reversed(around):
-        yield from outer.children

@@ -18,9 +18,9 @@ from tree_sitter import Language, LogType, Node, Parser
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.syntax.blank import Blanked
+from tlaverify.syntax.missing_qed import enclosing_step, missing_qed
 from tlaverify.syntax.operators import CANONICAL, RESERVED
 from tlaverify.syntax.source import Source
-from tlaverify.syntax.steps import enclosing_step, missing_qed
 
 _SYMBOLS = "|".join(re.escape(symbol) for symbol in sorted(CANONICAL, key=len, reverse=True))
 _TOKEN = re.compile(

@@ -16,7 +16,6 @@ from tlaverify.kernel.term import (
     Lambda,
     Let,
     Level,
-    Num,
     Symbol,
     Term,
     builtin,
@@ -42,21 +41,6 @@ class Call:
     args: tuple[Term, ...]
     given: tuple[Term, ...]
     inner: tuple[Symbol, ...]
-
-    def upper_bound(self, arg: Term) -> Term:
-        """An upper bound from ``given`` for a variable that is bound around the call; else ``arg`` itself."""
-        if not isinstance(arg, Apply) or arg.op not in self.inner:
-            return arg
-        bounds: dict[str, Term] = {}
-        for known in self.given:
-            if isinstance(known, Apply) and known.args and known.args[0] == arg:
-                own, bound = known.op.name, known.args[-1]
-                if is_builtin(known, "\\in") and is_builtin(bound, ".."):
-                    own, bound = "..", bound.args[1]
-                bounds.setdefault(own, bound)
-        if "<" in bounds:
-            return builtin("-", bounds["<"], Num(1))
-        return bounds.get("<=", bounds.get("..", arg))
 
 
 def calls_in(body: Term, operator: Symbol) -> tuple[Call, ...]:

@@ -14,11 +14,12 @@ from dataclasses import replace
 from tlaverify.kernel.binders import bind, fresh, lambda_, open_bind
 from tlaverify.kernel.rewrite import map_children, substitute
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Symbol, Term, builtin, is_builtin, ref
-from tlaverify.obligations.recursion.calls import NotWellFounded, calls_in, conjoined, every
+from tlaverify.obligations.recursion.calls import Call, NotWellFounded, calls_in, conjoined, every
 from tlaverify.obligations.recursion.definition import Axiom, Recursion, Unfolding, bounded
 from tlaverify.obligations.recursion.folds import folds, unions
+from tlaverify.obligations.recursion.guess import find_order
 from tlaverify.obligations.recursion.longer import longer
-from tlaverify.obligations.recursion.order import ByInclusion, Order, find_order
+from tlaverify.obligations.recursion.order import ByInclusion, ByLength, ByNumber, Order
 from tlaverify.obligations.recursion.results import results
 from tlaverify.obligations.recursion.sums import natural, sum_of
 
@@ -40,12 +41,24 @@ def facts_of_operator(
         bounds = tuple(Bound(p, None) for p in params)
         axiom = Axiom.of(applied, bounds, (), builtin("=", applied, body), unfolds=True)
         return _unfolding(operator.name, builtin("TRUE"), [axiom], [])
-    order = find_order(params, calls, finite)
+    order = _order(params, calls, finite)
     recursion = Recursion(operator, params, body, calls, order, *bounded(params, order.within()))
     axioms = [_equation(recursion), *results(recursion), *folds(recursion)]
     total = sum_of(recursion)
     more = [*longer(recursion), *unions(recursion), *(() if total is None else (natural(total),))]
     return replace(_unfolding(operator.name, recursion.termination_condition(), axioms, more), sum=total)
+
+
+def _order(params: tuple[Symbol, ...], calls: tuple[Call, ...], finite: Symbol | None) -> Order:
+    """The guessed order.  Raises NotWellFounded unless it is well-founded and about the parameters alone."""
+    order = find_order(params, calls, finite)
+    if isinstance(order, ByNumber):
+        fits = all(order.measure.free.isdisjoint(call.inner) for call in calls)
+    else:
+        fits = order.parameter in params and (isinstance(order, ByLength) or order.finite == finite)
+    if not fits:
+        raise NotWellFounded("the order that was found does not fit its parameters")
+    return order
 
 
 def _equation(recursion: Recursion) -> Axiom:
@@ -102,7 +115,7 @@ def facts_of_function(choice: Bind, finite: Symbol | None) -> Unfolding:
     if own in body.free:
         raise NotWellFounded("it is used as a whole, not only applied")
     calls = calls_in(body, operator)
-    order = find_order(params, calls, finite)
+    order = _order(params, calls, finite)
     recursion = Recursion(operator, params, body, calls, order, bounds, ())
     termination = recursion.termination_condition()
     if isinstance(order, ByInclusion):

@@ -11,7 +11,6 @@ not ("Specifying Systems", 16.1.3, the liberal interpretation).
 
 from __future__ import annotations
 
-import hashlib
 from collections.abc import Iterable
 
 from tlaverify.kernel.binders import bind, fresh_like, instantiate, lambda_, let, open_let
@@ -23,19 +22,17 @@ from tlaverify.kernel.term import (
     Bind,
     Binder,
     Bound,
-    Decimal,
     Kind,
     Lambda,
     Let,
     LetDef,
-    Num,
-    Str,
     Symbol,
     Term,
     builtin,
     is_builtin,
     ref,
 )
+from tlaverify.obligations.temporal.term_order import TermOrder
 
 _QUANTIFIERS = {Binder.FORALL: Binder.EXISTS, Binder.EXISTS: Binder.FORALL}
 _FORMULA_BODIES = (Binder.CHOOSE, Binder.FILTER, Binder.TEMPORAL_FORALL, Binder.TEMPORAL_EXISTS)
@@ -48,7 +45,7 @@ class Normaliser:
     """Computes and caches the normal forms of terms."""
 
     def __init__(self) -> None:
-        self._digests: dict[Term, bytes] = {}
+        self._key = TermOrder().digest
         self._cache: dict[tuple[Term, bool], Term] = {}
         self._depths: dict[Symbol, int] = {}
 
@@ -85,7 +82,7 @@ class Normaliser:
                     return self._join("/\\" if negated else "\\/", (left, right))
                 case "<=>":
                     sides = (self._formula(args[0], negated), self._formula(args[1], False))
-                    return builtin("<=>", *sorted(sides, key=self.digest))
+                    return builtin("<=>", *sorted(sides, key=self._key))
                 case "IF":
                     yes = self._join(
                         "/\\", (self._formula(args[0], False), self._formula(args[1], negated))
@@ -112,7 +109,7 @@ class Normaliser:
                 flat.add(a)
         if not flat:
             return builtin(unit)
-        return next(iter(flat)) if len(flat) == 1 else builtin(op, *sorted(flat, key=self.digest))
+        return next(iter(flat)) if len(flat) == 1 else builtin(op, *sorted(flat, key=self._key))
 
     def _quantifier(self, binder: Binder, term: Bind, negated: bool) -> Term:
         """Split ``Q x \\in S, y : P`` into ``Q $0 \\in S : Q $1 : P``."""
@@ -168,7 +165,7 @@ class Normaliser:
             )
         parts = [self._term(a) for a in args]
         if name == "=":
-            parts.sort(key=self.digest)
+            parts.sort(key=self._key)
         return builtin(name, *parts)
 
     def _let(self, term: Let) -> Term:
@@ -195,40 +192,3 @@ class Normaliser:
         new = {fresh_like(s, f"${depth}"): depth for depth, s in enumerate(symbols, start)}
         self._depths |= new
         return list(new)
-
-    def digest(self, term: Term) -> bytes:
-        """A hash that only depends on the text of the term.  It is used to sort terms."""
-        known = self._digests.get(term)
-        if known is None:
-            known = self._digests[term] = hashlib.sha256(self._digest(term)).digest()
-        return known
-
-    def _digest(self, term: Term) -> bytes:
-        if isinstance(term, Apply):
-            head = ["a", _label(term.op)]
-            parts: list[Term] = list(term.args)
-        elif isinstance(term, Bind):
-            domains = [b.domain for b in term.bounds if b.domain is not None]
-            head = ["b", term.binder.value]
-            head += [_label(b.symbol) + ("" if b.domain is None else "!") for b in term.bounds]
-            parts = [*domains, term.body]
-        elif isinstance(term, Lambda):
-            head = ["l", *map(_label, term.params)]
-            parts = [term.body]
-        elif isinstance(term, Let):
-            head = ["t"]
-            for d in term.defs:
-                head += [_label(d.symbol), str(d.recursive), *map(_label, d.params)]
-            parts = [*(d.body for d in term.defs), term.body]
-        elif isinstance(term, Num):
-            head, parts = ["n", str(term.value)], []
-        elif isinstance(term, Str):
-            head, parts = ["s", term.value], []
-        else:
-            assert isinstance(term, Decimal)
-            head, parts = ["d", term.text], []
-        return repr(head).encode() + b"".join(self.digest(p) for p in parts)
-
-
-def _label(symbol: Symbol) -> str:
-    return repr((symbol.kind.value, symbol.name, symbol.arity, "" if symbol.is_fresh else symbol.scope))

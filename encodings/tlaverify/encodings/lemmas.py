@@ -1,0 +1,53 @@
+"""Instances of the theorems in the library module ImplicitLemmas, which a proof need not cite.
+
+The searches in ``cardinality``, ``extrema`` and ``powers`` choose the instances.  The kernel's rules make
+them, so a wrong choice gives a useless fact, never a false one.
+"""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Mapping
+from functools import cache, lru_cache
+
+from tlaverify.kernel import rules
+from tlaverify.kernel.declarations import declared_in
+from tlaverify.kernel.instantiation import instantiate_schema
+from tlaverify.kernel.rules import Fact
+from tlaverify.kernel.sequent import Sequent
+from tlaverify.kernel.term import Lambda, Term
+from tlaverify.kernel.work import at_most
+from tlaverify.obligations.temporal.local import local_formula
+
+
+class Lemmas:
+    """Makes instances for one sequent.  They follow from the valid formulas in ``stated``."""
+
+    def __init__(self) -> None:
+        self.stated: set[Term] = set()
+
+    def instance(self, name: str, *values: Term) -> Fact:
+        """A lemma with closed first-order values for its NEW symbols, in order.  Its operators come first."""
+        operators = tuple(v for v in values if isinstance(v, Lambda))
+        formula = _formula(name, operators)
+        self.stated.add(formula)
+        return rules.instantiate(rules.assume(formula), values[len(operators) :])
+
+
+@lru_cache(256)
+def _formula(name: str, operators: tuple[Term, ...]) -> Term:
+    with at_most(sys.maxsize, "state a lemma"):  # the caller's budget must not depend on what is cached
+        lemma = _statements()[name]
+        values = dict(zip(declared_in(lemma), operators, strict=False))
+        formula = local_formula(instantiate_schema(lemma, values, {}))
+    assert formula is not None, f"an operator of {name} has no value"
+    return formula
+
+
+@cache
+def _statements() -> Mapping[str, Sequent]:
+    from tlaverify.semantics.load import load_module  # imported late: few obligations need a lemma
+
+    theorems = load_module("ImplicitLemmas").main.theorems
+    stated = {theorem.id: theorem.statement for theorem in theorems}
+    return {name: s if isinstance(s, Sequent) else Sequent((), s) for name, s in stated.items()}

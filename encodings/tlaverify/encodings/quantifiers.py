@@ -1,0 +1,82 @@
+"""Attach triggers to the quantifiers of a formula.
+
+The searches in ``triggers`` and ``loops`` return only patterns, which have no meaning in SMT-LIB, and terms
+to mark, and a mark is true in the intended model.  So the formula keeps its meaning, whatever they choose.
+"""
+
+from __future__ import annotations
+
+from tlaverify.encodings import smt
+from tlaverify.encodings.loops import loop_triggers
+from tlaverify.encodings.smt import BOOL, Expr
+from tlaverify.encodings.triggers import choose_triggers
+
+
+def add_triggers(e: Expr, polarity: int = 1) -> Expr:
+    """Add a trigger to every quantifier in the formula.
+
+    polarity  +1 if the formula is asserted, -1 if its negation is, 0 if it occurs with both polarities.
+    """
+    if not e.quantified:
+        return e
+    if e.bound:
+        return _quantifier(e, polarity)
+    match e.op:
+        case smt.NOT:
+            return smt.not_(add_triggers(e.args[0], -polarity))
+        case smt.AND:
+            return smt.conj(add_triggers(a, polarity) for a in e.args)
+        case smt.OR:
+            return smt.disj(add_triggers(a, polarity) for a in e.args)
+        case smt.ITE if e.sort == BOOL:
+            test, a, b = e.args
+            if polarity and test.quantified:  # as two implications, the test has a definite polarity in each
+                return add_triggers(smt.conj((smt.implies(test, a), smt.disj((test, b)))), polarity)
+            return smt.ite(add_triggers(test, 0), add_triggers(a, polarity), add_triggers(b, polarity))
+        case smt.EQ if e.args[0].sort == BOOL and polarity:
+            a, b = e.args
+            both = smt.conj((smt.implies(a, b), smt.implies(b, a)))
+            return add_triggers(both, polarity)
+    return e.with_args(tuple(add_triggers(a, 0) for a in e.args))
+
+
+def _quantifier(e: Expr, polarity: int) -> Expr:
+    if polarity == 1 and e.op is smt.FORALL:
+        bound, guards, core = _flattened(e)
+        if patterns := loop_triggers(bound, guards, core):
+            merged = Expr(smt.OR, (*(Expr(smt.NOT, (g,), BOOL) for g in guards), *core), BOOL)
+            return smt.quantified(smt.FORALL, add_triggers(merged, polarity), bound, patterns)
+    body = add_triggers(e.args[0], polarity)
+    patterns, marked = choose_triggers(e.with_args((body,)), polarity)
+    if marked:
+        join = smt.OR if e.op is smt.FORALL else smt.AND
+        marks = (smt.not_(smt.mark(v)) if join is smt.OR else smt.mark(v) for v in marked)
+        body = Expr(join, (*marks, *(body.args if body.op is join else (body,))), BOOL)
+    return smt.quantified(e.op, body, e.bound, patterns)
+
+
+def _flattened(e: Expr) -> tuple[tuple[Expr, ...], list[Expr], list[Expr]]:
+    """Split nested universal quantifiers into their variables, their guards, and the other disjuncts."""
+    bound: tuple[Expr, ...] = ()
+    guards: list[Expr] = []
+    core: list[Expr] = []
+    while e.op is smt.FORALL and not e.pats:
+        bound += e.bound
+        body = e.args[0]
+        rest: list[Expr] = []
+        for p in body.args if body.op is smt.OR else (body,):
+            if p.op is smt.NOT and p.args[0].op is smt.APPLY and p.args[0].args:
+                guards.append(p.args[0])
+            else:
+                rest.append(p)
+        inner = [p for p in rest if p.op is smt.FORALL]
+        others = [p for p in rest if p is not inner[0]] if len(inner) == 1 else rest
+        taken = frozenset(bound).union(*(p.free for p in (*guards, *core, *others)))
+        if len(inner) != 1 or not taken.isdisjoint(inner[0].bound):
+            core.extend(rest)
+            break
+        core.extend(others)
+        e = inner[0]
+    else:
+        core.append(e)
+    return bound, guards, core
