@@ -39,14 +39,14 @@ def test_figures_and_what_is_missing(loaded: str, project: Path) -> None:
     assert said.returncode == 0
     confirmed = json.loads(said.stdout)["summary"]["confirmed"]
     assert confirmed["proofs"] == 3  # the goal of Same is a hypothesis: no solver is needed
-    assert confirmed["by_solver"] == {"cvc5": 2}
+    assert confirmed["by_solver"] == {"cvc5": 3}  # also the certificate of Always
     assert confirmed["by_encoding"] == {"untyped": 1}
-    assert confirmed["without_other"] == 1  # Plain has no types
-    assert list(confirmed["unconfirmed"]) == ["Twice!Always/goal"]
+    assert confirmed["without_other"] == 2  # Plain and Always have no types
+    assert not confirmed["unconfirmed"]
 
 
 def test_what_is_not_confirmed_is_told_and_is_incomplete_with_strict(loaded: str, project: Path) -> None:
-    said = verify(loaded, project, "all", "--confirm", "--strict", "-q", "--no-cache")
+    said = verify(loaded, project, "all", "--solver", "z3", "--confirm", "--strict", "-q", "--no-cache")
     assert said.returncode == 11
     assert "Twice!Always/goal is not confirmed by another solver" in said.stdout
     chosen = verify(loaded, project, "check", "Twice!Step", "--confirm", "--strict", "--no-cache")
@@ -65,13 +65,17 @@ def test_the_ledger_holds_second_opinions(loaded: str, project: Path) -> None:
     """What a ledger does not list as unconfirmed is a regression; what it lists is none."""
     assert verify(loaded, project, "ledger", "update", "--no-cache").returncode == 0
     assert verify(loaded, project, "ledger", "check").returncode == 0
-    first = verify(loaded, project, "ledger", "check", "--confirm")
+    assert verify(loaded, project, "ledger", "check", "--confirm").returncode == 0
+    one_solver = ("--confirm", "--solver", "z3")
+    first = verify(loaded, project, "ledger", "check", *one_solver)
     assert first.returncode == 13
-    assert "Twice!Always/goal is proved by ptl, and no other" in first.stdout + first.stderr
+    assert "Twice!Always/goal is proved by z3, and no other" in first.stdout + first.stderr
+    assert verify(loaded, project, "ledger", "update", *one_solver, "--no-cache").returncode == 0
+    assert verify(loaded, project, "ledger", "check", *one_solver).returncode == 0
     assert verify(loaded, project, "ledger", "update", "--confirm", "--no-cache").returncode == 0
     lines = json.loads((project / "ledgers" / "Twice.json").read_text(encoding="utf-8"))["obligations"]
     assert {o["step"].split("!")[1]: o["confirmed"] for o in lines} == {
-        "Always/goal": "no solver, no encoding", "Plain/goal": "cvc5, one text", "Same/goal": "needs none",
+        "Always/goal": "cvc5, one text", "Plain/goal": "cvc5, one text", "Same/goal": "needs none",
         "Step/goal": "cvc5, untyped",
     }
     assert verify(loaded, project, "ledger", "check", "--confirm").returncode == 0

@@ -188,3 +188,23 @@ def test_the_assumptions_of_a_model_count_as_accepted(new_project) -> None:
     assert project.verify("ledger", "check").returncode == 0
     changing((SPEC, "Client # {}", "Client # {} /\\ \\E c \\in Client : c # 1"))(project)
     assert project.verify("ledger", "check").returncode == 13
+
+
+def test_a_definition_named_like_a_solver_operator_proves_no_invariant(workspace) -> None:
+    workspace.file("specs/Count.cfg").write_text("SPECIFICATION Spec INVARIANT Small\n")
+    workspace.file("specs/Count.tla").write_text(r"""---- MODULE Count ----
+EXTENDS Integers, TLAPS
+VARIABLE x
+Spec == x = 0 /\ [][x' = (x + 1) % 5]_x
+Small == x < 3
+THEOREM Safe == Spec => []Small
+<1> DEFINE and == 1 = 2
+<1>1. and => 1 = 2 OBVIOUS
+<1> HIDE DEF and
+<1>2. 1 = 2 BY <1>1
+<1> QED BY <1>2
+====
+""")
+    assert workspace.verify("check", "Count!Safe").returncode in (10, 11)
+    assert workspace.verify("ledger", "update").returncode != 0
+    assert workspace.verify("ledger", "check", "--strict").returncode in (10, 13)
