@@ -71,6 +71,8 @@ def hypothesis_violations(source: str, file: Path) -> Iterator[tuple[int, str]]:
             called = kernel_name(node.func)
             if called in KERNEL_ONLY or (called == "Antecedent" and (node.args or node.keywords)):
                 yield node.lineno, f"{called}(...) bypasses the rules: use kernel.hypotheses"
+            if ast.unparse(node.func) in ("map", "partial") and kernel_name(node.args[0]) in KERNEL_ONLY:
+                yield node.lineno, "this constructor bypasses the rules: use kernel.hypotheses"
             if "__new__" in ast.unparse(node.func) and any(kernel_name(a) in KERNEL_ONLY for a in node.args):
                 yield node.lineno, "__new__ bypasses the rules: use kernel.hypotheses"
         if isinstance(node, ast.expr) and any(name in COMPUTED for name in _assigned(node)):

@@ -40,7 +40,7 @@ def test_0_all_stable(verify) -> None:
     assert done.returncode == 0, done.stderr
     lines = done.stdout.splitlines()
     assert lines[0] == "6 variants of each: the original, 2 other seeds, 2 other orders, 1 renaming"
-    assert lines[1].startswith("5 obligations: 5 stable, 0 unstable, 0 unsolvable; 1 needed no solver")
+    assert lines[1].startswith("6 obligations: 6 stable, 0 unstable, 0 unsolvable")
     assert done.stderr == ""
 
 

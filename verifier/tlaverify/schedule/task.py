@@ -261,7 +261,7 @@ class PortfolioRun:
         started = time.perf_counter()
         wrong = ""
         try:
-            result = self.tools.function(self.tools.plan.decider)(self.obligation)
+            result = self.tools.decide(self.obligation)
             seconds = time.perf_counter() - started
             queries = result if isinstance(result, tuple) else ()
             wrong = instance_fairness_note(self.obligation) if isinstance(result, Satisfiable) else ""

@@ -105,6 +105,10 @@ class Tools:
         """Like ``encode``, but use only the hypotheses that ``hint`` names."""
         return tuple(cast("tuple[Query, ...]", self.function(self.plan.encoder)(obligation, strategy, hint)))
 
+    def decide(self, obligation: Obligation) -> object:
+        """The queries that check a temporal step's certificates, as a tuple; or the reason for a failure."""
+        return self.function(self.plan.decider)(obligation)
+
     def conclude(self, answered: Sequence[tuple[Query, Outcome]], budget: str) -> Verdict | None:
         """The verdict if all queries of an encoding are unsatisfiable; None: try the next pass."""
         return prove(answered, budget)

@@ -39,7 +39,7 @@ class ObligationTrials:
     @property
     def asked(self) -> bool:
         """Whether solvers were needed.  Only then can the obligation be stable or unstable."""
-        return self.settled is None and not any(t.needed_no_solver for t in self.trials)
+        return self.settled is None
 
     @property
     def failed(self) -> tuple[Trial, ...]:

@@ -56,7 +56,7 @@ class Variant:
 class Trial:
     """The result of the portfolio under one variant.
 
-    solved  all queries of an encoding were unsatisfiable, or no solver was needed.
+    solved  all queries of an encoding were unsatisfiable.
     by      the pass that solved it; empty if none did.
     units   the resource units that each solver used, over all passes.
     share   the largest fraction of its budget that an unsat query used; near 1, the budget almost ran out.
@@ -69,11 +69,6 @@ class Trial:
     units: tuple[tuple[str, int], ...] = ()
     share: float = 0.0
     error: str = ""
-
-    @property
-    def needed_no_solver(self) -> bool:
-        """Whether the temporal decision procedure solved it, so that there is no query to mutate."""
-        return self.solved and not self.units
 
     def used(self, solver: str) -> int:
         """The resource units that ``solver`` used."""
@@ -111,8 +106,6 @@ def make_trier(plan: Plan) -> Callable[[object, Progress], object]:
             trial = trial_of(variant, PortfolioRun(tools, obligation, prior, progress).run())
             progress(VariantFinished(trial), ENCODER_TIMEOUT_S)
             prior = ()
-            if trial.needed_no_solver:
-                break
         return None
 
     return handle
@@ -171,17 +164,18 @@ class _MutantTools(Tools):
             raise NotApplicable("the encoding is not exact")
         return tuple(_mutated(query, self._variant) for query in queries)
 
+    def decide(self, obligation: Obligation) -> object:
+        found = super().decide(obligation)
+        return tuple(_mutated(query, self._variant) for query in found) if isinstance(found, tuple) else found
+
     def conclude(self, answered: Sequence[tuple[Query, Outcome]], budget: str) -> Verdict:
         return _SOLVED
 
 
 def _plan_for(variant: Variant, plan: Plan) -> Plan:
-    """The plan with the variant's seed.  The temporal pass runs for the original only."""
+    """The plan with the variant's seed."""
     if variant.mutation is Mutation.RESEED:
         plan = replace(plan, seed=plan.seed + variant.number)
-    if variant.mutation is not Mutation.ORIGINAL:
-        passes = tuple(p for p in plan.portfolio.passes if p.kind != "ptl")
-        plan = replace(plan, portfolio=replace(plan.portfolio, passes=passes))
     return plan
 
 

@@ -13,8 +13,9 @@ from dataclasses import dataclass, replace
 
 from tlaverify.explain.counterexample.focus import FailingCase
 from tlaverify.kernel.binders import bind, fresh
+from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.rewrite import conjuncts, subterms, with_symbols
-from tlaverify.kernel.sequent import Definition, Hypothesis, Naming, New, Obligation, Path, Sequent
+from tlaverify.kernel.sequent import Definition, Naming, New, Obligation, Path, Sequent
 from tlaverify.kernel.term import (
     Apply,
     Binder,
@@ -49,7 +50,7 @@ class ConditionTheorem:
     def obligation(self, case: FailingCase) -> Obligation:
         """The theorem as an obligation, with the case's definitions."""
         base = case.obligation
-        facts = tuple(map(Hypothesis, self.given))
+        facts = tuple(assume(fact, base.definitions) for fact in self.given)
         name = f"{base.id}/{'exactly' if self.exact else 'only'}"
         return replace(base, id=name, hypotheses=facts, goal=self.says)
 
