@@ -18,7 +18,7 @@ ROOT = Path(__file__).resolve().parent.parent
 SOURCES = ("verifier", "encodings", "obligations")
 TERMS = "tlaverify.kernel.term"
 INSTEAD = {"Bind": "bind, forall or exists", "Lambda": "lambda_", "Let": "let"}
-KERNEL_ONLY = ("Hypothesis", "Assumption")
+KERNEL_ONLY = ("Hypothesis", "OpenAssumption")
 COMPUTED = ("necessitable", "under")
 """The properties of a hypothesis that its assumptions determine."""
 UNCHECKED_RULES = {

@@ -43,7 +43,7 @@ def add_triggers(e: Expr, polarity: int = 1) -> Expr:
 def _quantifier(e: Expr, polarity: int) -> Expr:
     if polarity == 1 and e.op is smt.FORALL:
         bound, guards, core = _flattened(e)
-        if patterns := loop_triggers(bound, guards, core):
+        if patterns := loop_triggers(bound, [*guards], [*core]):
             merged = Expr(smt.OR, (*(Expr(smt.NOT, (g,), BOOL) for g in guards), *core), BOOL)
             return smt.quantified(smt.FORALL, add_triggers(merged, polarity), bound, patterns)
     body = add_triggers(e.args[0], polarity)

@@ -91,6 +91,7 @@ def take(context: Context, node: ast.Take, step: str, name: str | None, emitter:
         introduced = elaborate.introduce((group,), context.scope.at(step))
         values: dict[str, Term] = {new.symbol.name: ref(new.symbol) for new in introduced.news}
         domains = {new.symbol.name: new.domain for new in introduced.news}
+        declared = context.declare((new.symbol for new in introduced.news), introduced.scope)
         for variable in group.names:
             goal = unfold_head(goal, context.definitions)
             if not isinstance(goal, Bind) or goal.binder is not Binder.FORALL:
@@ -105,7 +106,7 @@ def take(context: Context, node: ast.Take, step: str, name: str | None, emitter:
                     place, hints=(hint,),
                 )
             if own is not None and bound.domain is not None and own != bound.domain:
-                emitter.support(context, step, "domain", place, builtin("\\subseteq", bound.domain, own))
+                emitter.support(declared, step, "domain", place, builtin("\\subseteq", bound.domain, own))
         for pattern in introduced.facts:
             if not is_builtin(goal, "=>") or goal.args[0] != pattern:
                 raise error_at("proof-goal", "TAKE and the goal have different tuple patterns", place)
@@ -115,7 +116,7 @@ def take(context: Context, node: ast.Take, step: str, name: str | None, emitter:
             ContextFact(assume(f, context.definitions, name or "", place), True, True)
             for f in (*inside, *introduced.facts)
         ]
-        context = context.declare((new.symbol for new in introduced.news), introduced.scope).assume(facts)
+        context = declared.assume(facts)
     return replace(context, goal=goal)
 
 

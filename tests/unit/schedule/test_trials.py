@@ -109,8 +109,8 @@ def test_what_needs_no_solver_is_neither_stable_nor_brittle(obligation: Make, op
     ]
     goals.append(replace(obligation("", "trivial"), goal=builtin("TRUE")))
     tried, _ = try_variants(goals, options(), mutants(1, 1, 1))
-    assert [t.asked for t in tried] == [False, True, False, False, False]
-    assert [len(t.trials) for t in tried] == [1, 4, 0, 0, 0]
+    assert [t.asked for t in tried] == [True, True, False, False, False]  # a certificate is a query
+    assert [len(t.trials) for t in tried] == [4, 4, 0, 0, 0]
     assert tried[1].trials[0].by == "first"
     assert tried[2].omitted and tried[3].unreadable
 

@@ -23,7 +23,7 @@ from tlaverify.kernel.declarations import free_locals, is_local
 from tlaverify.kernel.levels import Levels
 from tlaverify.kernel.persistence import persists
 from tlaverify.kernel.rules import RuleError
-from tlaverify.kernel.sequent import Assumption, Definition, Hypothesis, New, Place, Sequent
+from tlaverify.kernel.sequent import Definition, Hypothesis, New, OpenAssumption, Place, Sequent
 from tlaverify.kernel.substitution import ScopeError
 from tlaverify.kernel.term import Level, Symbol, Term
 
@@ -37,13 +37,13 @@ def assume(
     statement: Statement, definitions: Definitions, name: str = "", place: Place | None = None
 ) -> Hypothesis:
     """An assumption about the present state, step or behaviour.  It depends on itself."""
-    own = Assumption(statement, _level(statement), _persists(statement, definitions))
+    own = OpenAssumption(statement, _level(statement), _persists(statement, definitions))
     return _make(statement, name, place, frozenset((own,)), assumed=True)
 
 
 def assume_always(statement: Statement, name: str = "", place: Place | None = None) -> Hypothesis:
     """An assumption of ``[]ASSUME``: it is about all later states, and so temporal."""
-    own = Assumption(statement, Level.TEMPORAL, persists=True)
+    own = OpenAssumption(statement, Level.TEMPORAL, persists=True)
     return _make(statement, name, place, frozenset((own,)), assumed=True)
 
 
@@ -72,7 +72,7 @@ class Antecedent:
     """The local symbols that a proof has declared so far, and the assumptions that it has made."""
 
     symbols: frozenset[Symbol] = frozenset()
-    assumptions: frozenset[Assumption] = frozenset()
+    assumptions: frozenset[OpenAssumption] = frozenset()
 
     def declare(self, symbols: Iterable[Symbol]) -> Antecedent:
         """Add local symbols.  Raises ScopeError unless they are new, so that no fact here mentions them."""
@@ -111,7 +111,7 @@ class Antecedent:
 
 
 def _make(
-    statement: Statement, name: str, place: Place | None, assumptions: frozenset[Assumption], *,
+    statement: Statement, name: str, place: Place | None, assumptions: frozenset[OpenAssumption], *,
     assumed: bool = False, stable: bool = False,
 ) -> Hypothesis:
     """stable: whether the statement stays true by its own form, whatever it depends on."""

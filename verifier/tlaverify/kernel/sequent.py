@@ -75,7 +75,7 @@ class Sequent:
 
 
 @dataclasses.dataclass(frozen=True, slots=True, eq=False)
-class Assumption:
+class OpenAssumption:
     """One act of assuming a statement in a proof.  Only ``kernel.hypotheses`` makes assumptions.
 
     level     the statement's level.
@@ -104,7 +104,7 @@ class Hypothesis:
     assumed: bool
     necessitable: bool
     under: Level
-    assumptions: frozenset[Assumption] = field(compare=False, repr=False)
+    assumptions: frozenset[OpenAssumption] = field(compare=False, repr=False)
     place: Place | None = field(compare=False)
 
     def __init__(self, *_: object, **__: object) -> None:

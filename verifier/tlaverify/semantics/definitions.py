@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from typing import TYPE_CHECKING, TypeVar
 
 from tlaverify.kernel.binders import bind, fresh, lambda_, with_level
@@ -44,6 +45,8 @@ def define_operator(
             return scope.bind(unit.name, known), known
     params, body, text = _body(elab, unit, scope, None)
     info = info_of(elab.levels.of(body), params)
+    if params and any(elab.rigid_arguments(body)):
+        info = replace(info, needs_rigid=True)
     symbol = Symbol(unit.name, Kind.DEFINED, len(params), info.level, scope.origin)
     closed = lambda_(params, body)
     recursive, place = forward is not None, scope.place(unit.span)

@@ -96,7 +96,8 @@ ResolvedFact = NamedFact | StepFact | BackendFact | ModuleFact | FormulaFact
 
 def expression(node: ast.Expr, scope: Scope) -> Term:
     """Elaborate an expression, with its arities and levels checked."""
-    return Elaborator(scope).expression(node, scope)
+    elab = Elaborator(scope)
+    return elab.require_rigid_arguments(elab.expression(node, scope), node.span, scope)
 
 
 def formula(node: ast.Expr, scope: Scope) -> Term:

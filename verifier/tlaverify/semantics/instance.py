@@ -9,6 +9,7 @@ Source: "Specifying Systems", sections 17.5 and 17.6.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from tlaverify.kernel.binders import lambda_, open_lambda
@@ -126,8 +127,8 @@ class _Instance(ModuleInstance):
                 new = self.copy(old)
             except NotInstantiable as error:
                 return Unsupported(self.prefix + old.name, self.reason(error))
-            if new is None:
-                return entry
+            if new is None:  # the text may still mention a parameter that the term has lost
+                return replace(entry, text=self._text(entry.text)) if self.values else entry
             return Defined(self.definitions[new], self.infos[new], self._text(entry.text), entry.backend)
         if isinstance(entry, Interpreted):
             return entry if not self.params else None
@@ -198,12 +199,17 @@ class _Inlined(Mapping[str, Entry]):
         if not isinstance(entry, Defined):
             raise KeyError(name)
         d, work = entry.definition, self._work
-        if d.symbol not in work.touched and d.symbol not in work.binding:
+        unchanged = d.symbol not in work.touched and d.symbol not in work.binding
+        if unchanged and (d.symbol in self._scope.definitions or entry.info.needs_rigid):
             return entry
+        if entry.info.needs_rigid:
+            return Unsupported(name, "an INSTANCE inside LET cannot check that its arguments are constant")
         own, body = open_lambda(d.operator)
         try:
             body = expand_all(body, work.module.scope.definitions)
         except CannotUnfold as error:
+            if unchanged:
+                return entry
             raise refuse(
                 "unsupported",
                 f"`{name}` uses the recursive operator `{error}`: an INSTANCE inside LET does not support it",

@@ -67,6 +67,10 @@ def substituted_values(
                 hints=(f"move module {module.name} to a file of its own",),
             )
         _check_level(elab, module, symbol, term, span, scope)
+        if any(arg.free for _, arg in elab.rigid_arguments(term)):
+            message = f"the value of `{name}` passes a parameter to an operator that needs constants"
+            raise refuse("bad-substitution", message, scope, span)
+        elab.require_rigid_arguments(term, span, scope)
         values[symbol] = term
     return values
 

@@ -80,7 +80,8 @@ class ModuleInstance:
             for used in symbols_in(definition.body):
                 users.setdefault(used, []).append(symbol)
         touched: set[Symbol] = set()
-        todo = list(self.values)
+        # A symbol without a definition may depend on any parameter, so ``copy`` has to refuse its users.
+        todo = [*self.values, *(s for s in users if s.kind is Kind.DEFINED and s not in self.definitions)]
         while todo:
             new = set(users.get(todo.pop(), ())) - touched
             touched |= new
@@ -101,6 +102,8 @@ class ModuleInstance:
 
         Raises NotInstantiable if the rule does not apply to the definition, or to one that it uses.
         """
+        if self.values and old not in self.module.scope.definitions:
+            raise NotInstantiable(f"it uses `{old.name}`, whose definition the module does not have")
         if old not in self.touched and old not in self.binding:
             return None
         if old not in self._copies:
@@ -124,7 +127,9 @@ class ModuleInstance:
             self._copies[old] = symbol
             info = self.infos[old]
             limits, leibniz = self.limits + info.limits, (False,) * len(self.params) + info.leibniz
-            self.infos[symbol] = OperatorInfo(symbol.level, (True,) * arity, limits, leibniz)
+            self.infos[symbol] = replace(
+                info, level=symbol.level, weights=(True,) * arity, limits=limits, leibniz=leibniz
+            )
         # Under ENABLED, an argument that depends on the state would be instantiated with the operator.  So a
         # copy of ``Fair(p) == WF_v(A(p))`` takes constants only.
         constant = old in self.binding and not d.recursive and not any(p.arity for p in d.params)
@@ -136,7 +141,8 @@ class ModuleInstance:
             self._copies[old] = Symbol(name, Kind.DEFINED, arity, info.level, scope)
             given = (Level.CONSTANT,) * len(own) if constant else self.infos[old].limits
             limits = tuple(map(min, info.limits, self.limits + given))
-            self.infos[self._copies[old]] = replace(info, limits=limits)
+            needs_rigid = constant or self.infos[old].needs_rigid
+            self.infos[self._copies[old]] = replace(info, limits=limits, needs_rigid=needs_rigid)
         symbol, closed = self._copies[old], lambda_(params, body)
         self.definitions[symbol] = Definition(
             symbol, closed.params, closed.body, self.infos[symbol].leibniz, d.recursive, d.place

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import Final
 
-from tlaverify.kernel.term import Apply, Bind, Level, Term, is_builtin
+from tlaverify.kernel.levels import Levels
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import Apply, Bind, Kind, Level, Symbol, Term, is_builtin
 from tlaverify.semantics.levels import Analysis
 from tlaverify.semantics.problems import refuse
 from tlaverify.semantics.scope import Scope
@@ -46,6 +48,26 @@ class LevelChecks:
                 scope,
                 span,
             )
+
+    def rigid_arguments(self, term: Term) -> Iterator[tuple[Symbol, Term]]:
+        """The arguments in ``term`` that have to be rigid, with their operators."""
+        operators = self._definitions.operators
+        for part in subterms(term):
+            if isinstance(part, Apply) and part.args and part.op.kind is Kind.DEFINED:
+                info = operators.get(part.op)
+                if info is not None and info.needs_rigid:
+                    limited = zip(part.args, info.limits, strict=True)
+                    yield from ((part.op, arg) for arg, limit in limited if limit is Level.CONSTANT)
+
+    def require_rigid_arguments(self, term: Term, span: ast.Span, scope: Scope) -> Term:
+        """Return ``term``, unless a LAMBDA, a LET or a selector in it could evade an operator's limits."""
+        for op, arg in self.rigid_arguments(term):
+            # A fresh variable is a parameter of the definition, which then needs rigid arguments itself.
+            if Levels().of(arg) is not Level.CONSTANT or not all(v.rigid or v.is_fresh for v in arg.free):
+                hint = "apply it directly to constants, or to variables of quantifiers"
+                message = f"an instance expands the ENABLED in `{op.name}`, so its arguments must be constant"
+                raise refuse("level", message, scope, span, hints=(hint,))
+        return term
 
     def limit_argument(self, op: str, arg: Term, limit: Level, span: ast.Span, scope: Scope) -> None:
         level = self.levels.level(arg)

@@ -33,7 +33,7 @@ class Layer:
     waiting: Formula | None = None
 
 
-class Unfolding:
+class UnfoldedFormulas:
     """A propositional circuit for formulas at one instant.  Its nodes are numbered from 1; -n negates n.
 
     rigid  the atoms whose truth values never change.
@@ -106,7 +106,7 @@ class Unfolding:
 
 def certificate_query(formula: Formula, rigid: frozenset[str], layers: Sequence[Layer]) -> str:
     """An SMT-LIB script that is unsatisfiable only if ``formula`` has no model, whatever ``layers`` are."""
-    circuit = Unfolding(rigid)
+    circuit = UnfoldedFormulas(rigid)
 
     def none_is_next(states: Iterable[State]) -> int:
         missing = (circuit.gate("or", (-circuit.input(circuit.later, f) for f in s)) for s in states)
@@ -128,7 +128,7 @@ def certificate_query(formula: Formula, rigid: frozenset[str], layers: Sequence[
     return _script(circuit, circuit.gate("or", wrong_claims))
 
 
-def _script(circuit: Unfolding, asserted: int) -> str:
+def _script(circuit: UnfoldedFormulas, asserted: int) -> str:
     def name(node: int) -> str:
         return f"|p{node}:|" if node > 0 else f"(not |p{-node}:|)"
 

@@ -13,7 +13,7 @@ from itertools import islice
 from typing import Final
 
 from tlaverify.kernel.dataclass import dataclass
-from tlaverify.obligations.ptl.certificate import State, Unfolding
+from tlaverify.obligations.ptl.certificate import State, UnfoldedFormulas
 from tlaverify.obligations.ptl.formula import Formula, conjuncts
 
 _MAX_CONFLICTS: Final = 20_000
@@ -42,7 +42,7 @@ class Transitions:
     def __init__(self, rigid: frozenset[str], budget: int) -> None:
         from pysat.solvers import Glucose4  # imported late: most obligations are not temporal
 
-        self._circuit = Unfolding(rigid)
+        self._circuit = UnfoldedFormulas(rigid)
         self._solver = Glucose4()
         self._budget = budget
         self._known_gates = 0

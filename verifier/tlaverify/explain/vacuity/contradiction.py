@@ -47,8 +47,8 @@ def context_of_theorem(
     if not usable:
         return None
     own: set[Term | Sequent] = set()
-    if isinstance(theorem.statement, Sequent) and not is_builtin(theorem.statement.goal, "FALSE"):
-        own = _assumptions(theorem.statement)
+    if isinstance(theorem.opened, Sequent) and not is_builtin(theorem.opened.goal, "FALSE"):
+        own = _assumptions(theorem.opened)
     facts = dict.fromkeys(
         h for o in usable for h in o.hypotheses
         if h.statement in own or (h.name and not h.name.startswith("<"))
@@ -152,7 +152,7 @@ def _start(place: Place) -> tuple[int, int]:
 
 def _outermost(theorem: TheoremUnit, obligation: Obligation) -> Place | None:
     """The location of the outermost local assumption around the obligation; None if there is none."""
-    statement = theorem.statement
+    statement = theorem.opened
     if isinstance(statement, Sequent) and is_builtin(statement.goal, "FALSE"):
         return theorem.place
     proof = theorem.node.proof

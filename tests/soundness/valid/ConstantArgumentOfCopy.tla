@@ -1,0 +1,11 @@
+---- MODULE ConstantArgumentOfCopy ----
+\* An operator with a parameter under ENABLED can be applied to constants, also through a definition.
+---- MODULE M ----
+VARIABLE x
+Can(p) == ENABLED (x' = p)
+====
+VARIABLE y
+I == INSTANCE M WITH x <- <<y>>
+Wrapped(a) == I!Can(a)
+THEOREM Always == \A n : Wrapped(n) BY DEF Wrapped, I!Can
+====
