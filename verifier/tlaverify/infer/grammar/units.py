@@ -9,12 +9,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Final
 
+from tlaverify.evaluate.sorts import Env, Sort, Sorts
 from tlaverify.infer.problem.atoms import Template
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.infer.problem.types import INDICES
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Bound, Num, Symbol, builtin, is_builtin, ref
-from tlaverify.states.constants.sorts import Env, Sort, Sorts
 from tlaverify.systems.unfold import unfold_head
 
 

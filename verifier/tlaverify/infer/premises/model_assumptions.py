@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping
 from itertools import combinations, islice, permutations, product
 
 from tlaverify.evaluate.evaluate import Interpretation, truth
+from tlaverify.evaluate.sorts import Sort
 from tlaverify.evaluate.values import Boolean, FiniteFunction, Model, Value, domain, pairs
 from tlaverify.infer.grammar.equations import cardinality_of
 from tlaverify.infer.grammar.families import pairwise_intersection
@@ -36,7 +37,7 @@ from tlaverify.kernel.term import (
 from tlaverify.semantics.program import ModuleInfo
 from tlaverify.semantics.scope import FactEntry
 from tlaverify.states.constants.modelled import SystemWithExamples
-from tlaverify.states.constants.sorts import Sort, sorts_of
+from tlaverify.states.constants.sorts import sorts_of
 from tlaverify.systems.system import TransitionSystem
 
 

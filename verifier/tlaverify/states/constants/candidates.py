@@ -5,12 +5,13 @@ from __future__ import annotations
 import itertools
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
+from tlaverify.evaluate.sorts import Sort
 from tlaverify.evaluate.values import ORDER, Boolean, Model, Value, boolean
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.states.constants.assumed import AssumedConstraints, Constants
 from tlaverify.states.constants.modelled import SystemWithExamples
 from tlaverify.states.constants.samples import Samples
-from tlaverify.states.constants.sorts import Sort, sorts_of
+from tlaverify.states.constants.sorts import sorts_of
 from tlaverify.states.constants.uses import Uses
 from tlaverify.systems.system import TransitionSystem
 

@@ -6,8 +6,8 @@ import itertools
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
+from tlaverify.evaluate.sorts import Sort
 from tlaverify.evaluate.values import FiniteFunction, Value, boolean, function, pairs
-from tlaverify.states.constants.sorts import Sort
 
 _MAX_SAMPLES: Final = 500
 
