@@ -47,7 +47,7 @@ def _search(
     machine.work.spend()
     while todo:
         (term, env), todo = todo[0], todo[1:]
-        opened = _open(machine, term, env)
+        opened = open_root(machine, term, env)
         if opened is not None:
             term, env = opened
         if is_builtin(term, "/\\"):
@@ -101,10 +101,11 @@ def _some_value(machine: Machine, later: Sequence[Task], frame: Frame) -> bool:
     return False
 
 
-def _open(machine: Machine, term: Term, env: Env) -> Task | None:
+def open_root(machine: Machine, term: Term, env: Env) -> Task | None:
     """Expand a defined operator at the root, LET, ``[A]_v`` and UNCHANGED."""
     changed = False
     while isinstance(term, Apply | Let):
+        machine.work.spend()  # a recursive definition may never reach another operator
         if isinstance(term, Let):
             env = machine.opened(term, env)
             term, changed = term.body, True

@@ -92,6 +92,10 @@ class Machine:
             return self._defined(term, env, frame)
         if kind is Kind.CONSTANT:
             return self._constant(term, env, frame)
+        return self._variable(term, env, frame)
+
+    def _variable(self, term: Apply, env: Env, frame: Frame) -> Result:
+        op = term.op
         found = frame.state.get(op)
         if found is None:
             return Undefined(f"{op.name} has no value in this state")

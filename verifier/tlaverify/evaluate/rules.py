@@ -46,6 +46,7 @@ Rule = Callable[[tuple[Value, ...], Work], Result]
 
 _EAGER_INTERVAL = 1_000
 _DIGITS = 4_000
+_PRODUCT_BITS = 100_000
 
 
 def from_truth(answer: Truth) -> Result:
@@ -153,6 +154,11 @@ def _negative(args: tuple[Value, ...], work: Work) -> Result:
     return _minus((0, *args), work)
 
 
+def _times(a: int, b: int) -> int | None:
+    # Repeated squaring would exhaust the memory long before the step budget.
+    return a * b if a.bit_length() + b.bit_length() <= _PRODUCT_BITS else None
+
+
 def _power(a: int, b: int) -> int | None:
     # The standard modules do not define 0^0, and the result of a negative exponent is not an integer.
     if b < 0 or (a == 0 and b == 0) or (abs(a) > 1 and b * len(str(abs(a))) > _DIGITS):
@@ -249,7 +255,7 @@ STRICT: Final[dict[str, Rule]] = {
     "+": _numbers("+", lambda x, y: x + y),
     "-": _minus,
     "-.": _negative,
-    "*": _numbers("*", lambda x, y: x * y),
+    "*": _numbers("*", _times),
     "/": _numbers("/", lambda x, y: x // y if y != 0 and x % y == 0 else None),
     "^": _numbers("^", _power),
     "\\div": _numbers("\\div", lambda x, y: x // y if y > 0 else None),

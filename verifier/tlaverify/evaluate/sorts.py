@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from typing import Final
 
-from tlaverify.kernel.operators import CONNECTIVES, OPERATORS, PREDICATES
+from tlaverify.kernel.operators import OPERATORS, PREDICATES
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Let, Num, Str, Symbol, Term
 
@@ -210,10 +210,10 @@ class Sorts:
             else:
                 args[0].unify(_integer(True)), args[1].unify(_integer(True))
             return _boolean()
-        if name in CONNECTIVES:
-            for a in args:
-                a.unify(_boolean())
         if name in PREDICATES:
+            for a, kind in zip(args, OPERATORS[name].kinds(len(args)), strict=True):
+                if kind in ("formula", "action"):
+                    a.unify(_boolean())
             return _boolean()
         if name in _NUMBERS:
             for a in args:
