@@ -65,7 +65,8 @@ def check(
     """Check the selected proofs, and the theorems that they cite. No cache is used.
 
     selector  a theorem (``Safety``), a step (``Safety!<1>2``) or a pattern; "" selects all theorems.
-    confirm   whether another solver or encoding proves each obligation again.
+    confirm   whether another solver or encoding proves each obligation again, and the statements of proved
+              theorems are tested in small interpretations.
     advise    whether to look for missing citations and false theorems, as ``verify check`` does.
 
     Raises UsageProblem if the options are invalid.
@@ -87,8 +88,12 @@ def check(
 def check_project(
     project: Project, options: Options, pool: WorkerPool, observer: Observer, caches: Caches | None = None,
     confirm: bool = False, started: float | None = None, known: Mapping[str, Result] | None = None,
+    *, test: bool = False,
 ) -> CheckResult:
-    """Like ``check``, for any number of modules; ``session.run.run_project`` explains the arguments."""
+    """Like ``check``, for any number of modules; ``session.run.run_project`` explains the arguments.
+
+    test  whether to test the statements of proved theorems even without ``confirm``.
+    """
     run = run_project(project, options, pool, caches, observer, started, known)
     if confirm and not run.interrupted:
         confirmed = confirmed_run(
@@ -97,6 +102,13 @@ def check_project(
         if alarms := list(disagreeing(confirmed)):
             observer.warn(alarms)
         run = replace(confirmed, diagnostics=(*run.diagnostics, *alarms))
+    if (test or confirm) and not run.interrupted:
+        from tlaverify.session.testing import CONFIRM_STEPS, GATE_STEPS, falsify_proved
+
+        reported = len(run.diagnostics)
+        run = falsify_proved(run, project, CONFIRM_STEPS if confirm else GATE_STEPS)
+        if errors := run.diagnostics[reported:]:
+            observer.warn(errors)
     cancelled = pool.token is not None and pool.token.cancelled
     return CheckResult(replace(run, interrupted=True) if cancelled else run, project)
 

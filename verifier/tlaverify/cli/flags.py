@@ -117,7 +117,9 @@ class ConfirmFlags(ProofFlags):
 
     confirm: Annotated[
         bool | None,
-        typer.Option("--confirm", help="Prove each obligation again, with another solver and encoding."),
+        typer.Option(
+            "--confirm", help="Prove again with another solver and encoding, and test each theorem."
+        ),
     ] = None
 
 

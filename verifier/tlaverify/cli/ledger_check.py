@@ -33,7 +33,9 @@ def compare_with_ledgers(selectors: Sequence[str], flags: LedgerFlags, all_chang
     from tlaverify.cli.last_run import keep_record, transcript_of
     from tlaverify.cli.ledger_run import changes, exit_of, ledger_run, repair_commands, violations
     from tlaverify.ledger.outcomes import condensed, diagnostic_of
+    from tlaverify.report.confirmed import tested_lines
     from tlaverify.report.tree import plural, summary_line
+    from tlaverify.session.exits import Exit
 
     settings = gate_settings(flags)
     refuse_keywords(flags, ("text", "json", "github"), settings.output_format)
@@ -79,8 +81,11 @@ def compare_with_ledgers(selectors: Sequence[str], flags: LedgerFlags, all_chang
         console.text(f"{plural(len(news), 'other change')}, none of them a regression: verify ledger diff")
     if work.run.results:
         console.text(summary_line(transcript.summary, transcript.modules))
+        console.lines(tested_lines(transcript))
     if work.run.interrupted:
         console.text("interrupted: nothing is said about what was not finished")
+    elif code is Exit.INTERNAL:
+        console.text("an internal error occurred: do not rely on these results")
     else:
         console.lines(_verdict_lines(work, found, _outcome(found, violated, unfinished)))
     return code

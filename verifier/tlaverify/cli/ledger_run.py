@@ -116,7 +116,7 @@ def ledger_run(
             known = triage(changed, prover)
     if any(result.verdict == NOT_TRIED for result in known.values()):
         settings = replace(settings, cache=False)  # these are no verdicts to keep
-    run = run_project(project, settings, console, started, silent=brief, known=known)
+    run = run_project(project, settings, console, started, silent=brief, known=known, test=True)
     try:
         if not run.interrupted:
             check_models(models, project, run, settings, console)

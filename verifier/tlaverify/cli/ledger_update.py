@@ -45,6 +45,7 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     from tlaverify.cli.suggest_infer import without_theorems
     from tlaverify.ledger.files import write_hints, write_ledger
     from tlaverify.ledger.outcomes import condensed
+    from tlaverify.report.confirmed import tested_lines
     from tlaverify.report.diagnostics import shown_path
     from tlaverify.report.document import diagnostic_object
     from tlaverify.report.tree import plural, summary_line
@@ -75,7 +76,7 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     answer(())
     figures = work.run.summary()
     proofs = [summary_line(figures, work.run.modules)] if work.run.results else []
-    console.lines([*proofs, *work.models.summary()] or ["nothing was checked"])
+    console.lines([*proofs, *tested_lines(transcript), *work.models.summary()] or ["nothing was checked"])
     for command in () if work.project.unreadable else without_theorems(work.project.modules):
         console.text(f"hint: {command}")
     if code in (Exit.INTERRUPTED, Exit.INTERNAL):

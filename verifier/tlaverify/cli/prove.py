@@ -22,7 +22,7 @@ from tlaverify.cli.reports import formats_of, sequents_of, write_report
 from tlaverify.cli.suggest_infer import without_theorems
 from tlaverify.documents.project import goals, selected_ids
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.report.confirmed import confirmation_lines
+from tlaverify.report.confirmed import confirmation_lines, tested_lines
 from tlaverify.report.diagnostics import Lines, source_lines
 from tlaverify.report.failures import failure
 from tlaverify.report.formats import document
@@ -148,6 +148,7 @@ def _nothing(project: Project, keywords: str | None) -> Iterator[Diagnostic]:
 def run_project(
     project: Project, settings: Settings, console: Console, started: float, caches: Caches | None = None,
     pool: WorkerPool | None = None, silent: bool = False, known: Mapping[str, Result] | None = None,
+    *, test: bool = False,
 ) -> Run:
     """Prove the selected steps and show the progress; see ``api.checking.check_project``.
 
@@ -155,18 +156,20 @@ def run_project(
     pool    workers with the settings' options and these caches; by default they are started for this run.
     silent  whether to show nothing of the results.
     known   results that are not computed again, by id.
+    test    whether to test the statements of proved theorems even without ``--confirm``.
     """
     options = options_of(settings, parts=True)
     asked_for(selected_ids(project))
     caches = caches or caches_of(settings, options, console)
     if pool is None:
         with WorkerPool(options, None if caches is None else caches.outcomes) as own:
-            run = run_project(project, settings, console, started, caches, own, silent, known)
+            run = run_project(project, settings, console, started, caches, own, silent, known, test=test)
         if caches is not None:
             caches.outcomes.checkpoint()
         return run
     shown = _Warnings(console) if silent else _Shown(settings, console, should_fold(project.modules))
-    return check_project(project, options, pool, shown, caches, settings.confirm, started, known).run
+    result = check_project(project, options, pool, shown, caches, settings.confirm, started, known, test=test)
+    return result.run
 
 
 def caches_of(settings: Settings, options: Options, console: Console) -> Caches | None:
@@ -288,6 +291,7 @@ def _conclude(
         console.text("stopped at the first obligation that is not proved (--fail-fast)")
     console.lines(hints)
     console.lines(confirmation_lines(transcript.obligations))
+    console.lines(tested_lines(transcript))
     for failed in not_proved(transcript):
         console.text(failed.text(console.width, console.colour))
     console.text(summary_line(transcript.summary, transcript.modules))

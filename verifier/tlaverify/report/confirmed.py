@@ -1,4 +1,4 @@
-"""Count the confirmed proofs.  All reports use these figures."""
+"""Count the confirmed proofs and the tested theorems.  All reports use these figures."""
 
 from __future__ import annotations
 
@@ -6,7 +6,8 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from tlaverify.report.transcript import CheckedObligation
+from tlaverify.report.transcript import CheckedObligation, Transcript
+from tlaverify.report.tree import plural
 from tlaverify.schedule.result import Confirmation
 
 
@@ -44,6 +45,26 @@ def confirmation_lines(obligations: Iterable[CheckedObligation]) -> Iterator[str
         f"of {figures['proofs']} proofs, {_counted(figures['by_solver'])} are confirmed by another solver "
         f"and {_counted(figures['by_encoding'])} from another encoding{alike}"
     )
+
+
+def tested_object(run: Transcript) -> dict[str, Any] | None:
+    """How many theorems are proved, how many of them were tested, and the ids of the others.
+
+    None if no test was requested.  A USE between theorems has no statement, so it is never tested.
+    """
+    if run.tested is None:
+        return None
+    proved = [theorem.root.id for theorem in run.theorems if theorem.verdict == "proved"]
+    untested = [name for name in proved if name not in run.tested]
+    return {"proved": len(proved), "tested": len(run.tested), "untested": untested}
+
+
+def tested_lines(run: Transcript) -> Iterator[str]:
+    """The number of tested theorems as text; nothing if no theorem is proved."""
+    figures = tested_object(run)
+    if figures is not None and figures["proved"]:
+        theorems = plural(figures["proved"], "proved theorem")
+        yield f"{figures['tested']} of {theorems} tested in small interpretations"
 
 
 def _counted(by: dict[str, int]) -> str:

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.report.confirmed import confirmation_object
+from tlaverify.report.confirmed import confirmation_object, tested_object
 from tlaverify.report.diagnostics import shown_path
 from tlaverify.report.document import INTERRUPTED, Document, next_steps
 from tlaverify.report.failures import failures
@@ -30,6 +30,7 @@ def run_document(run: Transcript, sequents: Sequents = dict) -> Document:
     """The whole run, with keys in a fixed order.  ``sequents`` is called only if a step is open."""
     figures = run.summary
     confirmed = confirmation_object(run.obligations)
+    tested = tested_object(run)
     left = [o for o in run.obligations if o.verdict != "proved" and o.reason not in _UNANSWERED]
     stated = sequents() if left else {}
     body = {
@@ -53,6 +54,7 @@ def run_document(run: Transcript, sequents: Sequents = dict) -> Document:
             "wall_s": round(figures.wall_s, 3),
             "solver_s": round(figures.solver_s, 3),
             **({} if confirmed is None else {"confirmed": confirmed}),
+            **({} if tested is None else {"tested": tested}),
         },
         "open_steps": [open_step_object(o, stated.get(o.id)) for o in left],
         "modules": [_module(m) for m in run.modules],

@@ -12,7 +12,7 @@ from typing import Any, Final, Literal, Union, get_args, get_origin, get_type_hi
 from tlaverify.kernel.sequent import Place
 from tlaverify.report.transcript import Transcript
 
-FORMAT: Final = 5
+FORMAT: Final = 6
 """The format's number.  It changes with the fields of a transcript; other formats are not read."""
 
 

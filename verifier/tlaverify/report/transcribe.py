@@ -68,6 +68,7 @@ def transcribe(
         run.stopped,
         made or Circumstances(),
         tuple(SourceDigest(str(Path(p).absolute()), digest_of(text)) for p, text in sorted(texts.items())),
+        tested=run.tested,
     )
 
 

@@ -167,6 +167,7 @@ class Transcript:
     sources  all module files that were read, without the package library.
     advice   the hints that were computed after the proofs.
     unread   the selected things that have no obligations, each with the reason.
+    tested   the ids of the proved theorems that could be tested; None if no test was requested.
     """
 
     modules: tuple[CheckedModule, ...]
@@ -179,6 +180,7 @@ class Transcript:
     sources: tuple[SourceDigest, ...] = ()
     advice: tuple[str, ...] = ()
     unread: tuple[tuple[str, str], ...] = ()
+    tested: tuple[str, ...] | None = None
 
     @property
     def theorems(self) -> tuple[CheckedTheorem, ...]:

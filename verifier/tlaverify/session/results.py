@@ -168,6 +168,7 @@ class Run:
     partial      the selection left out a theorem, a step or a module.
     diagnostics  errors and warnings about the input, without those for unproved obligations.
     interrupted  Ctrl-C stopped the run; unfinished obligations are unknown.
+    tested       the ids of the proved theorems that could be tested; None if no test was requested.
     """
 
     modules: tuple[ModuleRun, ...]
@@ -177,6 +178,7 @@ class Run:
     interrupted: bool = False
     stopped: bool = False
     notes: tuple[str, ...] = field(default=())
+    tested: tuple[str, ...] | None = None
 
     @property
     def theorems(self) -> tuple[TheoremRun, ...]:
