@@ -18,7 +18,7 @@ THEOREM Safe == Spec => []Small
 <1>1. x = 0 => Small BY DEF Small
 <1>2. Small /\ [x' = (x + 1) % 5]_x => Small' BY DEF Small
 <1> QED BY <1>1, <1>2, PTL DEF Spec
-THEOREM Hidden == \A f \in [Nat -> Nat] : \E n \in Nat : f[n] = f[0] OBVIOUS
+THEOREM Hidden == <<1>>[2] = <<1>>[2] OBVIOUS
 ====
 """
 LIAR = {
