@@ -227,3 +227,25 @@ def test_most_of_what_is_false_is_refuted(full_budget: bool) -> None:
     found = refuted(false, models=False)
     assert len(found) > 0.4 * len(false)
     assert [o.id for o in found if prove_trivial(o)] == []
+
+
+SCHEMAS = r"""---- MODULE Schemas ----
+EXTENDS NaturalsInduction
+CONSTANT c
+VARIABLE x
+Zero == c = 0
+LEMMA Everything == ASSUME NEW P(_) PROVE P(0)
+THEOREM Assumed == ASSUME ASSUME NEW P(_) PROVE P(0) PROVE x = 0 OBVIOUS
+THEOREM Flexible == ASSUME ASSUME NEW VARIABLE v PROVE v = 0 PROVE x = 0 OBVIOUS
+THEOREM Defined == ASSUME ASSUME NEW P(_) PROVE Zero PROVE c = 0 OBVIOUS
+THEOREM Cited == x = 0 BY Everything
+THEOREM False == x = 0 BY NatInduction
+====
+"""
+
+
+def test_only_a_schema_of_the_library_is_known_to_hold(tmp_path: Path) -> None:
+    (tmp_path / "Schemas.tla").write_text(SCHEMAS, encoding="utf-8")
+    program = load_module(tmp_path / "Schemas.tla")
+    obligations = [o for theorem in obligations_of(program.main, program) for o in theorem.obligations]
+    assert [o.step for o in obligations if find_counterexample(o) is not None] == ["Schemas!False"]

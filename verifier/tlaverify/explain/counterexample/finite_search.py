@@ -271,11 +271,11 @@ def _scopes_of_numerals(numerals: Sequence[int], scopes: Sequence[SearchBounds])
 def statements(obligation: Obligation) -> list[Term] | None:
     """The hypotheses as formulas; None if one of them cannot be evaluated.
 
-    ASSUME/PROVE facts that declare constants become universal formulas.  A fact that declares operators, such
-    as an induction principle, is left out if it mentions none of the obligation's own symbols: it holds in
-    all interpretations.
+    ASSUME/PROVE facts that declare constants become universal formulas.  A fact that declares operators
+    cannot be evaluated.  It is left out only if it is a theorem of the library, such as an induction
+    principle, which holds in all interpretations.  An assumption or a lemma of that form may be false.
     """
-    own = frozenset(obligation.declared)
+    library = {fact.place for fact in obligation.rests_on if fact.kind == "trusted-library"}
     out: list[Term] = []
     for h in obligation.hypotheses:
         if isinstance(h.statement, Term):
@@ -284,7 +284,7 @@ def statements(obligation: Obligation) -> list[Term] | None:
         closed = _closed(h.statement)
         if closed is not None:
             out.append(closed)
-        elif not _general(h.statement, own):
+        elif h.place not in library:
             return None
     return out
 
@@ -300,25 +300,6 @@ def _closed(statement: Sequent) -> Term | None:
 
     schema = matrix(statement, lambda t: t, hidden)
     return None if schema is None or schema.operators else close(schema, hidden)
-
-
-def _general(statement: Sequent, own: frozenset[Symbol]) -> bool:
-    """Whether the sequent mentions only its own declared symbols and constant definitions."""
-    new: set[Symbol] = set()
-    for e in statement.context:
-        if isinstance(e, New):
-            new.add(e.symbol)
-            if e.domain is not None and not (_used(e.domain) <= new):
-                return False
-        elif isinstance(e, Sequent) or not (_used(e) <= new):
-            return False
-    return _used(statement.goal) <= new and new.isdisjoint(own)
-
-
-def _used(term: Term) -> frozenset[Symbol]:
-    return frozenset(
-        s for s in symbols_of(term) if not (s.kind is Kind.DEFINED and s.level is Level.CONSTANT)
-    )
 
 
 def _assumptions(obligation: Obligation) -> list[tuple[str, Term]]:
