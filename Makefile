@@ -20,7 +20,7 @@ PYTEST_ARGS ?= -q -n auto --dist worksteal
 SPECS ?=
 
 .DEFAULT_GOAL := help
-.PHONY: help verify test test-drills test-ci test-all lint docs bench infer-bench drills corpus find-again soundness differential drill-missing lock release-check clean
+.PHONY: help verify test test-drills test-ci test-all lint docs bench infer-bench drills corpus find-again soundness differential random-proofs drill-missing lock release-check clean
 
 help:
 	@echo 'make verify                 prove the systems in specs/'
@@ -40,6 +40,7 @@ help:
 	@echo 'make lock                   write requirements/locked.txt anew, with hashes'
 	@echo 'make release-check          build the release, install it in clean environments, use it'
 	@echo 'make differential           20,000 random theorems: encodings against evaluator'
+	@echo 'make random-proofs          look for proved and false steps in random proofs; MINUTES=30 SEED=1'
 
 .venv/.runtime-stamp: $(LOCK)
 	@$(PYTHON) tools/bootstrap.py runtime
@@ -119,6 +120,11 @@ differential: .venv/.dev-stamp
 	for seed in 1 2 3 4 5 6 7 8 9 10; do \
 	TLAVERIFY_DIFFERENTIAL=2000 TLAVERIFY_DIFFERENTIAL_SEED=$$seed \
 	$(BIN)/python -m pytest -q tests/soundness/test_differential.py || exit 1; done
+
+MINUTES ?= 30
+SEED ?= 1
+random-proofs: .venv/.runtime-stamp
+	$(BIN)/python tools/proof_drill.py --minutes $(MINUTES) --seed $(SEED)
 
 # The same versions as in runtime.txt, for every platform, with the hashes that pip checks.
 lock: .venv/.dev-stamp

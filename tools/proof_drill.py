@@ -2,8 +2,8 @@
 
     python tools/proof_drill.py --minutes 30 --seed 7
 
-Module N of a run depends only on the seed and on N.  Each fault is printed as a minimised module, and the exit
-code is 1 if there is one.  ``random_proofs`` describes the method.
+Module N of a run depends only on the seed and on N.  Each fault is printed as a minimised module, and the
+exit code is 1 if there is one.  ``random_proofs`` describes the method.
 """
 
 from __future__ import annotations
@@ -12,9 +12,11 @@ import argparse
 import sys
 import time
 from collections import Counter
+from collections.abc import Iterator
+from dataclasses import replace
 from itertools import count
 
-from random_proofs.judge import judge_module
+from random_proofs.judge import Judgement, judge_module
 from random_proofs.proofs import generate_module
 from random_proofs.semantics import IllFormed
 from random_proofs.shrink import shrink_module
@@ -23,10 +25,20 @@ from random_proofs.trees import Module, Printer
 from tlaverify.api import Options
 from tlaverify.session.prove import Prover
 
+OPTIONS = Options(jobs=1, budget=0.05, portfolio="first", encodings=("typed-def",))
+_DEFECT_PREFIX = 50
+"""Internal errors whose messages begin alike are shown once."""
 
-def start_prover(portfolio: str = "first") -> Prover:
-    """One worker with small budgets: the obligations are tiny, and half of them are false."""
-    return Prover(Options(jobs=1, budget=0.05, portfolio=portfolio, encodings=("typed-def",)))
+
+def judge_modules(seed: int, first: int, prover: Prover) -> Iterator[tuple[int, Judgement, Prover]]:
+    """Each module's number and judgement, and the prover that gave the verdicts.
+
+    Half of the obligations are false, and fail in every pass.  So only a few modules get all encodings.
+    """
+    thorough = Prover(replace(prover.options, portfolio="probe", encodings=None), pool=prover.pool)
+    for number in count(first):
+        chosen = thorough if number % 10 == 9 else prover
+        yield number, judge_module(generate_module(f"{seed}/{number}"), chosen), chosen
 
 
 def describe_fault(module: Module, prover: Prover) -> str:
@@ -43,7 +55,7 @@ def describe_fault(module: Module, prover: Prover) -> str:
     smallest = shrink_module(module, fails)
     judgement = judge_module(smallest, prover)
     problems = [f"the step in line {line} is proved, but it is false" for line in judgement.faults]
-    problems += (f"internal error: {message}" for message in judgement.defects)
+    problems += dict.fromkeys(judgement.defects)
     return "\n".join([*problems, Printer(smallest).text])
 
 
@@ -53,20 +65,20 @@ def main() -> int:
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--first", type=int, default=0, help="the number of the first module")
     parser.add_argument("--faults", type=int, default=10, help="stop after this many faulty modules")
-    parser.add_argument("--portfolio", default="first", help="the solver passes")
     arguments = parser.parse_args()
     started, totals = time.monotonic(), Counter[str]()
-    with start_prover(arguments.portfolio) as prover:
-        for number in count(arguments.first):
-            if time.monotonic() - started > 60 * arguments.minutes or totals["faulty"] >= arguments.faults:
-                break
-            module = generate_module(f"{arguments.seed}/{number}")
-            judgement = judge_module(module, prover)
+    defects: set[str] = set()
+    with Prover(OPTIONS) as prover:
+        for number, judgement, used in judge_modules(arguments.seed, arguments.first, prover):
             totals.update(judgement.counts, modules=1)
-            if judgement.faults or judgement.defects:
+            new_defects = {message[:_DEFECT_PREFIX] for message in judgement.defects} - defects
+            defects |= new_defects
+            if judgement.faults or new_defects:
                 totals["faulty"] += 1
                 print(f"module {number}, after {time.monotonic() - started:.0f} s:")
-                print(describe_fault(judgement.module, prover), flush=True)
+                print(describe_fault(judgement.module, used), flush=True)
+            if time.monotonic() - started > 60 * arguments.minutes or totals["faulty"] >= arguments.faults:
+                break
     print(
         f"{totals['modules']} modules with {totals['steps']} steps in {time.monotonic() - started:.0f} s: "
         f"{totals['proved']} proved, {totals['false']} false, {totals['rejected']} rejected; "

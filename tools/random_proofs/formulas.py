@@ -24,9 +24,9 @@ _NAMES: Final = {
     Signature("f", "vv"): "R", Signature("f", "f"): "Op",
 }
 _AWKWARD: Final = {
-    **dict.fromkeys(("and", "or", "not", "ite", "true", "false"), 6),
+    **dict.fromkeys(("and", "or", "not", "ite"), 15),
     **dict.fromkeys(("xor", "distinct", "let", "forall", "exists", "select", "store", "as", "div", "abs"), 1),
-    **dict.fromkeys(("Int", "Bool", "U", "x1", "x_1", "_x", "1x", "mem", "prime"), 1),
+    **dict.fromkeys(("true", "false", "Int", "Bool", "U", "x1", "x_1", "_x", "1x", "mem", "prime"), 1),
 }
 """Names that mean something in SMT-LIB, or that resemble generated names, with weights."""
 _OPERATORS: Final = (
@@ -110,12 +110,12 @@ class Formulas:
         return Node(op, tuple(self.make_expression(s, names, level, depth - 1) for s in sorts), bound)
 
     def make_use(self, name: str, names: Sequence[str]) -> Node:
-        """A small formula that mentions a new name."""
+        """A small formula that mentions a new name, if one is found."""
         for _ in range(20):
             formula = self.make_expression("f", names, ACTION, self._dice.choice((0, 1, 2)))
             if any(node.name == name for node in formula.walk()):
-                break
-        return formula
+                return formula
+        return self.make_expression("f", names, ACTION, 0)
 
     def make_formula(self, names: Sequence[str], earlier: Sequence[Node], level: int) -> Node:
         """A new formula, or an earlier one with up to three changes."""
@@ -127,9 +127,14 @@ class Formulas:
         return formula
 
     def make_variations(self, formula: Node) -> list[Node]:
-        """The formula, one of its parts, and the formula under each modality."""
-        part = self._dice.choice([node for node in formula.walk() if self._sort(node) == "f"])
-        return [formula, part, *(_add_prefix(prefix, formula) for prefix in _PREFIXES if prefix != "~")]
+        """The formula, its parts, and the formula under a few modalities."""
+        parts = [arg for arg in formula.args if self._sort(arg) == "f"]
+        prefixes = {self._dice.pick_weighted(_PREFIXES): None for _ in range(4)}
+        return [formula, *parts, *(_add_prefix(prefix, formula) for prefix in prefixes)]
+
+    def is_plain(self, formula: Node) -> bool:
+        """Whether the formula mentions only names of values."""
+        return all(node.op != "name" or self.signatures[node.name] == VALUE for node in formula.walk())
 
     def _change(self, formula: Node, names: Sequence[str], earlier: Sequence[Node]) -> Node:
         dice = self._dice

@@ -17,6 +17,7 @@ from tlaverify.api import Job, ModuleText
 from tlaverify.kernel.verdict import word
 from tlaverify.schedule.job import Goal
 from tlaverify.session.prove import Prover
+from tlaverify.session.results import reason
 
 
 @dataclass
@@ -96,7 +97,8 @@ class _Judge:
     def __init__(self, module: Module, prover: Prover) -> None:
         printer = Printer(module)
         project = Job().project(ModuleText("Random.tla", printer.text), "")
-        self.judgement = Judgement(module, [], [d.message for d in project.diagnostics if d.code == "internal"])
+        defects = [f"internal error: {d.message}" for d in project.diagnostics if d.code == "internal"]
+        self.judgement = Judgement(module, defects=defects)
         self.excused = False
         self.failed: dict[Path, set[str]] = {}
         self._lines = {path: line for line, path in printer.paths.items()}
@@ -106,6 +108,8 @@ class _Judge:
         for _, result in prover.results(Goal(o) for o in project.obligations):
             path = printer.paths[result.place.line]
             self._verdicts.setdefault(path, []).append(word(result.verdict))
+            if reason(result.verdict).startswith("internal error"):
+                self.judgement.defects.append(reason(result.verdict))
             # A theorem can be cited by its formula.  The program must then report that.
             theorems = (printer.paths[c.place.line] for c in result.rests_on if c.kind == "theorem")
             self._cited.setdefault(path, set()).update(theorems)
@@ -117,7 +121,8 @@ class _Judge:
             path = (*around, index)
             if step.keyword == "MODULE" and isinstance(step.proof, tuple):
                 self.walk(step.proof, path, context, known)
-                inner = {unit.name: self._established.get((*path, n), True) for n, unit in enumerate(step.proof)}
+                units = enumerate(step.proof)
+                inner = {unit.name: self._established.get((*path, n), True) for n, unit in units}
                 known = replace(known, established=inner)
             elif step.keyword == "USE" and isinstance(step.body, By):
                 known = replace(known, usable=known.supports(step.body))
