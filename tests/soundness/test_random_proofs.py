@@ -17,14 +17,14 @@ from random_proofs.trees import Declaration, Module, Node, Printer, Sequent, app
 from tlaverify.api import Options
 from tlaverify.session.prove import Prover
 
-SEED, MODULES = 2, 50
+SEED, FIRST, MODULES = 1, 60, 80
 
 
 @pytest.mark.slow
 def test_no_false_step_is_proved() -> None:
     totals = Counter[str]()
     with Prover(OPTIONS) as prover:
-        for _, judgement, used in islice(judge_modules(SEED, 0, prover), MODULES):
+        for _, judgement, used in islice(judge_modules(SEED, FIRST, prover), MODULES):
             assert not (judgement.faults or judgement.defects), describe_fault(judgement.module, used)
             totals.update(judgement.counts)
     # The run means little unless the program reads the modules, and both kinds of steps are frequent.

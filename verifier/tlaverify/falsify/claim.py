@@ -27,7 +27,7 @@ class StatedTheorem:
 
 
 @dataclass(frozen=True, slots=True)
-class Claim:
+class TheoremClaim:
     """A statement in parts.
 
     symbols   the constants, variables and NEW symbols to interpret.  Any other symbol is Undefined.
@@ -63,7 +63,7 @@ def theorems_in(module: ModuleInfo, around: Sequence[Term | Sequent] = ()) -> It
             yield from theorems_in(unit.module, assumptions)
 
 
-def split_theorem(theorem: StatedTheorem) -> Claim:
+def split_theorem(theorem: StatedTheorem) -> TheoremClaim:
     """The claim that the theorem follows from the assumptions in its scope."""
     statement, assumptions = theorem.unit.statement, theorem.assumptions
     sequent = statement if isinstance(statement, Sequent) else Sequent((), statement)
@@ -89,7 +89,7 @@ def split_theorem(theorem: StatedTheorem) -> Claim:
             continue
         for part in all_conjuncts(premise, executable):
             (fairness if _mentions_fairness(part, executable) else plain).append(part)
-    return Claim(
+    return TheoremClaim(
         (*symbols, *opened.symbols), tuple(plain), tuple(fairness), tuple(rules), opened.goal, executable
     )
 

@@ -22,7 +22,7 @@ _FEW: Final = 4
 """An infinite set yields one of its first few samples, so that values often coincide."""
 
 
-class Table:
+class Lookup:
     """An operator whose results are drawn when they are first needed.
 
     constant  whether it has one result for all arguments.  Only then can the evaluator decide a quantifier
@@ -81,9 +81,9 @@ class Values:
             elements = [*range(1, len(elements) + 1)]  # a sequence
         return function({key: self.draw_value(sort.parts[1], depth - 1) for key in elements})
 
-    def draw_operator(self, sort: Sort) -> Table:
+    def draw_operator(self, sort: Sort) -> Lookup:
         """An operator with results of the sort."""
-        return Table(lambda: self.draw_value(sort), constant=self.random.random() < 0.3)
+        return Lookup(lambda: self.draw_value(sort), constant=self.random.random() < 0.3)
 
     def draw_element(self, among: Value) -> Value | None:
         """An element of a set, which may be huge or infinite; None if none was found."""

@@ -22,8 +22,8 @@ from tlaverify.evaluate.machine import Result
 from tlaverify.evaluate.sorts import Sorts
 from tlaverify.evaluate.values import Function, Undefined, Value
 from tlaverify.evaluate.work import Work
-from tlaverify.falsify.claim import Claim
-from tlaverify.falsify.draw import Table, Values
+from tlaverify.falsify.claim import TheoremClaim
+from tlaverify.falsify.draw import Lookup, Values
 from tlaverify.falsify.interpretation import ClaimMachine, SmallInterpretation, needs_table
 from tlaverify.kernel.term import Apply, Bind, Binder, Level, Symbol, Term, is_builtin, is_builtin_of
 
@@ -48,8 +48,8 @@ class Guide(ClaimMachine):
     _trail     the assignments so far, for backtracking; the frame is None for a constant.
     """
 
-    def __init__(self, claim: Claim, sorts: Sorts, source: Values, work: Work) -> None:
-        self._meanings: Final[dict[Symbol, Value | Table]] = {
+    def __init__(self, claim: TheoremClaim, sorts: Sorts, source: Values, work: Work) -> None:
+        self._meanings: Final[dict[Symbol, Value | Lookup]] = {
             symbol: source.draw_operator(sorts.of(symbol)) for symbol in claim.symbols if needs_table(symbol)
         }
         super().__init__(self._meanings, claim.definitions, work)

@@ -13,7 +13,7 @@ from tlaverify.evaluate.lasso import LassoMachine, always
 from tlaverify.evaluate.machine import Result
 from tlaverify.evaluate.values import FALSE, Truth, Undefined, Value, to_text
 from tlaverify.evaluate.work import Work
-from tlaverify.falsify.draw import Table
+from tlaverify.falsify.draw import Lookup
 from tlaverify.kernel.sequent import Definition, New, Sequent
 from tlaverify.kernel.term import Apply, Level, Symbol, Term
 
@@ -29,14 +29,14 @@ class SmallInterpretation:
     arguments, ``constants`` has a table for it, whose first arguments are the values of this variable.
     """
 
-    constants: Mapping[Symbol, Value | Table]
+    constants: Mapping[Symbol, Value | Lookup]
     states: Sequence[dict[Symbol, Value]]
     loop: int
 
     def lines(self) -> Iterator[str]:
         """The interpretation as text."""
         for symbol, meaning in self.constants.items():
-            if not isinstance(meaning, Table):
+            if not isinstance(meaning, Lookup):
                 yield f"{_name(symbol)} = {to_text(meaning)}"
                 continue
             for args, result in meaning.results.items():
@@ -63,7 +63,7 @@ class ClaimMachine(LassoMachine):
     """A machine that knows the meaning of NEW symbols of all levels."""
 
     def __init__(
-        self, constants: Mapping[Symbol, Value | Table], definitions: Mapping[Symbol, Definition], work: Work
+        self, constants: Mapping[Symbol, Value | Lookup], definitions: Mapping[Symbol, Definition], work: Work
     ) -> None:
         # In ascending order, CHOOSE may pick different elements from a finite set and from an equal set that
         # is written as a subset of Int.  In descending order, the second choice is Undefined.

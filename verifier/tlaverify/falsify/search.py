@@ -13,7 +13,7 @@ from tlaverify.evaluate.lasso import link_lasso
 from tlaverify.evaluate.sorts import Sorts
 from tlaverify.evaluate.values import Undefined, Unlisted, Value
 from tlaverify.evaluate.work import OutOfFuel, Work
-from tlaverify.falsify.claim import Claim
+from tlaverify.falsify.claim import TheoremClaim
 from tlaverify.falsify.draw import Values
 from tlaverify.falsify.guide import Guide
 from tlaverify.falsify.interpretation import ClaimMachine, SmallInterpretation
@@ -32,7 +32,7 @@ _MAX_LISTED: Final = 600
 
 
 @dataclass(frozen=True, slots=True)
-class Finding:
+class Trial:
     """The result of testing a theorem.
 
     tested          whether the conclusion was decided in an interpretation that satisfies the premises.  If
@@ -44,7 +44,7 @@ class Finding:
     counterexample: SmallInterpretation | None = None
 
 
-def falsify_claim(claim: Claim, steps: int) -> Finding:
+def falsify_claim(claim: TheoremClaim, steps: int) -> Trial:
     """Test a claim within a budget of ``steps`` of the evaluator.  The result depends on nothing else."""
     mentioned, literals = _vocabulary(claim)
     claim = replace(claim, symbols=tuple(s for s in claim.symbols if s in mentioned))
@@ -60,17 +60,17 @@ def falsify_claim(claim: Claim, steps: int) -> Finding:
             guide = Guide(claim, sorts, Values(random, literals, work), work)
             if guide.start(against=attempt % 3 == 2):
                 search.follow(guide, length)
-        if search.finding.counterexample or work.steps <= 0 or not claim.symbols:
+        if search.trial.counterexample or work.steps <= 0 or not claim.symbols:
             break
-    return search.finding
+    return search.trial
 
 
 class _Search:
-    """Judges the interpretations that guides propose; ``finding`` is the result so far."""
+    """Judges the interpretations that guides propose; ``trial`` is the result so far."""
 
-    def __init__(self, claim: Claim, work: Work) -> None:
+    def __init__(self, claim: TheoremClaim, work: Work) -> None:
         self._claim, self._work = claim, work
-        self.finding = Finding()
+        self.trial = Trial()
 
     def follow(self, guide: Guide, length: int) -> None:
         """Judge a behaviour of this length, and longer ones while only fairness excuses the conclusion."""
@@ -79,7 +79,7 @@ class _Search:
                 return
 
     def _judge(self, interpretation: SmallInterpretation) -> bool:
-        """Update ``finding``.  Returns whether only fairness keeps the lasso from being a counterexample."""
+        """Update ``trial``.  Returns whether only fairness keeps the lasso from being a counterexample."""
         claim = self._claim
         machine = ClaimMachine(interpretation.constants, claim.definitions, self._work)
         machine.candidates = interpretation.states
@@ -89,20 +89,20 @@ class _Search:
             return all(machine.truth(formula, {}, first) is True for formula in formulas)
 
         held = machine.truth(claim.conclusion, {}, first)
-        if isinstance(held, Undefined) or (held and self.finding.tested):
+        if isinstance(held, Undefined) or (held and self.trial.tested):
             return False  # the premises could change nothing
         if not hold(claim.premises) or not all(machine.obeys(rule, first) for rule in claim.rules):
             return False
         if held:
-            self.finding = Finding(tested=True)
+            self.trial = Trial(tested=True)
         elif hold(claim.fairness):
-            self.finding = Finding(tested=True, counterexample=interpretation)
+            self.trial = Trial(tested=True, counterexample=interpretation)
         else:
             return True
         return False
 
 
-def _vocabulary(claim: Claim) -> tuple[set[Symbol], list[Value]]:
+def _vocabulary(claim: TheoremClaim) -> tuple[set[Symbol], list[Value]]:
     """The symbols, and the numbers and strings, that the claim mentions directly or through definitions."""
     symbols: set[Symbol] = set()
     literals: dict[Value, None] = {}
