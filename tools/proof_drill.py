@@ -72,7 +72,8 @@ def main() -> int:
         for number, judgement, used in judge_modules(arguments.seed, arguments.first, prover):
             totals.update(judgement.counts, modules=1)
             new_defects = {message[:_DEFECT_PREFIX] for message in judgement.defects} - defects
-            defects |= new_defects
+            if not judgement.faults:  # otherwise the module is minimised for its fault
+                defects |= new_defects
             if judgement.faults or new_defects:
                 totals["faulty"] += 1
                 print(f"module {number}, after {time.monotonic() - started:.0f} s:")

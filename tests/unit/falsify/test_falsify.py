@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from tlaverify.falsify.claim import split_theorem, theorems_in
-from tlaverify.falsify.search import Trial, falsify_claim
+from tlaverify.falsify.search import SearchOutcome, falsify_claim
 from tlaverify.semantics.load import load_module
 from tlaverify.session.testing import GATE_STEPS
 
@@ -70,8 +70,8 @@ UNDETERMINED = [
 ]
 
 
-def trial_of(text: str, folder: Path) -> Trial:
-    """The trial for the last theorem of a module."""
+def outcome_of(text: str, folder: Path) -> SearchOutcome:
+    """The outcome for the last theorem of a module."""
     (folder / "M.tla").write_text(f"{text}\n====\n", encoding="utf-8")
     *_, theorem = theorems_in(load_module(folder / "M.tla").main)
     return falsify_claim(split_theorem(theorem), GATE_STEPS)
@@ -79,13 +79,13 @@ def trial_of(text: str, folder: Path) -> Trial:
 
 @pytest.mark.parametrize(("false", "true"), TWINS)
 def test_a_false_statement_fails_and_its_twin_passes(false: str, true: str, tmp_path: Path) -> None:
-    assert trial_of(MODULE + false, tmp_path).counterexample is not None
-    assert trial_of(MODULE + true, tmp_path) == Trial(tested=True)
+    assert outcome_of(MODULE + false, tmp_path).counterexample is not None
+    assert outcome_of(MODULE + true, tmp_path) == SearchOutcome(tested=True)
 
 
 @pytest.mark.parametrize("statement", UNDETERMINED)
 def test_what_cannot_be_evaluated_is_not_tested(statement: str, tmp_path: Path) -> None:
-    assert trial_of(MODULE + statement, tmp_path) == Trial(tested=False)
+    assert outcome_of(MODULE + statement, tmp_path) == SearchOutcome(tested=False)
 
 
 @pytest.mark.parametrize(
@@ -97,12 +97,12 @@ def test_what_cannot_be_evaluated_is_not_tested(statement: str, tmp_path: Path) 
     ],
 )
 def test_choices_and_growing_values_cause_no_alarm(statement: str, tmp_path: Path) -> None:
-    assert trial_of(MODULE + statement, tmp_path).counterexample is None
+    assert outcome_of(MODULE + statement, tmp_path).counterexample is None
 
 
 def test_only_the_assumptions_in_scope_count(tmp_path: Path) -> None:
     head = "---- MODULE M ----\nCONSTANT c\n"
     nested = "---- MODULE Inner ----\nTHEOREM c = 1\n===="
-    assert trial_of(f"{head}AXIOM c = 1\n{nested}", tmp_path) == Trial(tested=True)
-    assert trial_of(f"{head}{nested}\nAXIOM c = 1", tmp_path).counterexample is not None
-    assert trial_of(f'{head}AXIOM 1 = "a"\nTHEOREM FALSE', tmp_path) == Trial(tested=False)
+    assert outcome_of(f"{head}AXIOM c = 1\n{nested}", tmp_path) == SearchOutcome(tested=True)
+    assert outcome_of(f"{head}{nested}\nAXIOM c = 1", tmp_path).counterexample is not None
+    assert outcome_of(f'{head}AXIOM 1 = "a"\nTHEOREM FALSE', tmp_path) == SearchOutcome(tested=False)

@@ -32,7 +32,7 @@ _MAX_LISTED: Final = 600
 
 
 @dataclass(frozen=True, slots=True)
-class Trial:
+class SearchOutcome:
     """The result of testing a theorem.
 
     tested          whether the conclusion was decided in an interpretation that satisfies the premises.  If
@@ -44,7 +44,7 @@ class Trial:
     counterexample: SmallInterpretation | None = None
 
 
-def falsify_claim(claim: TheoremClaim, steps: int) -> Trial:
+def falsify_claim(claim: TheoremClaim, steps: int) -> SearchOutcome:
     """Test a claim within a budget of ``steps`` of the evaluator.  The result depends on nothing else."""
     mentioned, literals = _vocabulary(claim)
     claim = replace(claim, symbols=tuple(s for s in claim.symbols if s in mentioned))
@@ -60,17 +60,17 @@ def falsify_claim(claim: TheoremClaim, steps: int) -> Trial:
             guide = Guide(claim, sorts, Values(random, literals, work), work)
             if guide.start(against=attempt % 3 == 2):
                 search.follow(guide, length)
-        if search.trial.counterexample or work.steps <= 0 or not claim.symbols:
+        if search.outcome.counterexample or work.steps <= 0 or not claim.symbols:
             break
-    return search.trial
+    return search.outcome
 
 
 class _Search:
-    """Judges the interpretations that guides propose; ``trial`` is the result so far."""
+    """Judges the interpretations that guides propose; ``outcome`` is the result so far."""
 
     def __init__(self, claim: TheoremClaim, work: Work) -> None:
         self._claim, self._work = claim, work
-        self.trial = Trial()
+        self.outcome = SearchOutcome()
 
     def follow(self, guide: Guide, length: int) -> None:
         """Judge a behaviour of this length, and longer ones while only fairness excuses the conclusion."""
@@ -79,7 +79,7 @@ class _Search:
                 return
 
     def _judge(self, interpretation: SmallInterpretation) -> bool:
-        """Update ``trial``.  Returns whether only fairness keeps the lasso from being a counterexample."""
+        """Update ``outcome``.  Returns whether only fairness keeps the lasso from being a counterexample."""
         claim = self._claim
         machine = ClaimMachine(interpretation.constants, claim.definitions, self._work)
         machine.candidates = interpretation.states
@@ -89,14 +89,14 @@ class _Search:
             return all(machine.truth(formula, {}, first) is True for formula in formulas)
 
         held = machine.truth(claim.conclusion, {}, first)
-        if isinstance(held, Undefined) or (held and self.trial.tested):
+        if isinstance(held, Undefined) or (held and self.outcome.tested):
             return False  # the premises could change nothing
         if not hold(claim.premises) or not all(machine.obeys(rule, first) for rule in claim.rules):
             return False
         if held:
-            self.trial = Trial(tested=True)
+            self.outcome = SearchOutcome(tested=True)
         elif hold(claim.fairness):
-            self.trial = Trial(tested=True, counterexample=interpretation)
+            self.outcome = SearchOutcome(tested=True, counterexample=interpretation)
         else:
             return True
         return False

@@ -10,7 +10,7 @@ from functools import partial
 from typing import Final
 
 from tlaverify.falsify.claim import StatedTheorem, split_theorem, theorems_in
-from tlaverify.falsify.search import Trial, falsify_claim
+from tlaverify.falsify.search import SearchOutcome, falsify_claim
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.session.project import Project
@@ -36,17 +36,17 @@ def falsify_proved(run: Run, project: Project, steps: int) -> Run:
             if theorem.verdict != "proved" or theorem.outline.place not in stated:
                 continue
             try:
-                trial = deeply(partial(_falsify, stated[theorem.outline.place], steps))
+                outcome = deeply(partial(_falsify, stated[theorem.outline.place], steps))
             except KeyboardInterrupt:
                 return replace(run, interrupted=True)
-            if trial.tested:
+            if outcome.tested:
                 tested.append(theorem.outline.id)
-            if trial.counterexample is not None:
-                errors.append(_describe_error(theorem, tuple(trial.counterexample.lines())))
+            if outcome.counterexample is not None:
+                errors.append(_describe_error(theorem, tuple(outcome.counterexample.lines())))
     return replace(run, tested=tuple(tested), diagnostics=(*run.diagnostics, *errors))
 
 
-def _falsify(theorem: StatedTheorem, steps: int) -> Trial:
+def _falsify(theorem: StatedTheorem, steps: int) -> SearchOutcome:
     return falsify_claim(split_theorem(theorem), steps)
 
 
