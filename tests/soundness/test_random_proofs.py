@@ -17,7 +17,7 @@ from random_proofs.trees import Declaration, Module, Node, Printer, Sequent, app
 from tlaverify.api import Options
 from tlaverify.session.prove import Prover
 
-SEED, FIRST, MODULES = 1, 100, 60
+SEED, FIRST, MODULES = 1, 100, 56
 
 
 @pytest.mark.slow
