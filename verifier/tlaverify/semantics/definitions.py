@@ -45,8 +45,8 @@ def define_operator(
             return scope.bind(unit.name, known), known
     params, body, text = _body(elab, unit, scope, None)
     info = info_of(elab.levels.of(body), params)
-    if params and any(elab.rigid_arguments(body)):
-        info = replace(info, needs_rigid=True)
+    if params and any(elab.limited_arguments(body)):
+        info = replace(info, strict=True)
     symbol = Symbol(unit.name, Kind.DEFINED, len(params), info.level, scope.origin)
     closed = lambda_(params, body)
     recursive, place = forward is not None, scope.place(unit.span)

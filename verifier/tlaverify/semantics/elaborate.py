@@ -97,7 +97,7 @@ ResolvedFact = NamedFact | StepFact | BackendFact | ModuleFact | FormulaFact
 def expression(node: ast.Expr, scope: Scope) -> Term:
     """Elaborate an expression, with its arities and levels checked."""
     elab = Elaborator(scope)
-    return elab.require_rigid_arguments(elab.expression(node, scope), node.span, scope)
+    return elab.require_strict_limits(elab.expression(node, scope), node.span, scope)
 
 
 def formula(node: ast.Expr, scope: Scope) -> Term:

@@ -37,7 +37,7 @@ class Elaborator(Names):
     @checked_pass()
     def body(self, node: ast.Expr, scope: Scope) -> Term:
         """The term of a whole definition or statement.  Its labels are numbered from here."""
-        return self.require_rigid_arguments(self._numbered_from(scope, node, scope), node.span, scope)
+        return self.require_strict_limits(self._numbered_from(scope, node, scope), node.span, scope)
 
     def quoted(self, node: ast.Expr, scope: Scope) -> Term:
         """The term of a part that a subexpression reference names; its labels are numbered already."""

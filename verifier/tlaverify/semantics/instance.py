@@ -200,10 +200,10 @@ class _Inlined(Mapping[str, Entry]):
             raise KeyError(name)
         d, work = entry.definition, self._work
         unchanged = d.symbol not in work.touched and d.symbol not in work.binding
-        if unchanged and (d.symbol in self._scope.definitions or entry.info.needs_rigid):
+        if unchanged and (d.symbol in self._scope.definitions or entry.info.strict):
             return entry
-        if entry.info.needs_rigid:
-            return Unsupported(name, "an INSTANCE inside LET cannot check that its arguments are constant")
+        if entry.info.strict or work.captures(d.symbol):
+            return Unsupported(name, "an INSTANCE inside LET cannot limit its arguments under ENABLED")
         own, body = open_lambda(d.operator)
         try:
             body = expand_all(body, work.module.scope.definitions)

@@ -118,6 +118,13 @@ class ModuleInstance:
                 raise
         return self._copies[old]
 
+    def captures(self, old: Symbol) -> bool:
+        """Whether the ENABLED in a renamed definition could bind the primed variables of an argument.
+
+        It must not: "Specifying Systems" gives the variables that it binds new names.
+        """
+        return self._rule.renames_variables and old in self.touched and old in self._rule.binding_operators
+
     def _add_copy(self, old: Symbol) -> None:
         d = self.module.scope.definitions[old]
         arity = len(self.params) + len(d.params)
@@ -127,6 +134,8 @@ class ModuleInstance:
             self._copies[old] = symbol
             info = self.infos[old]
             limits, leibniz = self.limits + info.limits, (False,) * len(self.params) + info.leibniz
+            if self.captures(old):
+                info, limits = replace(info, strict=True), tuple(map(_without_primes, limits))
             self.infos[symbol] = replace(
                 info, level=symbol.level, weights=(True,) * arity, limits=limits, leibniz=leibniz
             )
@@ -141,12 +150,19 @@ class ModuleInstance:
             self._copies[old] = Symbol(name, Kind.DEFINED, arity, info.level, scope)
             given = (Level.CONSTANT,) * len(own) if constant else self.infos[old].limits
             limits = tuple(map(min, info.limits, self.limits + given))
-            needs_rigid = constant or self.infos[old].needs_rigid
-            self.infos[self._copies[old]] = replace(info, limits=limits, needs_rigid=needs_rigid)
+            if self.captures(old):
+                limits = tuple(_without_primes(limit) for limit in limits)
+            strict = constant or self.captures(old) or self.infos[old].strict
+            self.infos[self._copies[old]] = replace(info, limits=limits, strict=strict)
         symbol, closed = self._copies[old], lambda_(params, body)
         self.definitions[symbol] = Definition(
             symbol, closed.params, closed.body, self.infos[symbol].leibniz, d.recursive, d.place
         )
+
+
+def _without_primes(limit: Level) -> Level:
+    """The limit that keeps primes away from an argument.  STATE means that the operator may prime it."""
+    return {Level.ACTION: Level.STATE, Level.STATE: Level.CONSTANT}.get(limit, limit)
 
 
 def _module(node: ast.InstanceDef, scope: Scope) -> ModuleInfo:

@@ -49,23 +49,23 @@ class LevelChecks:
                 span,
             )
 
-    def rigid_arguments(self, term: Term) -> Iterator[tuple[Symbol, Term]]:
-        """The arguments in ``term`` that have to be rigid, with their operators."""
+    def limited_arguments(self, term: Term) -> Iterator[tuple[Symbol, Term, Level]]:
+        """Each argument of an operator with strict limits in ``term``, with the operator and the limit."""
         operators = self._definitions.operators
         for part in subterms(term):
             if isinstance(part, Apply) and part.args and part.op.kind is Kind.DEFINED:
                 info = operators.get(part.op)
-                if info is not None and info.needs_rigid:
+                if info is not None and info.strict:
                     limited = zip(part.args, info.limits, strict=True)
-                    yield from ((part.op, arg) for arg, limit in limited if limit is Level.CONSTANT)
+                    yield from ((part.op, arg, limit) for arg, limit in limited if limit < Level.ACTION)
 
-    def require_rigid_arguments(self, term: Term, span: ast.Span, scope: Scope) -> Term:
+    def require_strict_limits(self, term: Term, span: ast.Span, scope: Scope) -> Term:
         """Return ``term``, unless a LAMBDA, a LET or a selector in it could evade an operator's limits."""
-        for op, arg in self.rigid_arguments(term):
-            # A fresh variable is a parameter of the definition, which then needs rigid arguments itself.
-            if Levels().of(arg) is not Level.CONSTANT or not all(v.rigid or v.is_fresh for v in arg.free):
-                hint = "apply it directly to constants, or to variables of quantifiers"
-                message = f"an instance expands the ENABLED in `{op.name}`, so its arguments must be constant"
+        for op, arg, limit in self.limited_arguments(term):
+            # A fresh variable is a parameter of the definition, whose own limits are then strict.
+            if Levels().of(arg) > limit or not all(v.rigid or v.is_fresh for v in arg.free):
+                message = f"`{op.name}` has a parameter under the ENABLED of an instance"
+                hint = f"apply it directly, and to {LEVEL_WORDS[limit]}"
                 raise refuse("level", message, scope, span, hints=(hint,))
         return term
 

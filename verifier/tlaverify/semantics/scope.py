@@ -31,14 +31,14 @@ class OperatorInfo:
     weights  for each parameter, whether the argument's level affects that of the value.
     limits   for each parameter, the maximal level of the argument.
     leibniz  for each parameter, whether equal arguments give equal values.
-    needs_rigid  whether the definition is only right for rigid arguments, where the limit is CONSTANT.
+    strict   whether the definition is wrong for arguments above the limits, so that none may evade them.
     """
 
     level: Level
     weights: tuple[bool, ...] = ()
     limits: tuple[Level, ...] = ()
     leibniz: tuple[bool, ...] = ()
-    needs_rigid: bool = False
+    strict: bool = False
 
     @staticmethod
     def least(arity: int) -> OperatorInfo:
@@ -52,7 +52,7 @@ class OperatorInfo:
             tuple(x or y for x, y in zip(self.weights, other.weights, strict=True)),
             tuple(min(x, y) for x, y in zip(self.limits, other.limits, strict=True)),
             tuple(x and y for x, y in zip(self.leibniz, other.leibniz, strict=True)),
-            self.needs_rigid or other.needs_rigid,
+            self.strict or other.strict,
         )
 
 

@@ -29,7 +29,7 @@ def declare(elab: Elaborator, node: ast.NewDecl, scope: Scope) -> tuple[New, Sco
     kind, level = _NEW_KINDS[node.kind]
     domain = None
     if node.domain is not None:
-        domain = elab.require_rigid_arguments(elab.expression(node.domain, scope), node.span, scope)
+        domain = elab.require_strict_limits(elab.expression(node.domain, scope), node.span, scope)
         elab.require(domain, Level.ACTION, node.domain.span, scope, "a set")
     like = declared_symbol(node.op.name, kind, node.op.arity, level)
     symbol = local_symbol(like, scope.origin, len(scope.declared))
