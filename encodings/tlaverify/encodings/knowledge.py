@@ -136,7 +136,9 @@ class Knowledge:
                 return TRUE if decided else FALSE
         if op is smt.EQ:
             mirrored = smt.mirrored(e)
-            return TRUE if mirrored in self._true else FALSE if mirrored in self._false else e
+            if mirrored in self._true:
+                return TRUE
+            return FALSE if mirrored in self._false else e
         if op is smt.AND:
             return smt.conj([self.simplify(a) for a in e.args])
         if op is smt.OR:

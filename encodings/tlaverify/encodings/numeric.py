@@ -45,7 +45,9 @@ def _numeric_part(e: Expr) -> Expr | None:
     """The conjunction of the conjuncts that are about numbers alone; None if there are none."""
     if e.op is smt.AND:
         kept = tuple(a for a in e.args if _is_numeric(a))
-        return None if not kept else kept[0] if len(kept) == 1 else Expr(smt.AND, kept, BOOL)
+        if not kept:
+            return None
+        return kept[0] if len(kept) == 1 else Expr(smt.AND, kept, BOOL)
     return e if _is_numeric(e) else None
 
 

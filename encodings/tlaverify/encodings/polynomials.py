@@ -71,7 +71,8 @@ class Polynomial:
     def comparison(self, op: smt.Op) -> Expr:
         """The formula ``self op 0``, where op is ``=`` or ``<=``, divided by the greatest common divisor."""
         if not self.monomials:
-            return TRUE if (self.constant == 0 if op is smt.EQ else self.constant <= 0) else FALSE
+            holds = self.constant == 0 if op is smt.EQ else self.constant <= 0
+            return TRUE if holds else FALSE
         divisor = gcd(*(c for _, c in self.monomials))
         if op is smt.EQ:
             if self.constant % divisor:
@@ -107,7 +108,12 @@ def expanded(e: Expr, indeterminates: tuple[Expr, ...]) -> Polynomial:
         if e.op is smt.MINUS and not rest:
             return -out
         for r in rest:
-            out = out + r if e.op is smt.PLUS else out - r if e.op is smt.MINUS else out * r
+            if e.op is smt.PLUS:
+                out = out + r
+            elif e.op is smt.MINUS:
+                out = out - r
+            else:
+                out = out * r
         return out
 
     monomials: list[tuple[Expr, int]] = []

@@ -23,14 +23,13 @@ def step_names(steps: Sequence[ast.Step]) -> tuple[str, ...]:
 
     ``<1>2`` for a named step, ``<1>#3`` for an unnamed step in third place, ``<1>QED`` for QED.
     """
-    return tuple(
-        f"<{step.id.level}>QED"
-        if isinstance(step.body, ast.Qed)
-        else step.id.text
-        if step.id.label
-        else f"<{step.id.level}>#{number}"
-        for number, step in enumerate(steps, 1)
-    )
+    return tuple(_step_name(step, number) for number, step in enumerate(steps, 1))
+
+
+def _step_name(step: ast.Step, number: int) -> str:
+    if isinstance(step.body, ast.Qed):
+        return f"<{step.id.level}>QED"
+    return step.id.text if step.id.label else f"<{step.id.level}>#{number}"
 
 
 def outline_of(module: ModuleInfo) -> tuple[StepOutline, ...]:

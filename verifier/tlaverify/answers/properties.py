@@ -128,7 +128,9 @@ class PropertySearch:
         with suppress(NotExplored):
             if len(graphs) < 2 and problem.model is not None:
                 own = StateGraph(Instance(problem.system, problem.model.constants, in_order=True))
-                graphs += [own] * (bool(own.states) and all(g.states != own.states for g in graphs))
+                is_new = all(graph.states != own.states for graph in graphs)
+                if own.states and is_new:
+                    graphs.append(own)
         return Reducer(problem.system, self._formula, problem.typing.types, graphs)
 
     def _explained(self) -> ProofAttempt:

@@ -10,8 +10,8 @@ from tlaverify.api.job import Job, Module
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Error, Omitted, Proved
+from tlaverify.kernel.words import plural
 from tlaverify.report.explanations import conditions
-from tlaverify.report.tree import plural
 from tlaverify.schedule.options import Options
 from tlaverify.schedule.result import Result
 from tlaverify.schedule.worker_pool import WorkerPool

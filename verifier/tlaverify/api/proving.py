@@ -318,7 +318,7 @@ def _explained(found: FoundProof, attempt: ProofAttempt) -> FoundProof:
         behaviour = "\n".join(trace_lines(attempt.violation.trace))
         said = Diagnostic(
             "refuted", "this behaviour violates the theorem", (Annotation(place),), notes=(behaviour,),
-            hints=(f"it {missing}",) * missing.startswith("needs"),
+            hints=(f"it {missing}",) if missing.startswith("needs") else (),
         )
         sketch = SearchResult(OpenLeaf("the theorem is false"))
         return replace(found, attempt=sketch, diagnostics=(*found.diagnostics, said))

@@ -149,7 +149,9 @@ class _Slot:
         lines = textwrap.dedent("\n".join(proof.splitlines())).strip("\n").rstrip()
         head = f"{editor.text[:start]}\n{textwrap.indent(lines, ' ' * (node.span.column + 1))}"
         rest = editor.text[end:]
-        return head + "\n" * bool(rest.partition("\n")[0].strip()) + rest, len(head)
+        rest_of_line = rest.partition("\n")[0]
+        separator = "\n" if rest_of_line.strip() else ""
+        return head + separator + rest, len(head)
 
     def _refusal(self, text: str, end: int) -> TriedProof | None:
         """The result of a candidate that is not just a proof of the step; otherwise None."""

@@ -211,5 +211,7 @@ def _state(theorem: _Theorem) -> str:
     """The worst state of the theorem's own steps."""
     found = worst([r.verdict for r in theorem.results])
     if found is None or isinstance(found, Proved):
-        return "not checked" if theorem.left_out else "" if found else "omitted"
+        if theorem.left_out:
+            return "not checked"
+        return "omitted" if found is None else ""
     return word(found)

@@ -62,7 +62,8 @@ def verify_audit(selectors: Sequence[str], flags: AuditFlags) -> int:
 
         console.document(workflow_commands(problems))
     console.diagnostics(problems)
-    return first_of([exit_code(run, project), *[Exit.INCOMPLETE] * bool(problems)])
+    code = exit_code(run, project)
+    return first_of([code, Exit.INCOMPLETE]) if problems else code
 
 
 command = with_flags(

@@ -70,7 +70,10 @@ def _lines(one: FoundProof, write: bool) -> Iterator[str]:
     if one.confirmed:
         state = "proved" + (f" with {' and '.join(one.extends)} in EXTENDS" if one.extends else "")
         state += "".join(f", if {name} holds, which is {how}" for name, how in one.unproved)
-        state += (", written" if one.written else f", not written: {one.not_written}" if write else "")
+        if one.written:
+            state += ", written"
+        elif write:
+            state += f", not written: {one.not_written}"
     elif attempt.interrupted:
         state = "interrupted"
     else:

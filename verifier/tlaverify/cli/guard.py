@@ -70,7 +70,9 @@ def _failed(diagnostics: Sequence[Diagnostic], code: Exit, schema: str | None) -
     elif schema is not None:
         from tlaverify.report.document import unanswered
 
-        _print(unanswered(schema, code, diagnostics, asked or ["."] * (code is Exit.INTERRUPTED)))
+        if not asked and code is Exit.INTERRUPTED:
+            asked = ["."]
+        _print(unanswered(schema, code, diagnostics, asked))
     return code
 
 

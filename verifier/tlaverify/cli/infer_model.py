@@ -160,7 +160,8 @@ class _Printer:
         """Print lines, after an empty one if they are not the first."""
         text = list(lines)
         self._console.status()
-        self._console.lines([""] * (self._printed and bool(text and text[0])) + text)
+        needs_blank_line = self._printed and text and text[0]
+        self._console.lines(["", *text] if needs_blank_line else text)
         self._printed = self._printed or bool(text)
 
     def command(self, name: str = "") -> str:

@@ -66,13 +66,17 @@ def answer_models(
     with suppress(KeyboardInterrupt):
         if jobs <= 1 and not settings.cluster:
             for task in tasks:
-                console.lines([*[""] * bool(results), f"== {task.title}"])
+                if results:
+                    console.lines([""])
+                console.lines([f"== {task.title}"])
                 results.append(_answer(replace(task, settings=settings), console))
                 if results[-1].code is Exit.INTERRUPTED:
                     break
         else:
             for task, (result, text) in zip(tasks, _in_parallel(tasks, jobs, settings.cluster), strict=False):
-                console.lines([*[""] * bool(results), f"== {task.title}", text.rstrip("\n")])
+                if results:
+                    console.lines([""])
+                console.lines([f"== {task.title}", text.rstrip("\n")])
                 results.append(result)
     results += (_failure(task, Exit.INTERRUPTED, "interrupted") for task in tasks[len(results) :])
     console.lines(_summary(tasks, results))

@@ -45,7 +45,9 @@ def command(
         console.text(f"in {top}, where the repository begins:")
     texts: dict[str, str] = {}
     files: list[dict[str, str]] = []
-    skills = skill_dir.absolute() if skill_dir is not None else top / _SKILLS if skill else None
+    skills = top / _SKILLS if skill else None
+    if skill_dir is not None:
+        skills = skill_dir.absolute()
     for starter, file, purpose in _files(top, skills):
         text = resources.files("tlaverify.cli").joinpath(f"starters/{starter}").read_text(encoding="utf-8")
         name = (file.relative_to(top) if file.is_relative_to(top) else file).as_posix()

@@ -32,8 +32,9 @@ def compare_with_ledgers(selectors: Sequence[str], flags: LedgerFlags, all_chang
     from tlaverify.cli.console import make_console
     from tlaverify.cli.last_run import keep_record, transcript_of
     from tlaverify.cli.ledger_run import changes, exit_of, ledger_run, repair_commands, violations
+    from tlaverify.kernel.words import plural
     from tlaverify.ledger.outcomes import condensed, diagnostic_of
-    from tlaverify.report.tree import plural, summary_line
+    from tlaverify.report.tree import summary_line
 
     settings = gate_settings(flags)
     refuse_keywords(flags, ("text", "json", "github"), settings.output_format)
@@ -104,8 +105,8 @@ def _outcome(
 def _verdict_lines(work: LedgerRun, found: Sequence[Change], outcome: str) -> Iterator[str]:
     """The state of the models, and the result of the comparison."""
     from tlaverify.cli.ledger_run import open_theorems
+    from tlaverify.kernel.words import plural
     from tlaverify.ledger.outcomes import NEEDS_REPAIR, RESTATED
-    from tlaverify.report.tree import plural
 
     against = plural(len(work.listed) + len(work.models.listed), "ledger")
     worse, unproved = sum(c.regression for c in found), open_theorems(work)

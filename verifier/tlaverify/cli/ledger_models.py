@@ -14,6 +14,7 @@ from tlaverify.cli.configurations import configurations
 from tlaverify.cli.console import Console
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.words import plural
 from tlaverify.ledger.compare import ACCEPT, Change
 from tlaverify.ledger.coverage import CheckOutcome, ConfiguredModel, theorems_of
 from tlaverify.ledger.files import LedgerProblem, model_ledger_files, read_model_ledger
@@ -21,7 +22,6 @@ from tlaverify.ledger.model import ModelLedger
 from tlaverify.ledger.models import RecordedModel, compare_models, record_model
 from tlaverify.ledger.outcomes import unfinished_diagnostic
 from tlaverify.report.diagnostics import shown_path
-from tlaverify.report.tree import plural
 from tlaverify.session.folders import is_inside
 from tlaverify.session.project import Project
 from tlaverify.session.results import Run

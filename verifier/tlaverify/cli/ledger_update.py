@@ -43,11 +43,12 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     )
     from tlaverify.cli.reply import reply
     from tlaverify.cli.suggest_infer import without_theorems
+    from tlaverify.kernel.words import plural
     from tlaverify.ledger.files import write_hints, write_ledger
     from tlaverify.ledger.outcomes import condensed
     from tlaverify.report.diagnostics import shown_path
     from tlaverify.report.document import diagnostic_object
-    from tlaverify.report.tree import plural, summary_line
+    from tlaverify.report.tree import summary_line
     from tlaverify.session.exits import Exit, exit_code, first_of
 
     settings = gate_settings(flags)
@@ -140,8 +141,8 @@ def _hints(work: LedgerRun, settings: Settings) -> dict[str, list[str]]:
 
 def _write_models(work: LedgerRun, tell: _Tell) -> None:
     """Write the ledgers of the TLC models, and remove those of models that are gone."""
+    from tlaverify.kernel.words import plural
     from tlaverify.ledger.files import model_ledger_file, write_ledger
-    from tlaverify.report.tree import plural
 
     for file, _ in work.models.gone:
         file.unlink()

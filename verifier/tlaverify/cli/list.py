@@ -31,8 +31,9 @@ command = with_flags(Flags, verify_list, "SELECTOR", "What to list; without any,
 
 
 def _lines(project: Project) -> Iterator[str]:
+    from tlaverify.kernel.words import plural
     from tlaverify.report.diagnostics import shown_path
-    from tlaverify.report.tree import plural, step_title
+    from tlaverify.report.tree import step_title
 
     for module in project.modules:
         if not module.theorems:

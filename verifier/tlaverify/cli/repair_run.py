@@ -15,6 +15,7 @@ from tlaverify.cli.reply import asked_for, reply
 from tlaverify.documents.project import diff_lines
 from tlaverify.documents.repair import repair_document, repair_exit
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
+from tlaverify.kernel.words import plural
 from tlaverify.ledger.files import definition_digests
 from tlaverify.ledger.violations import violation_diagnostic
 from tlaverify.repair.protected import code_of, dependents
@@ -22,7 +23,6 @@ from tlaverify.repair.run import ModuleRepair, Repairer, RepairOptions
 from tlaverify.report.diagnostics import shown_path, source_lines
 from tlaverify.report.failures import failure
 from tlaverify.report.transcribe import checked
-from tlaverify.report.tree import plural
 from tlaverify.session.exits import Exit, first_of
 from tlaverify.session.find_modules import ModuleFile, find_modules
 from tlaverify.session.module_files import edited, replace_file

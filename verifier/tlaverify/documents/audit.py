@@ -24,7 +24,7 @@ def audit_document(result: CheckResult, denied: Sequence[Diagnostic] = ()) -> Do
         "denied": [diagnostic_object(d) for d in denied],
         "open_steps": checked.body["open_steps"],
     }
-    code = first_of([checked.exit, *[Exit.INCOMPLETE] * bool(denied)])
+    code = first_of([checked.exit, Exit.INCOMPLETE]) if denied else checked.exit
     steps = (*(Suggestion(f"remove this dependency: {d.message}") for d in denied), *checked.next)
     return replace(checked, schema="audit", exit=code, body=body, next=steps)
 

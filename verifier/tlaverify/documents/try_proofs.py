@@ -20,7 +20,8 @@ def try_document(result: TryResult) -> Document:
     failed = bool(result.step and numbered and not proved)
     code = exit_for(project, interrupted=result.interrupted, failed=failed, nothing=not numbered)
     steps = [Suggestion(f"apply the diff of candidate {n}, then check the theorem") for n in proved[:1]]
-    steps += [Suggestion("read the open steps, and split the goal into smaller steps")] * failed
+    if failed:
+        steps.append(Suggestion("read the open steps, and split the goal into smaller steps"))
     left = ((f"candidate {n}", c.reason) for n, c in numbered if c.verdict == NOT_CHECKED)
     body = {"step": result.step, "candidates": [_object(result, c) for c in result.candidates]}
     return Document("try-proofs", code, body, project.diagnostics, tuple(steps), (*unread(project), *left))

@@ -158,7 +158,9 @@ def _tabulate(
         if x in known:
             return known[x]
         known[x] = Undefined("a recursion that does not end")
-        items = (x,) if len(symbols) == 1 else x if isinstance(x, tuple) else ()
+        items: tuple[Value, ...] = (x,)
+        if len(symbols) > 1:
+            items = x if isinstance(x, tuple) else ()
         beyond = any(isinstance(item, Ray) for item in items)
         if beyond and far == _MAX_SYMBOLIC_DEPTH:
             return known[x]

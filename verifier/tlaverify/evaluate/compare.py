@@ -163,7 +163,9 @@ def elements(s: Value, work: Work) -> tuple[Value, ...] | Undefined:
 
 def size_of(s: Value) -> int | None:
     """An upper bound on the number of elements; None if there is none, or if it is unknown."""
-    return len(s) if isinstance(s, frozenset) else s.size() if isinstance(s, LazySet) else None
+    if isinstance(s, frozenset):
+        return len(s)
+    return s.size() if isinstance(s, LazySet) else None
 
 
 def some(s: Value, work: Work, count: int = MAX_SAMPLES) -> list[Value]:

@@ -62,7 +62,7 @@ def columns_of(system: TransitionSystem) -> tuple[Column, ...]:
     actions = []
     for action in system.actions:
         seen[action.name] += 1
-        number = f"#{seen[action.name]}" * (total[action.name] > 1)
+        number = f"#{seen[action.name]}" if total[action.name] > 1 else ""
         actions.append(Column(action.name + number, "action", action))
     return Column("Init", "init"), *actions, Column("stuttering", "stuttering")
 

@@ -30,13 +30,13 @@ def table_text(
         inline = "\n" not in row.formula and len(row.name) + len(row.formula) + 4 <= width
         body = f" {row.formula}" if inline else "\n" + textwrap.indent(row.formula, "  ")
         yield from f"{row.name} =={body}".split("\n")
-    yield from [""] * any(not row.defined for row in rows)
+    if not all(row.defined for row in rows):
+        yield ""
     yield from (*textwrap.wrap(words.title(table), width), "")
     yield from grid_lines(table, rows, width) if rows else ()
     for name, formula in table.assumptions:
-        yield from textwrap.wrap(
-            f"assumed{f' ({name})' * bool(name)}: {formula}", width, subsequent_indent="  "
-        )
+        label = f"assumed ({name})" if name else "assumed"
+        yield from textwrap.wrap(f"{label}: {formula}", width, subsequent_indent="  ")
     yield from textwrap.wrap(words.summary(table), width)
     for note in words.notes(table):
         yield from textwrap.wrap(f"note: {note}", width, subsequent_indent="  ")
@@ -44,8 +44,10 @@ def table_text(
 
 def next_step_lines(table: InductionTable, width: int) -> Iterator[str]:
     step = words.next_step(table)
-    yield from textwrap.wrap(f"next: {step.advice}{':' * bool(step.command)}", width, subsequent_indent="  ")
-    yield from [f"  {step.command}"] * bool(step.command)
+    advice = f"{step.advice}:" if step.command else step.advice
+    yield from textwrap.wrap(f"next: {advice}", width, subsequent_indent="  ")
+    if step.command:
+        yield f"  {step.command}"
 
 
 def grid_lines(table: InductionTable, rows: Sequence[ConjunctRow], width: int) -> Iterator[str]:

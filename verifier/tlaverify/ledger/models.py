@@ -55,7 +55,9 @@ def record_model(model: ConfiguredModel, outcomes: Sequence[CheckOutcome], folde
         formula = None if formula is None else model.formula(outcome.check) or formula
         if outcome.check == ASSUMPTIONS:
             formula = conjunction(model.system.assumed)
-        name = outcome.check.name + " (PROPERTY)" * (outcome.check.name in checks)
+        name = outcome.check.name
+        if name in checks:
+            name += " (PROPERTY)"
         checks[name] = CheckLine(
             name, digest(formula), outcome.verdict, "" if theorem is None else theorem.id
         )
@@ -116,11 +118,14 @@ def compare_models(old: ModelLedger | None, now: RecordedModel) -> Iterator[Chan
     found: list[str] = []
     before, after = ({s.setting: s.value for s in ledger.settings} for ledger in (old, new))
     for setting in (s for s in before | after if before.get(s) != after.get(s)):
-        plain = (
-            setting.startswith("CONSTANT") and not setting.endswith("<-") and setting in before.keys() & after
-        )
-        how = "is new" if setting not in before else "is gone" if setting not in after else "has changed"
-        found.append(f"{setting} is {after[setting]}, was {before[setting]}" if plain else f"{setting} {how}")
+        if setting not in before:
+            found.append(f"{setting} is new")
+        elif setting not in after:
+            found.append(f"{setting} is gone")
+        elif setting.startswith("CONSTANT") and not setting.endswith("<-"):
+            found.append(f"{setting} is {after[setting]}, was {before[setting]}")
+        else:
+            found.append(f"{setting} has changed")
     listed, checks = ({c.check: c for c in ledger.checks} for ledger in (old, new))
     obstacles = {o.check.name: o.obstacle for o in now.outcomes}
     found += (f"the check `{check}` is gone" for check in listed if check not in checks)

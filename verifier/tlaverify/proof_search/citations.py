@@ -115,7 +115,11 @@ def cite(
         return alone
     bare = replace(obligation, omitted=False, hidden=(), around=())
     temporal = level_of(obligation.goal, obligation.definitions) is Level.TEMPORAL
-    pragmas = ("PTL",) if temporal else ("ExpandENABLED",) if _mentions_enabled(obligation) else ()
+    pragmas: tuple[str, ...] = ()
+    if temporal:
+        pragmas = ("PTL",)
+    elif _mentions_enabled(obligation):
+        pragmas = ("ExpandENABLED",)
     bare = replace(bare, backends=bare.backends | {p.lower() for p in pragmas})
     if temporal:
         found = _first_order(obligation, own, prover)

@@ -240,7 +240,9 @@ def proof_text(node: ast.Theorem | ast.Step, draft: Draft) -> str:
     """The lines of the draft as the proof of a theorem or step, with their levels and their indentation."""
     indent, level = node.span.column - 1, 1
     if isinstance(node, ast.Step):
-        indent, level = indent + 2 * isinstance(draft, StepsProof), node.id.level + 1
+        level = node.id.level + 1
+        if isinstance(draft, StepsProof):
+            indent += 2
     return "\n".join(lines(draft, level, indent))
 
 

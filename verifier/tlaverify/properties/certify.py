@@ -68,7 +68,8 @@ def prove_as_theorem(
         claim = ModuleUnit(
             "THEOREM", writer.name("Holds"), f"{builder.specification} => {writer.operand(formula)}", proof
         )
-        rules = ["NaturalsInduction"] * (problem.system.module.scope.lookup("Nat") is not None)
+        has_naturals = problem.system.module.scope.lookup("Nat") is not None
+        rules = ["NaturalsInduction"] if has_naturals else []
         return ProofModule(
             base.name, (*base.extends, *rules), (*(u for u in base.units if u.keyword == "ASSUME"), claim)
         )

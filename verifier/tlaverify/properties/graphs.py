@@ -75,7 +75,8 @@ class StateGraph:
                 stride = len(following) // _MAX_SUCCESSORS + 1
                 for action, after in following[number % stride :: stride]:
                     moves.setdefault((number, numbers.setdefault(after, len(numbers))), set()).add(action)
-                self.expanded.update([number] * (stride == 1))
+                if stride == 1:  # otherwise some successors were skipped
+                    self.expanded.add(number)
         except OutOfSteps:
             self.complete = False
         finally:

@@ -37,7 +37,7 @@ class PropertyOutcome:
     def missing(self) -> str:
         """``needs a finite set Keys``, or a similar phrase; empty if nothing is known to be missing."""
         needs = [f"a finite set {show(s, ONE_LINE)}" for s in self.finite]
-        needs += [f"{'strong ' * f.strong}fairness of {_action(f)}" for f in self.fairness]
+        needs += [f"{'strong ' if f.strong else ''}fairness of {_action(f)}" for f in self.fairness]
         if needs:
             return f"needs {' and '.join(needs)}"
         claim = self.unranked and self.unranked.claim

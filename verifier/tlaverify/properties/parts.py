@@ -234,7 +234,8 @@ class TemporalReader:
         if (level := self._level(term)) is Level.CONSTANT:
             found.pending.append(signed)
         elif level is Level.STATE:
-            found.trigger += [signed] * (moved == found.moved)
+            if moved == found.moved:
+                found.trigger.append(signed)
         elif is_builtin(term, "~"):
             self._assume(term.args[0], not positive, found, moved)
         elif is_builtin(term, "/\\" if positive else "\\/"):
@@ -268,7 +269,9 @@ class TemporalReader:
     def _under(self, term: Term, positive: bool, *operators: str) -> Term | None:
         """F if the formula, or its negation, is these operators applied to a non-temporal F."""
         if not operators:
-            return None if self._is_temporal(term) else term if positive else negation(term)
+            if self._is_temporal(term):
+                return None
+            return term if positive else negation(term)
         head = self._head(term)
         if is_builtin(head, "~"):
             return self._under(head.args[0], not positive, *operators)

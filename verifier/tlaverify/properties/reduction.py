@@ -180,7 +180,7 @@ class Reducer:
         if claim.trigger != TRUE:
             with suppress(NotExplored):
                 table = StepTable.of(self.graphs).under(part.bounds)
-                for stable in (*[formula] * (not is_action), claim.trigger):
+                for stable in (claim.trigger,) if is_action else (formula, claim.trigger):
                     stays = builtin("=>", stable, primed(stable))
                     if not table.holds(formula) and table.holds(stays):
                         return self._from_trigger(part, claim, stable)
@@ -237,7 +237,7 @@ class Reducer:
         if ranking.kept:
             if not {*ranking.kept} <= {*all_conjuncts(ranking.trigger, definitions)}:
                 states.append(implies([ranking.trigger, pending], kept))
-            given = [facts[0], *[primed(pending)] * (pending != TRUE)]
+            given = [facts[0]] if pending == TRUE else [facts[0], primed(pending)]
             given += [t for step in claim.steps for t in on_step(step, self.system)]
             steps.append(implies(given, primed(kept)))
         for number, component in enumerate(ranking.components, 1 + len(ranking.later)):

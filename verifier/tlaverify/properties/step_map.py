@@ -214,9 +214,11 @@ def _tests(system: TransitionSystem, action: Action) -> Iterator[Term]:
         return isinstance(term, Bind) or mentions_next(term, definitions) or is_builtin_of(term, CONNECTIVES)
 
     for term, _ in walk([action.formula], definitions, lambda t: mentions_next(t, definitions), enter):
-        for test in (term.args[0],) if is_builtin(term, "IF") else (term,) * is_builtin_of(term, RELATIONS):
-            if test.free <= own and variables_in(test, definitions) and not mentions_next(test, definitions):
-                yield test
+        if not is_builtin(term, "IF") and not is_builtin_of(term, RELATIONS):
+            continue
+        test = term.args[0] if is_builtin(term, "IF") else term
+        if test.free <= own and variables_in(test, definitions) and not mentions_next(test, definitions):
+            yield test
 
 
 def _with_conditions(targets: list[Target], steps: list[_Step], tests: Sequence[Term]) -> tuple[Target, ...]:

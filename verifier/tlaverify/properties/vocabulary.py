@@ -63,13 +63,11 @@ class RankingVocabulary:
         used = [b for b in template.parameters if b.symbol in template.term.free]
         if any(b.domain is None or b.domain.free for b in used):
             return
-        choices = [
-            [
-                *(v for v in given if self._is_inside(table, v, b)),
-                *[None] * (quantified and self._is_finite(b)),
-            ]
-            for b in used
-        ]
+        choices: list[list[Bound | None]] = []
+        for bound in used:
+            choices.append([v for v in given if self._is_inside(table, v, bound)])
+            if quantified and self._is_finite(bound):
+                choices[-1].append(None)  # the parameter stays
         for row in product(*choices):
             kept = [b for b, chosen in zip(used, row, strict=True) if chosen is None]
             if bool(kept) != quantified or len(kept) > _MAX_BOUNDS:

@@ -155,9 +155,9 @@ def _cited(bench: Workbench, version: Version, found: _Additions) -> Version:
                 proof = version.nodes[step].proof
                 assert isinstance(proof, ast.By | ast.Obvious)
                 edits += version.editor.cite(proof, new_facts, new_definitions)
-            what = " ".join(
-                (", ".join(new_facts), *["DEF"] * bool(new_definitions), ", ".join(new_definitions))
-            )
+            what = ", ".join(new_facts)
+            if new_definitions:
+                what += " DEF " + ", ".join(new_definitions)
             where = steps[0] if len(steps) == 1 else f"{theorem}, {len(steps)} steps"
             changes.append(f"{where}: cited {what.strip()}")
         trial = bench.edited(version, edits, *changes)

@@ -89,9 +89,8 @@ def _paint(text: str, codes: str, colour: bool) -> str:
 
 def _cells(text: str) -> int:
     """The number of terminal columns that the text takes."""
-    return sum(
-        0 if unicodedata.combining(c) else 2 if unicodedata.east_asian_width(c) in "WF" else 1 for c in text
-    )
+    spacing = (c for c in text if not unicodedata.combining(c))
+    return sum(2 if unicodedata.east_asian_width(c) in "WF" else 1 for c in spacing)
 
 
 def _plain(text: str) -> str:
@@ -99,9 +98,8 @@ def _plain(text: str) -> str:
 
     Control characters could move the terminal's cursor.
     """
-    return "".join(
-        " " * _TAB if c == "\t" else "\ufffd" if unicodedata.category(c) == "Cc" else c for c in text
-    )
+    spaced = text.replace("\t", " " * _TAB)
+    return "".join("\ufffd" if unicodedata.category(c) == "Cc" else c for c in spaced)
 
 
 def _excerpt(

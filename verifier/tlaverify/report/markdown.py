@@ -6,11 +6,12 @@ from collections.abc import Iterator, Sequence
 from textwrap import indent
 
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.words import plural
 from tlaverify.report.diagnostics import shown_path
 from tlaverify.report.failures import failures
 from tlaverify.report.not_proved import omitted_at
 from tlaverify.report.transcript import CheckedModule, CheckedTheorem, Transcript
-from tlaverify.report.tree import plural, rests_on, should_fold, summary_line
+from tlaverify.report.tree import rests_on, should_fold, summary_line
 
 
 def to_markdown(run: Transcript) -> str:

@@ -8,7 +8,8 @@ from types import TracebackType
 from typing import TYPE_CHECKING, Protocol, Self
 
 from tlaverify.kernel.verdict import word
-from tlaverify.report.tree import COLOURS, Line, module_line, plural, theorem_lines
+from tlaverify.kernel.words import plural
+from tlaverify.report.tree import COLOURS, Line, module_line, theorem_lines
 from tlaverify.schedule.result import Result
 from tlaverify.session.results import VERDICTS, ModuleRun, TheoremRun
 

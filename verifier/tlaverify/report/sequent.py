@@ -36,7 +36,7 @@ def sequent_lines(obligation: Obligation) -> Iterator[str]:
         yield f"{keyword} {', '.join(names)}"
     given = [*((declaration(symbol, name), "") for symbol, name in writer.new.items()), *facts]
     for number, (text, name) in enumerate(given, 1):
-        yield from _fact(text + "," * (number < len(given)), name)
+        yield from _fact(f"{text}," if number < len(given) else text, name)
     visible = sorted(filter(None, (called(s, here) for s in obligation.visible)))
     if visible:
         yield f"DEF {', '.join(visible)}"

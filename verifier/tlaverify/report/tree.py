@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Final
 
 from tlaverify.audit.dependencies import OpenFact
 from tlaverify.kernel.dataclass import dataclass
+from tlaverify.kernel.words import plural
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.report.diagnostics import shown_path
 from tlaverify.report.transcript import CheckedModule
@@ -113,11 +114,6 @@ def _figures(figures: StepFigures | None, depth: int) -> str:
     if figures.solver_s >= (0.01 if not depth else 0.1):
         parts.append(f"{figures.solver_s:.2f} s")
     return ", ".join(parts)
-
-
-def plural(count: int, noun: str) -> str:
-    """``1 step``, ``2 steps``."""
-    return f"{count} {noun}" if count == 1 else f"{count} {noun}s"
 
 
 def should_fold(modules: Iterable[ModuleRun | CheckedModule | SelectedModule]) -> bool:

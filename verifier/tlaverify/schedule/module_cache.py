@@ -269,8 +269,14 @@ def _whole_key(identity: str, path: Path) -> str:
 def _last_verdict(obligation: Obligation, result: Result | None) -> list[object]:
     """A ``LastVerdict`` as plain values, with the digest of the statement."""
     verdict = None if result is None else result.verdict
-    word = "proved" if isinstance(verdict, Proved) else "" if verdict is None else "failed"
-    word = "omitted" if obligation.omitted else "failed" if obligation.refused else word
+    if obligation.omitted:
+        word = "omitted"
+    elif obligation.refused:
+        word = "failed"
+    elif verdict is None:
+        word = ""
+    else:
+        word = "proved" if isinstance(verdict, Proved) else "failed"
     cited = dict.fromkeys(c.fact for c in obligation.rests_on if c.kind == "theorem")
     return [word, verdict.digest if isinstance(verdict, Proved) else "", [*cited]]
 

@@ -269,7 +269,10 @@ class PortfolioRun:
         except Exception as problem:
             (cause, note), queries = _encoder_failure(problem), ()
             seconds = time.perf_counter() - started
-        answer = Answer.UNSAT if queries else Answer.ERROR if cause is Cause.DEFECT else Answer.UNKNOWN
+        if queries:
+            answer = Answer.UNSAT
+        else:
+            answer = Answer.ERROR if cause is Cause.DEFECT else Answer.UNKNOWN
         outcome = Outcome(answer, "ptl", "1", note, 0, seconds, cause=cause)
         self._finish(replace(attempt, outcome=outcome))
         if queries:

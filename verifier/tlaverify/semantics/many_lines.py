@@ -62,7 +62,7 @@ class ManyLines(OneLine):
             right = self._enclosed(args[1], names, indent + 3, 5)
             return [f"{left} {op}", " " * (indent + 3) + right[0], *right[1:]]
         if op in ("~", "[]", "<>", "ENABLED"):
-            head = op + " " * (op == "ENABLED")
+            head = "ENABLED " if op == "ENABLED" else op
             inner = self._enclosed(args[0], names, indent + len(head), PREFIX[op][1])
             return [head + inner[0], *inner[1:]]
         if op in ("REC", "RECSET"):

@@ -93,12 +93,8 @@ class Names(LevelChecks):
             result = self._operator_reference(node, arity, scope, what)
             if result is not None:
                 return result
-        raise refuse(
-            "arity",
-            f"{what} must be an operator of {arity} argument{'s' * (arity > 1)}, not an expression",
-            scope,
-            node.span,
-        )
+        wanted = "1 argument" if arity == 1 else f"{arity} arguments"
+        raise refuse("arity", f"{what} must be an operator of {wanted}, not an expression", scope, node.span)
 
     def lambda_(self, node: ast.LambdaExpr, scope: Scope) -> Lambda:
         inner, params = self.parameters(node.params, scope)
@@ -236,7 +232,7 @@ class Names(LevelChecks):
         arities = self._arities(entry, node, scope)
         name = written_name(node)
         if len(nodes) != len(arities):
-            wanted = f"{len(arities)} argument{'s' * (len(arities) != 1)}" if arities else "no arguments"
+            wanted = {0: "no arguments", 1: "1 argument"}.get(len(arities), f"{len(arities)} arguments")
             raise refuse("arity", f"`{name}` takes {wanted}, not {len(nodes)}", scope, node.span)
         args = tuple(
             self.expression(a, scope)

@@ -181,7 +181,8 @@ class _Walker:
 
     def _nothing(self, part: ast.Select | ast.Args, count: int | None = None) -> DiagnosticError:
         shown = "!(...)" if isinstance(part, ast.Args) else f"!{part.what}"
-        has = "" if count is None else f": it has {count} operand{'s' * (count != 1)}"
+        operands = "1 operand" if count == 1 else f"{count} operands"
+        has = "" if count is None else f": it has {operands}"
         return self._refuse(f"`{shown}` names nothing in the expression reached{has}", part.span)
 
     def _binder(

@@ -70,9 +70,9 @@ def _named(state: ModuleState, position: types.Position) -> Word:
         if word.is_step:
             return word
         entry = program.main.scope.lookup(word.text)
-        place = entry.definition.place if isinstance(entry, Defined) else (
-            entry.place if isinstance(entry, Declared | FactEntry) else None
-        )
+        place = entry.place if isinstance(entry, Declared | FactEntry) else None
+        if isinstance(entry, Defined):
+            place = entry.definition.place
         if place is not None and place.path == str(state.path):
             return word
     raise _refused("only steps, and what this module defines, declares or states, can be given another name")

@@ -102,8 +102,9 @@ def possibly_vacuous(place: Annotation | None, facts: Sequence[Hypothesis]) -> D
     """Build the warning for assumptions that were shown neither satisfiable nor contradictory."""
     marks = [Annotation(h.place, "assumed here") for h in facts if h.place is not None]
     names = " and ".join(dict.fromkeys(map(fact_label, facts)))
+    hold = "holds" if len(facts) == 1 else "hold"
     return Diagnostic(
-        UNDECIDED, f"no constants were found for which {names} hold{'s' * (len(facts) == 1)}",
+        UNDECIDED, f"no constants were found for which {names} {hold}",
         tuple(marks) or (() if place is None else (place,)), severity="warning",
         notes=("no contradiction was found either; if no such constants exist, the proof is worthless",),
     )
@@ -120,7 +121,7 @@ def fact_label(fact: Hypothesis) -> str:
 
 
 def _cannot(count: int) -> str:
-    return "cannot hold" if count == 1 else "cannot both hold" if count == 2 else "cannot hold together"
+    return {1: "cannot hold", 2: "cannot both hold"}.get(count, "cannot hold together")
 
 
 def ask_quickly(

@@ -89,4 +89,6 @@ def exit_code(run: Run, project: Project, strict: bool = False) -> Exit:
 def refusal_exit(diagnostics: Iterable[Diagnostic]) -> Exit:
     """The exit code for the errors that have kept a question about a model from being answered."""
     codes = {d.code for d in diagnostics if d.severity == "error"}
-    return Exit.USAGE if "usage" in codes else Exit.FAILED if "contradictory" in codes else Exit.UNREADABLE
+    if "usage" in codes:
+        return Exit.USAGE
+    return Exit.FAILED if "contradictory" in codes else Exit.UNREADABLE

@@ -145,7 +145,9 @@ def _run(
     with usage_problems():
         asked = [o for o in obligations if o.id not in cached]
         outcome = run_obligations(asked, options, show, outcomes, expected, pool)
-    halted = INTERRUPTED if outcome.interrupted else STOPPED if outcome.stopped else ""
+    halted = STOPPED if outcome.stopped else ""
+    if outcome.interrupted:
+        halted = INTERRUPTED
     found = cached | {result.id: result for result in outcome.results}
     return [found[o.id] for o in obligations], halted
 

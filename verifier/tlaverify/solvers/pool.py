@@ -229,7 +229,10 @@ class Pool:
                 if not exhausted and self._should_wait(worker):
                     patience = _MAX_WARM_WORKER_WAIT_S
                     break
-                job = again.popleft() if again else None if exhausted else next(source, None)
+                if again:
+                    job = again.popleft()
+                else:
+                    job = None if exhausted else next(source, None)
                 if job is None:
                     exhausted = True
                     break

@@ -88,7 +88,7 @@ def names_of(core: str) -> tuple[str, ...]:
 
 def option_text(value: OptionValue) -> str:
     """An option's value in SMT-LIB syntax."""
-    return ("true" if value else "false") if isinstance(value, bool) else str(value)
+    return str(value).lower() if isinstance(value, bool) else str(value)
 
 
 _WORDS: dict[Cause, str] = {

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from statistics import median
 from typing import Any, Final
 
+from tlaverify.kernel.words import plural
 from tlaverify.stability.category import Category, counted, inferred
 from tlaverify.stability.run import ObligationTrials
 from tlaverify.stability.trial import Mutation, Variant
@@ -109,7 +110,7 @@ def summary_lines(
     if moving:
         parts[0] += f" ({moving} of them not always by the same pass)"
     besides = f"; {settled} needed no solver" if settled else ""
-    yield f"{len(rows)} {_plural('obligation', len(rows))}: {', '.join(parts)}{besides}"
+    yield f"{plural(len(rows), 'obligation')}: {', '.join(parts)}{besides}"
     begun = [f for f in rows if f.tried.trials]
     if begun:
         ratios = sorted(begun, key=lambda f: f.spread.ratio)
@@ -159,7 +160,7 @@ def _variants(variants: Sequence[Variant]) -> str:
     counts = Counter(v.mutation for v in variants)
     words = {Mutation.RESEED: "other seed", Mutation.SHUFFLE: "other order", Mutation.RENAME: "renaming"}
     parts = ["the original"]
-    parts += [f"{counts[kind]} {_plural(words[kind], counts[kind])}" for kind in _KINDS if counts[kind]]
+    parts += [plural(counts[kind], words[kind]) for kind in _KINDS if counts[kind]]
     parts += [str(v) for v in variants if v.mutation is Mutation.VERSION]
     return ", ".join(parts)
 
@@ -197,5 +198,3 @@ def _short(units: int) -> str:
     return str(units)
 
 
-def _plural(word: str, count: int) -> str:
-    return word if count == 1 else f"{word}s"

@@ -14,7 +14,7 @@ from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.syntax.blank import Blanked
 from tlaverify.syntax.operators import RESERVED
 from tlaverify.syntax.source import Source
-from tlaverify.syntax.steps import is_citation
+from tlaverify.syntax.steps import is_citation, step_level
 
 MAX_COLUMN: Final = 30_000
 MAX_LISTS: Final = 100
@@ -72,7 +72,7 @@ def _check_proofs(source: Source, blanked: Blanked) -> None:
         if is_citation(text, match.start()):
             continue
         top = levels[-1] if levels else -1
-        level = top + 1 if shown == "+" else max(top, 0) if shown == "*" else int(shown)
+        level = step_level(shown, top)
         while levels and levels[-1] >= level:
             levels.pop()
         levels.append(level)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from tlaverify.kernel.dataclass import dataclass
-from tlaverify.syntax.steps import QED, steps_and_units
+from tlaverify.syntax.steps import QED, step_level, steps_and_units
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,8 +28,7 @@ def missing_qed(text: str) -> LastStep | None:
                 return lacking
             continue
         top = open_proofs[-1][0].level if open_proofs else -1
-        shown = match["level"]
-        level = top + 1 if shown == "+" else max(top, 0) if shown == "*" else int(shown)
+        level = step_level(match["level"], top)
         lacking = _close(open_proofs, level)
         if lacking is not None:
             return lacking

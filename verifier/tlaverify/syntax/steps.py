@@ -21,6 +21,13 @@ def is_citation(text: str, offset: int) -> bool:
     return _CITING.search(text, max(0, offset - 60), offset) is not None
 
 
+def step_level(shown: str, enclosing: int) -> int:
+    """The level of a step ``<shown>`` that follows a step of level ``enclosing``, or -1 at the start."""
+    if shown == "+":
+        return enclosing + 1
+    return max(enclosing, 0) if shown == "*" else int(shown)
+
+
 def steps_and_units(text: str, end: int) -> Iterator[re.Match[str]]:
     """The starts of steps, and of units that end a theorem's proof (group ``unit``), up to an offset."""
     for match in _STEP_OR_UNIT.finditer(text, 0, end):

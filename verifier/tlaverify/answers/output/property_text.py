@@ -14,6 +14,7 @@ from tlaverify.infer.certify.check import Checked
 from tlaverify.infer.outcome import Synthesised
 from tlaverify.kernel.term import Apply, Term, conjunction, is_builtin, negation
 from tlaverify.kernel.verdict import Refuted, Unknown
+from tlaverify.kernel.words import plural
 from tlaverify.properties.outcome import PropertyOutcome
 from tlaverify.properties.parts import FALSE, TRUE, PropertyPart, for_all
 from tlaverify.properties.ranking.rules import Component, Helpful, Measure, Monotone, Position, Shrinking
@@ -51,7 +52,7 @@ def property_lines(
             if shown is not None:
                 shown.add(lemma.formula)
         count = len(outcome.lemmas)
-        how = f"with {count} lemma{'s' * (count > 1)}" if count else "without lemmas"
+        how = f"with {plural(count, 'lemma')}" if count else "without lemmas"
         yield from _verdict(name, attempt, temporal.checked, how, width)
     yield from missing_lines(name, attempt, command, width)
 
@@ -134,7 +135,12 @@ def _targets(mapped: MappedAction, exact: bool) -> str:
 def _words(component: Component) -> str:
     each = ", ".join(f"{b.symbol.name} \\in {_flat(b.domain)}" for b in component.bounds if b.domain)
     case = component.case if isinstance(component, Helpful | Measure) else TRUE
-    return _role(component) + f", while {_flat(case)}" * (case != TRUE) + f", for each {each}" * bool(each)
+    phrases = [_role(component)]
+    if case != TRUE:
+        phrases.append(f"while {_flat(case)}")
+    if each:
+        phrases.append(f"for each {each}")
+    return ", ".join(phrases)
 
 
 def _role(component: Component) -> str:

@@ -18,6 +18,7 @@ from tlaverify.infer.premises.model_assumptions import instantiated
 from tlaverify.infer.problem.problem import Problem
 from tlaverify.kernel.term import Term, builtin, is_builtin
 from tlaverify.kernel.verdict import Cause, Refuted, Unknown
+from tlaverify.kernel.words import plural
 from tlaverify.semantics.printing import show
 from tlaverify.session.consistency import fact_label
 from tlaverify.systems.unfold import unfold_head
@@ -54,7 +55,7 @@ def false_lines(name: str, outcome: Falsified, command: str, width: int) -> Iter
     """The behaviour that makes the property false; ``name`` is the property's name.  For the rest see
     ``outcome_lines``."""
     steps = len(outcome.trace.actions)
-    where = f"after {steps} step{'s' * (steps != 1)}" if steps else "an initial one"
+    where = f"after {plural(steps, 'step')}" if steps else "an initial one"
     missing = outcome.missing_assumptions[0] if outcome.missing_assumptions else None
     if is_builtin(missing, "\\notin"):
         where += ", where " + show(builtin("\\in", *missing.args))
@@ -99,7 +100,7 @@ def _stuck(problem: Problem, stuck: Inconclusive, command: str, width: int) -> I
         yield f"{why}; {name} is neither proved nor refuted"
         return
     count = len(stuck.lemmas)
-    found = f"these {count} lemmas hold" if count > 1 else "this lemma holds" if count else f"{name} holds"
+    found = {0: f"{name} holds", 1: "this lemma holds"}.get(count, f"these {count} lemmas hold")
     broken, step = stuck.open.broken or name, stuck.open
     effect = f"the next step makes {broken} false"
     if not step.way.actions:

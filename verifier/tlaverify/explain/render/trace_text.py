@@ -13,6 +13,7 @@ from tlaverify.explain.render.itf import itf_states
 from tlaverify.explain.render.text import WIDTH, action_text, changes, section
 from tlaverify.explain.traces.trace import Trace, chosen_values
 from tlaverify.kernel.term import Symbol
+from tlaverify.kernel.words import plural
 from tlaverify.semantics.load import library_modules
 from tlaverify.semantics.naming import NamesAt
 from tlaverify.semantics.printing import ONE_LINE, show
@@ -21,7 +22,7 @@ from tlaverify.semantics.printing import ONE_LINE, show
 def trace_headline(trace: Trace) -> str:
     """A sentence that summarises the trace."""
     steps = len(trace.actions)
-    after = f"after {steps} step{'s' * (steps != 1)}" if steps else "in an initial state"
+    after = f"after {plural(steps, 'step')}" if steps else "in an initial state"
     name = trace.instance.system.name
     if trace.loop is not None:
         return f"{_goal(trace, 96)} is false in a behaviour of {name} that {loop_phrase(trace)}"

@@ -82,11 +82,16 @@ def with_first_facts(plan: ProofPlan) -> ProofPlan:
     counting = {c.name for c in conjuncts if counts_state(c.formula, definitions)}
     adding = {c.name for c in conjuncts if sums_in([c.formula], definitions)}
     equations = (t for s in plan.problem.system.assumed for t in subterms(s) if is_builtin(t, "="))
-    pair = ("TwoElements",) * any(Num(2) in t.args and mentions_sizes(plan, t.args) for t in equations)
+    assumes_two = any(Num(2) in t.args and mentions_sizes(plan, t.args) for t in equations)
+
+    def facts_for(names: set[str], extra: tuple[str, ...] = ()) -> tuple[str, ...]:
+        counts = FIRST_FACTS if names & counting else ()
+        sums = (SUMS,) if names & adding else ()
+        return counts + extra + sums
+
     for c in conjuncts:
-        initiation = FIRST_FACTS * (c.name in counting) + (SUMS,) * (c.name in adding)
-        consecution = FIRST_FACTS * bool(counting & {c.name, *c.needs}) + pair
-        consecution += (SUMS,) * bool(adding & {c.name, *c.needs})
+        initiation = facts_for({c.name})
+        consecution = facts_for({c.name, *c.needs}, ("TwoElements",) if assumes_two else ())
         for key, facts in (
             (StepKey("initiation", c.name), initiation),
             (StepKey("consecution", c.name), consecution),

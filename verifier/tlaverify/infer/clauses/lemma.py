@@ -96,7 +96,10 @@ class Lemma:
     @property
     def weight(self) -> tuple[float, int, str]:
         """A measure of complexity; simpler lemmas have a smaller weight."""
-        literals = sum(1 + 0.5 * (x.atom.tier > 0) + 0.5 * x.atom.quantified for x in self.literals)
+        literals = 0.0
+        for literal in self.literals:
+            literals += 1.5 if literal.atom.tier > 0 else 1.0
+            literals += 0.5 if literal.atom.quantified else 0.0
         return (literals + 0.5 * len(self.guards), len(self.sorts), repr(self.key))
 
     def instances(self, sample: Sample) -> list[tuple[int, int]]:

@@ -46,7 +46,8 @@ def written_lemmas(
         try:
             if vocabulary.has(term) or all(_always(s, term) for s in samples):
                 lemma = Lemma((), (), (Literal(vocabulary.state_predicate(term), (), False),))
-                out += [lemma] * all(map(lemma.holds_in, samples))
+                if all(map(lemma.holds_in, samples)):
+                    out.append(lemma)
         except (NotExplored, OutOfSteps, RecursionError):
             continue  # such as ENABLED, or a quantifier over an infinite set
     return out

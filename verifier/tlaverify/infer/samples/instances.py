@@ -352,7 +352,8 @@ class Instances:
         if self._counts:
             sizes.append(replace(small, numbers=size.numbers + 2))
         for other in dict.fromkeys(sizes):
-            yield from self._samples([other] * (other != size), _TEST_STATES)
+            if other != size:
+                yield from self._samples([other], _TEST_STATES)
 
     def sample(self, size: Size, limit: int = 0) -> Sample | None:
         """Sample the instance of this size. Returns None if it does not exist or repeats another size.

@@ -57,7 +57,10 @@ def take_turn(run: InferenceRun, name: str, first: bool = False) -> Turns[Infere
     strategy = STRATEGIES[name]
     for variant in range(len(run.variants)):
         key = name, variant
-        yield Cost.LONG_SEARCH if not first else Cost.FALLBACK if variant else Cost.SEARCH
+        if first:
+            yield Cost.FALLBACK if variant else Cost.SEARCH
+        else:
+            yield Cost.LONG_SEARCH
         try:
             if key not in run.syntheses and variant not in run.closed:
                 run.syntheses[key] = None
@@ -223,7 +226,7 @@ def search_and_prove(
     if graph is Stop.PAUSED or (isinstance(graph, Stop) and not strategy.reported):
         return None
     if isinstance(graph, Stop):
-        return inconclusive(state.lemmas, synthesis.budget * (graph is Stop.BUDGET_SPENT))
+        return inconclusive(state.lemmas, synthesis.budget if graph is Stop.BUDGET_SPENT else 0)
     if lost_type():
         return None
     graph = split_by_action(synthesis.oracles, graph) if by_action else graph

@@ -93,7 +93,10 @@ def _define_witness(problem: Subgoal, place: _Target, material: BuildingBlocks) 
         found = values[0]
     if found is None:
         return
-    name = problem.free("h" if place.space.to is not None else "s" if place.space.sequences else "D")
+    if place.space.to is not None:
+        name = problem.free("h")
+    else:
+        name = problem.free("s" if place.space.sequences else "D")
     named = substitute(place.formula, {place.variable: ref(Symbol(name, Kind.CONSTANT, scope="draft"))})
     steps = (problem.step(n, part) for n, part in enumerate(conjuncts(named), 1))
     yield with_qed(problem.define(name, found), *steps)

@@ -133,7 +133,10 @@ def _claims(problem: Subgoal) -> Iterator[_Claim]:
             finite = True
         if not finite and not is_builtin(fact, "\\in"):
             continue
-        variable = fresh("T" if finite else "s" if is_builtin(fact.args[1], "Seq") else "k")
+        if finite:
+            variable = fresh("T")
+        else:
+            variable = fresh("s" if is_builtin(fact.args[1], "Seq") else "k")
         own = {subject.op: ref(variable)}
         holds = replace_symbols(implication(others, goal), own)
         if not finite:

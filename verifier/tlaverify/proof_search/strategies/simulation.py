@@ -75,7 +75,9 @@ def _candidates(
 
     def rank(action: Action) -> int:
         short = _unqualified(action.name)
-        return 0 if short == _unqualified(name) else 1 if short not in own else 2
+        if short == _unqualified(name):
+            return 0
+        return 2 if short in own else 1  # an action with a namesake probably implements that one
 
     actions = disjuncts(relation, obligation.definitions, obligation.place)
     for action in sorted((a for a in actions if rank(a) in ranks), key=rank):

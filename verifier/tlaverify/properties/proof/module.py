@@ -62,9 +62,15 @@ class _Builder:
         components = [c for r in self._plan.parts if r.ranking for c in r.ranking.components]
         counts = any(isinstance(c, Measure | Position | Shrinking) for c in components)
         finite = any(needs_finite_bounds(c) or isinstance(c, Shrinking) for c in components)
-        rules = ["NaturalsInduction"] * counts + ["FiniteSetTheorems"] * finite
+        rules = []
+        extends = dict.fromkeys(base.extends)
+        if counts:
+            rules.append("NaturalsInduction")
+            extends["Naturals"] = None
+        if finite:
+            rules.append("FiniteSetTheorems")
+            extends["FiniteSets"] = None
         instance = [ModuleUnit("", self._w.name(INSTANCES[name]), f"INSTANCE {name}") for name in rules]
-        extends = dict.fromkeys([*base.extends, *["Naturals"] * counts, *["FiniteSets"] * finite])
         units = (
             replace(u, proof=u.proof and replaced(u.proof, self._plan.searched, f"{base.name}!{u.name}"))
             for u in self._units()

@@ -107,7 +107,7 @@ class ProofWriter:
         """Cite the facts and the assumptions, and unfold all definitions under the terms."""
         terms = list(terms)
         used = symbols_in(conjunction(terms), self.system.definitions)
-        pragmas = ["ExpandENABLED"] * any(s.name == "ENABLED" for s in used)
+        pragmas = ["ExpandENABLED"] if any(s.name == "ENABLED" for s in used) else []
         return by(*facts, *self._assumed, *pragmas, unfold=(*unfold, *self.invariance.definitions(terms)))
 
     def by_invariant(self, terms: Iterable[Term], *facts: str, unfold: Iterable[str] = ()) -> ByProof:

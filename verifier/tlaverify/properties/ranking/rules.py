@@ -52,7 +52,8 @@ class Helpful:
     @property
     def premise(self) -> Term:
         idle = [] if self.fair.taken == FALSE else [negation(self.fair.taken)]
-        return implies([self.stable], conjunction([primed(self.stable)] * (self.stable != TRUE) + idle))
+        stays = [] if self.stable == TRUE else [primed(self.stable)]
+        return implies([self.stable], conjunction(stays + idle))
 
     @property
     def conclusion(self) -> Term:

@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
+from tlaverify.kernel.words import plural
 from tlaverify.report.html.markup import Html, tag
 from tlaverify.report.proof_graph import LemmaDiagram, Need
-from tlaverify.report.tree import plural
 
 _ROW_HEIGHT_PX: Final = 46
 """The distance between two parts in pixels."""
