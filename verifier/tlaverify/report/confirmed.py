@@ -6,8 +6,8 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from typing import Any
 
+from tlaverify.kernel.words import plural
 from tlaverify.report.transcript import CheckedObligation, Transcript
-from tlaverify.report.tree import plural
 from tlaverify.schedule.result import Confirmation
 
 
