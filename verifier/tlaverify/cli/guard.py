@@ -71,7 +71,7 @@ def _failed(diagnostics: Sequence[Diagnostic], code: Exit, schema: str | None) -
         from tlaverify.report.document import unanswered
 
         if not asked and code is Exit.INTERRUPTED:
-            asked = ["."]
+            asked = (".",)
         _print(unanswered(schema, code, diagnostics, asked))
     return code
 

@@ -229,10 +229,9 @@ class Pool:
                 if not exhausted and self._should_wait(worker):
                     patience = _MAX_WARM_WORKER_WAIT_S
                     break
-                if again:
-                    job = again.popleft()
-                else:
-                    job = None if exhausted else next(source, None)
+                job = again.popleft() if again else None
+                if job is None and not exhausted:
+                    job = next(source, None)
                 if job is None:
                     exhausted = True
                     break

@@ -295,8 +295,8 @@ def _atoms(e: Expr, bound: frozenset[Expr]) -> list[Expr]:
 def _equal_sequences(enc: Encoder, a: SeqVal | TupVal, b: SeqVal | TupVal) -> Expr:
     la, lb = _length(a), _length(b)
     same = smt.eq(la, lb)
-    if tuples := [s for s in (a, b) if isinstance(s, TupVal)]:
-        n = len(tuples[0].items)
+    if isinstance(a, TupVal) or isinstance(b, TupVal):
+        n = next(len(side.items) for side in (a, b) if isinstance(side, TupVal))
         with enc.assuming(same):
             parts = [
                 equal(enc, apply(enc, a, i), apply(enc, b, i))
