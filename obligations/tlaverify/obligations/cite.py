@@ -87,7 +87,9 @@ def _cited(data: object, name: str, place: Place) -> tuple[ContextFact, ...]:
 
 def _recall(context: Context, fact: ContextFact, place: Place) -> ContextFact:
     """The fact of an earlier step, now usable.  Under ``[]ASSUME``, it must hold in all states."""
-    found = fact if context.antecedent.admits(fact.hypothesis) else context.find(fact.hypothesis.statement)
+    if context.antecedent.admits(fact.hypothesis):
+        return replace(fact, usable=True)
+    found = context.find(fact.hypothesis.statement) if fact.hypothesis.necessitable else None
     if found is None:
         message = f"{fact.hypothesis.name} is about the present state, and []PROVE is about all states"
         hint = "prove it without assumptions about the present state"
