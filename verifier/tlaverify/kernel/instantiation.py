@@ -155,16 +155,20 @@ class Instantiation:
     def binding_operators(self) -> frozenset[Symbol]:
         """The defined operators that may put an argument under one of ``BINDS_VARIABLES``."""
         found: set[Symbol] = set()
-
-        def binds_parameter(part: Term) -> bool:
-            binds = is_builtin_of(part, BINDS_VARIABLES) or (isinstance(part, Apply) and part.op in found)
-            return binds and not all(v.rigid for v in part.free)
-
         left = [d for d in self._definitions.values() if d.params and d.symbol.level is not Level.CONSTANT]
-        while more := [d.symbol for d in left if any(map(binds_parameter, subterms(d.body)))]:
+        while more := [d.symbol for d in left if any(_binds(t, found) for t in subterms(d.body))]:
             found.update(more)
             left = [d for d in left if d.symbol not in found]
         return frozenset(found)
+
+    def binds_parameter(self, term: Term) -> bool:
+        """Whether the outermost operator may put a parameter under one of ``BINDS_VARIABLES``."""
+        return _binds(term, self.binding_operators)
+
+
+def _binds(term: Term, operators: Collection[Symbol]) -> bool:
+    binds = is_builtin_of(term, BINDS_VARIABLES) or (isinstance(term, Apply) and term.op in operators)
+    return binds and not all(v.rigid for v in term.free)
 
 
 def instantiate_schema(schema: Sequent, values: Mapping[Symbol, Term], definitions: Definitions) -> Sequent:

@@ -18,7 +18,7 @@ from tlaverify.kernel.instantiation import NotInstantiable
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Symbol, Term, builtin, conjunction
-from tlaverify.semantics.instantiation import ModuleInstance
+from tlaverify.semantics.instantiation import ModuleInstance, without_primes
 from tlaverify.semantics.problems import refuse
 from tlaverify.semantics.scope import (
     Broken,
@@ -127,8 +127,8 @@ class _Instance(ModuleInstance):
                 new = self.copy(old)
             except NotInstantiable as error:
                 return Unsupported(self.prefix + old.name, self.reason(error))
-            if new is None:  # the text may still mention a parameter that the term has lost
-                return replace(entry, text=self._text(entry.text)) if self.values else entry
+            if new is None:
+                return self.unchanged(entry)
             return Defined(self.definitions[new], self.infos[new], self._text(entry.text), entry.backend)
         if isinstance(entry, Interpreted):
             return entry if not self.params else None
@@ -144,6 +144,13 @@ class _Instance(ModuleInstance):
             return entry
         return None
 
+    def unchanged(self, entry: Defined) -> Defined:
+        """The member for a definition that keeps its symbol."""
+        if self.prefix and self.captures(entry.definition.symbol):
+            entry = replace(entry, info=replace(entry.info, limits=without_primes(entry.info.limits)))
+        # The text may still mention a parameter that the term has lost.
+        return replace(entry, text=self._text(entry.text)) if self.values or self.prefix else entry
+
     def reason(self, error: NotInstantiable) -> str:
         """Why a member of this instance cannot be used."""
         return f"the substitution of INSTANCE {self.module.name} does not apply, because {error}"
@@ -156,6 +163,7 @@ class _Instance(ModuleInstance):
         def work(term: Term) -> Term:
             term = term if before is None else before(term)
             try:
+                self.require_no_capture(term)
                 return self.term(term)
             except NotInstantiable as error:
                 message = f"a subexpression cannot be used: {self.reason(error)}"
@@ -200,8 +208,8 @@ class _Inlined(Mapping[str, Entry]):
             raise KeyError(name)
         d, work = entry.definition, self._work
         unchanged = d.symbol not in work.touched and d.symbol not in work.binding
-        if unchanged and (d.symbol in self._scope.definitions or entry.info.strict):
-            return entry
+        if unchanged and d.symbol in self._scope.definitions:
+            return work.unchanged(entry)
         if entry.info.strict or work.captures(d.symbol):
             return Unsupported(name, "an INSTANCE inside LET cannot limit its arguments under ENABLED")
         own, body = open_lambda(d.operator)
@@ -209,7 +217,7 @@ class _Inlined(Mapping[str, Entry]):
             body = expand_all(body, work.module.scope.definitions)
         except CannotUnfold as error:
             if unchanged:
-                return entry
+                return work.unchanged(entry)
             raise refuse(
                 "unsupported",
                 f"`{name}` uses the recursive operator `{error}`: an INSTANCE inside LET does not support it",

@@ -67,10 +67,10 @@ def substituted_values(
                 hints=(f"move module {module.name} to a file of its own",),
             )
         _check_level(elab, module, symbol, term, span, scope)
-        if any(arg.free for _, arg, _ in elab.limited_arguments(term)):
+        term = elab.require_strict_limits(term, span, scope)
+        if any(not v.rigid for _, arg, _ in elab.limited_arguments(term) for v in arg.free):
             message = f"the value of `{name}` passes a parameter under the ENABLED of an instance"
             raise refuse("bad-substitution", message, scope, span)
-        elab.require_strict_limits(term, span, scope)
         values[symbol] = term
     return values
 

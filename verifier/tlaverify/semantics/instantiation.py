@@ -13,13 +13,15 @@ Source: "Specifying Systems", sections 17.5, 17.6 and 17.8.
 from __future__ import annotations
 
 from collections import ChainMap
+from collections.abc import Iterable
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from tlaverify.kernel.binders import lambda_, open_lambda
-from tlaverify.kernel.instantiation import Instantiation, NotInstantiable
+from tlaverify.kernel.instantiation import BINDS_VARIABLES, Instantiation, NotInstantiable
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Kind, Level, Symbol, Term
 from tlaverify.semantics.instance_values import parameter_limits, substituted_values
@@ -123,7 +125,18 @@ class ModuleInstance:
 
         It must not: "Specifying Systems" gives the variables that it binds new names.
         """
-        return self._rule.renames_variables and old in self.touched and old in self._rule.binding_operators
+        if not (old.arity and self._rule.renames_variables and old in self._rule.binding_operators):
+            return False
+        return any(s.kind is Kind.VARIABLE for s in self._symbols_under(old))
+
+    def require_no_capture(self, part: Term) -> None:
+        """Raises NotInstantiable if a selector could put an argument under a renamed ENABLED."""
+        if self._rule.renames_variables and any(map(self._rule.binds_parameter, subterms(part))):
+            raise NotInstantiable("it has a parameter under ENABLED, WF or SF")
+
+    def _symbols_under(self, old: Symbol) -> Iterable[Symbol]:
+        definitions = self.module.scope.definitions
+        return symbols_in(definitions[old].body, definitions)
 
     def _add_copy(self, old: Symbol) -> None:
         d = self.module.scope.definitions[old]
@@ -135,7 +148,7 @@ class ModuleInstance:
             info = self.infos[old]
             limits, leibniz = self.limits + info.limits, (False,) * len(self.params) + info.leibniz
             if self.captures(old):
-                info, limits = replace(info, strict=True), tuple(map(_without_primes, limits))
+                info, limits = replace(info, strict=True), without_primes(limits)
             self.infos[symbol] = replace(
                 info, level=symbol.level, weights=(True,) * arity, limits=limits, leibniz=leibniz
             )
@@ -151,8 +164,10 @@ class ModuleInstance:
             given = (Level.CONSTANT,) * len(own) if constant else self.infos[old].limits
             limits = tuple(map(min, info.limits, self.limits + given))
             if self.captures(old):
-                limits = tuple(_without_primes(limit) for limit in limits)
+                limits = without_primes(limits)
             strict = constant or self.captures(old) or self.infos[old].strict
+            if self.params:  # an expanded ENABLED takes them for constants
+                strict = strict or any(s.name in BINDS_VARIABLES for s in self._symbols_under(old))
             self.infos[self._copies[old]] = replace(info, limits=limits, strict=strict)
         symbol, closed = self._copies[old], lambda_(params, body)
         self.definitions[symbol] = Definition(
@@ -160,9 +175,10 @@ class ModuleInstance:
         )
 
 
-def _without_primes(limit: Level) -> Level:
-    """The limit that keeps primes away from an argument.  STATE means that the operator may prime it."""
-    return {Level.ACTION: Level.STATE, Level.STATE: Level.CONSTANT}.get(limit, limit)
+def without_primes(limits: tuple[Level, ...]) -> tuple[Level, ...]:
+    """The limits that keep primes away from arguments.  STATE means that the operator may prime one."""
+    lower = {Level.ACTION: Level.STATE, Level.STATE: Level.CONSTANT}
+    return tuple(lower.get(limit, limit) for limit in limits)
 
 
 def _module(node: ast.InstanceDef, scope: Scope) -> ModuleInfo:

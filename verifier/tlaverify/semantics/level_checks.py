@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final
 
+from tlaverify.kernel.binders import inline_first
 from tlaverify.kernel.levels import Levels
-from tlaverify.kernel.rewrite import subterms
-from tlaverify.kernel.term import Apply, Bind, Kind, Level, Symbol, Term, is_builtin
+from tlaverify.kernel.rewrite import expand_call, map_children, subterms
+from tlaverify.kernel.term import Apply, Bind, Kind, Lambda, Let, Level, Symbol, Term, is_builtin
 from tlaverify.semantics.levels import Analysis
 from tlaverify.semantics.problems import refuse
 from tlaverify.semantics.scope import Scope
@@ -60,14 +61,34 @@ class LevelChecks:
                     yield from ((part.op, arg, limit) for arg, limit in limited if limit < Level.ACTION)
 
     def require_strict_limits(self, term: Term, span: ast.Span, scope: Scope) -> Term:
-        """Return ``term``, unless a LAMBDA, a LET or a selector in it could evade an operator's limits."""
-        for op, arg, limit in self.limited_arguments(term):
-            # A fresh variable is a parameter of the definition, whose own limits are then strict.
-            if Levels().of(arg) > limit or not all(v.rigid or v.is_fresh for v in arg.free):
+        """An equivalent term in which no LAMBDA, LET or selector can evade an operator's strict limits.
+
+        Raises DiagnosticError if there is none.
+        """
+        # A fresh variable is a parameter of the definition, whose own limits are then strict.
+        if all(
+            Levels().of(arg) <= limit and all(v.rigid or v.is_fresh for v in arg.free)
+            for _, arg, limit in self.limited_arguments(term)
+        ):
+            return term
+        reduced = self._reduce(term)
+        for op, arg, limit in self.limited_arguments(reduced):
+            # A variable of \EE has its level.  A parameter of a LAMBDA has none, so it could be anything.
+            known = all(v.rigid or v.is_fresh or v.level is Level.STATE for v in arg.free)
+            if not known or Levels().of(arg) > limit:
                 message = f"`{op.name}` has a parameter under the ENABLED of an instance"
-                hint = f"apply it directly, and to {LEVEL_WORDS[limit]}"
-                raise refuse("level", message, scope, span, hints=(hint,))
-        return term
+                raise refuse("level", message, scope, span, hints=(f"apply it to {LEVEL_WORDS[limit]}",))
+        return reduced
+
+    def _reduce(self, term: Term) -> Term:
+        """Expand LETs and the calls that take operators, so that the real arguments show."""
+        if isinstance(term, Let) and not term.defs[0].recursive:
+            return self._reduce(inline_first(term))
+        if isinstance(term, Apply) and any(isinstance(arg, Lambda) for arg in term.args):
+            definition = self._definitions.definitions.get(term.op)
+            if definition and not definition.recursive and not self._definitions.operators[term.op].strict:
+                return self._reduce(expand_call(definition, term.args))
+        return map_children(term, self._reduce)
 
     def limit_argument(self, op: str, arg: Term, limit: Level, span: ast.Span, scope: Scope) -> None:
         level = self.levels.level(arg)
