@@ -45,7 +45,9 @@ ADVICE = ("semantics.naming", "obligations.unused")
 """Modules that fill an obligation's ``names``, ``hidden`` and ``around``, which no prover reads."""
 ARBITRARY = ("obligations.visibility", "obligations.temporal.term_order")
 """Modules whose every result is sound: a set of definitions to expand, and a key for sorting."""
-UNTRUSTED = (*chain.from_iterable(CHECKED.values()), *WORDING, *ADVICE, *ARBITRARY, "kernel.lint")
+RESOURCES = ("kernel.work", "kernel.garbage")
+"""Modules that limit work or tune the cycle collector.  They see no terms and return nothing."""
+UNTRUSTED = (*chain.from_iterable(CHECKED.values()), *WORDING, *ADVICE, *ARBITRARY, *RESOURCES, "kernel.lint")
 ALONE = (
     "audit.dependencies", "session.cited", "session.run", "session.results", "session.unchanged",
     "schedule.result", "schedule.record", "schedule.sqlite_cache", "schedule.module_cache", "solvers.request",
