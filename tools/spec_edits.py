@@ -89,7 +89,7 @@ class Specification:
     def variant(self, action: ast.OpDef, name: str, edits: Sequence[Edit]) -> str:
         """The text of the action under another name, after edits inside it."""
         changed = ModuleEditor(
-            self.editor.apply([*edits, *renaming(self.editor, {action.name: name}, action)])
+            self.editor.apply([*edits, *self._renaming(action.name, name, [action])])
         )
         return changed.source(named_units(changed.tree)[name])
 
@@ -138,6 +138,11 @@ class Specification:
             edits += self.conjoined(other, update if other is action else "UNCHANGED extra")
         return self.done(edits, f"{way} in {action.name}")
 
+    def _renaming(self, old: str, new: str, units: Sequence[ast.Node]) -> list[Edit]:
+        """The edits that rename a symbol inside these units only."""
+        ranges = [range(self.editor.start(unit), self.editor.end(unit)) for unit in units]
+        return [edit for edit in renaming(self.editor, {old: new}) if any(edit.start in r for r in ranges)]
+
     def renaming(self, chance: Random) -> Edited | None:
         way = chance.choice(("action", "variable", "definition"))
         checked = [w for w in re.sub("CONSTRAINT.*", "", self.configuration).split() if w in self.units]
@@ -150,7 +155,7 @@ class Specification:
         new = chance.choice(NAMES) if chance.random() < 0.5 else f"{old}Now"
         new = new.lower() if way == "variable" else new
         spec = tuple(u for u in self.editor.tree.units if not isinstance(u, ast.Theorem))
-        edits = list(renaming(self.editor, {old: new}, ast.Module("", (), spec)))
+        edits = self._renaming(old, new, spec)
         return self.done(edits, f"{old} to {new}", re.sub(rf"\b{old}\b", new, self.configuration))
 
     def weaker_guard(self, chance: Random) -> Edited | None:

@@ -3,18 +3,19 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from difflib import SequenceMatcher
 from itertools import islice
 from typing import Final
 
-from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import free_name
 from tlaverify.proofs.edit import Edit, ModuleEditor
-from tlaverify.repair.protected import cited_in, final_theorems, protected_names
+from tlaverify.repair.protected import cited_in, final_theorems, keeps_structure, protected_names
 from tlaverify.repair.removal import without_citations, without_conjuncts, without_lemmas, without_steps
+from tlaverify.repair.scopes import occurrences
 from tlaverify.repair.statements import conjuncts, name_of, named_units, names_in, premises, renaming, used_by
 from tlaverify.repair.workbench import Version, Workbench
 from tlaverify.semantics.load import library_modules
@@ -37,12 +38,14 @@ class Evidence:
     digests  the digests of the definitions in the ledgers, by name.
     checked  the names in the TLC configurations.
     outside  the words in other files that can name the module's definitions.
+    imported  the names that the module gets from those that it extends.
     """
 
     stated: Mapping[str, str] = field(default_factory=dict)
     digests: Mapping[str, str] = field(default_factory=dict)
     checked: frozenset[str] = frozenset()
     outside: frozenset[str] = frozenset()
+    imported: frozenset[str] = frozenset()
 
 
 def follow_names(bench: Workbench, version: Version, evidence: Evidence, remove: bool = True) -> Version:
@@ -76,7 +79,8 @@ class _Follower:
             name = unknown_name(version, error)
             tried |= {name}
             if error.code == "redefinition":
-                version = self._made_room(version, name, error) or version
+                paths = {annotation.place.path for annotation in error.annotations}
+                version = self._made_room(version, name, imported=len(paths) > 1) or version
             else:
                 version = self._followed(version, name, error, compare, tried) or version
         return version
@@ -88,18 +92,18 @@ class _Follower:
         if name in named_units(version.editor.tree):  # its own error comes first
             return None
         if name in evidence.stated:
-            return self._renamed(version, name, evidence.stated[name])
+            return self._stated(version, name)
         pool = self._candidates(version, usage, error) if name not in self._own else {}
         same = [
             n for n, e in pool.items() if name in evidence.digests and _digest(e) == evidence.digests[name]
         ]
         if len(same) == 1:
-            return self._renamed(version, name, same[0])
+            return self._renamed(version, {name: same[0]})
         if usage.outside_proofs:  # nothing can confirm a candidate; this may be a typing error
             return None
         if usage.frozen:
             pool = {n: e for n, e in pool.items() if self._is_credible(version, usage, n, e)}
-        renamed = (self._renamed(version, name, new) for new in pool)
+        renamed = (self._renamed(version, {name: new}) for new in pool)
         options = list(islice((v for v in renamed if _kinds(v) <= _kinds(version)), _MAX_CANDIDATES))
         if usage.frozen and len(options) > 1 and usage.expanded:
             options = []
@@ -170,26 +174,51 @@ class _Follower:
         checked = new in self._evidence.checked and not (usage.personal or usage.in_specification)
         return not known and (checked or _similarity(usage.name, new) >= _SIMILAR)
 
-    def _renamed(self, version: Version, old: str, new: str) -> Version:
-        """The module after the renaming; unchanged if its lists would get another structure, as with tabs."""
-        edits = renaming(version.editor, {old: new})
-        after = self._bench.edited(version, edits, f"followed the renaming of {old} to {new}")
-        return after if _lists(after) == _lists(version) else version
+    def _stated(self, version: Version, name: str) -> Version | None:
+        """Follow the user's renaming of ``name``, together with those of the names that it takes over.
 
-    def _made_room(self, version: Version, name: str, error: Diagnostic) -> Version | None:
-        """Rename an identifier of the proofs if the specification now has its name."""
-        editor, places = version.editor, [a.place for a in error.annotations]
-        root: ast.Node = editor.tree
-        if len(places) < 2 or places[1].path == places[0].path:  # the specification is in this module
-            theorems = (u for u in editor.tree.units if isinstance(u, ast.Theorem) and u.name != name)
-            root = ast.Module("", (), tuple(u for u in theorems if _binds(u, name)))
-        elif name in named_units(editor.tree) and name in protected_names(version, self._evidence.outside
-        ):
+        After ``A=B`` and ``B=C``, the old B is still defined, so no error would lead to its renaming.
+        """
+        stated, names = self._evidence.stated, dict[str, str]()
+        while name in stated and name not in names:
+            names[name] = stated[name]
+            name = stated[name]
+        if len(names) > 1 and not _declared(version).isdisjoint(names):
+            return None  # the specification is in this module, so some uses of B may already mean the new B
+        return self._renamed(version, names)
+
+    def _renamed(self, version: Version, names: Mapping[str, str]) -> Version:
+        """The module after the renamings.  What would capture a new name gets another name first."""
+        roomy = version
+        for new in names.values():
+            imported = new in self._evidence.imported
+            roomy = self._made_room(roomy, new, imported) or roomy
+            if imported and new in _declared(roomy):
+                return version
+        changes = (f"followed the renaming of {old} to {new}" for old, new in names.items())
+        after = self._bench.edited(roomy, renaming(roomy.editor, names), *changes)
+        return after if keeps_structure(version, after) else version
+
+    def _made_room(self, version: Version, name: str, imported: bool) -> Version | None:
+        """Rename the symbols of the proofs that have a name which the specification now uses.
+
+        imported  whether the specification's symbol comes from another module.
+        """
+        editor = version.editor
+        defined = imported and name in _declared(version)
+        if defined and name in protected_names(version, self._evidence.outside):
             return None
-        new = free_name(name, set(_IDENTIFIER.findall(editor.text)).__contains__, "")
-        edits = list(renaming(editor, {name: new}, root))
+        own = [o for o in occurrences(editor) if o.name == name and (defined or o.binder is not None)]
+        if not imported:  # the specification is in this module, and must stay
+            theorems = [u for u in editor.tree.units if isinstance(u, ast.Theorem)]
+            own = [o for o in own if any(editor.start(t) <= o.start < editor.end(t) for t in theorems)]
+        if not own:
+            return None
+        taken = {*_IDENTIFIER.findall(editor.text), *self._evidence.imported, *self._evidence.stated}
+        new = free_name(name, taken.__contains__, "")
         change = f"renamed {name} to {new}, because the specification now uses that name"
-        return self._bench.edited(version, edits, change) if edits else None
+        after = self._bench.edited(version, (o.renamed(new) for o in own), change)
+        return after if keeps_structure(version, after) else None
 
     def _removed(self, version: Version, usage: _Usage) -> Version | None:
         """The module without what mentions the name; None if something of it must stay."""
@@ -303,21 +332,11 @@ def _is_generated_for(version: Version, unit: ast.Theorem | ast.Assumption, name
     )
 
 
-def _binds(unit: ast.Node, name: str) -> bool:
-    bound = (n.names if isinstance(n, ast.BindGroup) else (getattr(n, "name", ""),) for n in _binders(unit))
-    return any(name in names for names in bound)
-
-
-def _binders(unit: ast.Node) -> Iterator[ast.Node]:
-    return (n for n in nodes(unit) if isinstance(n, ast.BindGroup | ast.Arity | ast.OpDef))
-
-
-def _lists(version: Version) -> list[int]:
-    """The lengths of all bulleted lists; empty after a syntax error."""
-    try:
-        return [len(n.items) for n in nodes(version.editor.tree) if isinstance(n, ast.Junction)]
-    except DiagnosticError:
-        return []
+def _declared(version: Version) -> set[str]:
+    """The names that the module itself declares or defines."""
+    tree = version.editor.tree
+    declarations = (u for u in tree.units if isinstance(u, ast.ConstantDecl | ast.VariableDecl))
+    return {*named_units(tree), *(n.name for u in declarations for n in nodes(u) if isinstance(n, ast.Arity))}
 
 
 def _kinds(version: Version) -> set[str]:

@@ -9,9 +9,11 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
+from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Term
 from tlaverify.proofs.edit import ModuleEditor
+from tlaverify.repair.scopes import binding_structure
 from tlaverify.repair.statements import named_units, names_in, used_by
 from tlaverify.repair.workbench import Version
 from tlaverify.semantics.meaning import statement_digest
@@ -131,6 +133,22 @@ class Protection:
         for theorem in before.theorems:
             if theorem.id not in self.baseline.auxiliary and not stated[theorem.name, theorem.node.statement]:
                 yield f"it changes the statement of {theorem.id}"
+
+
+def keeps_structure(before: Version, after: Version) -> bool:
+    """Whether a renaming has kept the meaning, which cannot be compared directly while names are unknown.
+
+    Each identifier must have the same binder, and each bulleted list the same items, which depend on columns.
+    """
+
+    def structure(version: Version) -> tuple[list[int], list[int | None]]:
+        lists = [len(n.items) for n in nodes(version.editor.tree) if isinstance(n, ast.Junction)]
+        return lists, binding_structure(version.editor)
+
+    try:
+        return structure(before) == structure(after)
+    except DiagnosticError:
+        return False
 
 
 def loses_comment(before: Version, after: Version) -> bool:

@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from typing import TypeAlias
 
 from tlaverify.proofs.edit import Edit, ModuleEditor
+from tlaverify.repair.scopes import occurrences
 from tlaverify.syntax import ast
 from tlaverify.syntax.walk import nodes
 
@@ -116,22 +117,9 @@ def relabelled(text: str, level: int, labels: Mapping[str, str], deeper: int = 0
     return re.sub(r"(?<!<)<(\d+)>(\w*)", moved, text)
 
 
-def renaming(editor: ModuleEditor, names: Mapping[str, str], root: ast.Node | None = None) -> Iterator[Edit]:
-    """The edits that rename identifiers where they are used, bound or defined; not fields or comments."""
-    for node in nodes(root or editor.tree):
-        starts: list[tuple[str | None, int]] = []
-        if isinstance(node, ast.BindGroup):
-            spans = zip(node.names, node.name_spans, strict=True)
-            starts = [(name, editor.offset(span.line, span.column)) for name, span in spans]
-        elif isinstance(node, ast.Name | ast.Arity | NamedUnit) and node.name in names and node.span.line:
-            starts = [(node.name, editor.start(node))]
-        for name, start in starts:
-            if (
-                name
-                and name in names
-                and (word := re.compile(rf"(?<![^\W_]){name}\b").search(editor.code, start))
-            ):
-                yield Edit(word.start(), word.end(), names[name])
+def renaming(editor: ModuleEditor, names: Mapping[str, str]) -> Iterator[Edit]:
+    """The edits that rename symbols of the module's level.  Bound variables keep their names."""
+    return (o.renamed(names[o.name]) for o in occurrences(editor) if o.name in names and o.binder is None)
 
 
 @dataclass(frozen=True, slots=True)
