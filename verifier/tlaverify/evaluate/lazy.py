@@ -241,7 +241,10 @@ class _Fields(LazySet):
         if self.size() == 0:
             return ()
         self.limit(work)
-        return self._made(compare.each(s, work) for s in self.sets().values())
+        sets = self.sets()
+        keys = work.order.sorted(frozenset(sets))  # the first field in this order changes last
+        rows = product(*(compare.each(sets[key], work) for key in keys))
+        return (function(zip(keys, row, strict=True)) for row in rows)
 
     def samples(self, work: Work) -> Iterator[Value]:
         return islice(self._made(some(s, work, 4) for s in self.sets().values()), MAX_SAMPLES)

@@ -30,6 +30,7 @@ from tlaverify.modelcheck.results import Violation
 from tlaverify.modelcheck.space import StateSpace
 from tlaverify.modelcheck.temporal import Ltl, StepAtom, always, both, truth_on_lasso
 from tlaverify.states.assuming import continuations
+from tlaverify.states.compile.exact import has_own_rule
 from tlaverify.states.explore import State
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotExplored
@@ -153,12 +154,18 @@ def unconfirmed(space: StateSpace, lasso: StateLasso, formula: Ltl) -> str | Non
     """
     instance = space.instance
     system, meaning = instance.system, instance.interpretation()
-    # The evaluator has its own rule for Nat, so a replaced built-in operator needs another symbol.
+
+    def needs_new_symbol(symbol: Symbol) -> bool:
+        """The evaluator has its own rules for Nat and Cardinality, and expands no constant."""
+        if symbol.kind is Kind.DEFINED:
+            return symbol in instance.replaced and has_own_rule(symbol)
+        return has_own_rule(symbol) or symbol in meaning.definitions
+
     given = (*meaning.constants, *meaning.definitions)
     kind = {True: Kind.DEFINED, False: Kind.CONSTANT}
     new = {
         s: declared_symbol(f"{s.name}!replaced", kind[s in meaning.definitions], s.arity, Level.CONSTANT)
-        for s in given if s.kind is not Kind.DEFINED and (s.kind is Kind.BUILTIN or s in meaning.definitions)
+        for s in given if needs_new_symbol(s)
     }
     if new:
         meaning = replace(

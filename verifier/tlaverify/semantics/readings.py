@@ -9,7 +9,7 @@ from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
-from tlaverify.kernel.term import Apply, Lambda, Num, Str, Term, is_builtin_of, ref
+from tlaverify.kernel.term import Apply, Lambda, Num, Str, Symbol, Term, is_builtin_of, ref
 from tlaverify.semantics.places import Places
 from tlaverify.semantics.program import ModuleInfo, Program
 from tlaverify.syntax import ast
@@ -78,10 +78,26 @@ def differences(module: ModuleInfo, definitions: Iterable[Definition]) -> tuple[
     )
 
 
+def original_name(symbol: Symbol) -> tuple[str, str]:
+    """The module and the name of an operator; for a copy that an INSTANCE has made, those of the original."""
+    return symbol.scope.rpartition("/")[2], symbol.name.rpartition("!")[2]
+
+
+def name_in_tlc(symbol: Symbol) -> tuple[str, str]:
+    """The module and name by which TLC finds its own implementation, even for a user's copy of the module."""
+    return symbol.scope.removesuffix(" (file)"), symbol.name
+
+
+def first_difference(terms: Iterable[Term]) -> str:
+    """The name of the first operator in the terms that TLC evaluates otherwise; empty if there is none."""
+    calls = (part for term in terms for part in subterms(term) if isinstance(part, Apply))
+    return next((call.op.name for call in calls if _difference(call)), "")
+
+
 def _difference(call: Apply) -> tuple[str, str] | None:
     """How TLC's value of the call differs from its definition, and a hint; None if it does not."""
-    match call.op.scope, call.op.name:
-        case "TLC", "RandomElement":
+    match name_in_tlc(call.op):
+        case ("TLC", "RandomElement") | ("Randomization", "RandomSubset" | "RandomSetOfSubsets"):
             return "is one fixed value in TLA+; TLC chooses another one each time", _FREE_CHOICE
         case "TLC", "TLCSet" if call.args[0] == Str("exit"):
             return (

@@ -4,28 +4,30 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
+from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
 from tlaverify.evaluate.evaluate import Interpretation
 from tlaverify.evaluate.reach import Reach
-from tlaverify.evaluate.show import explicit
-from tlaverify.evaluate.values import NoValue, Order, Undecided, Unlisted, Value, to_text
+from tlaverify.evaluate.values import Function, Model, NoValue, Order, Undecided, Unlisted, Value, to_text
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition, Place
-from tlaverify.kernel.term import Kind, Str, Symbol, Term
+from tlaverify.kernel.term import Apply, Kind, Str, Symbol, Term, ref
 from tlaverify.semantics.load import library_modules
 from tlaverify.semantics.places import Places
 from tlaverify.semantics.program import ModuleInfo
+from tlaverify.semantics.readings import original_name
 from tlaverify.states.compile.computed import runtime, steps
 from tlaverify.states.compile.exact import SymbolValues
 from tlaverify.states.compile.expressions import TermCompiler
-from tlaverify.states.compile.facts import Reads
+from tlaverify.states.compile.facts import Reads, TermProperties
+from tlaverify.states.compile.library import AS_IN_TLC, NATIVE
 from tlaverify.states.compile.source import GeneratedCode
 from tlaverify.states.compile.successors import write_generator
 from tlaverify.states.compile.views import CodeScope, Var
 from tlaverify.states.explore import Reached, State, explore
-from tlaverify.states.problems import AssertionFailed, Fault, NotExplored
+from tlaverify.states.problems import MIXED, AssertionFailed, Fault, NotExplored
 from tlaverify.systems.system import Action, TransitionSystem
 
 FAILURES = (
@@ -33,6 +35,8 @@ FAILURES = (
     MemoryError, NameError,
 )
 """Exceptions that generated code raises for an undefined value or an untranslatable definition."""
+_TLC_ERRORS = (NoValue, KeyError)
+"""The failures that also stop TLC."""
 
 
 class Instance:
@@ -45,6 +49,8 @@ class Instance:
     names      strings and model values in the order that CHOOSE uses (``Order``).
     in_order   whether operators mean what TLC makes of them where TLA+ leaves it open: CASE takes the first
                of its arms that apply.  Otherwise it has no value if several arms apply and differ.
+    like_tlc   whether to meet the errors that TLC meets, even where the result does not depend on them: in
+               each branch of an action, and in ``e \\/ TRUE``.
 
     All methods raise NotExplored, with a place, if a term cannot be evaluated.
     """
@@ -52,7 +58,7 @@ class Instance:
     def __init__(
         self, system: TransitionSystem, constants: Mapping[Symbol, Value],
         replaced: Mapping[Symbol, Definition] | None = None, reach: Reach | None = None,
-        names: Iterable[str] = (), in_order: bool = False,
+        names: Iterable[str] = (), in_order: bool = False, *, like_tlc: bool = False,
     ) -> None:
         self.system = system
         self.in_order = in_order
@@ -62,15 +68,15 @@ class Instance:
         self.order = Order((*self.names, *_names_in(system.module)))
         self._source = GeneratedCode(Places(system.module.scope))
         self.reach = reach or Reach()
-        known = runtime(self.order, self.reach)
-        definitions = {**system.definitions, **self.replaced}
+        definitions = {**system.definitions, **_calls_of_originals(system.definitions), **self.replaced}
         for symbol in constants:
             definitions.pop(symbol, None)
-        values = {s: explicit(v) for s, v in constants.items()}
-        self._meaning = SymbolValues(constants, definitions, lambda: known["step"](), self.order)
-        self._writer = TermCompiler(
-            system.variables, definitions, values, known, self._source, self._meaning, in_order
+        self._meaning = SymbolValues(
+            self.constants, definitions, lambda: self._writer.names["step"](), self.order, self.replaced
         )
+        known = runtime(self.order, self.reach, self._meaning.departures, like_tlc)
+        facts = TermProperties(definitions, in_order, {*self.replaced, *constants}, like_tlc)
+        self._writer: TermCompiler = TermCompiler(system.variables, facts, known, self._source, self._meaning)
         self._questions: dict[Callable[..., Any], Callable[..., Any]] = {}
         self._functions: dict[tuple[Term, tuple[Symbol, ...], str], Any] = {}
         self._initial: Callable[[None], Iterator[State]] | None = None
@@ -88,6 +94,28 @@ class Instance:
     def relied(self) -> tuple[str, ...]:
         """Describe in words the TLC-specific behaviours that computed values may depend on."""
         return tuple(self._writer.facts.relied)
+
+    @property
+    def departures(self) -> tuple[str, ...]:
+        """Describe in words what has been evaluated although TLC cannot, or to another value."""
+        return tuple(self._meaning.departures)
+
+    def note_departure(self, text: str) -> None:
+        self._meaning.departures[text] = None
+
+    @property
+    def registers(self) -> dict[tuple[Value, Value], Value]:
+        """The values of ``TLCGet(name)[field]`` that are known.  The caller may add some."""
+        found: dict[tuple[Value, Value], Value] = self._writer.names["registers"]
+        return found
+
+    def note_value(self, value: Value) -> None:
+        """Record a departure if TLC cannot store this value of a variable."""
+        self._writer.names["sized"](value)
+        if isinstance(value, frozenset):
+            kinds = {tuple if kind is Function else kind for kind in set(map(type, value))}
+            if len(kinds - {Model}) > 1:
+                self.note_departure(MIXED)
 
     def strict(self) -> Instance:
         """Return the instance with pure TLA+ semantics; ``self`` if no TLC-specific behaviour is used."""
@@ -120,13 +148,13 @@ class Instance:
     def action(self, number: int) -> Callable[[State], list[State]]:
         """A function that gives all successors of a state under one of ``system.actions``.
 
-        Unlike ``steps``, it takes every value of each RandomElement.  It raises NotExplored.
+        Unlike ``steps``, it takes every outcome of each random choice.  It raises NotExplored.
         """
         own = self.system.actions[number]
         return self._enumerated(self._generator(own.closed, own.place, False), own.closed)
 
     def all_initial(self) -> Iterable[State]:
-        """Like ``initial``, with every value of each RandomElement."""
+        """Like ``initial``, with every outcome of each random choice."""
         if not self._writer.facts.random(self.system.init):
             return self.initial()
         return self._enumerated(lambda _: self.initial(), self.system.init)(())
@@ -141,15 +169,8 @@ class Instance:
         def states(state: State) -> list[State]:
             try:
                 return list(generator(state))
-            except FAILURES:
-                # Quantifiers take elements in any order.  Only a failure in TLC's order counts.
-                unordered, names["items"] = names["items"], names["each"]
-                try:
-                    return list(generator(state))
-                except FAILURES as error:
-                    raise self.failure(error) from None
-                finally:
-                    names["items"] = unordered
+            except FAILURES as error:
+                raise self.failure(error) from None
 
         return states
 
@@ -258,6 +279,8 @@ class Instance:
             head = ", ".join([*states, *(v.text for v in bound.values())])
             name, here = w.fresh("f"), w.whole_step(bound)
             found = w.define(name, f"def {name}({head}):\n return {write(term, here)}\n")
+            if w.like_tlc and not w.facts.enumerates_infinite(term):
+                return found
             question = w.with_fallback(term, here, "infinite()", truth=write == w.truth)
             self._questions[found] = w.define(f"{name}q", f"def {name}q({head}):\n return {question}\n")
             return found
@@ -278,7 +301,8 @@ class Instance:
             return function(*args)
         except FAILURES as error:
             asked = self._questions.get(function)
-            if asked is not None and not isinstance(error, AssertionFailed):
+            final = _TLC_ERRORS if self._writer.like_tlc else AssertionFailed
+            if asked is not None and not isinstance(error, final):
                 with suppress(*FAILURES):  # the evaluator can decide FALSE /\ e even if e has no value
                     return asked(*args)
             raise self.failure(error) from None
@@ -306,6 +330,22 @@ class Instance:
         if term is None:
             return NotExplored(words, place, hints, fault)
         return self._source.refused(term, words, place, hints, fault)
+
+
+def _calls_of_originals(definitions: Mapping[Symbol, Definition]) -> dict[Symbol, Definition]:
+    """Define the copies of native operators by the originals: ``I(n)!Assert(p, m) == Assert(p, m)``.
+
+    An INSTANCE with parameters copies every definition, and a copy has no native implementation.
+    """
+    native = NATIVE | AS_IN_TLC
+    originals = {(s.scope, s.name): s for s in definitions if (s.scope, s.name) in native}
+    calls = {}
+    for symbol, copy in definitions.items():
+        original = originals.get(original_name(symbol), symbol)
+        own = copy.params[len(copy.params) - original.arity :]
+        if original != symbol and not any(p.arity for p in own):
+            calls[symbol] = replace(copy, body=Apply(original, tuple(map(ref, own))), recursive=False)
+    return calls
 
 
 def _names_in(module: ModuleInfo) -> Iterator[str]:

@@ -3,10 +3,22 @@
 from __future__ import annotations
 
 from enum import Enum
+from typing import Final
 
 from tlaverify.evaluate.values import NoValue, Undecided
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Place
+
+# What an exploration has done although TLC stops with an error there.  ``docs/from-tlc.md`` has the table.
+UNBOUNDED: Final = "TLC cannot evaluate a quantifier or CHOOSE without a set"
+INFINITE: Final = "TLC cannot enumerate an infinite set"
+REORDERED: Final = "TLC cannot read a variable before a conjunct of the form x' = e gives it a value"
+MIXED: Final = "TLC cannot build a set of values of different kinds, such as numbers and strings"
+OVERFLOW: Final = "TLC cannot calculate with numbers that need more than 32 bits"
+# Where TLC may have another value.
+SAMPLED: Final = "RandomSubset has too many outcomes, so only one was tried"
+COUNTED: Final = "TLC may count more witnesses of _POSSIBLE, because it generates some steps several times"
+PRINTED: Final = "ToString of a set or function may have another text in TLC, which shows how it was built"
 
 
 class OutOfSteps(Exception):

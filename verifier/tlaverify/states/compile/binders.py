@@ -16,6 +16,7 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, builtin, is
 from tlaverify.states.compile.membership import element_of
 from tlaverify.states.compile.quantified import range_of_numbers
 from tlaverify.states.compile.views import CodeScope, Var
+from tlaverify.states.problems import INFINITE, UNBOUNDED
 
 if TYPE_CHECKING:
     from tlaverify.states.compile.expressions import TermCompiler
@@ -71,6 +72,7 @@ def loops(
         if guard is None:
             raise w.refuse(term, "a variable ranges over all values")
         member, body = guard
+        w.departures[UNBOUNDED] = None
         through, element = items(w, member.args[1], here, ordered)
         parts = member.args[0].args if is_builtin(member.args[0], "<<>>") else (member.args[0],)
         own = [p.op for p in parts if isinstance(p, Apply)]
@@ -91,7 +93,11 @@ def _guard(binder: Binder, body: Term, symbols: frozenset[Symbol]) -> tuple[Appl
     if implies and not is_builtin(body, "=>"):
         return None
     parts = list(conjuncts(body.args[0] if implies else body))  # type: ignore[attr-defined]
-    for i, part in enumerate(parts):
+    members = list(enumerate(parts))
+    for i, part in enumerate(parts):  # a set is preferred, because an equation may only be a further test
+        if is_builtin(part, "=") and not implies:
+            members.append((i, builtin("\\in", part.args[0], builtin("{}", part.args[1]))))
+    for i, part in members:
         if is_builtin(part, "\\in") and not part.args[1].free & symbols:
             left = part.args[0]
             named = left.args if is_builtin(left, "<<>>") else (left,)
@@ -129,6 +135,8 @@ def quantifier(w: TermCompiler, term: Bind, here: CodeScope) -> str:
         return text
     infinite = any(b.domain is not None and w.is_infinite(b.domain, here) for b in term.bounds)
     ranges = range_of_numbers(w, term, here) if infinite else None
+    if any(b.domain is not None and w.facts.infinite(b.domain) for b in term.bounds):
+        w.departures[INFINITE] = None
     partly = infinite and ranges is None
     through, inner, body = loops(w, term, here, partly, ranges)
     word = "all" if term.binder is Binder.FORALL else "any"
@@ -204,7 +212,7 @@ def _subsets(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     for part in conjuncts(term.body):
         sides = [part.args, part.args[::-1]] if isinstance(part, Apply) and is_builtin(part, "=") else []
         for count, size in sides:
-            if not isinstance(count, Apply) or (count.op.scope, count.op.name) != _CARDINALITY:
+            if not isinstance(count, Apply) or w.facts.standard_name(count) != _CARDINALITY:
                 continue
             if count.args == (chosen,) and term.bounds[0].symbol not in size.free:
                 return f"SubsetsOfSize({w.raw(domain.args[0], here)}, {w.value(size, here)})"
@@ -237,7 +245,9 @@ def _choose(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     function = recursive_constructor(term)
     if function is not None:
         name = w.fresh("f")
-        return _lazy_function(w, function, here.binding({term.bounds[0].symbol: Var(name, raw=True)}), name)
+        inner = here.binding({term.bounds[0].symbol: Var(name, raw=True)})
+        return lazy_function(w, function, inner, name, w.lazily)
+    w.departures[UNBOUNDED] = None
     guard = _guard(Binder.EXISTS, term.body, frozenset((term.bounds[0].symbol,)))
     if guard is not None and guard[0].args[0] == ref(term.bounds[0].symbol):
         return f"choose({w.raw(guard[0].args[1], here)}, {_test(w, term, here)})"
@@ -246,17 +256,19 @@ def _choose(w: TermCompiler, term: Bind, here: CodeScope) -> str:
 
 def _function(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     if any(b.domain is not None and w.may_be_raw(b.domain, here) for b in term.bounds):
-        return _lazy_function(w, term, here, "_")
+        return lazy_function(w, term, here, "_", w.value)
     through, inner, body = loops(w, term, here)
     key = through[0].names if len(through) == 1 else f"({', '.join(t.names for t in through)})"
     return f"function({{{key}: {w.value(body, inner)} {' '.join(map(str, through))}}})"
 
 
-def _lazy_function(w: TermCompiler, term: Bind, here: CodeScope, name: str) -> str:
+def lazy_function(
+    w: TermCompiler, term: Bind, here: CodeScope, name: str, write: Callable[[Term, CodeScope], str]
+) -> str:
     """Translate a function whose values are computed on demand. Recursive calls use ``name``."""
     sets = [w.raw(b.domain, here) for b in term.bounds if b.domain is not None]
     names = [w.fresh("x") for _ in term.bounds]
     inner = here.binding({b.symbol: Var(n) for b, n in zip(term.bounds, names, strict=True)})
     domain = sets[0] if len(sets) == 1 else f"Product(({', '.join(sets)}))"
-    call = f"lambda {name}: lambda {', '.join(names)}: {w.value(term.body, inner)}"
+    call = f"lambda {name}: lambda {', '.join(names)}: {write(term.body, inner)}"
     return f"Computed({domain}, {call}, {len(sets) > 1})"

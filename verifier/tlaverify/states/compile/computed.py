@@ -35,7 +35,7 @@ from tlaverify.states.compile.exact import or_evaluator
 from tlaverify.states.compile.library import library
 from tlaverify.states.compile.membership import kind_inside, plain
 from tlaverify.states.compile.quantified import numbers
-from tlaverify.states.problems import OutOfSteps
+from tlaverify.states.problems import OVERFLOW, OutOfSteps
 
 
 class Computed(dict[Value, Value]):
@@ -74,12 +74,23 @@ class Delayed:
         return self._value
 
 
+class DelayedFunction(Delayed):
+    """A delayed function.  ``entries()`` gives it in a form that computes only the entries that are read."""
+
+    __slots__ = ("entries",)
+
+    def __init__(self, find: Callable[[], Any]) -> None:
+        entries = self.entries = Delayed(find)
+        super().__init__(lambda: _explicit(entries()))
+
+
 def _explicit(value: Any) -> Any:
     """Expand a lazy set or function into an explicit value."""
     if isinstance(value, LazySet):
         return frozenset(compare.each(value, Work(size=MAX_SET_SIZE)))
     if type(value) is Computed:
-        return function({x: value[x] for x in compare.each(value.domain, Work(size=MAX_SET_SIZE))})
+        arguments = compare.each(value.domain, Work(size=MAX_SET_SIZE))
+        return function({x: _explicit(value[x]) for x in arguments})
     return value
 
 
@@ -202,8 +213,8 @@ def steps(count: int | None) -> Callable[[], None]:
     return itertools.chain(itertools.repeat(None, count), iter(spent, 0)).__next__
 
 
-def runtime(order: Order, reach: Reach) -> dict[str, Any]:
-    """The names that generated code can use."""
+def runtime(order: Order, reach: Reach, departures: dict[str, None], like_tlc: bool) -> dict[str, Any]:
+    """The names that generated code can use.  For the last two arguments see ``Instance``."""
 
     work = Work(steps=sys.maxsize, size=MAX_SET_SIZE, order=order)
 
@@ -218,6 +229,11 @@ def runtime(order: Order, reach: Reach) -> dict[str, Any]:
     def reached(s: Any) -> Iterable[Value]:
         """Like ``each``, but restrict an infinite set to the elements that ``reach`` allows."""
         return order.sorted(s) if type(s) is frozenset else each(within(s, reach))
+
+    def sized(value: Value) -> Value:
+        if type(value) is int and not -(2**31) <= value < 2**31:
+            departures[OVERFLOW] = None
+        return value
 
     def possible(states: Iterator[Any]) -> bool:
         """Whether ``states`` is non-empty. Raises Undecided if it is empty after only a partial search."""
@@ -249,6 +265,8 @@ def runtime(order: Order, reach: Reach) -> dict[str, Any]:
         "Function": Function,
         "function": function,
         "Delayed": Delayed,
+        "DelayedFunction": DelayedFunction,
+        "sized": sized,
         "Computed": Computed,
         "recursive": _recursive,
         "whole": _explicit,
@@ -259,7 +277,7 @@ def runtime(order: Order, reach: Reach) -> dict[str, Any]:
         "interval": _interval,
         "union": _union,
         "each": each,
-        "items": items,
+        "items": each if like_tlc else items,  # the order decides whether a quantifier meets an error
         "choose": choose,
         "fail": _fail,
         "case": _case,
@@ -282,6 +300,6 @@ def runtime(order: Order, reach: Reach) -> dict[str, Any]:
         "plain": plain,
         "reached": reached,
         "possible": possible,
-        **library(order),
+        **library(order, departures),
         **rules,
     }

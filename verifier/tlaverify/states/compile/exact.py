@@ -10,12 +10,13 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Any, Final
 
 from tlaverify.evaluate.evaluate import Interpretation, evaluate
+from tlaverify.evaluate.library import NATIVE
 from tlaverify.evaluate.machine import as_truth
 from tlaverify.evaluate.show import explicit
 from tlaverify.evaluate.values import NoValue, Order, Undecided, Undefined, Value
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Kind, Symbol, Term, ref
-from tlaverify.states.problems import OutOfSteps
+from tlaverify.states.problems import INFINITE, OutOfSteps
 
 _MAX_STEPS: Final = 100_000
 """The steps that the evaluator may take for one answer."""
@@ -24,26 +25,34 @@ _ITERATIONS_PER_CALL: Final = 200
 _MAX_CACHED: Final = 50_000
 
 
+def has_own_rule(symbol: Symbol) -> bool:
+    """Whether the evaluator has a rule for the operator, and would therefore ignore a replacement."""
+    return symbol.kind is Kind.BUILTIN or (symbol.scope, symbol.name) in NATIVE
+
+
 class SymbolValues:
     """The interpretation of an instance's symbols for the evaluator.
 
     count  called once for each unit of work (``computed.steps``).
     order  the order of values in which CHOOSE tries them.
+    replaced  the symbols that a TLC configuration defines anew.
 
-    ``answers`` is the number of answers that may still be asked for, None for any number.
+    ``answers`` is the number of answers that may still be asked for, None for any number.  For ``departures``
+    see ``Instance``.
     """
 
     def __init__(
         self, constants: Mapping[Symbol, Value], definitions: Mapping[Symbol, Definition],
-        count: Callable[[], None], order: Order,
+        count: Callable[[], None], order: Order, replaced: Iterable[Symbol] = (),
     ) -> None:
+        self.given: Final = constants
+        self.departures: Final[dict[str, None]] = {}
         self.constants: Final = dict(constants)
         self.definitions: Final = dict(definitions)
         self.count: Final = count
         self.order: Final = order
         self.answers: int | None = None
-        # The evaluator cannot use a replaced built-in operator.
-        self.usable: Final = not any(s.kind is Kind.BUILTIN for s in (*constants, *definitions))
+        self.usable: Final = not any(map(has_own_rule, (*constants, *replaced)))
         for symbol in constants:
             if symbol.kind is Kind.DEFINED:
                 own = Symbol(f"{symbol.name}!value", Kind.CONSTANT, scope=symbol.scope)
@@ -79,6 +88,7 @@ class ExactTerm:
         found = self._cache[given]
         if isinstance(found, Undefined):
             raise Undecided(found.reason)
+        self._meaning.departures[INFINITE] = None
         return found
 
     def _ask(self, now: tuple[Value, ...], after: tuple[Value, ...], bound: tuple[Value, ...]) -> Any:
@@ -107,11 +117,16 @@ def _values(symbols: tuple[Symbol, ...], values: tuple[Value, ...]) -> dict[Symb
     return dict(zip(symbols, values, strict=True))
 
 
-def or_evaluator(find: Callable[[], Any], ask: Callable[[], Any]) -> Any:
-    """The result of ``find``; if that raises Undecided, the result of ``ask``."""
+def or_evaluator(find: Callable[[], Any], ask: Callable[[], Any], like_tlc: bool = False) -> Any:
+    """The result of ``find``; if that raises Undecided, the result of ``ask``.
+
+    like_tlc  whether an undefined value is an error even if the result does not depend on it.
+    """
     try:
         return find()
     except Undecided as first:
+        if like_tlc and isinstance(first, NoValue):
+            raise
         try:
             return ask()
         except Undecided:

@@ -14,7 +14,7 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Any, Final, TypeAlias
 
-from tlaverify.evaluate.values import Value
+from tlaverify.evaluate.show import explicit
 from tlaverify.kernel.binders import let
 from tlaverify.kernel.operators import NUMBERS
 from tlaverify.kernel.rewrite import expand_call, subterms
@@ -36,6 +36,7 @@ from tlaverify.kernel.term import (
 )
 from tlaverify.obligations.recursion import for_given_operators
 from tlaverify.states.compile import binders, lets
+from tlaverify.states.compile.entries import has_lazy_entries, lazily
 from tlaverify.states.compile.exact import ExactTerm, SymbolValues
 from tlaverify.states.compile.facts import TermProperties
 from tlaverify.states.compile.library import AS_IN_TLC, NATIVE
@@ -59,22 +60,19 @@ Write: TypeAlias = Callable[[Term, CodeScope], str]
 class TermCompiler:
     """Translates terms to Python source, and adds the functions and constants it needs to ``names``.
 
-    constants  the values of the declared constants that ``definitions`` does not define.
+    meaning  has the values of the declared constants that ``facts.definitions`` does not define.
     """
 
     def __init__(
-        self,
-        variables: tuple[Symbol, ...],
-        definitions: Mapping[Symbol, Definition],
-        constants: Mapping[Symbol, Value],
-        names: dict[str, Any],
-        source: GeneratedCode,
-        meaning: SymbolValues,
-        in_order: bool = False,
+        self, variables: tuple[Symbol, ...], facts: TermProperties, names: dict[str, Any],
+        source: GeneratedCode, meaning: SymbolValues,
     ) -> None:
         self.variables = variables
-        self.facts = TermProperties(definitions, in_order)
-        self.constants = constants
+        self.facts = facts
+        self.like_tlc = facts.like_tlc
+        self.constants = {symbol: explicit(value) for symbol, value in meaning.given.items()}
+        self.departures = meaning.departures
+        self.branching: dict[Term, bool] = {}  # filled by branches.py
         self.names = names
         self.source = source
         self.meaning = meaning
@@ -138,7 +136,7 @@ class TermCompiler:
         question = self.keep(ExactTerm(closed, self.meaning, now, after, free, truth))
         groups = (now.values(), after.values(), (here.bound[s].code for s in free))
         given = ", ".join(f"({' '.join(f'{code},' for code in group)})" for group in groups)
-        return f"or_evaluator(lambda: {text}, lambda: {question}({given}))"
+        return f"or_evaluator(lambda: {text}, lambda: {question}({given}), {self.like_tlc})"
 
     def _truth(self, term: Term, here: CodeScope) -> str:
         if isinstance(term, Bind):
@@ -190,8 +188,9 @@ class TermCompiler:
             return lets.let(self, term, here, self.raw)
         if not isinstance(term, Apply):
             raise self.refuse(term)
-        if self.facts.in_order and (term.op.scope, term.op.name) in AS_IN_TLC:
-            rule, condition = AS_IN_TLC[term.op.scope, term.op.name]
+        name = self.facts.standard_name(term)
+        if self.facts.in_order and name in AS_IN_TLC:
+            rule, condition = AS_IN_TLC[name]
             self.facts.relied[condition] = None
             return rule(self, term.args, here)
         if self.facts.definition(term) is not None:
@@ -205,10 +204,9 @@ class TermCompiler:
             return f"{found}({', '.join(self.value(a, here) for a in term.args)})" if term.args else found
         if term.op.kind is Kind.BUILTIN:
             return value_of(self, term, here)
-        native = NATIVE.get((term.op.scope, term.op.name))
-        if native is None:
+        if name not in NATIVE:
             raise self.refuse(term)
-        return native(self, term.args, here)
+        return NATIVE[name](self, term.args, here)
 
     def _is_truth(self, term: Term, here: CodeScope) -> bool:
         return isinstance(term, Apply) and term.op.kind is Kind.BOUND and here.bound[term.op].truth
@@ -218,7 +216,7 @@ class TermCompiler:
         if isinstance(term, Apply):
             if term.op.kind is Kind.BOUND:
                 return here.bound[term.op].raw
-            if (term.op.scope, term.op.name) in NATIVE:
+            if self.facts.standard_name(term) in NATIVE:
                 return False
         return self.facts.lazy(term) or any(here.bound[s].raw for s in term.free if s in here.bound)
 
@@ -258,6 +256,8 @@ class TermCompiler:
 
     def is_total(self, term: Term, here: CodeScope) -> bool:
         """Whether the term has a value in every state, so that it can be evaluated before it is needed."""
+        if self.facts.constant(term) and not self.facts.formula(term):
+            return self._constant(term, written=False) is not None and not self.may_be_raw(term, here)
         return self.facts.total(term) and not any(here.bound[s].delayed for s in term.free if s in here.bound)
 
     def constant(self, term: Term) -> Any:
@@ -271,7 +271,7 @@ class TermCompiler:
             self._once[key] = None  # the failure is reported where the value is needed
             here = CodeScope(StateView({}, "None"))
             try:
-                text = self._raw(term, here)
+                text = self.value(term, here) if self.facts.formula(term) else self._raw(term, here)
                 if written and self.may_be_raw(term, here):
                     text = f"whole({text})"
                 self._once[key] = self.keep(self.define("once", f"once = {text}\n"))
@@ -322,9 +322,8 @@ class TermCompiler:
         """An application of a defined operator."""
         definition = self.facts.definition(term)
         assert definition is not None
-        native = NATIVE.get((term.op.scope, term.op.name))
-        if native is not None:
-            return native(self, term.args, here)
+        if (standard := self.facts.standard_name(term)) in NATIVE:
+            return NATIVE[standard](self, term.args, here)
         if definition.recursive and any(isinstance(a, Lambda) for a in term.args):
             found = for_given_operators(definition, term.args)
             if found is None:
@@ -335,10 +334,7 @@ class TermCompiler:
         if by_name and not definition.recursive:
             with self.source.inside(definition.symbol):
                 return write(expand_call(definition, term.args), here)
-        given = [
-            self.argument(a, here, definition.recursive or self.facts.is_strict_in(p, definition.body))
-            for p, a in zip(definition.params, term.args, strict=True)
-        ]
+        given = self.arguments(definition, term.args, here)
         reads = self.facts.body_reads(definition)
         states = [here.now.text] if reads.now else []
         if reads.after:
@@ -348,11 +344,29 @@ class TermCompiler:
         name = self._function(definition, tuple(var for _, var in given), reads.now, reads.after)
         return f"{name}({', '.join([*states, *(text for text, _ in given)])})"
 
-    def argument(self, term: Term, here: CodeScope, needed: bool) -> tuple[str, Var]:
-        """Return the source of an argument, and an unnamed ``Var`` that describes its parameter."""
+    def arguments(
+        self, definition: Definition, args: tuple[Term, ...], here: CodeScope
+    ) -> list[tuple[str, Var]]:
+        """For each argument of a call, its source and an unnamed ``Var`` that describes its parameter."""
+        needed = self.facts.needed(definition)
+        return [self._argument(a, here, strict) for a, strict in zip(args, needed, strict=True)]
+
+    def lazily(self, term: Term, here: CodeScope) -> str:
+        """Like ``raw``, but a function computes its entries on demand, also the nested ones."""
+        return lazily(self, term, here)
+
+    def delayed_function(self, term: Term, here: CodeScope) -> str | None:
+        """The source of a ``DelayedFunction`` for the term; None if it has no entries to compute."""
+        if not has_lazy_entries(self, term, here):
+            return None
+        return f"DelayedFunction(lambda: {self.lazily(term, here)})"
+
+    def _argument(self, term: Term, here: CodeScope, needed: bool) -> tuple[str, Var]:
         if isinstance(term, Apply) and term.op.kind is Kind.BOUND and not term.args:
             var = here.bound[term.op]
             return var.text, replace(var, text="", let=None)
+        if (delayed := self.delayed_function(term, here)) is not None:
+            return delayed, Var("", delayed=True, entries=True)
         text = self.value(term, here)
         if needed or self.is_total(term, here):
             return text, Var("", kind=self.kind(term, here), of=kind_in(self, term, here))

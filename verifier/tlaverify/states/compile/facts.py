@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Final
+from itertools import compress
+from typing import Final, TypeGuard
 
 from tlaverify.evaluate.recursive_functions import recursive_constructor
 from tlaverify.kernel.binders import open_first
 from tlaverify.kernel.mentions import reached, variables_in
-from tlaverify.kernel.operators import OPERATORS, PREDICATES
+from tlaverify.kernel.operators import PREDICATES
 from tlaverify.kernel.rewrite import children, conjuncts, expand_call, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import (
@@ -17,8 +18,8 @@ from tlaverify.kernel.term import (
     Bind,
     Binder,
     Kind,
-    Lambda,
     Let,
+    LetDef,
     Num,
     Str,
     Symbol,
@@ -26,16 +27,18 @@ from tlaverify.kernel.term import (
     is_builtin,
     is_builtin_of,
 )
+from tlaverify.semantics.readings import name_in_tlc
 from tlaverify.states.compile.lets import inline, must_inline
 
 _NONE: Final[frozenset[Symbol]] = frozenset()
 _FORMULAS: Final = (Binder.FORALL, Binder.EXISTS)
-_PARTIAL: Final = frozenset(
-    o.name for o in OPERATORS.values()
-    if o.name == "UNION" or (o.partial and o.name != "CASE")
-    or {*o.takes} & {"number", "sequence", "function"}
-)
-"""Operators that are undefined for some arguments."""
+_TOTAL: Final = ("TRUE", "FALSE", "<<>>", "REC", "{}", "'")
+"""Operators that accept values of every kind.  Even ``=`` and ``\\cup`` do not."""
+RANDOM: Final = frozenset({
+    ("TLC", "RandomElement"), ("Randomization", "RandomSubset"), ("Randomization", "RandomSetOfSubsets"),
+})
+"""The operators to which TLC gives a new value at each call."""
+_BUILT_INTO_TLC: Final = ("TLC", "FiniteSets", "Randomization")
 _LAZY: Final = frozenset({"Nat", "Int", "STRING", "SUBSET", "[->]", "RECSET", "\\X", "Seq"})
 _INFINITE: Final = frozenset({"Nat", "Int", "STRING", "Seq"})
 _SETS: Final = frozenset(
@@ -59,8 +62,9 @@ class Reads:
 NOTHING: Final = Reads()
 
 
-def _is_partial(term: Apply) -> bool:
-    return term.op.name in _PARTIAL or (term.op.name == "CASE" and len(term.args) % 2 == 0)
+def is_constructor(term: Term) -> TypeGuard[Bind]:
+    r"""Whether the term has the form ``[x \in S |-> e]``."""
+    return isinstance(term, Bind) and term.binder is Binder.FUNCTION
 
 
 class TermProperties:
@@ -68,10 +72,17 @@ class TermProperties:
 
     in_order  use TLC's semantics where TLA+ is underspecified or differs. For example, CASE takes the first
               arm that applies.
+    replaced  the symbols to which a TLC configuration gives another meaning.
+    like_tlc  as in ``Instance``.
     relied    the TLC-specific behaviours that compiled code depends on, each described in words.
     """
 
-    def __init__(self, definitions: Mapping[Symbol, Definition], in_order: bool = False) -> None:
+    def __init__(
+        self, definitions: Mapping[Symbol, Definition], in_order: bool = False,
+        replaced: Collection[Symbol] = (), like_tlc: bool = False,
+    ) -> None:
+        self.replaced = replaced
+        self.like_tlc = like_tlc
         self.definitions = definitions
         self.in_order = in_order
         self.relied: dict[str, None] = {}
@@ -81,7 +92,7 @@ class TermProperties:
         self._by_level: dict[Term, bool] = {}
         self._random: dict[Term, bool] = {}
         self._endless: dict[Term, bool] = {}
-        self._total_bodies: dict[Symbol, bool] = {}
+        self._strict: dict[Symbol, tuple[bool, ...]] = {}
         self._depths: dict[Term, int] = {}
 
     def definition(self, term: Term) -> Definition | None:
@@ -90,6 +101,16 @@ class TermProperties:
         In an instance, a TLC configuration can also define constants and built-in operators.
         """
         return self.definitions.get(term.op) if isinstance(term, Apply) else None
+
+    def standard_name(self, term: Term) -> tuple[str, str] | None:
+        """The module and name under which the outermost operator may have a native implementation.
+
+        None if the configuration replaces the operator.
+        """
+        if not isinstance(term, Apply) or term.op in self.replaced:
+            return None
+        module, name = name_in_tlc(term.op)
+        return (module if self.like_tlc and module in _BUILT_INTO_TLC else term.op.scope), name
 
     def by_value(self, definition: Definition) -> bool:
         """Whether the result depends only on the arguments' values, and no parameter is an operator."""
@@ -162,13 +183,14 @@ class TermProperties:
         if found is None:
             self._by_level[term] = False  # provisional result for recursive occurrences
             definition = self.definition(term)
-            asks = isinstance(term, Apply) and term.op.name == "TLCGet" and term.args == (Str("level"),)
+            asks = isinstance(term, Apply) and term.args == (Str("level"),)
+            asks = asks and self.standard_name(term) == ("TLC", "TLCGet")
             parts = (*children(term), *([definition.body] if definition else []))
             found = self._by_level[term] = asks or any(map(self.by_level, parts))
         return found
 
     def random(self, term: Term) -> bool:
-        """Whether TLC draws a RandomElement each time that it evaluates the term.
+        """Whether TLC draws a random value each time that it evaluates the term.
 
         It evaluates a constant definition without parameters only once.
         """
@@ -179,7 +201,7 @@ class TermProperties:
         return found
 
     def _find_random(self, term: Term) -> bool:
-        if isinstance(term, Apply) and (term.op.scope, term.op.name) == ("TLC", "RandomElement"):
+        if self.standard_name(term) in RANDOM:
             return True
         definition = self.definition(term)
         again = definition is not None and (definition.params or self.body_reads(definition) != NOTHING)
@@ -195,6 +217,8 @@ class TermProperties:
             return self.formula(term.body)
         if not isinstance(term, Apply):
             return False
+        if self.standard_name(term) == ("FiniteSets", "IsFiniteSet"):
+            return True  # a proof may assume it, although the model's module lacks its definition
         definition = self.definition(term)
         if definition is not None:
             return not definition.recursive and self.formula(definition.body)
@@ -315,51 +339,67 @@ class TermProperties:
         return found
 
     def _find_total(self, term: Term) -> bool:
-        if isinstance(term, Let | Lambda):
+        if not isinstance(term, Apply):
+            return isinstance(term, Num | Str)
+        if self.definition(term) is not None:
             return False
-        if isinstance(term, Bind) and (term.binder is Binder.CHOOSE or term.bounds[0].domain is None):
-            return False
-        if isinstance(term, Apply):
-            op, definition = term.op, self.definition(term)
-            if definition is not None:
-                if not self._total_body(definition):
-                    return False
-            elif (op.kind is Kind.BUILTIN and _is_partial(term)) or (op.kind is Kind.BOUND and term.args):
-                return False
-        return all(map(self.total, children(term)))
+        if is_builtin_of(term, _TOTAL):
+            return all(map(self.total, term.args))
+        return not term.args and term.op.kind in (Kind.VARIABLE, Kind.CONSTANT, Kind.BOUND)
 
-    def _total_body(self, definition: Definition) -> bool:
-        found = self._total_bodies.get(definition.symbol)
-        if found is None:
-            self._total_bodies[definition.symbol] = False
-            found = self._total_bodies[definition.symbol] = self.total(definition.body)
-        return found
+    def needed(self, operator: Definition | LetDef) -> tuple[bool, ...]:
+        """For each parameter, whether every call requires its value.  The others are evaluated on demand."""
+        if isinstance(operator, LetDef):
+            return self._find_needed(operator)
+        if operator.symbol not in self._strict:
+            self._strict[operator.symbol] = tuple(False for _ in operator.params)  # for mutual recursion
+            self._strict[operator.symbol] = self._find_needed(operator)
+        return self._strict[operator.symbol]
 
-    def is_strict_in(self, symbol: Symbol, term: Term) -> bool:
-        """Whether evaluating the term always requires the value of ``symbol``."""
+    def _find_needed(self, operator: Definition | LetDef) -> tuple[bool, ...]:
+        """The greatest fixed point: an accumulator that a recursive call passes on is needed."""
+        assumed = tuple(True for _ in operator.params)
+        while True:
+            own = {operator.symbol: assumed}
+            found = tuple(self.is_strict_in(p, operator.body, own) for p in operator.params)
+            if found == assumed or not operator.recursive:
+                return found
+            assumed = found
+
+    def is_strict_in(
+        self, symbol: Symbol, term: Term, assumed: Mapping[Symbol, tuple[bool, ...]] | None = None
+    ) -> bool:
+        """Whether evaluating the term always requires the value of ``symbol``.
+
+        assumed  what ``needed`` says of the operator whose body is being analysed.
+        """
+
+        def strict(part: Term) -> bool:
+            return self.is_strict_in(symbol, part, assumed)
+
         if symbol not in term.free:
             return False
         if isinstance(term, Bind):
             domain = term.bounds[0].domain
-            return domain is not None and self.is_strict_in(symbol, domain)
+            return domain is not None and strict(domain)
         if isinstance(term, Let):
-            return self.is_strict_in(symbol, term.body)
+            return strict(term.body)
         if not isinstance(term, Apply):
             return False
         if term.op == symbol:
             return True
-        definition = self.definition(term)
-        if definition is not None:
-            return not definition.recursive and any(
-                self.is_strict_in(symbol, a) and self.is_strict_in(p, definition.body)
-                for p, a in zip(definition.params, term.args, strict=True)
-            )
-        if is_builtin_of(term, ("/\\", "\\/", "=>", "CASE")):
-            return self.is_strict_in(symbol, term.args[0])
+        if assumed and term.op in assumed:
+            return any(map(strict, compress(term.args, assumed[term.op])))
+        if (definition := self.definition(term)) is not None:
+            return any(map(strict, compress(term.args, self.needed(definition))))
+        if term.op.kind is Kind.BOUND or is_builtin(term, "ENABLED"):
+            return False
+        if is_builtin_of(term, ("/\\", "\\/", "=>", "CASE", "[]_", "<<>>_")):
+            return strict(term.args[0])
         if is_builtin(term, "IF"):
             test, *values = term.args
-            return self.is_strict_in(symbol, test) or all(self.is_strict_in(symbol, v) for v in values)
-        return any(self.is_strict_in(symbol, a) for a in term.args)
+            return strict(test) or all(map(strict, values))
+        return any(map(strict, term.args))
 
     def depth(self, term: Term) -> int:
         found = self._depths.get(term)

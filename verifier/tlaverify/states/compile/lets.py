@@ -75,6 +75,8 @@ def defined(w: TermCompiler, d: LetDef, rest: Term, here: CodeScope) -> tuple[st
     name = w.fresh("v")
     if d.params:
         return _operator(w, d, name, here)
+    if not w.may_be_raw(d.body, here) and (delayed := w.delayed_function(d.body, here)) is not None:
+        return delayed, Var(name, delayed=True, entries=True, let=_closure(d, here))
     if w.facts.formula(d.body):
         text, var = w.truth(d.body, here), Var(name, truth=True)
     else:
@@ -94,7 +96,7 @@ def _closure(d: LetDef, here: CodeScope) -> tuple[LetDef, dict[Symbol, Var]]:
 
 def _operator(w: TermCompiler, d: LetDef, name: str, here: CodeScope) -> tuple[str, Var]:
     truth = w.facts.formula(d.body)
-    delayed = tuple(not d.recursive and not w.facts.is_strict_in(p, d.body) for p in d.params)
+    delayed = tuple(not needed for needed in w.facts.needed(d))
     itself = Var(name, truth=truth, params=delayed, let=_closure(d, here))
     names = [w.fresh("p") for _ in d.params]
     inner = {p: Var(n, delayed=x) for p, n, x in zip(d.params, names, delayed, strict=True)}

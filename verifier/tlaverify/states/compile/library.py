@@ -8,14 +8,18 @@ from __future__ import annotations
 
 import functools
 import itertools
+import math
 from collections.abc import Callable, Iterable, Iterator
+from random import Random
 from typing import TYPE_CHECKING, Any, Final, TypeAlias
 
 from tlaverify.evaluate.compare import size_of
 from tlaverify.evaluate.values import (
     Boolean,
+    Function,
     NoValue,
     Order,
+    Undecided,
     Unlisted,
     Value,
     boolean,
@@ -26,7 +30,7 @@ from tlaverify.evaluate.values import (
 from tlaverify.kernel.term import Lambda, Str, Term
 from tlaverify.states.compile import graphs
 from tlaverify.states.compile.views import CodeScope, Var
-from tlaverify.states.problems import AssertionFailed
+from tlaverify.states.problems import PRINTED, SAMPLED, AssertionFailed, NotExplored
 
 if TYPE_CHECKING:
     from tlaverify.states.compile.expressions import TermCompiler
@@ -72,6 +76,24 @@ def _nondeterministic(what: str) -> Rule:
     return rule
 
 
+def _evaluated(w: TermCompiler, term: Term, here: CodeScope) -> str:
+    """An expression that is True, after it has met the errors that TLC meets when it prints the term."""
+    if not w.like_tlc or w.is_infinite(term, here):
+        return "True"
+    try:
+        return f"evaluated(lambda: {w.value(term, here)})"
+    except NotExplored:
+        return "True"
+
+
+def _print(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
+    return f"({_evaluated(w, args[0], here)} and {w.value(args[1], here)})"
+
+
+def _print_true(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
+    return _evaluated(w, args[-1], here)
+
+
 def _tlc_get(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
     other = _nondeterministic("TLCGet")(w, args, here)
     return f"(level or {other})" if args == (Str("level"),) else other
@@ -83,6 +105,9 @@ NATIVE: Final[dict[tuple[str, str], Rule]] = {
     ("TLC", ":>"): _calls("single"),
     ("TLC", "@@"): _calls("merged"),
     ("TLC", "Assert"): _assert,
+    ("TLC", "Print"): _print,
+    ("TLC", "PrintT"): _print_true,
+    ("TLC", "TLCSet"): _print_true,
     ("TLC", "JavaTime"): _nondeterministic("JavaTime"),
     ("TLC", "TLCGet"): _tlc_get,
     ("TLC", "RandomElement"): _nondeterministic("RandomElement"),
@@ -111,6 +136,10 @@ AS_IN_TLC: Final[dict[tuple[str, str], tuple[Rule, str]]] = {
         _calls("fold_bag"), "FoldBag calls its operator as TLC does, not as it is defined"
     ),
     ("TLC", "RandomElement"): (_calls("dice.roll"), "RandomElement gives the elements that were tried"),
+    ("Randomization", "RandomSubset"): (_calls("dice.subset"), "RandomSubset gives the sets that were tried"),
+    ("Randomization", "RandomSetOfSubsets"): (
+        _calls("dice.subsets"), "RandomSetOfSubsets gives the sets that were tried"
+    ),
     ("FiniteSetsExt", "FoldSet"): (_calls("fold_set"), _FOLD_ORDER),
     ("Functions", "FoldFunctionOnSet"): (_calls("fold_function"), _FOLD_ORDER),
     ("SequencesExt", "SelectInSubSeq"): (_calls("select_in_part"), _WHOLE_SEQUENCE),
@@ -187,6 +216,24 @@ def _select(s: Any, indices: range, test: Callable[[Value], Any]) -> int:
     return next((i for i in indices if _to_bool(test(pairs(s)[i]))), 0)
 
 
+def _has_one_text(value: Value) -> bool:
+    """Whether TLC prints the value in one way only.  It may print ``{1, 2}`` as ``1..2``, for example."""
+    if isinstance(value, tuple):
+        return all(map(_has_one_text, value))
+    return not isinstance(value, frozenset | Function)
+
+
+def _evaluate(find: Callable[[], Any]) -> bool:
+    """Raise the error of an undefined value, but none for a value such as JavaTime, which only TLC knows."""
+    try:
+        find()
+    except (NoValue, Undecided):
+        raise
+    except Unlisted:
+        pass
+    return True
+
+
 def _asserted(message: Callable[[], Value]) -> None:
     try:
         text = f": {to_text(message())}"
@@ -196,23 +243,52 @@ def _asserted(message: Callable[[], Value]) -> None:
 
 
 class RandomChoices:
-    """Supplies RandomElement values: the middle element, or each element in turn under ``all_outcomes``."""
+    """Supplies random values: the middle one of all outcomes, or each in turn under ``all_outcomes``."""
 
-    def __init__(self, order: Order) -> None:
-        self._order = order
+    def __init__(self, order: Order, departures: dict[str, None]) -> None:
+        self._order, self._departures = order, departures
         self._planned: list[int] | None = None
         self._sizes: list[int] = []
 
+    def _pick(self, count: int) -> int:
+        """The number of one of ``count`` outcomes."""
+        if self._planned is None:
+            return count // 2
+        self._sizes.append(count)
+        if len(self._planned) < len(self._sizes):
+            self._planned.append(0)
+        return self._planned[len(self._sizes) - 1] % count
+
     def roll(self, s: Any) -> Value:
+        """``RandomElement(s)``."""
         elements = self._order.sorted(_set(s))
         if not elements:
             raise NoValue("RandomElement of the empty set")
-        if self._planned is None:
-            return elements[len(elements) // 2]
-        self._sizes.append(len(elements))
-        if len(self._planned) < len(self._sizes):
-            self._planned.append(0)
-        return elements[self._planned[len(self._sizes) - 1] % len(elements)]
+        return elements[self._pick(len(elements))]
+
+    def subset(self, size: int, s: Any) -> frozenset[Value]:
+        """``RandomSubset(size, s)``.  TLC gives the whole set if it is too small."""
+        elements = self._order.sorted(_set(s))
+        size = min(size, len(elements))
+        if math.comb(len(elements), size) > _MAX_OUTCOMES:
+            self._departures[SAMPLED] = None
+            return frozenset(Random(0).sample(elements, size))
+        chosen, start = [], 0
+        for missing in range(size, 0, -1):
+            start += self._pick(len(elements) - start - missing + 1) + 1
+            chosen.append(elements[start - 1])
+        return frozenset(chosen)
+
+    def subsets(self, most: int, average: int, s: Any) -> frozenset[Value]:
+        """``RandomSetOfSubsets(most, average, s)``.  TLC draws ``most`` subsets, which may be equal."""
+        elements = self._order.sorted(_set(s))
+        if not 0 <= average <= len(elements) or not 0 <= most <= 2 ** len(elements):
+            raise NoValue("RandomSetOfSubsets asks for more than the set has")
+        if average in (0, len(elements)):
+            return frozenset(frozenset(elements[:average]) for _ in range(most))
+        if 2 ** (most * len(elements)) > _MAX_OUTCOMES:
+            raise Unlisted("RandomSetOfSubsets has too many outcomes")
+        return frozenset(frozenset(e for e in elements if self._pick(2)) for _ in range(most))
 
     def all_outcomes(self, generator: Callable[[Any], Iterator[Any]]) -> Callable[[Any], Iterator[Any]]:
         """A generator that runs ``generator`` once for each sequence of rolls."""
@@ -231,18 +307,31 @@ class RandomChoices:
                     planned[-1] += 1
             finally:
                 self._planned = None
-            raise Unlisted("RandomElement has too many outcomes")
+            raise Unlisted("a random choice has too many outcomes")
 
         return outcomes
 
 
-def library(order: Order) -> dict[str, Any]:
-    """The functions that the rules call, by name."""
+def library(order: Order, departures: dict[str, None]) -> dict[str, Any]:
+    """The functions that the rules call, by name.  They add to ``departures`` where TLC may differ."""
+
+    registers: dict[tuple[Value, Value], Value] = {}
+
+    def register(name: Value, field: Value) -> Value:
+        if (name, field) not in registers:
+            raise Unlisted("TLCGet depends on the run of TLC")
+        return registers[name, field]
+
+    def to_string(value: Value) -> str:
+        if not _has_one_text(value):
+            departures[PRINTED] = None
+        return to_text(value)
+
     return {
         "is_finite": lambda s: size_of(s) is not None,
         "single": lambda k, v: function({k: v}),
         "merged": _merged,
-        "to_string": lambda v: v if type(v) is str else to_text(v),
+        "to_string": to_string,
         "permutations": _permutations,
         "sort_seq": _sort_seq,
         "select_seq": _select_seq,
@@ -251,8 +340,10 @@ def library(order: Order) -> dict[str, Any]:
         "set_to_seq": lambda s: tuple(order.sorted(_set(s))),
         "set_to_seqs": lambda s: frozenset(itertools.permutations(_set(s))),
         "sub_bag": _sub_bag,
-        "level": 0, "dice": RandomChoices(order),
+        "level": 0, "registers": registers, "register": register,
+        "dice": RandomChoices(order, departures),
         "asserted": _asserted,
+        "evaluated": _evaluate,
         "connected": graphs.connected,
         "simple_paths": graphs.simple_paths,
         "components": graphs.components,

@@ -9,6 +9,7 @@ from tlaverify.evaluate.rules import STRICT
 from tlaverify.evaluate.values import LazySet
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Num, Str, Term, builtin, is_builtin
 from tlaverify.states.compile.binders import comprehension
+from tlaverify.states.compile.entries import is_applied_lazily
 from tlaverify.states.compile.membership import kind_in, member_of
 from tlaverify.states.compile.updates import update
 from tlaverify.states.compile.views import SIMPLE, CodeScope
@@ -141,7 +142,7 @@ def _truth_if(w: TermCompiler, args: Args, here: CodeScope) -> str:
 
 
 def _truth_case(w: TermCompiler, args: Args, here: CodeScope) -> str:
-    return _cases(w, args, [w.truth(a, here) for a in args])
+    return cases(w, args, [w.truth(a, here) for a in args])
 
 
 def _unchanged(w: TermCompiler, args: Args, here: CodeScope) -> str:
@@ -188,7 +189,7 @@ FORMULAS: Final[dict[str, Rule]] = {
 """Rules for formulas; the expressions have the value True or False."""
 
 
-def _cases(w: TermCompiler, args: Args, parts: Sequence[str]) -> str:
+def cases(w: TermCompiler, args: Args, parts: Sequence[str]) -> str:
     """A CASE from its translated parts: pairs of a test and a value, then perhaps the value for OTHER."""
     if not w.facts.exclusive(args[: len(args) // 2 * 2 : 2]):
         return f"case({', '.join(f'lambda: {p}' for p in parts)})"
@@ -205,7 +206,7 @@ def _if(w: TermCompiler, args: Args, here: CodeScope) -> str:
 def _case(w: TermCompiler, args: Args, here: CodeScope) -> str:
     tests = len(args) - len(args) % 2
     parts = [(w.truth if i < tests and i % 2 == 0 else w.raw)(a, here) for i, a in enumerate(args)]
-    return _cases(w, args, parts)
+    return cases(w, args, parts)
 
 
 def _application(w: TermCompiler, args: Args, here: CodeScope) -> str:
@@ -214,6 +215,10 @@ def _application(w: TermCompiler, args: Args, here: CodeScope) -> str:
         var = here.bound[f.op]
         if 0 < x.value <= var.length:
             return f"{var.code}[{x.value - 1}]"
+    if isinstance(f, Apply) and w.facts.standard_name(f) == ("TLC", "TLCGet"):
+        return f"register({w.value(f.args[0], here)}, {w.value(x, here)})"
+    if is_applied_lazily(w, f, here):
+        return f"whole(apply({w.lazily(f, here)}, {w.value(x, here)}))"
     function, argument = w.raw(f, here), w.value(x, here)
     plain = w.kind(x, here) not in ("", "int") and w.kind(f, here) not in SIMPLE
     return f"{function}[{argument}]" if plain else f"apply({function}, {argument})"
@@ -240,6 +245,11 @@ def _union(w: TermCompiler, args: Args, here: CodeScope) -> str:
     if isinstance(part, Bind) and part.binder is Binder.MAP and w.facts.lazy(part.body):
         return f"BigUnion(frozenset({comprehension(w, part, here, w.raw)}))"
     return f"union({w.value(part, here)})"
+
+
+def _product(w: TermCompiler, args: Args, here: CodeScope) -> str:
+    text = _numbers("({0} * {1})")(w, args, here)
+    return f"sized({text})" if w.like_tlc else text
 
 
 def _prime(w: TermCompiler, args: Args, here: CodeScope) -> str:
@@ -273,7 +283,7 @@ VALUES: Final[dict[str, Rule]] = {
     "+": _numbers("({0} + {1})"),
     "-": _numbers("({0} - {1})"),
     "-.": _numbers("(-{0})"),
-    "*": _numbers("({0} * {1})"),
+    "*": _product,
     "\\div": _values("quotient({0}, {1})"),
     "%": _values("remainder({0}, {1})"),
     "..": _values("interval({0}, {1})"),
@@ -295,4 +305,5 @@ def value_of(w: TermCompiler, term: Apply, here: CodeScope) -> str:
         return VALUES[name](w, term.args, here)
     if name not in STRICT:
         raise w.refuse(term)
-    return f"ask({', '.join([repr(name), *(w.value(a, here) for a in term.args)])})"
+    text = f"ask({', '.join([repr(name), *(w.value(a, here) for a in term.args)])})"
+    return f"sized({text})" if name == "^" and w.like_tlc else text

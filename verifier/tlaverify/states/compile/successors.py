@@ -7,20 +7,23 @@ tuples also assign values.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from itertools import islice
 from typing import TYPE_CHECKING, Final
 
+from tlaverify.evaluate.values import FALSE, TRUE
 from tlaverify.kernel.binders import fresh_like, instantiate, open_first
 from tlaverify.kernel.rewrite import expand_call, subterms
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.states.compile import binders, lets
+from tlaverify.states.compile.branches import has_branches, in_all_branches
+from tlaverify.states.compile.facts import is_constructor
 from tlaverify.states.compile.membership import element_of
 from tlaverify.states.compile.views import CodeScope, StateView, Var
-from tlaverify.states.problems import NotExplored
-from tlaverify.systems.unfold import components
+from tlaverify.states.problems import REORDERED, NotExplored
+from tlaverify.systems.unfold import components, unfold_head
 
 if TYPE_CHECKING:
     from tlaverify.states.compile.expressions import TermCompiler
@@ -99,6 +102,8 @@ class _Writer:
         self._place = place
         self._outlined = 0
         """The depth at which the innermost generator begins."""
+        self._then: Callable[[StateView, int], None] = self._end
+        """Writes what follows the last conjunct: the end of the step, or the next round of a loop."""
 
     def with_values(self, state: StateView, variables: Iterable[Symbol]) -> StateView:
         """Return ``state`` with ``variables`` marked as assigned to their Python variables."""
@@ -124,7 +129,7 @@ class _Writer:
             self._outline(todo, state, depth)
             return
         if not todo:
-            self._end(state, depth)
+            self._then(state, depth)
             return
         for shared in self._shared:
             if todo == shared.todo:
@@ -137,8 +142,19 @@ class _Writer:
         for i, item in enumerate(todo):
             with self.w.source.inside(item.owner):
                 if self._emit_assignment(item, todo[:i], todo[i + 1 :], state, depth):
+                    if i:
+                        self._beyond_tlc()
                     return
+        # Only now, because a later conjunct may give the variables their values without a loop.
+        with self.w.source.inside(todo[0].owner):
+            if self._for_all(todo[0], todo[1:], state, depth):
+                return
         self._emit_unassigned(todo, state, depth)
+
+    def _beyond_tlc(self) -> None:
+        """Note that a variable gets its value in a way that TLC does not know."""
+        if self.whole:  # INSTANCE turns ENABLED into formulas that the user has not written
+            self.w.departures[REORDERED] = None
 
     def _end(self, state: StateView, depth: int) -> None:
         open_ones = [v.name for v in self.w.variables if v not in state.known]
@@ -206,10 +222,15 @@ class _Writer:
 
     def _test(self, tests: _Todo, rest: _Todo, state: StateView, depth: int) -> None:
         """Write a single test for several conjuncts."""
+        # Once all variables have values, TLC evaluates the rest of an action like any other formula.
+        branching = self.w.like_tlc and self.whole and len(state.known) < len(self.w.variables)
         self.line(depth, "if (")
         for i, item in enumerate(tests):
             with self.w.source.inside(item.owner):
-                text = self.w.truth(item.term, self._here(item, state))
+                here = self._here(item, state)
+                text = (
+                    in_all_branches(self.w, item.term, here) if branching else self.w.truth(item.term, here)
+                )
                 self.line(depth, f"{'and ' * bool(i)}{text}", item.term)
         self.line(depth, "):")
         self.emit(rest, state, depth + 1)
@@ -248,11 +269,29 @@ class _Writer:
             return True
         if name == "\\cdot":
             return self._composition(item, rest, state, depth)
+        if name == "APPLY" and (entry := self._entry(*args)) is not None:
+            return go_on(item.part(entry))
+        if (
+            name == "IF"
+            and self.w.facts.constant(args[0])
+            and (test := self.w.constant(args[0])) in (TRUE, FALSE)
+        ):
+            return go_on(item.part(args[1] if test is TRUE else args[2]))  # this ends a recursion by name
+        if name == "=>":
+            return self._cases(item.part(builtin("IF", *args, builtin("TRUE"))), rest, state, depth)
         if name in ("IF", "CASE"):
             return self._cases(item, rest, state, depth)
         if name == "=":
             return self._equation(item, before, after, state, depth)
         return name in ("\\in", "\\subseteq") and self._element(item, rest, state, depth)
+
+    def _entry(self, function: Term, argument: Term) -> Term | None:
+        r"""The action ``f[a]`` for ``f[x \in S] == A``; None for other functions."""
+        function = unfold_head(function, self.w.facts.definitions)
+        if not is_constructor(function) or len(function.bounds) > 1 or function.bounds[0].domain is None:
+            return None
+        inside = builtin("\\in", argument, function.bounds[0].domain)
+        return builtin("CASE", inside, instantiate(function, (argument,)))
 
     def _composition(self, item: _Item, rest: _Todo, state: StateView, depth: int) -> bool:
         r"""Translate ``A \cdot B``: a loop over the states that a step of A and then one of B lead to."""
@@ -269,11 +308,13 @@ class _Writer:
         return True
 
     def _target(self, term: Term, state: StateView) -> Symbol | None:
-        """Return the variable if the term is an unassigned variable."""
+        """Return the variable if the term is an unassigned variable, also by definition."""
+        definitions = self.w.facts.definitions
+        term = unfold_head(term, definitions) if self._missing(term, state) else term
         if not self.initial:
             if not is_builtin(term, "'"):
                 return None
-            term = term.args[0]
+            term = unfold_head(term.args[0], definitions)
         if isinstance(term, Apply) and term.op.kind is Kind.VARIABLE and term.op not in state.known:
             return term.op
         return None
@@ -283,6 +324,8 @@ class _Writer:
         for side, other in ((left, right), (right, left)):
             variable = self._target(side, state)
             if variable is not None and not self._missing(other, state):
+                if side is right:
+                    self._beyond_tlc()
                 name = self._names[variable]
                 self.line(depth, f"{name} = {self.w.value(other, self._here(item, state))}", item.term)
                 self.emit((*before, *after), state.with_value(variable, name), depth)
@@ -290,6 +333,7 @@ class _Writer:
         parts, others = self._parts(left), self._parts(right)
         if len(parts) != len(others) or len(parts) < 2:
             return False
+        self._beyond_tlc()
         equations = (item.part(builtin("=", a, b)) for a, b in zip(parts, others, strict=True))
         self.emit((*before, *equations, *after), state, depth)
         return True
@@ -339,6 +383,51 @@ class _Writer:
             return True
         return False
 
+    def _for_all(self, item: _Item, rest: _Todo, state: StateView, depth: int) -> bool:
+        r"""Translate an assigning ``\A x \in S : A`` for a set that depends on the state.
+
+        Each element may assign other variables.  So there is one generator for each set of assigned
+        variables; it takes an element, and calls the generator that fits for the next one.
+        """
+        term = item.term
+        if not isinstance(term, Bind) or term.binder is not Binder.FORALL:
+            return False
+        here = self._here(item, state)
+        domains = [bound.domain for bound in term.bounds]
+        if any(d is None or self._missing(d, state) or self.w.facts.infinite(d) for d in domains):
+            return False
+        through, inner, body = binders.loops(self.w, term, here, True)
+        row = "".join(f"{loop.names}, " for loop in through)
+        rows, index = self.w.fresh("x"), self.w.fresh("x")
+        self.line(depth, f"{rows} = [({row}) {' '.join(map(str, through))}]", term)
+        afterwards, outer = self._then, self.lines
+        generators: dict[frozenset[Symbol], str] = {}
+
+        def call(position: str, now: StateView, at: int) -> None:
+            given = "".join(f", {self._names[v]}" for v in self.w.variables if v in now.known - state.known)
+            if now.known not in generators:
+                generators[now.known] = self.w.fresh("h")
+                define(f"{generators[now.known]}({index}{given})", now)
+            self.line(at, f"yield from {generators[now.known]}({position}{given})")
+
+        def define(head: str, now: StateView) -> None:
+            saved = self.lines, self._then, self._shared
+            self.lines, self._shared = [], []
+            self.line(depth, f"def {head}:")
+            self.line(depth + 1, f"if {index} == len({rows}):")
+            self._then = afterwards
+            self.emit(rest, now, depth + 2)
+            self.line(depth + 2, "return")
+            self.line(depth + 1, f"{row}= {rows}[{index}]")
+            self._then = lambda after, at: call(f"{index} + 1", after, at)
+            self.emit((replace(item, term=body, bound=inner.bound),), now, depth + 1)
+            self.line(depth + 1, "yield from ()")
+            outer.extend(self.lines)
+            self.lines, self._then, self._shared = saved
+
+        call("0", state, depth)
+        return True
+
     def _cases(self, item: _Item, rest: _Todo, state: StateView, depth: int) -> bool:
         """Translate IF and CASE."""
         args = item.term.args  # type: ignore[attr-defined]
@@ -364,6 +453,7 @@ class _Writer:
         changes = self.w.facts.reads(first.body)
         if not first.recursive and (
             lets.must_inline(first, rest, self.w.facts.definitions)
+            or (self.w.like_tlc and has_branches(self.w, first.body))
             or changes.after
             or (self.initial and changes.now)
         ):
@@ -380,23 +470,27 @@ class _Writer:
         w, term = self.w, item.term
         definition = w.facts.definition(term)
         assert definition is not None and isinstance(term, Apply)
-        if definition.recursive:
+        unassigned = [a for a in term.args if self._missing(a, state)]
+        unrolled = unassigned and all(a in unassigned or w.facts.constant(a) for a in term.args)
+        if definition.recursive and not unrolled:
             return self._recursive(item, definition, (*before, *after), state, depth)
         here = self._here(item, state)
         if not w.facts.by_value(definition) or any(
-            self._missing(a, state) or w.may_be_raw(a, here) for a in term.args
+            self._missing(a, state) or w.may_be_raw(a, here) or (w.like_tlc and has_branches(w, a))
+            for a in term.args
         ):
             inner = expand_call(definition, term.args)
             opened = _Item(inner, item.bound, definition.symbol)
         else:
             bound: dict[Symbol, Var] = {}
-            for p, a in zip(definition.params, term.args, strict=True):
-                text, var = w.argument(a, here, w.facts.is_strict_in(p, definition.body))
+            given = w.arguments(definition, term.args, here)
+            for p, a, (text, var) in zip(definition.params, term.args, given, strict=True):
                 if not text.isidentifier():
                     name = w.fresh("p")
                     self.line(depth, f"{name} = {text}", a)
-                    text = name
-                bound[p] = var.named(text)
+                    bound[p] = var.named(name)
+                else:
+                    bound[p] = var.named(text)
             opened = _Item(definition.body, bound, definition.symbol)
         self.emit((*before, opened, *after), state, depth)
         return True
@@ -414,14 +508,15 @@ class _Writer:
         name = w.generators.get(key)
         if name is None:
             name = w.generators[key] = w.fresh("g")
-            bound = {p: Var(w.fresh("p")) for p in definition.params}
+            bound = {p: Var(w.fresh("p"), delayed=True) for p in definition.params}
             with w.source.inside(definition.symbol):
                 write_generator(
                     w, definition.body, self.initial, definition.place, bound, False, known, name
                 )
         here, reads = self._here(item, state), w.facts.body_reads(definition)
         new = (reads.now if self.initial else reads.after) - state.known
-        given = ["S", *(w.value(a, here) for a in term.args), *(state.codes[v] or "" for v in known)]
+        arguments = (f"Delayed(lambda: {w.value(a, here)})" for a in term.args)
+        given = ["S", *arguments, *(state.codes[v] or "" for v in known)]
         targets = "".join(f"{self._names[v] if v in new else '_'}, " for v in w.variables)
         self.line(depth, f"for {targets}in {name}({', '.join(given)}):", term)
         self.line(depth + 1, "step()")

@@ -25,7 +25,8 @@ class Var:
     """The Python variable for a bound variable.
 
     raw     whether its value can be a lazy set or function.
-    later   whether it must be called to get its value (``computed.Delayed``).
+    delayed  whether it must be called to get its value (``computed.Delayed``).
+    entries  whether it is a ``computed.DelayedFunction``, whose entries can be computed one by one.
     truth   whether its value is Python's True or False; for an operator, whether its results are.
     kind    ``int``, ``str``, ``Boolean`` or ``Model`` if its value is known to have this type.  ``other`` if
             it is known not to be an integer, so that a function applied to it is not a sequence.  Else empty.
@@ -38,6 +39,7 @@ class Var:
     text: str
     raw: bool = False
     delayed: bool = False
+    entries: bool = False
     truth: bool = False
     kind: str = ""
     of: Kind | None = None

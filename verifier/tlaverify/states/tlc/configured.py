@@ -7,7 +7,8 @@ from dataclasses import dataclass, replace
 
 from tlaverify.evaluate.reach import Reach
 from tlaverify.evaluate.show import is_lazy
-from tlaverify.evaluate.values import Model, Value
+from tlaverify.evaluate.values import Model, Value, boolean
+from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.operators import OPERATORS
@@ -87,7 +88,10 @@ def instance_of(
     missing = [s.name for s in module.constants if s not in constants and s not in replaced]
     if missing:
         raise reader.refuse(f"the constant {missing[0]} has no value")
-    return Instance(system, constants, replaced, reach, configuration.names, True)
+    instance = Instance(system, constants, replaced, reach, configuration.names, True, like_tlc=True)
+    instance.registers["config", "mode"] = "bfs"
+    instance.registers["config", "deadlock"] = boolean(configuration.named("check_deadlock") != ("FALSE",))
+    return instance
 
 
 def modelled(
@@ -277,9 +281,10 @@ class _Names:
         entry = self._module.scope.lookup(name)
         if isinstance(entry, Defined):
             return entry.definition
-        if isinstance(entry, Interpreted) and not entry.arity:
-            symbol = Symbol(name, Kind.DEFINED, 0, scope=entry.module)
-            return Definition(symbol, (), builtin(entry.name))
+        if isinstance(entry, Interpreted) and (entry.name in OPERATORS or not entry.arity):
+            symbol = Symbol(name, Kind.DEFINED, entry.arity, scope=entry.module)
+            params = tuple(fresh(f"x{i}") for i in range(entry.arity))
+            return Definition(symbol, params, builtin(entry.name, *map(ref, params)), (True,) * entry.arity)
         if isinstance(entry, Declared) and not entry.symbol.arity:
             return Definition(entry.symbol, (), ref(entry.symbol))
         raise self.refuse(f"the module defines no {name}")

@@ -1,0 +1,92 @@
+r"""Evaluate every branch of a condition in an action, as TLC does.
+
+While a variable still has no next value, TLC takes each case of ``\/`` and ``\E`` for a step of its own.  It
+therefore finds a failing Assert or an undefined value also after a case that is true:
+
+    \E i \in 1..3 : Assert(stock[i] > 0, "empty")        fails if any of the three stocks is empty
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from tlaverify.kernel.binders import open_first
+from tlaverify.kernel.rewrite import expand_call
+from tlaverify.kernel.term import Apply, Bind, Binder, Let, Term, is_builtin, is_builtin_of
+from tlaverify.states.compile import binders, lets, operators
+from tlaverify.states.compile.library import NATIVE
+from tlaverify.states.compile.views import CodeScope
+
+if TYPE_CHECKING:
+    from tlaverify.states.compile.expressions import TermCompiler
+
+
+def has_branches(w: TermCompiler, term: Term) -> bool:
+    r"""Whether TLC reaches a ``\/`` or an ``\E`` when it splits the formula."""
+    if term not in w.branching:
+        w.branching[term] = _is_choice(term) or any(has_branches(w, part) for part in _parts(w, term))
+    return w.branching[term]
+
+
+def _is_choice(term: Term) -> bool:
+    return is_builtin(term, "\\/") or (isinstance(term, Bind) and term.binder is Binder.EXISTS)
+
+
+def _parts(w: TermCompiler, term: Term) -> tuple[Term, ...]:
+    """The formulas into which TLC splits the term.  It evaluates the conditions among them as a whole."""
+    if isinstance(term, Bind):
+        return (term.body,) if term.binder is Binder.FORALL else ()
+    if isinstance(term, Let):
+        first, rest = open_first(term)
+        return (rest,) if first.recursive else (lets.inline(first, rest),)
+    if not isinstance(term, Apply):
+        return ()
+    if (definition := w.facts.definition(term)) is not None:
+        evaluated_once = not term.args and w.facts.constant(term)
+        if evaluated_once or definition.recursive or w.facts.standard_name(term) in NATIVE:
+            return ()
+        return (expand_call(definition, term.args),)
+    if is_builtin_of(term, ("=>", "IF")):
+        return term.args[1:]
+    if is_builtin(term, "CASE"):
+        return tuple(part for i, part in enumerate(term.args) if not _is_guard(term, i))
+    return term.args if is_builtin(term, "/\\") else ()
+
+
+def _is_guard(case: Apply, index: int) -> bool:
+    return index % 2 == 0 and index + 1 < len(case.args)
+
+
+def in_all_branches(w: TermCompiler, term: Term, here: CodeScope) -> str:
+    """Like ``TermCompiler.truth``, but a case that is true does not end the evaluation."""
+
+    def write(part: Term, scope: CodeScope = here) -> str:
+        return in_all_branches(w, part, scope)
+
+    if not has_branches(w, term):
+        return w.truth(term, here)
+    if isinstance(term, Bind):
+        if any(bound.domain is None or w.is_infinite(bound.domain, here) for bound in term.bounds):
+            return w.truth(term, here)
+        through, inner, body = binders.loops(w, term, here)
+        cases = f"step() or {write(body, inner)} {' '.join(map(str, through))}"
+        return f"any([{cases}])" if term.binder is Binder.EXISTS else f"all({cases})"
+    if isinstance(term, Let):
+        first, rest = open_first(term)
+        if has_branches(w, first.body) and not first.recursive:
+            return write(lets.inline(first, rest))
+        return lets.let(w, term, here, write)
+    assert isinstance(term, Apply)
+    if (definition := w.facts.definition(term)) is not None:
+        with w.source.inside(definition.symbol):
+            return write(expand_call(definition, term.args))
+    args = term.args
+    if is_builtin(term, "=>"):
+        return f"(not {w.truth(args[0], here)} or {write(args[1])})"
+    if is_builtin(term, "IF"):
+        return f"({write(args[1])} if {w.truth(args[0], here)} else {write(args[2])})"
+    if is_builtin(term, "CASE"):
+        parts = [w.truth(part, here) if _is_guard(term, i) else write(part) for i, part in enumerate(args)]
+        return operators.cases(w, args, parts)
+    parts = [write(part) + w.source.mark(part) for part in args]
+    return f"any([{', '.join(parts)}])" if is_builtin(term, "\\/") else f"({'and '.join(parts)})"
