@@ -2,21 +2,26 @@
 
 A digest covers the statement and all definitions that it uses, directly or not.  It does not depend on
 comments, layout, line numbers, or the place of the statement in the module.  Nor does it depend on the names
-of defined operators, bound variables, and the NEW symbols of an ASSUME.
+of defined operators, bound variables, and the NEW symbols of an ASSUME, or on the position in the message
+of an Assert.
 """
 
 from __future__ import annotations
 
 import hashlib
 import json
+import re
 from collections.abc import Callable, Iterable
 from typing import Final
 
 from tlaverify.kernel.sequent import Definition, New, Obligation, Sequent
 from tlaverify.kernel.term import Apply, Bind, Decimal, Kind, Lambda, Let, Num, Str, Symbol, Term
+from tlaverify.semantics.readings import original_name
 
 DIGITS: Final = 24
 """The number of hexadecimal digits of a digest (96 bits of a sha256)."""
+
+_POSITION: Final = re.compile(r" at line \d+, column \d+")
 
 _Lookup = Callable[[Symbol], Definition | None]
 _Levels = dict[Symbol, int]
@@ -120,7 +125,7 @@ class _Writer:
                 self.put(f"d {term.text}")
             case Apply():
                 self.put(f"{self._symbol(term.op, levels)} ({len(term.args)}")
-                for argument in term.args:
+                for argument in _without_position(term):
                     self.term(argument, levels)
             case Lambda():
                 self._lambda(term.params, term.body, levels)
@@ -165,6 +170,14 @@ class _Writer:
         if symbol.scope not in scopes:
             scopes.append(symbol.scope)
         return f"{symbol.kind.value} {int(symbol.level)} {scopes.index(symbol.scope)} {symbol.name}"
+
+
+def _without_position(call: Apply) -> tuple[Term, ...]:
+    """The arguments, without the line and column that PlusCal writes into the message of an Assert."""
+    message = call.args[-1] if call.args else None
+    if not isinstance(message, Str) or original_name(call.op) != ("TLC", "Assert"):
+        return call.args
+    return (*call.args[:-1], Str(_POSITION.sub("", message.value)))
 
 
 def _more(levels: _Levels, symbols: Iterable[Symbol]) -> _Levels:

@@ -63,6 +63,8 @@ def idle_actions(system: TransitionSystem) -> Iterator[Diagnostic]:
         if key not in working:
             happens[key] = happens.get(key, False) or idle[number]
     for (name, place), does in happens.items():
+        if name == "Terminating" and all(_stutters(system, a) for a in system.actions if a.name == name):
+            continue  # PlusCal's translator adds it, also to an algorithm that is not meant to end
         what = "never changes anything" if does else "never happens"
         yield Diagnostic(
             IDLE, f"{name} {what} in the instances that were listed{_constants(instance)}",
