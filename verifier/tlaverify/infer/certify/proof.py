@@ -16,7 +16,7 @@ from tlaverify.infer.certify.sums import SUMS, sum_theorems
 from tlaverify.infer.problem.fresh_names import unused_name
 from tlaverify.kernel.binders import instantiate
 from tlaverify.kernel.mentions import reached, symbols_in
-from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.rewrite import children, subterms
 from tlaverify.kernel.term import (
     Apply,
     Bind,
@@ -164,6 +164,8 @@ class ProofBuilder:
 
     def _consecution_theorem(self) -> ModuleUnit:
         whole, subscript = self.whole, self._line(self._system.subscript)
+        if not is_builtin(self._system.subscript, "<<>>") and any(children(self._system.subscript)):
+            subscript = self._operand(self._system.subscript)
         keys = [StepKey("consecution", name) for name in (*self._conjuncts, *self._steps, "")]
         every = {**self._conjuncts, **self._steps}
         steps = [self._consecution_step(every[key.conjunct], key) for key in keys[:-1]]
