@@ -105,14 +105,16 @@ def test_an_assertion_beyond_the_explored_states(capsys: pytest.CaptureFixture[s
     assert asked(capsys, "Far.tla")["exit"] == 11
 
 
-def test_a_proof_ends_the_exploration_unless_a_definition_is_replaced(
+def test_a_proof_stands_for_the_unexplored_states_unless_a_definition_is_replaced(
     capsys: pytest.CaptureFixture[str],
 ) -> None:
     body = "Step == 1\nTwo == 2\nSpec == x = 0 /\\ [][x' = x + Step]_x"
     write("Far", body)
-    assert asked(capsys, "Far.tla", "-p", "Ok")["model"]["states"] == 500
+    found = asked(capsys, "Far.tla", "-p", "Ok")
+    assert (found["model"]["states"], found["exit"]) == (2000, 0)
     write("Far", body, "SPECIFICATION Spec CONSTANT Step <- Two")
-    assert asked(capsys, "Far.tla", "-p", "Ok")["model"]["states"] == 2000
+    found = asked(capsys, "Far.tla", "-p", "Ok")
+    assert (found["model"]["states"], found["exit"]) == (2000, 11)
 
 
 @pytest.mark.parametrize("configuration", [None, "SPECIFICATION Spec"])

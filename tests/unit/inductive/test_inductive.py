@@ -199,7 +199,7 @@ def even(configuration: str) -> str:
         ("Spec <- OddSpec", 10),
         ("Inv <- Small", 10),
         ("TypeOK <- Small", 10),
-        ("Step <- Undefined", 11),
+        ("Step <- Undefined", 10),
         ("Spec = 1", 11),
         ("Nat <- Few", 0),
     ],
@@ -208,7 +208,8 @@ def test_a_model_with_replacements_is_explored(capsys: Capture, replacement: str
     found = asked(capsys, even(f"SPECIFICATION Spec INVARIANT Inv CONSTANT {replacement}"))
     assert found["exit"] == code and not open_cells(found)
     assert found["replaced"] == replacement.split()[:1] and "Even.cfg replaces" in found["notes"][0]
-    assert [one["name"] for one in found["false_in_model"]] == ["Inv"] * (code == 10)
+    false = ["no undefined value"] if "Undefined" in replacement else ["Inv"]
+    assert [one["name"] for one in found["false_in_model"]] == (false if code == 10 else [])
     assert [one["id"] for one in found["not_checked"]] == ["the model"] * (code == 11)
 
 

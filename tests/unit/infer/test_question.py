@@ -140,8 +140,9 @@ def test_constants_that_contradict_an_added_assumption_refute_nothing(ask: Ask) 
     )
     Path("Cap.cfg").write_text("SPECIFICATION Spec CONSTANT N = 2 INVARIANT Big", encoding="utf-8")
     found = ask("Cap.tla", "--assume", "N \\in Nat /\\ N > 2")
-    unchecked = dict.fromkeys(("the model", "no deadlock"), "not checked")
-    assert (found["exit"], statuses(found)) == (11, {"Big": "proved", **unchecked})
+    unchecked = dict.fromkeys(("the model", "Big", "no deadlock"), "not checked")
+    assert (found["exit"], statuses(found)) == (11, unchecked)
+    assert "proved for the specification as written" in found["checks"][1]["summary"]
     assert "the constants in Cap.cfg do not fit" in found["text"]
 
 
@@ -221,7 +222,7 @@ OTHER_MODELS = {
         (*COUNTING, "Inv == x \\in Nat", "C == Assert(x' = 1, 0)"), "ACTION_CONSTRAINT C", (), 10,
     ),
     "a copy of Assert": (
-        (*COPY, "I(k) == INSTANCE In", COUNTING[0], "Next == I(1)!Step", "Inv == x \\in {0, 1}"), "", (), 11,
+        (*COPY, "I(k) == INSTANCE In", COUNTING[0], "Next == I(1)!Step", "Inv == x \\in {0, 1}"), "", (), 10,
     ),
     "no initial state in an infinite set": (
         ("Init == x \\in {n \\in Nat : n < 0}", "Next == x' = x", "Inv == x = 1"), "", (), 11,
@@ -250,4 +251,4 @@ def test_a_proof_about_the_specification_excludes_no_deadlock_of_a_model_that_di
     lines = ("Last == -1", "Init == x = 0", "Next == x # Last /\\ x' = x + 1", "Inv == x \\in Nat")
     write("Model", "EXTENDS Integers", "VARIABLE x", *lines)
     Path("Model.cfg").write_text("INIT Init NEXT Next INVARIANT Inv CONSTANT Last = 5000", encoding="utf-8")
-    assert statuses(ask("Model.tla")) == {"Inv": "proved", "no deadlock": "true in the first states"}
+    assert statuses(ask("Model.tla")) == dict.fromkeys(("Inv", "no deadlock"), "true in the first states")

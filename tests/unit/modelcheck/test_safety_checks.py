@@ -24,7 +24,8 @@ def test_every_check_gets_its_own_shortest_trace(explore: Explore) -> None:
     assert rows(explore(body, "SPECIFICATION Spec INVARIANTS Low Typed PROPERTIES Slow Start First")) == {
         "Low": "violated after 2 steps", "Typed": "true in all 4 states; not proved",
         "Slow": "violated after 3 steps", "Start": "violated in an initial state",
-        "First": "true in all 4 states; not proved", "no deadlock": "violated after 3 steps",
+        "First": "initial states only: true in all 4 states; not proved",
+        "no deadlock": "violated after 3 steps",
     }
 
 

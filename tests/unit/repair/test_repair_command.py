@@ -128,14 +128,15 @@ def test_a_generated_module_follows_its_model_and_keeps_a_comment(verify: Verify
     assert verify("all").returncode == 0
 
 
-def test_a_check_that_is_given_up_takes_its_theorem_with_it(verify: Verify, generated: Path) -> None:
+def test_a_false_theorem_stays_even_if_its_check_is_given_up(verify: Verify, generated: Path) -> None:
     assert verify("ledger", "update").returncode == 0
+    before = generated.read_text()
     edit(generated.with_name("Lock.tla"), NO_GUARD)
     edit(generated.with_name("Lock.cfg"), ("INVARIANT Mutex\n", ""))
-    assert verify("ledger", "check").stdout.endswith("the proof needs repair: verify repair\n")
+    assert "the property Mutex is now false" in verify("ledger", "check").stdout
     done = verify("repair", "--write")
-    assert done.returncode == 0 and "MutexHolds, whose check is gone" in done.stdout, done.stdout
-    assert verify("ledger", "check").returncode == 13 and verify("ledger", "update").returncode == 0
+    assert done.returncode == 10 and "the property Mutex is false" in done.stdout, done.stdout
+    assert generated.read_text() == before
 
 
 @pytest.mark.drill

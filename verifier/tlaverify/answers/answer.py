@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import Enum
 from typing import TYPE_CHECKING
 
 from tlaverify.answers.subject import Question, Subject
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.term import Term
+from tlaverify.modelcheck.decision import Decision, Proof, decide
 from tlaverify.modelcheck.results import Check, CheckKind, Finding, Status, Violation
 
 if TYPE_CHECKING:  # the search is slow to import, and a violation does not need it
@@ -57,12 +58,16 @@ class CheckAnswer:
     finding   what the states have shown: those of the TLC model, or else those of a small instance.
     attempt   the search for a proof; None if there was none.
     selected  whether the answer counts for the report's verdict.
+    proof     what the attempt's proof is worth for the model; None without one.
+    initial_only  whether the check is a state predicate under PROPERTY.
     """
 
     check: Check
     finding: Finding
     attempt: ProofAttempt | None = None
     selected: bool = True
+    proof: Proof | None = None
+    initial_only: bool = False
 
     @property
     def violation(self) -> Violation | None:
@@ -71,21 +76,24 @@ class CheckAnswer:
         return max((v for v in both if v is not None), key=lambda v: v.certain, default=None)
 
     @property
+    def decision(self) -> Decision:
+        """A violation in a small instance counts like one in the model."""
+        finding, violation = self.finding, self.violation
+        if finding.status is not Status.VIOLATED and violation is not None:
+            status = Status.VIOLATED if violation.certain else Status.NOT_CHECKED
+            finding = replace(finding, status=status, violation=violation)
+        return decide(finding, self.proof)
+
+    @property
     def status(self) -> Status:
-        """A violation in the model outweighs a proof, which ignores the configuration's replacements."""
-        violation = self.violation
-        if self.finding.status is Status.VIOLATED or (violation is not None and violation.certain):
-            return Status.VIOLATED
-        if self.attempt is not None and self.attempt.proved:
-            return Status.PROVED
-        return self.finding.status if violation is None else Status.NOT_CHECKED
+        return self.decision.status
 
     @property
     def holds(self) -> bool:
-        """Whether the check is answered positively.  For a property that takes a proof."""
-        if self.status is Status.TRUE_IN_ALL:
-            return self.check.kind not in (CheckKind.INVARIANT, CheckKind.PROPERTY)
-        return self.status in (Status.PROVED, Status.WITNESSED)
+        """Whether the check is answered positively.  For a property that takes a proof for every size."""
+        if self.check.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY):
+            return self.status is Status.PROVED
+        return self.decision.passed
 
 
 class Conclusion(Enum):
@@ -94,6 +102,8 @@ class Conclusion(Enum):
     HOLDS = "holds"
     OPEN = "open"
     VIOLATED = "violated"
+    CONTRADICTORY = "contradictory"
+    """A check is both proved and violated, which is a defect of this program."""
     INTERRUPTED = "interrupted"
 
 
@@ -121,6 +131,8 @@ class InferReport:
         selected = [a for a in self.answers if a.selected]
         if self.interrupted:
             return Conclusion.INTERRUPTED
+        if any(a.decision.contradictory for a in selected):
+            return Conclusion.CONTRADICTORY
         if any(a.status is Status.VIOLATED for a in selected):
             return Conclusion.VIOLATED
         return Conclusion.HOLDS if selected and all(a.holds for a in selected) else Conclusion.OPEN

@@ -33,6 +33,7 @@ from tlaverify.kernel.term import Symbol, Term, builtin, conjunction
 from tlaverify.kernel.verdict import Refuted
 from tlaverify.modelcheck.results import CheckKind, Violation
 from tlaverify.proofs.draft import Draft
+from tlaverify.semantics.load import own_folders
 from tlaverify.session.certificate import Conjecture, certify_module
 from tlaverify.session.consistency import possibly_vacuous
 from tlaverify.session.prove import Prover
@@ -86,7 +87,8 @@ class InvariantSearch:
             lambda _: self.status(f"obligations checked: {next(numbers)}"), self.complete,
         )
         for module in self.subject.program.modules.values() if self.proof_file else ():
-            other = self.checker.path.with_name(f"{module.name}.tla")
+            nearby = [folder / f"{module.name}.tla" for folder in own_folders(self.checker.path)]
+            other = next(filter(Path.is_file, nearby), nearby[0])
             if (
                 not module.library
                 and other.is_file()

@@ -17,37 +17,42 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.answers.answer import CheckAnswer, InferReport, ProofAttempt
-from tlaverify.answers.subject import Question, Subject, read_subject, replaced_in_instances
+from tlaverify.answers.opening import open_exploration
+from tlaverify.answers.subject import Question, Subject, read_subject
 from tlaverify.evaluate.values import Value
-from tlaverify.infer.problem.additions import open_module
-from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Symbol, builtin
-from tlaverify.modelcheck.checker import ModelChecker
-from tlaverify.modelcheck.instances import check_small_instances, evaluate_assumptions, lacks_initial_state
-from tlaverify.modelcheck.reduction import without_large_symmetry
+from tlaverify.modelcheck.decision import Proof, contradiction
+from tlaverify.modelcheck.exploration import (
+    FAIRNESS_HINT,
+    MAX_STATES,
+    NO_FAIR_BEHAVIOUR,
+    Exploration,
+    ExplorationListener,
+)
+from tlaverify.modelcheck.instances import check_small_instances, lacks_fair_behaviours, lacks_initial_state
 from tlaverify.modelcheck.results import (
     ASSERTIONS,
     ASSUMPTIONS,
     DEADLOCK,
     EVALUATION,
+    FAIRNESS,
     INITIAL,
-    MODEL,
     Check,
     CheckKind,
-    Coverage,
     Finding,
     Status,
 )
+from tlaverify.modelcheck.warnings import is_about_initial_states, outside_subscript, subscript_problem
 from tlaverify.session.prove import Prover
 from tlaverify.session.workspace import Workspace
-from tlaverify.systems.read import in_module
 
 if TYPE_CHECKING:
     from tlaverify.answers.ask import InvariantSearch
     from tlaverify.infer.certify.check import Checked
     from tlaverify.proofs.draft import Draft
 
-MAX_STATES: Final = 1_000_000
 _STATES_BEFORE_PROOFS: Final = 120_000
 """Exploring this many states takes about as long as a search for a proof that fails."""
 _STATES_BEFORE_NAMED_PROOFS: Final = 500
@@ -56,7 +61,6 @@ _SMALL_STATES: Final = 10_000
 """The states to explore in a small instance, at budget 1."""
 _EVIDENCE_STATES: Final = 3_000
 """The number of the model's states in which the search tests each lemma."""
-_STATES_PER_WALK_STEP: Final = 50
 _BRIEF_BUDGET: Final = 0.05
 """The part of the budget for a proof of freedom from deadlock, or of an invariant that the model violates."""
 
@@ -135,15 +139,15 @@ class _Session:
         self._question, self._subject, self._workspace = question, subject, workspace
         self._prover, self._options, self._listener = prover, options, listener
         self._checks = subject.checks or ((EVALUATION,) if subject.system.variables else ())
-        self._explorer: ModelChecker | None = None
+        self._exploration: Exploration | None = None
         self._unexplored = Finding(Status.NOT_CHECKED, reason="interrupted")
-        """The finding of every check as long as there is no explorer."""
-        self._premises: dict[Check, Finding] = {}
-        """The findings about the model, its ASSUMEs and its initial states, where they need mention."""
-        self._explored = False
+        """The finding of every check as long as there is no exploration."""
+        self._vacuity: dict[Check, Finding] = {}
+        """What small instances show about the specification as a whole."""
+        self._finished = False
         self._small: dict[Check, Finding] = {}
-        self._faults: dict[Check, None] = {}
         self._attempts: dict[Check, ProofAttempt] = {}
+        self._proofs: dict[Check, Proof] = {}
         self._announced: set[Check] = set()
         self._warnings: list[Diagnostic] = []
 
@@ -155,14 +159,16 @@ class _Session:
             interrupted = True
         for check in self._attempts:
             self._announce(check)
-        named = bool(self._question.properties)
+        problems = self._problems()
+        faults = [check for check in problems if check in (ASSERTIONS, EVALUATION)]
         answers = (
-            *(CheckAnswer(check, finding) for check, finding in self._premises.items()),
+            *(CheckAnswer(check, finding) for check, finding in problems.items() if check not in faults),
             *map(self._answer, self._checks),
-            *(replace(self._answer(c), selected=not named) for c in self._faults if c not in self._checks),
-            *(CheckAnswer(check, Finding(Status.NOT_CHECKED, reason=why), selected=not named)
-              for check, why in self._subject.skipped if check not in self._faults),
+            *(CheckAnswer(check, problems[check]) for check in faults),
+            *(self._skipped(check, why) for check, why in self._subject.skipped if check not in faults),
         )
+        self._warn(() if self._exploration is None else self._exploration.warnings)
+        self._warn([contradiction(answer.check) for answer in answers if answer.decision.contradictory])
         seconds = time.perf_counter() - started
         return InferReport(
             self._question, self._subject, answers, tuple(self._warnings), interrupted, seconds
@@ -171,107 +177,68 @@ class _Session:
     def _run(self) -> None:
         self._warn(self._subject.warnings)
         self._open_model()
-        if ASSUMPTIONS in self._premises and self._premises[ASSUMPTIONS].status is Status.VIOLATED:
+        if self._problems().get(ASSUMPTIONS, self._unexplored).status is Status.VIOLATED:
             return
         invariants = [c for c in self._checks if c.kind is CheckKind.INVARIANT]
         only_named = self._question.properties and len(invariants) == len(self._checks)
         self._explore(_STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS)
         self._prove([*invariants, *(c for c in self._checks if c.kind is CheckKind.PROPERTY)])
-        explorer = self._explorer
-        unsettled = explorer is not None and explorer.is_open(DEADLOCK) and explorer.needs_states
-        if unsettled and self._proof_covers_model(DEADLOCK):
+        if self._needs_proof_of_no_deadlock():
             self._prove([DEADLOCK])
-        self._explore_all()
+        self._finish()
         for check in self._checks:
             self._check_small(check)
-        self._check_replacements()
-        if any(attempt.proved for attempt in self._attempts.values()):
+        if self._proofs:
             self._check_vacuity()
 
     def _open_model(self) -> None:
-        """Make the explorer, unless the configuration's constants are not those of the question."""
-        model, system = self._subject.model, self._subject.system
-        if model is None:
-            self._unexplored = Finding(Status.NOT_CHECKED, reason="there is no TLC configuration")
-            return
-        coverage = Coverage(model.name)
-        try:
-            configured = model.finite(system)
-        except DiagnosticError as error:
-            self._unexplored = Finding(Status.NOT_CHECKED, coverage, reason=error.diagnostics[0].message)
-            if self._question.properties:
-                self._warn([replace(d, severity="warning") for d in error.diagnostics])
-            else:
-                self._premises[MODEL] = self._unexplored
-            return
-        finite = without_large_symmetry(configured)
-        if finite is not configured:
-            message = f"SYMMETRY of {model.name} is not used, because it has too many permutations"
-            self._warn(
-                [Diagnostic("configuration", message, severity="note", notes=("TLC counts fewer states",))]
-            )
-        instance = finite.instance
-        stated = evaluate_assumptions(instance, (a.hypothesis for a in instance.system.assumptions))
-        if stated.false:
-            self._premises[ASSUMPTIONS] = Finding(Status.VIOLATED, coverage, None, stated.false, stated.place)
-            self._unexplored = Finding(Status.NOT_CHECKED, coverage, reason="an ASSUME is false")
-            return
-        if (unknown := (*stated.undecided, *stated.about_run)) and not self._question.properties:
-            why = f"it is not known whether {' and '.join(unknown)}"
-            self._premises[ASSUMPTIONS] = Finding(Status.NOT_CHECKED, coverage, reason=why)
-        elif not system.variables:
-            self._premises[ASSUMPTIONS] = Finding(Status.TRUE_IN_ALL, coverage)
-        file = Path(system.module.path)
-        wider, added = open_module(self._workspace, file, self._options.roots, self._question.assumed, ())
-        facts = (a.hypothesis for a in in_module(system, wider).assumptions)
-        assumed = evaluate_assumptions(
-            instance, (replace(h, name="") for h in facts if h.name in added.assumed)
+        listener = ExplorationListener(
+            lambda check, finding: self._listener.violated(CheckAnswer(check, finding)), self._listener.status
         )
-        if assumed.false:
-            why = (
-                f"the constants in {model.name} do not fit: {assumed.false.replace('ASSUME', '--assume', 1)}"
-            )
-            self._unexplored = Finding(Status.NOT_CHECKED, coverage, reason=why)
-            if not self._question.properties:  # a proof under this assumption says nothing of the model
-                self._premises[MODEL] = self._unexplored
-            return
-        self._explorer = ModelChecker(
-            finite, self._checks, (*stated.undecided, *assumed.undecided), self._violated,
-            lambda states: self._listener.status(f"exploring the model in {model.name}: {states} states"),
+        opened = open_exploration(
+            self._question, replace(self._subject, checks=self._checks), self._workspace, self._options.roots,
+            listener,
         )
-        if ignored := " and ".join(self._explorer.ignored):
-            message = f"{ignored} of {model.name} is not used, because a liveness property is checked"
-            why = "TLC uses it, and may then miss a violation or report one that does not exist"
-            self._warn([Diagnostic("configuration", message, severity="warning", notes=(why,))])
+        self._exploration, self._unexplored = opened.exploration, opened.unexplored
+        self._warn(opened.warnings)
 
-    def _violated(self, check: Check, finding: Finding) -> None:
-        if check in (ASSERTIONS, EVALUATION):
-            self._faults[check] = None
-        self._listener.violated(CheckAnswer(check, finding))
+    def _problems(self) -> dict[Check, Finding]:
+        return self._vacuity | ({} if self._exploration is None else self._exploration.problems())
+
+    def _needs_proof_of_no_deadlock(self) -> bool:
+        if self._exploration is None or (checker := self._exploration.checker) is None:
+            return False
+        return (
+            checker.is_open(DEADLOCK)
+            and checker.needs_states
+            and not self._exploration.proof(DEADLOCK, ()).gap
+        )
 
     def _explore(self, states: int) -> None:
-        if self._explorer is None:
-            return
-        self._explorer.explore(min(states, self._options.max_states))
-        coverage = self._explorer.coverage
-        if coverage.complete and not coverage.states:
-            why = "the model has none, so it satisfies every property"
-            self._premises[INITIAL] = Finding(Status.NOT_CHECKED, coverage, reason=why)
+        if self._exploration is not None:
+            self._exploration.explore(min(states, self._options.max_states))
 
-    def _explore_all(self) -> None:
-        """Explore the model up to the limit, and then by random walks. A second call does nothing."""
-        if self._explorer is not None and not self._explored:
-            self._explored = True
-            self._explore(self._options.max_states)
-            self._explorer.walk(self._options.max_states // _STATES_PER_WALK_STEP)
+    def _finish(self) -> None:
+        """Explore the model up to the limit.  A second call does nothing."""
+        if self._exploration is not None and not self._finished:
+            self._finished = True
+            self._exploration.finish(self._options.max_states, self._proofs)
 
     def _finding(self, check: Check) -> Finding:
         if check in self._small:
             return self._small[check]
-        return self._unexplored if self._explorer is None else self._explorer.finding(check)
+        return self._unexplored if self._exploration is None else self._exploration.finding(check)
+
+    def _skipped(self, check: Check, why: str) -> CheckAnswer:
+        return CheckAnswer(
+            check, Finding(Status.NOT_CHECKED, reason=why), selected=not self._question.properties
+        )
 
     def _answer(self, check: Check) -> CheckAnswer:
-        return CheckAnswer(check, self._finding(check), self._attempts.get(check))
+        return CheckAnswer(
+            check, self._finding(check), self._attempts.get(check), proof=self._proofs.get(check),
+            initial_only=is_about_initial_states(check, self._subject.system),
+        )
 
     @cached_property
     def _search(self) -> InvariantSearch:
@@ -284,13 +251,13 @@ class _Session:
         )
 
     def _explored_states(self) -> list[dict[Symbol, Value]] | None:
-        if self._explorer is None:
+        if self._exploration is None or (checker := self._exploration.checker) is None:
             return None
-        instance = self._explorer.model.instance
+        instance = checker.model.instance
         if instance.replaced or instance.constants.keys() - {*instance.system.constants}:
             return []
         variables = instance.system.variables
-        return [dict(zip(variables, s, strict=True)) for s in self._explorer.some_states(_EVIDENCE_STATES)]
+        return [dict(zip(variables, s, strict=True)) for s in checker.some_states(_EVIDENCE_STATES)]
 
     def _prove(self, checks: Sequence[Check]) -> None:
         """Search for proofs in turns, the cheapest first, so that a hard check delays no easy one."""
@@ -326,11 +293,15 @@ class _Session:
 
         stop_if_refuted()
         finding, budget = self._finding(check), self._options.budget
-        if check.kind is CheckKind.PROPERTY:
+        if self._is_unconstrained(check):
+            attempt = ProofAttempt(
+                refused=(Diagnostic("weak-check", subscript_problem(self._subject.system)),)
+            )
+        elif check.kind is CheckKind.PROPERTY:
             from tlaverify.answers.properties import FIRST_TURN, PropertySearch
 
             yield FIRST_TURN
-            self._explore_all()  # so that no violation waits for this search
+            self._finish()  # so that no violation waits for this search
             search = PropertySearch(self._search, check, self._finding(check), budget, progress)
             attempt = yield from search.attempt()
         elif check.formula is None or finding.status is Status.VIOLATED:
@@ -346,40 +317,30 @@ class _Session:
             attempt = ProofAttempt(interrupted=attempt.interrupted)
         if check.formula is not None or attempt.proved:
             self._attempts[check] = attempt
-        if attempt.proved and self._explorer is not None and self._proof_covers_model(check):
-            self._explorer.settle(check)
+        if attempt.proved:
+            assumed = [formula for _, formula in attempt.assumptions]
+            self._proofs[check] = (
+                Proof() if self._exploration is None else self._exploration.proof(check, assumed)
+            )
+        elif self._exploration is not None and (attempt.violation is not None or attempt.refused):
+            self._exploration.explore_unreduced(min(_STATES_BEFORE_PROOFS, self._options.max_states))
         if attempt.proved or attempt.violation is not None:  # more states may still explain a failure
             self._announce(check)
             self._warn(self._search.warnings(attempt))
         if attempt.interrupted:
             raise KeyboardInterrupt
 
+    def _is_unconstrained(self, check: Check) -> bool:
+        """Whether an invariant reads a variable that a stuttering step may change.  No lemma helps then."""
+        if check.kind is not CheckKind.INVARIANT or check.formula is None:
+            return False
+        system = self._subject.system
+        return not set(variables_in(check.formula, system.definitions)).isdisjoint(outside_subscript(system))
+
     def _is_about_other_behaviours(self, check: Check) -> bool:
         """Whether the configuration replaces temporal parts, which the search for a proof ignores."""
         model, terms = self._subject.model, (self._subject.system.specification, check.formula)
         return model is not None and any(model.replaces_temporal(t) for t in terms if t is not None)
-
-    def _proof_covers_model(self, check: Check) -> bool:
-        """Whether the model gives the specification and the check the meaning that they have in a proof."""
-        assert self._explorer is not None
-        replaced = self._explorer.model.replaced_in([check.formula] if check.formula else [])
-        return not replaced and not any(w.code == "two-readings" for w in self._subject.warnings)
-
-    def _check_replacements(self) -> None:
-        """Say so if TLC reads the model otherwise, or if neither a proof nor the exploration covers it."""
-        if self._explorer is None or self._question.properties:
-            return
-        coverage = self._explorer.coverage
-        for warning in replaced_in_instances(self._subject.model) if self._subject.model else ():
-            why = f"TLC would check another model: {warning.message}"
-            self._premises.setdefault(MODEL, Finding(Status.NOT_CHECKED, coverage, reason=why))
-        proved = [check for check, attempt in self._attempts.items() if attempt.proved]
-        for check in proved:
-            finding = self._finding(check)
-            failure = coverage.stopped or (finding.reason if finding.status is Status.NOT_CHECKED else "")
-            if (failure or finding.status is Status.NOT_CHECKED) and not self._proof_covers_model(check):
-                why = f"it differs from the specification of the proofs, and {failure}"
-                self._premises.setdefault(MODEL, Finding(Status.NOT_CHECKED, coverage, reason=why))
 
     def _check_small(self, check: Check) -> None:
         """Explore small instances for a property that has no answer, and of which the model says nothing."""
@@ -387,9 +348,10 @@ class _Session:
         if (
             check.kind not in (CheckKind.INVARIANT, CheckKind.PROPERTY)
             or answer.status is not Status.NOT_CHECKED
+            or answer.proof is not None
         ):
             return
-        if answer.violation is not None or answer.finding.coverage.states or INITIAL in self._premises:
+        if answer.violation is not None or answer.finding.coverage.states or INITIAL in self._problems():
             return
         if (not self._options.prove and self._subject.model is not None) or self._is_about_other_behaviours(
             check
@@ -410,11 +372,15 @@ class _Session:
         from tlaverify.explain.vacuity.dead_actions import idle_actions
 
         system = next(a.problem.system for a in self._attempts.values() if a.proved and a.problem is not None)
-        explored = self._explorer is not None and self._explorer.coverage.states
-        if not explored and INITIAL not in self._premises and lacks_initial_state(system):
-            why = "none was found in small instances, so the proofs may be about no behaviour"
-            self._premises[INITIAL] = Finding(Status.NOT_CHECKED, reason=why)
-        if INITIAL not in self._premises:
+        explored = self._exploration is not None and self._exploration.coverage.states
+        if not explored and INITIAL not in self._problems():
+            if lacks_initial_state(system):
+                why = "none was found in small instances, so the proofs may be about no behaviour"
+                self._vacuity[INITIAL] = Finding(Status.NOT_CHECKED, reason=why)
+            elif lacks_fair_behaviours(system):
+                why = f"in small instances, {NO_FAIR_BEHAVIOUR}"
+                self._vacuity[FAIRNESS] = Finding(Status.NOT_CHECKED, reason=why, hints=(FAIRNESS_HINT,))
+        if INITIAL not in self._problems():
             self._warn(tuple(idle_actions(system)))
 
     def _announce(self, check: Check) -> None:

@@ -12,9 +12,10 @@ from pathlib import Path
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.operators import is_formula
-from tlaverify.kernel.term import Kind, Level, builtin, ref
-from tlaverify.modelcheck.model import TlcModel, check_of, find_model, symbols_under
+from tlaverify.kernel.term import Kind, Level, ref
+from tlaverify.modelcheck.model import TlcModel, check_of, default_system, find_model, own_spec, symbols_under
 from tlaverify.modelcheck.results import Check, CheckKind
+from tlaverify.modelcheck.warnings import is_about_initial_states, question_warnings
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.load import library_modules
 from tlaverify.semantics.problems import did_you_mean
@@ -24,9 +25,9 @@ from tlaverify.session.snapshot import warnings_of
 from tlaverify.session.usage import UsageProblem
 from tlaverify.session.workspace import Workspace
 from tlaverify.syntax import ast
-from tlaverify.systems.read import implication, in_module, read_claim, read_system, system_of
+from tlaverify.systems.read import implication, in_module, read_claim, read_system
 from tlaverify.systems.system import TransitionSystem
-from tlaverify.systems.unfold import unfold_head
+from tlaverify.systems.unfold import components, unfold_head
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,12 +75,12 @@ class Subject:
     @property
     def has_steps_of_model(self) -> bool:
         """Whether there is a model, and it has the initial predicate and the steps of ``system``."""
-        return self.model is not None and _same_steps(self.system, _configured(self.model))
+        return self.model is not None and _same_steps(self.system, self.model.system())
 
     @property
     def differs_from_spec(self) -> bool:
         """Whether one of the user's modules has a ``Spec`` with other steps."""
-        specs = (_spec(module) for module in self.program.modules.values() if not module.library)
+        specs = (own_spec(module) for module in self.program.modules.values() if not module.library)
         return any(own is not None and not _same_steps(own, self.system) for own in specs)
 
 
@@ -98,7 +99,7 @@ def read_subject(question: Question, workspace: Workspace, roots: Sequence[Path]
     try:
         model = find_model(workspace, question.file, roots, question.configuration)
         if model is not None:
-            model.checks(model.examples(_configured(model)))
+            model.checks(model.examples(model.system()))
     except DiagnosticError as error:
         if question.configuration is not None or not question.properties:
             raise
@@ -117,7 +118,7 @@ def read_subject(question: Question, workspace: Workspace, roots: Sequence[Path]
 def _subject(question: Question, own: Program, model: TlcModel | None) -> Subject:
     wider = own if model is None else model.program
     named = [named_check(own.main if _has(own.main, n) else wider.main, n) for n in question.properties]
-    configured = () if model is None else model.checks(_configured(model))
+    configured = () if model is None else model.checks(model.system())
     named = [(check if claimed else _unabridged(check, own.main, model), claimed) for check, claimed in named]
     theorems: list[tuple[str, Check]] = []
     if not named and not any(c.formula is not None for c in configured):
@@ -136,10 +137,10 @@ def _subject(question: Question, own: Program, model: TlcModel | None) -> Subjec
         ]
         if question.properties:
             skipped = [(c, "not selected by --property") for c in others]
-        elif question.specification or _same_steps(system, _configured(model)):
+        elif question.specification or _same_steps(system, model.system()):
             checks += tuple(others)
         else:
-            skipped = [(c, f"{model.name} is about {_configured(model).name}") for c in configured]
+            skipped = [(c, f"{model.name} is about {model.system().name}") for c in configured]
     why = "only the first theorem without a proof is checked; name the others"
     skipped += [(check, why) for _, check in theorems[1:] if check not in checks]
     terms = [system.specification, *(c.formula for c in checks if c.formula is not None)]
@@ -148,9 +149,11 @@ def _subject(question: Question, own: Program, model: TlcModel | None) -> Subjec
         s for s in symbols_under(terms, wider.main.definitions) if s.kind not in (Kind.BUILTIN, Kind.BOUND)
     )
     program = own if system.variables == own.main.variables and known.issuperset(needed) else wider
-    warnings = (*_warnings(wider), *_other_specification(question, own.main, system))
-    warnings += () if model is None else tuple(replaced_in_instances(model))
     system = in_module(system, program.main)
+    warnings = (
+        *_warnings(wider), *_other_specification(question, own.main, system, checks),
+        *question_warnings(model, system, checks), *_other_kind(checks, configured, model),
+    )
     theorem = theorems[0][0] if theorems else ""
     return Subject(program, system, model, checks, tuple(skipped), warnings, theorem)
 
@@ -164,13 +167,6 @@ def _unabridged(check: Check, module: ModuleInfo, model: TlcModel | None) -> Che
     return Check(CheckKind.PROPERTY, check.name, formula) if model.replaces_temporal(formula) else check
 
 
-def _configured(model: TlcModel) -> TransitionSystem:
-    """The system of the configuration.  A module without variables has one without steps."""
-    if not model.module.variables:
-        return replace(system_of(model.module, builtin("TRUE"), builtin("FALSE")), name="")
-    return model.system() if model.specified else _default_system(model.module)
-
-
 def _system(
     question: Question, module: ModuleInfo, model: TlcModel | None, claimed: Sequence[TransitionSystem]
 ) -> TransitionSystem:
@@ -178,7 +174,7 @@ def _system(
 
     It is the first of: the one that ``--spec`` names, that of the named theorems, that of the configuration,
     and the module's own.  But a property that the user names is about the module's ``Spec`` if a
-    configuration that the user did not name has other steps: INIT and NEXT, or those of another module.
+    configuration that the user did not name has other behaviours, by INIT and NEXT or in another module.
     """
     if name := question.specification:
         home = module if model is None or _has(module, name) else model.module
@@ -191,35 +187,43 @@ def _system(
     if claimed:
         return claimed[0]
     if model is None:
-        return _default_system(module)
-    configured, own = _configured(model), _spec(module)
+        return default_system(module)
+    configured, own = model.system(), own_spec(module)
     beside = Path(model.place.path).stem == module.name and model.configuration.named("specification")
     if own is None or not question.properties or question.configuration is not None or beside:
         return configured
-    return configured if _same_steps(own, configured) else own
-
-
-def _spec(module: ModuleInfo) -> TransitionSystem | None:
-    """The system of the module's definition ``Spec``; None if there is none."""
-    with suppress(DiagnosticError):
-        return read_system(module, "Spec") if isinstance(module.scope.lookup("Spec"), Defined) else None
-    return None
-
-
-def _default_system(module: ModuleInfo) -> TransitionSystem:
-    return _spec(module) or read_system(module)
+    return configured if _same_behaviours(own, configured) else own
 
 
 def _same_steps(one: TransitionSystem, other: TransitionSystem) -> bool:
     return (one.init, one.next) == (other.init, other.next)
 
 
+def _same_behaviours(one: TransitionSystem, other: TransitionSystem) -> bool:
+    subscripts = [set(components(system.subscript, system.definitions)) for system in (one, other)]
+    return _same_steps(one, other) and {*one.fairness} == {*other.fairness} and subscripts[0] == subscripts[1]
+
+
+def _other_kind(
+    checks: Sequence[Check], configured: Sequence[Check], model: TlcModel | None
+) -> Iterator[Diagnostic]:
+    """A warning if a named predicate is checked in all states, but by TLC only in the initial ones."""
+    invariants = {c.name for c in checks if c.kind is CheckKind.INVARIANT and c not in configured}
+    for check in configured:
+        if model is not None and check.name in invariants and is_about_initial_states(check, model.system()):
+            yield Diagnostic(
+                "other-question", f"{check.name} is checked as an invariant here", severity="warning",
+                notes=(f"{model.name} has it under PROPERTY, where it is about the initial states only",),
+            )
+
+
 def _other_specification(
-    question: Question, module: ModuleInfo, system: TransitionSystem
+    question: Question, module: ModuleInfo, system: TransitionSystem, checks: Sequence[Check]
 ) -> Iterator[Diagnostic]:
     """A note if the user may take the answer for one about ``Spec``."""
-    own = None if question.specification else _spec(module)
-    if own is not None and not _same_steps(own, system):
+    own = None if question.specification else own_spec(module)
+    same = _same_behaviours if any(c.kind is CheckKind.PROPERTY for c in checks) else _same_steps
+    if own is not None and not same(own, system):
         yield Diagnostic(
             "other-question",
             f"the answers are about {system.name}, not about Spec",
@@ -227,22 +231,6 @@ def _other_specification(
             "note",
             hints=("--spec Spec asks about this one",),
         )
-
-
-def replaced_in_instances(model: TlcModel) -> Iterator[Diagnostic]:
-    """Warn of replacements that TLC does not apply inside an unnamed INSTANCE, although we do."""
-    own = {model.module.name, *model.module.all_extends, *library_modules()}
-    for name, other in model.configuration.replaced.items():
-        entry = model.module.scope.lookup(name)
-        home = entry.definition.symbol.scope.rpartition("/")[2] if isinstance(entry, Defined) else ""
-        if home and home not in own:
-            yield Diagnostic(
-                "two-readings",
-                f"{name} <- {other} of {model.name} is also applied inside module {home}",
-                severity="warning",
-                notes=("TLC keeps the old definition in a module that INSTANCE takes in",),
-                hints=(f"{name} <- [{home}]{other} means the same for both",),
-            )
 
 
 def _has(module: ModuleInfo, name: str) -> bool:

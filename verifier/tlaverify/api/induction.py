@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Final
 from tlaverify.answers.subject import Question
 from tlaverify.api.inferring import CancellableProver
 from tlaverify.api.job import Job, Module
-from tlaverify.inductive.run import MAX_STATES, InductiveOptions, check_candidate
+from tlaverify.inductive.run import InductiveOptions, check_candidate
 from tlaverify.inductive.table import InductionTable, Inductiveness
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.session.caching import open_caches
@@ -50,6 +50,8 @@ class InductiveResult:
         """The exit code of ``verify inductive`` for this result."""
         if self.interrupted:
             return Exit.INTERRUPTED
+        if any(diagnostic.code == "internal" for diagnostic in self.diagnostics):
+            return Exit.INTERNAL
         if self.table is not None:
             return _EXITS.get(self.table.conclusion, Exit.FAILED)
         return refusal_exit(self.diagnostics)
@@ -63,7 +65,7 @@ def inductive(
     specification: str = "",
     assume: Sequence[str] = (),
     configuration: Path | None = None,
-    max_states: int = MAX_STATES,
+    max_states: int | None = None,
     cache: Path | None = None,
     proof_file: Path | None = None,
     job: Job | None = None,

@@ -8,10 +8,11 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tlaverify.answers.answer import CheckAnswer, Conclusion, InferReport
-from tlaverify.answers.run import MAX_STATES, InferOptions, Listener, answer_question
+from tlaverify.answers.run import InferOptions, Listener, answer_question
 from tlaverify.answers.subject import Question
 from tlaverify.api.job import Job, Module
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.modelcheck.exploration import MAX_STATES
 from tlaverify.schedule.options import REFUTER, Options
 from tlaverify.session.prove import Prover
 from tlaverify.session.workspace import Workspace

@@ -9,8 +9,8 @@ from pathlib import Path
 from tlaverify.api.inferring import CancellableProver
 from tlaverify.api.job import Job, Module, ModuleText
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.ledger.coverage import MAX_STATES
 from tlaverify.ledger.files import definition_digests
+from tlaverify.modelcheck.exploration import MAX_STATES
 from tlaverify.repair.run import ModuleRepair, Repairer, RepairOptions
 from tlaverify.schedule.options import REFUTER
 from tlaverify.syntax.source import read_source, source_of

@@ -63,5 +63,9 @@ class InductiveFlags(ProofFlags):
         bool, typer.Option("--verbose", "-v", help="Explain every open cell, not only the first three.")
     ] = False
     max_states: Annotated[
-        int, typer.Option("--max-states", metavar="N", help="Look for false conjuncts in this many states.")
-    ] = 5_000
+        int | None,
+        typer.Option(
+            "--max-states", metavar="N",
+            help="Explore this many states (default: 5,000, or a million once all cells are proved).",
+        ),
+    ] = None

@@ -77,7 +77,7 @@ def _checked_files(
         raise UsageProblem(f"{file}: no such file")
     if flags.keywords is not None:
         raise UsageProblem("-k selects steps of proofs", "select an invariant with --invariant NAME")
-    if flags.max_states < 1:
+    if flags.max_states is not None and flags.max_states < 1:
         raise UsageProblem("--max-states must be at least 1")
     if settings.output_format not in ("text", "json"):
         raise UsageProblem(

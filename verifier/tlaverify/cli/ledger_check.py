@@ -19,7 +19,7 @@ def ledger_check(selectors: Sequence[str], flags: CheckFlags) -> int:
     """Prove everything afresh and compare it with the ledgers.
 
     The exit code is 13 if a result is worse than in the ledgers, or if a meaning has changed.
-    A check of a TLC model that no theorem covers is tested: a violation or an unfinished test fails.
+    The TLC models are tested: a violation fails, and so does an unfinished test that no theorem covers.
     """
     return compare_with_ledgers(selectors, flags, all_changes=False)
 

@@ -91,6 +91,9 @@ class ModelSelection:
         head = f"{plural(len(self.recorded), 'model')}, {plural(counts.total(), 'check')}"
         return [f"{head}: {parts}"] if counts else []
 
+    def warnings(self) -> list[Diagnostic]:
+        return [warning for recorded in self.recorded.values() for warning in recorded.model.warnings]
+
     def unfinished(self) -> list[Diagnostic]:
         """An error for each model with an unfinished test, unless a violation has ended it."""
         violated = {model.name for model, _ in self.with_verdict("violated")}
@@ -128,7 +131,7 @@ def select_models(texts: Sequence[str], settings: Settings) -> ModelSelection:
 def check_models(
     selection: ModelSelection, project: Project, run: Run, settings: Settings, console: Console
 ) -> None:
-    """Cover or test each check of each model.  Raises KeyboardInterrupt."""
+    """Cover and test each check of each model.  Raises KeyboardInterrupt."""
     theorems = theorems_of(project, run) if selection.files else []
     known = {os.path.realpath(m.path): m for m in project.modules}
     for real, file in selection.files.items():
@@ -141,7 +144,8 @@ def check_models(
             selection.unreadable[real] = error.diagnostics[0]
             continue
         with console.during(f"testing {file}"):
-            outcomes = model.outcomes(theorems, settings.max_states, console.status, until_violated=True)
+            outcomes = model.outcomes(theorems, settings.max_states, console.status)
+        console.diagnostics(model.warnings)
         selection.recorded[real] = record_model(model, outcomes, settings.ledger_folder)
 
 
@@ -151,7 +155,7 @@ def uncovered_line(files: Sequence[Path], project: Project, run: Run, settings: 
     for file in files:
         try:
             model = ConfiguredModel(project.workspace(), file, settings.roots)
-            names = ", ".join(o.check.name for o in model.cover(theorems) if o.theorem is None)
+            names = ", ".join(check.name for check in model.uncovered(theorems))
         except DiagnosticError:
             names = "all, because it cannot be read"
         parts += [f"{shown_path(str(file))}: {names}"] if names else []

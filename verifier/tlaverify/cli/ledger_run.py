@@ -24,7 +24,8 @@ from tlaverify.ledger.models import model_assumptions
 from tlaverify.ledger.outcomes import NEEDS_REPAIR
 from tlaverify.ledger.record import record
 from tlaverify.ledger.triage import NOT_TRIED, changed_obligations, triage
-from tlaverify.ledger.violations import falsified, is_obsolete, violation_diagnostic
+from tlaverify.ledger.violations import falsified, violation_diagnostic
+from tlaverify.modelcheck.decision import contradiction
 from tlaverify.report.diagnostics import shown_path
 from tlaverify.report.document import INTERRUPTED, Document, next_steps
 from tlaverify.report.json_report import run_document
@@ -97,13 +98,6 @@ def ledger_run(
             for one in listed
             if one.module is None or one.module in read or _selected(one.module, texts, settings)
         ]
-    names = [m.name for m in project.modules if m.theorems]
-    twice = sorted({n for n in names if names.count(n) > 1})
-    if twice:
-        raise UsageProblem(
-            f"there are two modules {twice[0]}: a ledger is found by its module's name",
-            "name one of the two files, and keep its ledger apart with --ledgers DIR",
-        )
     console.diagnostics(_first_errors(project.diagnostics) if brief else project.diagnostics)
     settings, known = replace(settings, fail_fast=False), {}
     ledgers = (one.ledger for one in listed if one.ledger is not None)
@@ -190,6 +184,7 @@ def regressions(work: LedgerRun) -> list[Change]:
     no regression against a ledger that was written without ``--confirm``.
     """
     kept = {module.name for module in work.run.modules if module.refused or not module.readable}
+    kept -= {module.name for module in work.run.modules if module.readable and not module.refused}
     confirmed = any(o.confirmed for one in work.listed if one.ledger for o in one.ledger.obligations)
     lost = (c for c in work.models.changes() if c.code == "ledger-missing")
     return [
@@ -234,7 +229,7 @@ def _new_module(work: LedgerRun, now: Recorded) -> list[Change]:
 
 
 def _ledger_of(work: LedgerRun, now: Recorded) -> Ledger | None:
-    file = next(m.path.resolve() for m in reversed(work.project.modules) if m.name == now.ledger.module)
+    file = (work.folder / now.ledger.path).resolve()
     return next((one.ledger for one in reversed(work.listed) if one.module == file), None)
 
 
@@ -258,9 +253,9 @@ def _against_ledgers(work: LedgerRun, found: Sequence[Recorded]) -> list[Change]
     for now in found:
         if (before := _ledger_of(work, now)) is not None:
             out.extend(compare(before, now))
-    seen = {now.ledger.module for now in found}
+    seen = {(now.ledger.module, (work.folder / now.ledger.path).resolve()) for now in found}
     for one in work.listed:
-        if one.ledger is not None and one not in work.missing and one.ledger.module not in seen:
+        if one.ledger is not None and one not in work.missing and (one.ledger.module, one.module) not in seen:
             message = f"module {one.ledger.module} has no theorem any more, or another name"
             out.append(Change("ledger-missing", one.ledger.module, message))
     return out
@@ -302,8 +297,8 @@ def exit_of(work: LedgerRun, found: Sequence[Change], strict: bool = False) -> E
 
 def models_exit(work: LedgerRun) -> Exit:
     """The exit code for the checks of the models.  No ledger excuses a violation or an unfinished test."""
-    if any(work.models.with_verdict("violated")):
-        return Exit.FAILED
+    if violated := [o for _, outcomes in work.models.with_verdict("violated") for o in outcomes]:
+        return Exit.INTERNAL if any(o.decision.contradictory for o in violated) else Exit.FAILED
     return Exit.INCOMPLETE if any(work.models.with_verdict("unfinished")) else Exit.PROVED
 
 
@@ -321,15 +316,16 @@ def violations(work: LedgerRun, found: Sequence[Change]) -> tuple[list[Diagnosti
         held = set() if old is None else {c.check for c in old[1].checks if c.verdict != "violated"}
         hints = (show_behaviour(now.name), *[SKIP] * (old is None))
         shown += (violation_diagnostic(o, places, hints, o.check.name in held) for o in outcomes)
+        shown += (contradiction(o.check) for o in outcomes if o.decision.contradictory)
         files |= now.model.files
     false = [m.name for m in work.project.modules if files & {os.path.realpath(f) for f in m.files}]
     lost = {theorem_of(c.name) for c in found if c.regression}
     doubtful = [t for t in theorems_of(work.project, work.run) if t.id in lost and t.run.verdict != "proved"]
-    ledgers = {now.ledger.module: now for now in recorded(work)} if doubtful else {}
+    ledgers = {(work.folder / now.ledger.path).resolve(): now for now in recorded(work)} if doubtful else {}
     models = [now.model for now in work.models.recorded.values()]
-    for theorem in (t for t in doubtful if not is_obsolete(t.module, t.unit, models)):
-        if theorem.module.name not in false and (outcome := falsified(theorem.module, theorem.unit)):
-            own = ledgers[theorem.module.name]
+    for theorem in doubtful:
+        if theorem.module.name not in false and (outcome := falsified(theorem.module, theorem.unit, models)):
+            own = ledgers[Path(theorem.module.path).resolve()]
             before = _ledger_of(work, own)
             changed = [] if before is None else changed_definitions(before, own.ledger)
             places = {n.partition("!")[2]: own.places[n] for n in changed if n in own.places}
@@ -339,8 +335,9 @@ def violations(work: LedgerRun, found: Sequence[Change]) -> tuple[list[Diagnosti
 
 
 def repair_commands(work: LedgerRun) -> dict[str, str]:
-    """The command that repairs each module, by its name."""
-    return {m.name: repair_proofs(shown_path(str(m.path))) for m in work.project.modules}
+    """The command that repairs each module, by its name.  Of several with one name, a broken one counts."""
+    modules = sorted(work.run.modules, key=lambda m: any(t.verdict != "proved" for t in m.theorems))
+    return {module.name: repair_proofs(shown_path(str(module.path))) for module in modules}
 
 
 def ledger_document(
@@ -361,6 +358,7 @@ def ledger_document(
     ]
     return replace(
         checked, schema=schema, body={**checked.body, "models": checks, **own},
+        diagnostics=(*checked.diagnostics, *models.warnings()),
         next=(*next_steps(hint for d in failing for hint in d.hints), *checked.next),
         not_checked=(*checked.not_checked, *left),
     )

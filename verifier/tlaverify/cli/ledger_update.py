@@ -43,8 +43,9 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     )
     from tlaverify.cli.reply import reply
     from tlaverify.cli.suggest_infer import without_theorems
-    from tlaverify.ledger.files import write_hints, write_ledger
+    from tlaverify.ledger.files import ledger_file, write_hints, write_ledger
     from tlaverify.ledger.outcomes import condensed
+    from tlaverify.ledger.record import relative_path
     from tlaverify.report.diagnostics import shown_path
     from tlaverify.report.document import diagnostic_object
     from tlaverify.report.tree import plural, summary_line
@@ -79,13 +80,15 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     for command in () if work.project.unreadable else without_theorems(work.project.modules):
         console.text(f"hint: {command}")
     if code in (Exit.INTERRUPTED, Exit.INTERNAL):
+        if code is Exit.INTERNAL:
+            console.lines(console.rendered(violations(work, ())[0]))
         console.text("no ledger was written")
         return code
     worse = regressions(work)
     violated, false = violations(work, () if flags.accept_regressions else worse)
     console.lines(console.rendered([*violated, *work.models.unfinished()]))
     if not flags.accept_regressions and (worse or violated):
-        lost = condensed(worse, repair_commands(work), false)
+        lost = list(condensed(worse, repair_commands(work), false))
         answer([*violated, *lost])
         console.lines(console.rendered(lost))
         why = "a property is false" if violated else plural(len(worse), "regression")
@@ -100,25 +103,26 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     except KeyboardInterrupt:
         console.text("interrupted: no ledger was written")
         return Exit.INTERRUPTED
-    refused = {module.name for module in work.run.modules if module.refused}
-    ledgers = [now.ledger for now in recorded(work) if now.ledger.module not in refused]
+    refused = {relative_path(Path(m.path), work.folder): m.name for m in work.run.modules if m.refused}
+    ledgers = [now.ledger for now in recorded(work) if now.ledger.path not in refused]
     for ledger in ledgers:
-        one = newer.get(f"{ledger.module}.json")
+        one = newer.get(ledger_file(work.folder, ledger.module, ledger.path).name)
         if one is not None and one.problem is not None:
             raise UsageProblem(f"{shown_path(str(one.file))} {one.problem}", one.problem.hint)
     try:
+        written = set()
         for ledger in ledgers:
-            file = work.folder / f"{ledger.module}.json"
+            file = ledger_file(work.folder, ledger.module, ledger.path)
+            written.add(file.name)
             did = "written" if write_ledger(file, ledger) else "unchanged"
             if settings.hints:
-                write_hints(file.with_suffix(".hints"), hints.get(ledger.module, ()))
+                write_hints(work.folder / f"{ledger.module}.hints", hints.get(ledger.module, ()))
             proved = sum(o.verdict == "proved" for o in ledger.obligations)
             count = plural(len(ledger.obligations), "obligation")
             tell(file, did, f": {count}, {proved} proved")
-        for name in sorted(refused):
-            file = work.folder / f"{name}.json"
-            tell(file, "not written", f", for proofs of {name} have errors")
-        _remove_gone(work, {f"{ledger.module}.json" for ledger in ledgers}, tell)
+        for path, name in sorted(refused.items()):
+            tell(ledger_file(work.folder, name, path), "not written", f", for proofs of {name} have errors")
+        _remove_gone(work, written, tell)
         _write_models(work, tell)
     except OSError as error:
         raise UsageProblem(f"cannot write the ledgers: {error}", f"they stand in {work.folder}") from None

@@ -17,6 +17,7 @@ from tlaverify.documents.repair import repair_document, repair_exit
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.ledger.files import definition_digests
 from tlaverify.ledger.violations import violation_diagnostic
+from tlaverify.modelcheck.decision import contradiction
 from tlaverify.repair.protected import code_of, dependents
 from tlaverify.repair.run import ModuleRepair, Repairer, RepairOptions
 from tlaverify.report.diagnostics import shown_path, source_lines
@@ -138,6 +139,8 @@ def _print(result: ModuleRepair, console: Console, write: bool, shown: set[str])
         if diagnostic.message not in shown:
             shown.add(diagnostic.message)
             console.lines(console.rendered([diagnostic]))
+            if violation.decision.contradictory:
+                console.diagnostics([contradiction(violation.check)])
     if result.changes:
         console.lines(
             [f"{shown_path(str(result.path))}:", *(f"  {c}" for c in dict.fromkeys(result.changes))]

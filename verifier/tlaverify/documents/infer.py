@@ -21,7 +21,7 @@ from tlaverify.session.exits import Exit, first_of, refusal_exit
 
 _EXITS: Final = {
     Conclusion.HOLDS: Exit.PROVED, Conclusion.OPEN: Exit.INCOMPLETE, Conclusion.VIOLATED: Exit.FAILED,
-    Conclusion.INTERRUPTED: Exit.INTERRUPTED,
+    Conclusion.CONTRADICTORY: Exit.INTERNAL, Conclusion.INTERRUPTED: Exit.INTERRUPTED,
 }
 _ONE_LINE: Final = 10_000
 

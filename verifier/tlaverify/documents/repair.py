@@ -35,6 +35,8 @@ def repair_document(results: Sequence[ModuleRepair], written: Sequence[ModuleRep
 def repair_exit(result: ModuleRepair) -> Exit:
     if result.interrupted or (result.run is not None and result.run.interrupted):
         return Exit.INTERRUPTED
+    if any(violation.decision.contradictory for violation in result.violations):
+        return Exit.INTERNAL
     if result.violations or (result.run is not None and result.run.contradictory):
         return Exit.FAILED
     done = result.proved and not result.unfinished
@@ -58,7 +60,7 @@ def _open(result: ModuleRepair) -> list[str]:
 
 def _object(result: ModuleRepair, written: bool) -> dict[str, Any]:
     theorems = () if result.run is None else result.run.theorems
-    found = ((v.check.name, v.finding.violation if v.finding else None) for v in result.violations)
+    found = ((v.check.name, v.finding.violation) for v in result.violations)
     stated = {o.id: o for o in result.open}
 
     def goal(name: str) -> str:

@@ -116,7 +116,9 @@ def _findings(table: InductionTable) -> Iterator[Html]:
             picture = behaviour_picture(picture_of(answer.violation.trace))
             yield tag(
                 "section",
-                tag("h3", f"{answer.check.name} is false in a reachable state"),
+                tag(
+                    "h3", answer.violation.trace.fault or f"{answer.check.name} is false in a reachable state"
+                ),
                 tag("div", picture, class_="wide", tabindex=0),
                 tag("pre", "\n".join(words.violation_details(answer, _WIDTH))),
                 id=f"t{number}",

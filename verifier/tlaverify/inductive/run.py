@@ -16,11 +16,11 @@ from tlaverify.inductive.cells import CellSolver
 from tlaverify.inductive.checker import CellChecker, CellEffort, reason_of
 from tlaverify.inductive.conjuncts import split_candidate
 from tlaverify.inductive.counterexamples import CounterexampleSearch
+from tlaverify.inductive.in_model import check_in_model
 from tlaverify.inductive.lemmas import is_keyword, require_new_names, split_lemma
 from tlaverify.inductive.memory import Memory
 from tlaverify.inductive.proof import CellKey, CellProofBuilder, columns_of
 from tlaverify.inductive.reachable import doubtful_conjuncts, find_violations
-from tlaverify.inductive.replacements import check_in_model, replaced_definitions
 from tlaverify.inductive.table import UNREADABLE, Cell, CellStatus, ConjunctRow, InductionTable, ModelOutcome
 from tlaverify.infer.certify.check import Checked
 from tlaverify.infer.grammar.families import facts_of_families, facts_of_operators
@@ -32,6 +32,8 @@ from tlaverify.infer.question import typed
 from tlaverify.infer.samples.sample import Sample
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.term import Level, Term, builtin
+from tlaverify.modelcheck.decision import contradiction
+from tlaverify.modelcheck.exploration import MAX_STATES
 from tlaverify.modelcheck.instances import lacks_initial_state
 from tlaverify.modelcheck.results import Check, CheckKind
 from tlaverify.proofs.draft import Draft
@@ -54,7 +56,8 @@ from tlaverify.systems.verification_conditions import implication
 
 T = TypeVar("T")
 
-MAX_STATES: Final = 5_000
+_SEARCHED_STATES: Final = 5_000
+"""The number of states in which false conjuncts are sought, unless the user gives another."""
 _FORMULA_WIDTH: Final = 88
 _NO_TYPES: Final = Typing({}, builtin("TRUE"))
 
@@ -64,7 +67,8 @@ class InductiveOptions:
     """How to check a candidate.
 
     roots       the folders in which to find modules, after that of the specification.
-    max_states  the number of states to explore in the TLC model, and in each small instance.
+    max_states  the number of states to explore in the TLC model, and in each small instance.  If None, a
+                proved candidate is checked in as many states as by ``verify infer``, and others in fewer.
     proof_file  where the proof module would stand; it is not written. None: beside the module.
     cache       the results of earlier runs; None if there is no cache.
     complete    searches for proofs of open steps, as in ``answers.run.InferOptions``.
@@ -72,7 +76,7 @@ class InductiveOptions:
     """
 
     roots: tuple[Path, ...] = ()
-    max_states: int = MAX_STATES
+    max_states: int | None = None
     proof_file: Path | None = None
     cache: ModuleCache | None = None
     complete: Callable[[Checked], Mapping[str, Draft] | None] = lambda _: None
@@ -194,21 +198,24 @@ class _Run:
     def table(self) -> InductionTable:
         solver, names = self._solver, [column.name for column in self._columns]
         proof, objection, vacuous, interrupted, warnings = None, "", False, False, self._subject.warnings
-        replaced, in_model = replaced_definitions(self._subject, self._candidate.formula), ModelOutcome()
+        in_model, assumed, states = ModelOutcome(), None, self._options.max_states
         try:
             unmet = self._searched("contradiction", lambda: require_consistent(self._problem, self._prover))
             solver.solve(self._memory.plans(names))
             if len(solver.proved) < len(solver.plans):
                 self._explore()
             else:
-                proof, objection, work = self._certified()
+                proof, objection, work, assumed = self._certified()
                 unmet = unmet and require_consistent(self._problem, self._prover, work)
                 warnings += (possibly_vacuous(None, unmet),) if unmet else ()
                 vacuous = bool(self._searched("vacuity", lambda: lacks_initial_state(self._system)))
-            if replaced and not self._violated:
-                in_model = check_in_model(self._search, self._given, self._options.max_states)
+            if not self._violated:
+                states = states or (MAX_STATES if proof else _SEARCHED_STATES)
+                in_model = check_in_model(self._search, self._given, assumed if proof else None, states)
         except KeyboardInterrupt:
             proof, interrupted = None, True
+        warnings += in_model.warnings
+        warnings += tuple(contradiction(a.check) for a in in_model.violated if a.decision.contradictory)
         self._memory.save(solver.plans, names)
         builder = CellProofBuilder(self._problem, self._candidate, solver.plans, {}, "")
         used = any(solver.plans[key].step.optional for key in solver.proved) or bool(solver.refuted)
@@ -231,7 +238,6 @@ class _Run:
             warnings,
             interrupted,
             self._asked,
-            replaced,
             in_model,
             tuple(_left_out(self._question, self._subject)),
         )
@@ -293,19 +299,20 @@ class _Run:
             self._search,
             self._system,
             checks,
-            self._options.max_states,
+            self._options.max_states or _SEARCHED_STATES,
             lambda answer: self._violated.update({answer.check.name: answer}),
         )
 
-    def _certified(self) -> tuple[str | None, str, float]:
-        """The text of the proof or an objection to it, and the nominal seconds of its hardest step."""
+    def _certified(self) -> tuple[str | None, str, float, tuple[Term, ...]]:
+        """The proof's text or an objection, the nominal seconds of its hardest step, and its assumptions."""
         proof = self._checker.elaborate(self._solver.plans)
         obligations = [o for theorem in proof.snapshot.theorems.values() for o in theorem.obligations]
         found = dict(self._checker.results(obligations, CellEffort.FULL))
         results = [found[number] for number in range(len(obligations))]
         system, used = self._subject.system, self._problem.assumptions(proof.builder.plan.left_out)
         claim = builtin("=>", system.specification, builtin("[]", self._candidate.formula))
-        asked = Conjecture(system.module, claim, tuple(formula for _, formula in used))
+        assumed = tuple(formula for _, formula in used)
+        asked = Conjecture(system.module, claim, assumed)
         objections = (
             *(f"{UNREADABLE}: {d.message}" for d in proof.snapshot.diagnostics),
             *(f"{r.id}: {DISAGREES}" for r in self._checker.disagreements),
@@ -316,6 +323,7 @@ class _Run:
             None if objections[0] else proof.text,
             objections[0],
             max((r.work for r in results), default=0.0),
+            assumed,
         )
 
     def _rows(self, builder: CellProofBuilder) -> Iterator[ConjunctRow]:

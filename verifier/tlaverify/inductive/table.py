@@ -76,16 +76,19 @@ class ConjunctRow:
 
 @dataclass(frozen=True, slots=True)
 class ModelOutcome:
-    """The result of exploring a TLC model that replaces definitions. At most one field is not empty.
+    """The result of exploring the TLC model. At most one of the first three fields is not empty.
 
-    violated  the invariants and lemmas that are false in the model.
-    failure   why the model cannot be explored.
-    extent    the states in which the candidate is true, such as ``all 12 states``.
+    violated  the invariants and lemmas that are false in the model, and its faults.
+    failure   why the model cannot be checked.
+    extent    the states in which the candidate is true, such as ``all 12 states``, if no proof covers them.
+    replaced  the definitions under the specification and the candidate that the model replaces.
     """
 
     violated: tuple[CheckAnswer, ...] = ()
     failure: str = ""
     extent: str = ""
+    replaced: tuple[str, ...] = ()
+    warnings: tuple[Diagnostic, ...] = ()
 
 
 class Inductiveness(Enum):
@@ -95,7 +98,7 @@ class Inductiveness(Enum):
     VACUOUS = "vacuous"
     """The candidate is proved inductive, but the specification seems to have no initial state."""
     MODEL_NOT_CHECKED = "model not checked"
-    """The candidate is proved inductive, but the TLC model replaces definitions and cannot be explored."""
+    """The candidate is proved inductive, but the TLC model cannot be checked."""
     FALSE = "false"
     NOT_INDUCTIVE = "not inductive"
     UNKNOWN = "unknown"
@@ -116,8 +119,7 @@ class InductionTable:
                  and the TLC model has no violation.
     objection    why there is no proof although every cell is proved.
     asked        the number of obligations that went to the solvers, and of searches for counterexamples.
-    replaced     the definitions under the specification and the candidate that the TLC model replaces.
-    in_model     the result of exploring the model because of these definitions.
+    in_model     the result of exploring the TLC model.
     left_out     the properties and theorems that the question does not cover, each with the reason.
     """
 
@@ -137,15 +139,18 @@ class InductionTable:
     warnings: tuple[Diagnostic, ...] = ()
     interrupted: bool = False
     asked: int = 0
-    replaced: tuple[str, ...] = ()
     in_model: ModelOutcome = ModelOutcome()
     left_out: tuple[tuple[str, str], ...] = ()
 
     @property
     def false_names(self) -> list[str]:
         """The conjuncts, invariants and lemmas that are false in a reachable state."""
-        names = (*(r.name for r in self.rows if r.is_false), *(a.check.name for a in self.in_model.violated))
-        return [*dict.fromkeys(names)]
+        in_model = (a.check.name for a in self.in_model.violated if a.check.formula is not None)
+        return [*dict.fromkeys((*(row.name for row in self.rows if row.is_false), *in_model))]
+
+    @property
+    def replaced(self) -> tuple[str, ...]:
+        return self.in_model.replaced
 
     def cells(self, status: CellStatus) -> Iterator[Cell]:
         """The cells with this status, row by row."""
@@ -155,7 +160,7 @@ class InductionTable:
     def conclusion(self) -> Inductiveness:
         if self.interrupted:
             return Inductiveness.INTERRUPTED
-        if self.false_names:
+        if self.false_names or self.in_model.violated:
             return Inductiveness.FALSE
         if self.proof is not None and self.in_model.failure:
             return Inductiveness.MODEL_NOT_CHECKED

@@ -41,7 +41,7 @@ def summary(table: InductionTable) -> str:
         Inductiveness.INDUCTIVE: "the invariant is inductive for constants of every size",
         Inductiveness.VACUOUS: "the invariant is inductive, but no small instance has an initial state",
         Inductiveness.MODEL_NOT_CHECKED: "the invariant is inductive, but the model is not checked",
-        Inductiveness.FALSE: f"{_subject_of(table.false_names)} false in a reachable state{_where(table)}",
+        Inductiveness.FALSE: _falsehood(table),
         Inductiveness.NOT_INDUCTIVE: "the invariant is not inductive",
         Inductiveness.UNKNOWN: table.objection or "it is not known whether the invariant is inductive",
         Inductiveness.INTERRUPTED: "interrupted",
@@ -49,8 +49,12 @@ def summary(table: InductionTable) -> str:
     return f"{conclusion} ({', '.join(parts)})"
 
 
-def _subject_of(names: list[str]) -> str:
-    return f"{enumerated(names)} {'is' if len(names) == 1 else 'are'}" if names else ""
+def _falsehood(table: InductionTable) -> str:
+    if not (names := table.false_names):
+        return "the TLC model has an error"
+    return (
+        f"{enumerated(names)} {'is' if len(names) == 1 else 'are'} false in a reachable state{_where(table)}"
+    )
 
 
 def _where(table: InductionTable) -> str:
@@ -76,6 +80,8 @@ def notes(table: InductionTable) -> Iterator[str]:
         if table.replaced:
             replaced = enumerated(table.replaced)
             yield f"{name} replaces {replaced}, but the cells are about the module as written"
+        gaps = (answer.decision.explanation for answer in outcome.violated if not table.replaced)
+        yield from (f"the cells are proved, but {gap}" for gap in dict.fromkeys(gaps) if gap)
         if outcome.failure:
             yield f"the model in {name} cannot be checked: {outcome.failure}"
         if outcome.extent:
@@ -103,11 +109,13 @@ def next_step(table: InductionTable) -> NextStep:
     if conclusion is Inductiveness.VACUOUS:
         return NextStep("check that some state satisfies the initial predicate")
     if conclusion is Inductiveness.MODEL_NOT_CHECKED:
-        return NextStep("correct the TLC configuration, or name one without replacements with --config")
+        return NextStep("correct the specification or the TLC configuration, or name another with --config")
     if conclusion is Inductiveness.INTERRUPTED:
         return NextStep("run the command again; the cache has the proved cells", command(table))
     if conclusion is Inductiveness.FALSE:
-        names = enumerated(table.false_names)
+        names = enumerated(table.false_names) if table.false_names else ""
+        if not table.false_names:
+            return NextStep("correct the specification or the TLC configuration")
         if table.in_model.violated:
             return NextStep(f"correct {names}, the specification or the replacements of the configuration")
         return NextStep(f"correct {names} or the specification, or add a missing assumption with --assume")

@@ -1,54 +1,33 @@
-"""Decide which checks of a TLC model a theorem covers, and test the others in the model (ADR 038)."""
+"""Decide which checks of a TLC model a theorem covers, and test all of them in the model (ADR 038)."""
 
 from __future__ import annotations
 
 import os
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property, lru_cache
 from pathlib import Path
 from typing import Final
 
-from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import expand_call, map_children
-from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin
-from tlaverify.modelcheck.checker import ModelChecker
-from tlaverify.modelcheck.instances import AssumptionValues, evaluate_assumptions
-from tlaverify.modelcheck.model import FiniteModel, TlcModel, find_model
-from tlaverify.modelcheck.reduction import without_large_symmetry
-from tlaverify.modelcheck.results import (
-    ASSERTIONS,
-    ASSUMPTIONS,
-    DEADLOCK,
-    EVALUATION,
-    INITIAL,
-    Check,
-    CheckKind,
-    Coverage,
-    Finding,
-    Status,
-)
-from tlaverify.semantics.printing import ONE_LINE, show
-from tlaverify.semantics.program import ModuleInfo, Program, TheoremUnit
-from tlaverify.semantics.readings import two_readings
+from tlaverify.modelcheck.decision import Decision, Proof, decide
+from tlaverify.modelcheck.exploration import MAX_STATES, Exploration, ExplorationListener
+from tlaverify.modelcheck.model import TlcModel, find_model
+from tlaverify.modelcheck.results import ASSUMPTIONS, DEADLOCK, Check, CheckKind, Finding, Status
+from tlaverify.modelcheck.warnings import question_warnings
+from tlaverify.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.session.certificate import Conjecture, mismatch
 from tlaverify.session.project import Project
 from tlaverify.session.results import Run, TheoremRun
 from tlaverify.session.workspace import Workspace
-from tlaverify.states.problems import NotExplored
 from tlaverify.states.tlc.find import module_for
-from tlaverify.systems.read import implication, read_claim, read_system, system_of
-from tlaverify.systems.system import TransitionSystem
+from tlaverify.systems.read import implication, read_claim, read_system
 from tlaverify.systems.unfold import all_conjuncts, unfold_head
 
-MAX_STATES: Final = 1_000_000
-_FIRST_STATES: Final = 5_000
-"""After a violation, the other checks are still tested in this many states."""
 _MAX_CACHED: Final = 512
-_COMPLETE: Final = (Status.TRUE_IN_ALL, Status.WITNESSED, Status.WITHIN_CONSTRAINT)
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,23 +62,40 @@ def theorems_of(project: Project, run: Run) -> list[SpecTheorem]:
 class CheckOutcome:
     """What is known of one check of a model.
 
-    theorem   the proved theorem that covers the check; None if the check was tested.
-    finding   the result of the test; None if there was none.
-    obstacle  why a proved theorem with the check's statement does not cover it.
+    finding   what the states have shown.
+    stating   a proved theorem that states the check, if possible one that covers the model; else None.
+    proof     what that theorem is worth for the model.
     """
 
     check: Check
-    theorem: SpecTheorem | None = None
-    finding: Finding | None = None
-    obstacle: str = ""
+    finding: Finding
+    stating: SpecTheorem | None = None
+    proof: Proof | None = None
+
+    @property
+    def decision(self) -> Decision:
+        return decide(self.finding, self.proof)
+
+    @property
+    def theorem(self) -> SpecTheorem | None:
+        """The theorem that covers the check; None if the verdict is not ``proved``."""
+        return self.stating if self.decision.covered else None
+
+    @property
+    def obstacle(self) -> str:
+        """Why a proved theorem with the check's statement does not cover it; else empty."""
+        if self.stating is None or self.proof is None:
+            return ""
+        why = self.decision.explanation or self.proof.gap
+        return f"{self.stating.id} does not cover it: {why}" if why else ""
 
     @property
     def verdict(self) -> str:
         """``proved``, ``tested`` (in all states of the model), ``violated`` or ``unfinished``."""
-        if self.theorem is not None:
-            return "proved"
-        status = None if self.finding is None else self.finding.status
-        return "violated" if status is Status.VIOLATED else "tested" if status in _COMPLETE else "unfinished"
+        decision = self.decision
+        if decision.passed:
+            return "proved" if decision.covered else "tested"
+        return "violated" if decision.status is Status.VIOLATED else "unfinished"
 
 
 class ConfiguredModel:
@@ -113,9 +109,18 @@ class ConfiguredModel:
         assert model is not None
         self.file: Final = file
         self.model: Final[TlcModel] = model
-        self.system: Final = _system_of(model)
-        self.checks: Final = (*model.checks(self.system), *[ASSUMPTIONS] * (not self.system.variables))
-        self._explorers: dict[tuple[Check, ...], ModelChecker] = {}
+        self.system: Final = model.system()
+        checks = model.checks(self.system)
+        self.checks: Final = checks if self.system.variables else (*checks, ASSUMPTIONS)
+
+    @cached_property
+    def _exploration(self) -> Exploration:
+        return Exploration(self.model, self.system, self.checks)
+
+    @property
+    def warnings(self) -> tuple[Diagnostic, ...]:
+        """The warnings about the model, as far as it has been explored."""
+        return (*question_warnings(self.model, self.system, self.checks), *self._exploration.warnings)
 
     @property
     def files(self) -> set[str]:
@@ -148,44 +153,33 @@ class ConfiguredModel:
             subscript = self._translated(read_system(module, theorem.id).subscript, module)
             yield replace(self.system, subscript=subscript).formula
 
-    def cover(self, theorems: Iterable[SpecTheorem]) -> list[CheckOutcome]:
-        """For each check, the first proved theorem that covers it.  Nothing is explored."""
-        proved = [t for t in theorems if t.run.verdict == "proved"]
-        outcomes = []
-        for check in self.checks:
-            stating = [t for t in proved if self.is_stated(check, t.module, t.unit)]
-            obstacles = [self._obstacle(check, t) for t in stating]
-            if "" in obstacles:
-                outcomes.append(CheckOutcome(check, stating[obstacles.index("")]))
-            else:
-                why = f"{stating[0].id} does not cover it: {obstacles[0]}" if stating else ""
-                outcomes.append(CheckOutcome(check, obstacle=why))
-        return outcomes
+    def uncovered(self, theorems: Iterable[SpecTheorem]) -> list[Check]:
+        """The checks that none of the theorems covers.  Nothing is explored."""
+        proofs = self._proofs(theorems)
+        return [check for check in self.checks if check not in proofs or proofs[check][1].gap]
 
-    def _obstacle(self, check: Check, theorem: SpecTheorem) -> str:
-        """Why a proved theorem that states the check says nothing about this model; empty if it does."""
-        if isinstance(finite := self._finite, DiagnosticError):
-            return finite.diagnostics[0].message
-        modules = self.model.program.modules.values()
-        if any(any(two_readings(Program({m.name: m}, m))) for m in modules if not m.library):
-            return "TLC reads the specification differently"
+    def _proofs(self, theorems: Iterable[SpecTheorem]) -> dict[Check, tuple[SpecTheorem, Proof]]:
+        """For each check that proved theorems state, the first that covers the model, or else the first."""
+        proved = [t for t in theorems if t.run.verdict == "proved"]
+        found = {}
+        for check in self.checks:
+            stating = [(t, self._proof(check, t)) for t in proved if self.is_stated(check, t.module, t.unit)]
+            if stating:
+                found[check] = min(stating, key=lambda pair: bool(pair[1].gap))
+        return found
+
+    def _proof(self, check: Check, theorem: SpecTheorem) -> Proof:
+        """Express the theorem's assumptions in the model's module, and let the exploration judge them."""
         stated = {a.place: a.statement for a in theorem.module.assumes if not a.library}
         assumed: list[Term] = []
         for used in theorem.run.dependencies.named(("assume", "axiom")):
             statement = None if used.place is None else stated.get(used.place)
             if not isinstance(statement, Term):
-                return f"it rests on {used.name}, which the model does not have"
+                return Proof(f"it rests on {used.name}, which the model does not have")
             assumed.append(own := self._translated(statement, theorem.module))
             if mismatch(Conjecture(self.model.module, own), replace(theorem.module, assumes=()), statement):
-                return f"{used.name} means something else in the model"
-        if replaced := finite.replaced_in([*filter(None, [check.formula]), *assumed]):
-            return f"the model replaces {', '.join(replaced)}"
-        for formula in assumed:
-            values = evaluate_assumptions(finite.instance, [Hypothesis(formula)])
-            if values != AssumptionValues():
-                how = "false" if values.false else "not known"
-                return f"it assumes {show(formula, ONE_LINE)}, which is {how} for the model's constants"
-        return ""
+                return Proof(f"{used.name} means something else in the model")
+        return self._exploration.proof(check, assumed)
 
     def _translated(self, term: Term, module: ModuleInfo) -> Term:
         """The term of another module, without the definitions that the model's module lacks."""
@@ -199,83 +193,20 @@ class ConfiguredModel:
 
     def outcomes(
         self, theorems: Iterable[SpecTheorem], max_states: int = MAX_STATES,
-        status: Callable[[str], None] = lambda _: None, until_violated: bool = False,
+        status: Callable[[str], None] = lambda _: None,
     ) -> list[CheckOutcome]:
-        """Cover the checks, and test the others.  Errors of the model come after them.
+        """Explore the model until soon after a violation.  Problems of the model come after the checks.
 
-        status  is called with a line about the progress.  For ``until_violated`` see ``test``.
+        status  is called with a line about the progress.
+
+        A later call resumes the exploration.
         """
-        covered = self.cover(theorems)
-        found = self.test([o.check for o in covered if o.theorem is None], max_states, status, until_violated)
-        outcomes = [replace(o, finding=found.pop(o.check, None)) for o in covered]
-        return outcomes + [CheckOutcome(check, finding=finding) for check, finding in found.items()]
-
-    def test(
-        self, checks: Sequence[Check], max_states: int, status: Callable[[str], None] = lambda _: None,
-        until_violated: bool = False,
-    ) -> dict[Check, Finding]:
-        """Explore the model for these checks.  A later call for the same checks resumes the exploration.
-
-        until_violated  whether to stop soon after the first violation.
-
-        The result also has a false ASSUME, and an expression without a value.
-        """
-        coverage = Coverage(self.model.name)
-
-        def not_checked(reason: str) -> dict[Check, Finding]:
-            return dict.fromkeys(checks, Finding(Status.NOT_CHECKED, coverage, reason=reason))
-
-        if isinstance(finite := self._finite, DiagnosticError):
-            return not_checked(finite.diagnostics[0].message)
-        if (values := self._assumptions).false:
-            false = Finding(Status.VIOLATED, coverage, None, values.false, values.place)
-            return not_checked("an ASSUME is false") | {ASSUMPTIONS: false}
-        if not self.system.variables:
-            if unknown := " and ".join((*values.undecided, *values.about_run)):
-                return not_checked(f"it is not known whether {unknown}")
-            return not_checked("there are no states") | {ASSUMPTIONS: Finding(Status.TRUE_IN_ALL, coverage)}
-        if not checks:  # theorems cover them all, but say nothing if there is no behaviour
-            empty = Finding(Status.NOT_CHECKED, coverage, reason="the model has no initial state")
-            with suppress(NotExplored):
-                return {INITIAL: empty} if next(finite.instance.initial(), None) is None else {}
-            return {}
-        if (key := tuple(checks)) not in self._explorers:
-            self._explorers[key] = ModelChecker(
-                finite,
-                key,
-                values.undecided,
-                progress=lambda n: status(f"exploring the model in {self.file.name}: {n} states"),
-            )
-        explorer, limit = self._explorers[key], 0
-        while True:
-            limit = min(max_states, max(_FIRST_STATES, 4 * limit)) if until_violated else max_states
-            explorer.explore(limit)
-            found = {check: explorer.finding(check) for check in (*checks, EVALUATION, ASSERTIONS)}
-            violated = any(f.status is Status.VIOLATED for f in found.values())
-            if violated or limit == max_states or not explorer.needs_states:
-                break
-        if explorer.coverage.complete and not explorer.coverage.states:
-            return not_checked("the model has no initial state")
-        return {c: f for c, f in found.items() if c in checks or f.status is Status.VIOLATED}
-
-    @cached_property
-    def _finite(self) -> FiniteModel | DiagnosticError:
-        try:
-            return without_large_symmetry(self.model.finite(self.system))
-        except DiagnosticError as error:
-            return error
-
-    @cached_property
-    def _assumptions(self) -> AssumptionValues:
-        assert isinstance(self._finite, FiniteModel)
-        instance = self._finite.instance
-        return evaluate_assumptions(instance, (a.hypothesis for a in instance.system.assumptions))
-
-
-def _system_of(model: TlcModel) -> TransitionSystem:
-    if not model.module.variables:
-        return system_of(model.module, builtin("TRUE"), builtin("FALSE"))
-    return model.system() if model.specified else read_system(model.module)
+        exploration, proofs = self._exploration, self._proofs(theorems)
+        exploration.listener = ExplorationListener(status=status)
+        exploration.finish(max_states, {c: proof for c, (_, proof) in proofs.items()}, until_violated=True)
+        checks = dict.fromkeys((*self.checks, *exploration.problems()))
+        findings = {check: exploration.finding(check) for check in checks} | exploration.problems()
+        return [CheckOutcome(check, findings[check], *proofs.get(check, ())) for check in checks]
 
 
 @lru_cache(maxsize=_MAX_CACHED)

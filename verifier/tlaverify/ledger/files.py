@@ -55,9 +55,28 @@ def model_ledger_files(folder: Path) -> list[Path]:
     return ledger_files(folder / "models")
 
 
+def ledger_file(folder: Path, module: str, path: str) -> Path:
+    """The file for the ledger of the module in ``path``, which is relative to the folder.
+
+    It is ``Queue.json``, unless that belongs to another module of this name: then ``b.Queue.tla.json``.
+    """
+    plain, qualified = folder / f"{module}.json", folder / _flat_name(path)
+    if qualified.is_file():
+        return qualified
+    with suppress(LedgerProblem):
+        owner = read_ledger(plain).path
+        if owner != path and (folder / owner).is_file():
+            return qualified
+    return plain
+
+
+def _flat_name(path: str) -> str:
+    return ".".join(part for part in path.split("/") if part != "..") + ".json"
+
+
 def model_ledger_file(folder: Path, ledger: ModelLedger) -> Path:
     """The file for a model's ledger: ``models/specs.Queue.cfg.json`` for ``../specs/Queue.cfg``."""
-    return folder / "models" / (".".join(p for p in ledger.path.split("/") if p != "..") + ".json")
+    return folder / "models" / _flat_name(ledger.path)
 
 
 def read_ledger(file: Path) -> Ledger:

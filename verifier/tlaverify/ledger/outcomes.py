@@ -15,12 +15,13 @@ from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.ledger.compare import ACCEPT, MAX_NAMED, Change, theorem_of
 from tlaverify.ledger.coverage import CheckOutcome
 from tlaverify.ledger.violations import first_line
-from tlaverify.modelcheck.results import Status
+from tlaverify.modelcheck.results import CheckKind, Status
 
 NEEDS_REPAIR: Final = "no violation was found, and the proof needs repair"
 RESTATED: Final = "all is proved, and a meaning has changed"
 _MAX_NOTE_LINES: Final = 12
 _ASSUMED: Final = ("(assume)", "(axiom)")
+_ABOUT_MODEL: Final = (CheckKind.MODEL, CheckKind.ASSUMPTIONS, CheckKind.INITIAL, CheckKind.FAIRNESS)
 _STEP_CODES: Final = ("ledger-unproved", "ledger-new")
 
 
@@ -115,19 +116,26 @@ def _joined(group: Sequence[Change], clean: bool) -> Diagnostic:
 
 
 def unfinished_diagnostic(name: str, outcomes: Sequence[CheckOutcome], place: Annotation) -> Diagnostic:
-    """The error for the checks of the model ``name`` that are neither covered nor tested in all states."""
-    notes = [
-        f"{o.check.name}: "
-        + "; ".join(filter(None, (o.finding.phrase, o.finding.coverage.stopped, o.obstacle)))
-        for o in outcomes[:MAX_NAMED]
-        if o.finding is not None
+    """The error for the problems of the model ``name``, and its checks that have not passed."""
+    notes = []
+    for outcome in outcomes[:MAX_NAMED]:
+        finding = outcome.finding
+        parts = dict.fromkeys(filter(None, (finding.phrase, finding.coverage.stopped, outcome.obstacle)))
+        notes.append(f"{outcome.check.name}: {'; '.join(parts)}")
+    hints = list(dict.fromkeys(hint for outcome in outcomes for hint in outcome.finding.hints))
+    if any(o.finding.status is Status.TRUE_SO_FAR and not o.finding.failed for o in outcomes):
+        hints.append(
+            "prove them (verify infer --write), make the model smaller, or raise the setting max_states"
+        )
+    uncovered = [
+        o.check.name
+        for o in outcomes
+        if o.check.kind not in _ABOUT_MODEL and (o.proof is None or o.proof.gap)
     ]
-    cut = any(o.finding is not None and o.finding.status is Status.TRUE_SO_FAR for o in outcomes)
-    hint = "prove them (verify infer --write), make the model smaller, or raise the setting max_states"
-    message = (
-        f"the test of {name} is not finished, and no theorem covers {_some([o.check.name for o in outcomes])}"
-    )
-    return Diagnostic("unfinished", message, (place,), notes=tuple(notes), hints=(hint,) if cut else ())
+    message = f"the test of {name} is not finished"
+    if uncovered:
+        message += f", and no theorem covers {_some(uncovered)}"
+    return Diagnostic("unfinished", message, (place,), notes=tuple(notes), hints=tuple(hints))
 
 
 def _some(names: Sequence[str]) -> str:

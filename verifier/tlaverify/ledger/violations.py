@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import textwrap
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
@@ -15,10 +17,11 @@ from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Place
 from tlaverify.ledger.coverage import CheckOutcome, ConfiguredModel
+from tlaverify.modelcheck.exploration import Exploration
 from tlaverify.modelcheck.instances import check_small_instances
 from tlaverify.modelcheck.model import check_of
-from tlaverify.modelcheck.results import Check, CheckKind, Status
-from tlaverify.proofs.recipe import THEOREMS, auxiliary_theorems, listed_after, recipe_of
+from tlaverify.modelcheck.results import Check, CheckKind, Finding, Status
+from tlaverify.proofs.recipe import auxiliary_theorems
 from tlaverify.semantics.naming import NamesAt
 from tlaverify.semantics.printing import ONE_LINE, show
 from tlaverify.semantics.program import ModuleInfo, Program, TheoremUnit
@@ -26,15 +29,19 @@ from tlaverify.session.folders import is_inside
 from tlaverify.session.workspace import Workspace
 from tlaverify.states.tlc.find import configurations_of
 from tlaverify.systems.read import implication, read_claim, read_system
+from tlaverify.systems.system import TransitionSystem
 
 SMALL_STATES: Final = 10_000
 _MAX_STEP_LINES: Final = 10
 _WIDTH: Final = 104
 
 
-def falsified(module: ModuleInfo, theorem: TheoremUnit, states: int = SMALL_STATES) -> CheckOutcome | None:
-    """A behaviour of a small instance that violates the theorem ``Spec => F``; None if none is found.
+def falsified(
+    module: ModuleInfo, theorem: TheoremUnit, models: Iterable[ConfiguredModel], states: int = SMALL_STATES
+) -> CheckOutcome | None:
+    """A behaviour that violates the theorem ``Spec => F``; None if none is found.
 
+    models  their constants are tried after those of the small instances.
     states  the number of states to explore in each instance.
 
     A generated lemma is not a property.  If it is false, its proof needs repair, so the result is None.
@@ -45,25 +52,28 @@ def falsified(module: ModuleInfo, theorem: TheoremUnit, states: int = SMALL_STAT
     claim, names = read_claim(module, theorem), NamesAt(module.scope)
     try:
         system = read_system(module, theorem.id)
-        if claim is not None:
-            check = Check(CheckKind.INVARIANT, show(claim.invariant, ONE_LINE, names=names), claim.invariant)
-        else:
-            check = check_of(module, show(sides[1], ONE_LINE, names=names), sides[1], temporal=True)
-        finding = check_small_instances(system, check, states)
     except DiagnosticError:
         return None
-    return CheckOutcome(check, finding=finding) if finding.status is Status.VIOLATED else None
+    if claim is not None:
+        check = Check(CheckKind.INVARIANT, show(claim.invariant, ONE_LINE, names=names), claim.invariant)
+    else:
+        check = check_of(module, show(sides[1], ONE_LINE, names=names), sides[1], temporal=True)
+    findings = _findings(system, check, models, states)
+    return next((CheckOutcome(check, f) for f in findings if f.status is Status.VIOLATED), None)
 
 
-def is_obsolete(module: ModuleInfo, theorem: TheoremUnit, models: Iterable[ConfiguredModel]) -> bool:
-    """Whether the theorem was generated for a check that its configuration no longer has."""
-    text = module.source.text
-    if theorem.name not in listed_after(THEOREMS, text) - auxiliary_theorems(module.node, text):
-        return False
-    recipe = recipe_of(text)
-    files = {(Path(module.path).parent / name).resolve() for name in recipe.values("--config")}
-    own = [model for model in models if model.file.resolve() in files and "--property" not in recipe.words]
-    return bool(own) and not any(m.is_stated(check, module, theorem) for m in own for check in m.checks)
+def _findings(
+    system: TransitionSystem, check: Check, models: Iterable[ConfiguredModel], states: int
+) -> Iterator[Finding]:
+    with suppress(DiagnosticError):
+        yield check_small_instances(system, check, states)
+    module = system.module
+    for model in (m.model for m in models if m.model.module.name in (module.name, *module.all_extends)):
+        program = replace(model.program, modules={**model.program.modules, module.name: module}, main=module)
+        exploration = Exploration(replace(model, program=program), system, [check])
+        if not exploration.proof(check, system.assumed).gap:  # otherwise a violation refutes no theorem
+            exploration.explore(states)
+            yield exploration.finding(check)
 
 
 def models_of(
@@ -99,16 +109,13 @@ def find_violations(
     thorough  whether small instances are also explored for the theorems that a model checks.
     status    is called with a line about the progress.
     """
-    sound = [theorem for theorem in module.theorems if theorem not in doubtful]
     for model in models:
-        checks = [c for c in model.checks if not any(model.is_stated(c, module, t) for t in sound)]
-        found = model.test(checks, states, status, until_violated=True)
-        if false := [CheckOutcome(c, finding=f) for c, f in found.items() if f.status is Status.VIOLATED]:
+        if false := [o for o in model.outcomes((), states, status) if o.verdict == "violated"]:
             return false
-    for theorem in (t for t in doubtful if not is_obsolete(module, t, models)):
+    for theorem in doubtful:
         if thorough or not any(m.is_stated(c, module, theorem) for m in models for c in m.checks):
             status(f"looking for a behaviour that violates {theorem.id}")
-            if outcome := falsified(module, theorem, min(states, SMALL_STATES)):
+            if outcome := falsified(module, theorem, models, min(states, SMALL_STATES)):
                 return [outcome]
     return []
 
@@ -122,7 +129,6 @@ def violation_diagnostic(
     known    whether the check held before.
     """
     check, finding = outcome.check, outcome.finding
-    assert finding is not None
     now = "now " * known
     if (violation := finding.violation) is None:
         places = () if finding.place is None else (Annotation(finding.place),)
@@ -133,7 +139,10 @@ def violation_diagnostic(
     what = f"the property {check.name} is {now}false" if check.formula else f"there is {now}{trace.fault}"
     if check.formula is None and check.kind is not CheckKind.DEADLOCK:
         what = trace.fault or f"the check `{check.name}` {now}fails"
-    notes = ["\n".join(_trace_lines(trace)), *filter(None, [violation.cause])]
+    notes = [
+        "\n".join(_trace_lines(trace)),
+        *filter(None, [violation.cause, finding.hiding, outcome.obstacle]),
+    ]
     annotation = Annotation(violation.place) if violation.place else _culprit(trace, changed)
     if not finding.coverage.model and trace.instance.constants:
         hints = (*hints, "if these constants are not meant, an ASSUME must exclude them")

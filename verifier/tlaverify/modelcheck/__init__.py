@@ -3,11 +3,17 @@
 ``ModelChecker`` (``checker.py``) explores a ``FiniteModel`` breadth first, can be resumed, and gives a
 ``Finding`` for each ``Check``.  It prints nothing and proves nothing: its results are about one model.
 
+``exploration`` a TLC model as every command explores it, and whether a proof covers it.
+``decision``    the status of a check, from its finding and its proof.
+``warnings``    checks that say less than they seem to.
+``fairness``    whether any behaviour satisfies the fairness conditions.
 ``results``     the types of checks and findings.
 ``model``       a TLC configuration with its module; its checks, and the model to explore.
 ``space``       states as integers; actions and formulas are evaluated once for each value of their variables.
 ``reduction``   SYMMETRY and VIEW.
 ``temporal``    temporal formulas in negation normal form, and their truth on a lasso.
+``split``       the parts of a property that states and steps decide.
+``postconditions``  formulas that are evaluated at the end.
 ``tableau``     the automaton of a temporal formula.
 ``liveness``    the search for a fair cycle in the product of the state graph and that automaton.
 ``instances``   the assumptions of an instance; small instances in place of a configuration.

@@ -10,12 +10,15 @@ from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
+from itertools import product
+from math import inf
 from random import Random
 from typing import Final
 
 from tlaverify.kernel.term import Term, builtin
 from tlaverify.modelcheck.liveness import StepTest, StepTests, find_lasso
 from tlaverify.modelcheck.model import FiniteModel
+from tlaverify.modelcheck.postconditions import postcondition_holds
 from tlaverify.modelcheck.reduction import fingerprints
 from tlaverify.modelcheck.results import (
     ASSERTIONS,
@@ -29,14 +32,21 @@ from tlaverify.modelcheck.results import (
     Violation,
 )
 from tlaverify.modelcheck.space import StateSpace
-from tlaverify.modelcheck.temporal import Ltl, StepAtom, both, negated, normal_form, operands, under
+from tlaverify.modelcheck.split import split_property, state_predicates
+from tlaverify.modelcheck.temporal import Ltl, StepAtom, both, negated, normal_form
 from tlaverify.modelcheck.violations import unconfirmed, violation_of
 from tlaverify.states.explore import State
-from tlaverify.states.problems import Fault, NotExplored, OutOfSteps
+from tlaverify.states.problems import SAMPLED, Fault, NotExplored, OutOfSteps
 from tlaverify.systems.unfold import all_conjuncts
 
 _ITERATIONS_PER_STATE: Final = 2_000
 """The iterations of generated code that an exploration may spend for each state of its limit."""
+_SPARING_ITERATIONS: Final = 200
+"""The same if the exploration only confirms proofs."""
+_SPARING_ELEMENTS: Final = 20
+"""For each state of its limit, such an exploration may store values with this many elements."""
+_SPARING_STATES: Final = 50_000
+"""A lower limit does not reduce that room."""
 _STATES_PER_BATCH: Final = 2_000
 """The number of states between two reports of progress."""
 _LIVENESS_GROWTH: Final = 8
@@ -77,11 +87,15 @@ class ModelChecker:
         self._open = dict.fromkeys(checks)
         """The checks that still need states."""
         self._findings: dict[Check, Finding] = {}
+        self._reported = False
+        self._possible: Final = [check for check in checks if check.kind is CheckKind.POSSIBLE]
         self._initial_tests: list[_Test] = []
         self._state_tests: list[_Test] = []
         self._step_tests: list[_Test] = []
         self._liveness: dict[Check, Ltl] = {}
         """For each property, the formula of the behaviours that violate its liveness part."""
+        self._predicates: dict[Check, list[StepTest]] = {}
+        """For each property, the state predicates in its liveness part."""
         self._live_coverage: dict[Check, Coverage] = {}
         self._parents: dict[int, int | None] = {}
         """For the fingerprint of each state, the key of its predecessor on a shortest path."""
@@ -95,7 +109,8 @@ class ModelChecker:
         """The keys of the current random walk; empty during the breadth-first search."""
         self._walked = 0
         self._rejected: dict[str, None] = {}
-        self._stopped: NotExplored | None = None
+        self.error: NotExplored | None = None
+        """The error that has ended the exploration."""
         self._failures = 0
         self._incomplete = ""
         """Why successors are missing although the exploration goes on."""
@@ -125,17 +140,14 @@ class ModelChecker:
         elif check.kind is CheckKind.POSSIBLE:
             self._add_always(check, StepAtom(formula, (), positive=False))
         else:
-            rest = []
-            for part in operands(normal_form(instance, formula), "and"):
-                if isinstance(part, StepAtom) and not instance.reads(part.term).after:
-                    self._initial_tests.append(_Test(check, part, self._compile(part)))
-                elif isinstance(body := under(part, "always"), StepAtom):
-                    self._add_always(check, body)
-                else:
-                    rest.append(part)
-            if rest:
+            parts = split_property(instance, formula)
+            self._initial_tests += (_Test(check, atom, self._compile(atom)) for atom in parts.initial)
+            for atom in parts.always:
+                self._add_always(check, atom)
+            if parts.rest:
                 fairness = [normal_form(instance, f) for f in instance.system.fairness]
-                self._liveness[check] = both([negated(both(rest)), *fairness])
+                self._liveness[check] = both([negated(both(parts.rest)), *fairness])
+                self._predicates[check] = [self._compile(a) for a in state_predicates(instance, parts.rest)]
 
     def _add_always(self, check: Check, atom: StepAtom) -> None:
         instance = self.model.instance
@@ -161,9 +173,11 @@ class ModelChecker:
     @property
     def coverage(self) -> Coverage:
         """The states that were explored so far."""
-        stopped = self._incomplete if self._stopped is None else self._stopped.reason
+        stopped = self._incomplete if self.error is None else self.error.reason
         if not stopped and self.model.instance.reach.cut:
             stopped = "only some elements of an infinite set were tried"
+        if not stopped and SAMPLED in self.model.instance.departures:
+            stopped = "only some random choices were tried"
         return Coverage(
             self.model.name, len(self._parents), self._exhausted and not stopped, self._replaced,
             tuple(self._rejected), self._reductions, self._walked, stopped,
@@ -174,9 +188,14 @@ class ModelChecker:
         return self._started and not self._queue
 
     @property
+    def _wanted(self) -> bool:
+        """Whether more states can change the outcome.  Without a violation, any of them may have a fault."""
+        return bool(self._open) or not self._reported
+
+    @property
     def needs_states(self) -> bool:
-        """Whether a check is open and the exploration can go on."""
-        return bool(self._open) and self._stopped is None and not self._exhausted
+        """Whether more states are wanted, and the exploration can go on."""
+        return self._wanted and self.error is None and not self._exhausted
 
     def some_states(self, count: int) -> list[State]:
         """At most ``count`` of the explored states, evenly spread over the order of their discovery."""
@@ -192,13 +211,17 @@ class ModelChecker:
 
     def finding(self, check: Check) -> Finding:
         """What is known of a check so far."""
-        known, coverage = self._findings.get(check), self.coverage
-        if known is not None:
-            return known
-        if check in self._liveness:
+        if check in self._findings:
+            return self._findings[check]
+        finding = self._open_finding(check)
+        return replace(finding, failed=True) if self.error is not None or self._failures else finding
+
+    def _open_finding(self, check: Check) -> Finding:
+        coverage = self.coverage
+        if check in self._liveness or check in self._live_coverage:
             coverage = self._live_coverage.get(check, replace(coverage, states=0, complete=False))
-        if self._stopped is not None and not coverage.states:
-            return _not_checked(coverage, self._stopped)
+        if self.error is not None and not coverage.states:
+            return _not_checked(coverage, self.error)
         if not coverage.states:
             return Finding(Status.NOT_CHECKED, coverage, reason=coverage.stopped or "no state was explored")
         if check.kind in (CheckKind.POSSIBLE, CheckKind.POSTCONDITION):
@@ -207,7 +230,7 @@ class ModelChecker:
             return Finding(Status.WITHIN_CONSTRAINT, coverage)
         if coverage.complete:
             return Finding(Status.TRUE_IN_ALL, coverage)
-        place, hints = (None, ()) if self._stopped is None else (self._stopped.place, self._stopped.hints)
+        place, hints = (None, ()) if self.error is None else (self.error.place, self.error.hints)
         return Finding(Status.TRUE_SO_FAR, coverage, place=place, hints=hints)
 
     def _at_the_end(self, check: Check, coverage: Coverage) -> Finding:
@@ -218,18 +241,24 @@ class ModelChecker:
             return Finding(Status.NOT_CHECKED, coverage, reason=f"{lacking} in {coverage.states} states")
         if check.kind is CheckKind.POSSIBLE:
             return Finding(Status.VIOLATED, coverage, reason=f"no witness in all {coverage.states} states")
-        instance = self.model.instance
+        plain = not (self._fingerprint or self._action_constraints)
         try:
-            holds = instance.call(instance.predicate(check.formula), ())
+            holds = postcondition_holds(
+                self._space, check.formula, self._possible, self._parents if plain else None
+            )
         except NotExplored as error:
             return _not_checked(coverage, error)
-        return Finding(
-            Status.TRUE_IN_ALL if holds else Status.VIOLATED, coverage, reason="" if holds else "it is false"
-        )
+        self._findings[check] = Finding(Status.TRUE_IN_ALL, coverage)
+        if not holds:
+            self._findings[check] = Finding(Status.VIOLATED, coverage, reason="it is false")
+        return self._findings[check]
 
-    def settle(self, check: Check) -> None:
-        """Stop evaluating a check, because a proof has answered it."""
-        self._close(check, self.finding(check))
+    def stop_liveness(self, checks: Iterable[Check]) -> None:
+        """Search no larger graph for lassos of these checks.  Their other parts are still evaluated."""
+        for check in checks:
+            if check in self._live_coverage and check in self._liveness:
+                self._live_coverage[check] = replace(self._live_coverage[check], complete=False)
+                del self._liveness[check]
 
     def _close(self, check: Check, finding: Finding) -> None:
         self._findings.setdefault(check, finding)
@@ -243,26 +272,30 @@ class ModelChecker:
         self._close(check, _not_checked(self.coverage, error))
 
     @contextmanager
-    def _limited(self, states: int) -> Iterator[None]:
+    def _limited(self, states: int, iterations: int = _ITERATIONS_PER_STATE) -> Iterator[None]:
         """Bound the work of generated code, and record an error that ends the exploration."""
         instance = self.model.instance
-        instance.allow(_ITERATIONS_PER_STATE * (states + _STATES_PER_BATCH))
+        instance.allow(iterations * states + _ITERATIONS_PER_STATE * _STATES_PER_BATCH)
         try:
             yield
         except OutOfSteps:
             self._more_initial = None  # the generator has ended, so the next call begins again
         except NotExplored as error:
-            self._stopped = error
+            self.error = error
         except RecursionError:
-            self._stopped = NotExplored("its values are nested too deeply", instance.system.place)
+            self.error = NotExplored("its values are nested too deeply", instance.system.place)
         finally:
             instance.allow(None)
 
-    def explore(self, limit: int) -> None:
-        """Go on until ``limit`` states are known, the model ends, or every check is settled."""
-        with self._limited(limit):
+    def explore(self, limit: int, sparingly: bool = False) -> None:
+        """Go on until ``limit`` states are known, the model ends, or every check is violated.
+
+        sparingly  whether to stop earlier if the states are unusually large or slow to compute.
+        """
+        room = _SPARING_ELEMENTS * max(limit, _SPARING_STATES) if sparingly else inf
+        with self._limited(limit, _SPARING_ITERATIONS if sparingly else _ITERATIONS_PER_STATE):
             checked = max(len(self._parents), _STATES_PER_BATCH // _LIVENESS_GROWTH)
-            while self.needs_states and len(self._parents) < limit:
+            while self.needs_states and len(self._parents) < limit and self._space.stored < room:
                 goal = min(limit, len(self._parents) + _STATES_PER_BATCH)
                 self._expand(goal) if self._started else self._start(goal)
                 self._progress(len(self._parents))
@@ -280,12 +313,11 @@ class ModelChecker:
                 self._test(self._initial_tests, None, key, key)
                 if self._visit(None, key, True):
                     self._roots.append(key)
-                if len(self._parents) >= limit or not self._open:
+                if len(self._parents) >= limit or not self._wanted:
                     self._more_initial = more
                     return
         except NotExplored as error:
-            if error.fault is not None and not self._parents:
-                check = ASSERTIONS if error.fault is Fault.ASSERTION else EVALUATION
+            if error.fault is not None and (check := _check_of(error)) not in self._findings:
                 self._report(check, Finding(Status.VIOLATED, self.coverage, None, error.reason, error.place))
             raise
         self._started = True
@@ -293,7 +325,7 @@ class ModelChecker:
     def _expand(self, limit: int) -> None:
         queue, parents, successors = self._queue, self._parents, self._space.successors
         plain = self._fingerprint is None and not self._action_constraints
-        while queue and len(parents) < limit and self._open:
+        while queue and len(parents) < limit and self._wanted:
             key, failures = queue[0], self._failures
             following = successors(key, self._failed)
             if not following and failures == self._failures:
@@ -389,9 +421,10 @@ class ModelChecker:
     def _violate(self, check: Check, violation: Violation) -> None:
         status = Status.VIOLATED if violation.certain else Status.NOT_CHECKED
         reason = "" if violation.certain else f"violated if {' and '.join(violation.trace.given)}"
-        self._report(check, Finding(status, self.coverage, violation, reason))
+        self._report(check, Finding(status, self.coverage, violation, reason, failed=not violation.certain))
 
     def _report(self, check: Check, finding: Finding) -> None:
+        self._reported = True
         self._close(check, finding)
         self._violated(check, finding)
 
@@ -424,6 +457,8 @@ class ModelChecker:
         for check, formula in list(self._liveness.items()):
             if not coverage.states or self._live_coverage.get(check) == coverage:
                 continue
+            if not self._has_values(check):
+                continue
             try:
                 lasso = find_lasso(formula, self._roots, self._graph, self._compile_live)
             except NotExplored as error:
@@ -436,6 +471,17 @@ class ModelChecker:
             else:
                 assert check.formula is not None
                 self._violate(check, self._violation(lasso.keys, check.formula, loop=lasso.loop))
+
+    def _has_values(self, check: Check) -> bool:
+        """Evaluate a property's predicates in all states, as TLC does.  The search for lassos skips some."""
+        for key, holds in product(self._graph, self._predicates[check]):
+            try:
+                holds(key, key)
+            except NotExplored as error:
+                self._give_up(check, error)
+                self._fault(self._path(key), error, check.formula)
+                return False
+        return True
 
     def walk(self, steps: int) -> None:
         """Take random steps from the states at which the breadth-first search has stopped.
@@ -480,4 +526,4 @@ def _check_of(error: NotExplored) -> Check:
 
 
 def _not_checked(coverage: Coverage, error: NotExplored) -> Finding:
-    return Finding(Status.NOT_CHECKED, coverage, reason=error.reason, place=error.place, hints=error.hints)
+    return Finding(Status.NOT_CHECKED, coverage, None, error.reason, error.place, error.hints, failed=True)

@@ -11,6 +11,7 @@ from tlaverify.evaluate.show import show_value
 from tlaverify.kernel.sequent import Hypothesis, Place
 from tlaverify.kernel.term import Kind, Term
 from tlaverify.modelcheck.checker import ModelChecker
+from tlaverify.modelcheck.fairness import lacks_fair_behaviour
 from tlaverify.modelcheck.model import FiniteModel, symbols_under
 from tlaverify.modelcheck.results import Check, Finding, Status
 from tlaverify.semantics.printing import show
@@ -22,6 +23,7 @@ from tlaverify.systems.system import TransitionSystem
 _MAX_ITERATIONS: Final = 50_000_000
 """The iterations of generated code for all assumptions.  Some configurations check nothing else."""
 _MAX_INITIAL_ITERATIONS: Final = 100_000
+_MAX_FAIR_STATES: Final = 1_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,9 +61,9 @@ def evaluate_assumptions(instance: Instance, assumptions: Iterable[Hypothesis]) 
                       if c in used and c in known]
             about = f" for {', '.join(values)}" if values else ""
             name = f"ASSUME {assumption.name or show(statement, 1_000)}"
-            if holds is not None:
-                return AssumptionValues(f"{name} is false{about}", assumption.place)
             asks_tlc = any((s.scope, s.name) == ("TLC", "TLCGet") for s in used)
+            if holds is not None and not asks_tlc:  # TLC may be meant to run with other flags
+                return AssumptionValues(f"{name} is false{about}", assumption.place)
             declared = any(s.kind is Kind.CONSTANT for s in used)
             (about_run if asks_tlc and not declared else undecided).append(f"{name} holds{about}")
     finally:
@@ -92,6 +94,17 @@ def check_small_instances(
         if finding.status is Status.VIOLATED:
             break
     return finding
+
+
+def lacks_fair_behaviours(system: TransitionSystem) -> bool:
+    """Whether there are small instances, and none of them has a behaviour that satisfies the fairness."""
+    instances: list[Instance] = []
+    for size in (2, 3, 1) if system.fairness else ():
+        with suppress(NotExplored):
+            instances += small_instances(system, size)[:1]
+        if not instances or not lacks_fair_behaviour(instances[-1], _MAX_FAIR_STATES):
+            return False
+    return bool(instances)
 
 
 def lacks_initial_state(system: TransitionSystem) -> bool:

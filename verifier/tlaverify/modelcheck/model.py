@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
+from typing import Final
 
 from tlaverify.evaluate.values import Model
 from tlaverify.kernel.diagnostic import DiagnosticError, error_at
@@ -36,11 +39,15 @@ from tlaverify.states.tlc.configuration import Configuration
 from tlaverify.states.tlc.configured import formula_named, instance_of, modelled, system_of_model
 from tlaverify.states.tlc.find import configurations_of, load_configuration, module_of
 from tlaverify.syntax import ast
+from tlaverify.syntax.blank import blank
 from tlaverify.syntax.walk import nodes
 from tlaverify.systems.actions import disjuncts
-from tlaverify.systems.read import in_module, with_replacements
+from tlaverify.systems.read import in_module, read_system, system_of, with_replacements
 from tlaverify.systems.system import TransitionSystem
 from tlaverify.systems.unfold import unfold_head
+
+_WORD: Final = re.compile(r'"(?:[^"\\\n]|\\.)*"|(?<![\w\\])\w+')
+_SPELLINGS: Final = {"=<": "<=", "\\leq": "<=", "\\geq": ">="}
 
 
 @dataclass(frozen=True, slots=True)
@@ -173,7 +180,14 @@ class TlcModel:
         return tuple(n for s in sections for n in self.configuration.named(s))
 
     def system(self) -> TransitionSystem:
-        """The system that the configuration names.  Raises DiagnosticError."""
+        """The system of the configuration; it has no steps if there are no variables.
+
+        Raises DiagnosticError.
+        """
+        if not self.module.variables:
+            return replace(system_of(self.module, builtin("TRUE"), builtin("FALSE")), name="")
+        if not self.specified:
+            return default_system(self.module)
         return system_of_model(self.module, self.configuration, self.place)
 
     def examples(self, system: TransitionSystem) -> SystemWithExamples:
@@ -205,10 +219,17 @@ class TlcModel:
         used = symbols_under([system.init, system.next, *bodies], self.module.definitions)
         # An INSTANCE with parameters makes a copy of every definition, also of Assert.
         asserts = any((s.scope, s.name) == ("TLC", "Assert") or s.name.endswith("!Assert") for s in used)
-        return (*named, *[DEADLOCK] * deadlock, *[ASSERTIONS] * asserts)
+        if deadlock:
+            named.append(DEADLOCK)
+        if asserts:
+            named.append(ASSERTIONS)
+        return tuple(named)
 
     def _property(self, name: str, formula: Term) -> Check:
         """``[]P`` is checked as the invariant P, unless that would skip a definition that is replaced."""
+        if level_of(formula, self.module.definitions) is Level.ACTION:
+            hint = f"define [][{name}]_vars to say that every step satisfies it"
+            raise error_at("configuration", f"{name} is an action, not a property", self.place, hints=(hint,))
         if self.replaces_temporal(formula):
             return Check(CheckKind.PROPERTY, name, formula)
         return check_of(self.module, name, formula, True)
@@ -250,7 +271,9 @@ class TlcModel:
             raise error_at("configuration", message, self.place)
         symmetry, view = (dict(self._formulas(section, Level.STATE)) for section in ("symmetry", "view"))
         system = in_module(system, self.module)
-        instance = instance_of(system, self.configuration, self.place)
+        self._require_no_merged_comparison()
+        configuration = replace(self.configuration, names=(*self.configuration.names, *self._identifiers()))
+        instance = instance_of(system, configuration, self.place)
         if valued := next((s for s in instance.constants if s.level is Level.TEMPORAL), None):
             raise error_at(
                 "configuration", f"the temporal formula {valued.name} cannot have a value", self.place
@@ -261,10 +284,10 @@ class TlcModel:
         levels = (max(s.level, level_of(d.body, system.definitions)) for s, d in new.items())
         if any(level >= Level.ACTION for level in levels) or self.replaces_temporal(system.specification):
             system = with_replacements(system, instance.replaced)
-            instance = instance_of(system, self.configuration, self.place)
+            instance = instance_of(system, configuration, self.place)
         if any(s.level is Level.ACTION for s in (*instance.replaced, *instance.constants)):
             actions = disjuncts(system.next, instance.definitions, system.place)  # those of the replacements
-            instance = instance_of(replace(system, actions=actions), self.configuration, self.place)
+            instance = instance_of(replace(system, actions=actions), configuration, self.place)
         return FiniteModel(
             instance, self.name,
             dict(self._formulas("constraints", Level.STATE)),
@@ -272,6 +295,27 @@ class TlcModel:
             next(iter(symmetry.values()), None), next(iter(view.values()), None),
             (system.init, system.next, system.fairness) != (written.init, written.next, written.fairness),
         )
+
+    def _identifiers(self) -> Iterator[str]:
+        """The identifiers in the order in which TLC reads them.  It orders fields and strings in this way."""
+        others = (m for m in self.program.modules.values() if m is not self.module)
+        for module in (self.module, *sorted(others, key=lambda m: m.library)):
+            yield from (word for word in _WORD.findall(blank(module.source).text) if word[0] != '"')
+
+    def _require_no_merged_comparison(self) -> None:
+        """Refuse to replace ``<`` or ``>`` alone, which are one operator here.  Raises DiagnosticError."""
+        given = {
+            name.rpartition("!")[2] for name in (*self.configuration.replaced, *self.configuration.cases)
+        }
+        given = {_SPELLINGS.get(name, name) for name in given}
+        for lower, upper in (("<", ">"), ("<=", ">=")):
+            if given.isdisjoint((lower, upper)):
+                continue
+            modules = (m for m in self.program.modules.values() if not m.library)
+            if any(isinstance(n, ast.Name) and n.name == upper for m in modules for n in nodes(m.node)):
+                message = f"replacing {lower} or {upper} is not supported in a module that uses {upper}"
+                hint = "give the comparison a name, and replace that definition"
+                raise error_at("configuration", message, self.place, hints=(hint,))
 
     def _require_no_instance_in_let(self, replaced: Iterable[Symbol]) -> None:
         """Refuse to replace definitions that an INSTANCE in a LET has inlined.  Raises DiagnosticError."""
@@ -339,6 +383,18 @@ def _is_unspecified(entry: Entry | None) -> bool:
     return isinstance(body, Bind) and body.binder is Binder.CHOOSE and body.bounds[0].domain is None
 
 
+def own_spec(module: ModuleInfo) -> TransitionSystem | None:
+    """The system of the module's definition ``Spec``; None if there is none."""
+    with suppress(DiagnosticError):
+        return read_system(module, "Spec") if isinstance(module.scope.lookup("Spec"), Defined) else None
+    return None
+
+
+def default_system(module: ModuleInfo) -> TransitionSystem:
+    """The system that is meant if nothing names one.  Raises DiagnosticError."""
+    return own_spec(module) or read_system(module)
+
+
 def check_of(module: ModuleInfo, name: str, formula: Term, temporal: bool = False) -> Check:
     """The check of a named formula.  ``[]P`` is the invariant P.
 
@@ -368,4 +424,16 @@ def find_model(
     snapshot = workspace.snapshot(target, roots if target == file else (file.parent, *roots))
     if snapshot.program is None:
         raise DiagnosticError(snapshot.diagnostics)
+    used = snapshot.program.modules.get(file.stem)
+    if (
+        target != file
+        and used is not None
+        and not _has_text_of(used, workspace.snapshot(file, roots).program)
+    ):
+        message = f"{target} extends {used.path}, which differs from {file}"
+        raise error_at("configuration", message, place, hints=("remove or update the copy",))
     return TlcModel(snapshot.program, configuration, place)
+
+
+def _has_text_of(module: ModuleInfo, program: Program | None) -> bool:
+    return program is None or module.source.text.split() == program.main.source.text.split()

@@ -17,6 +17,7 @@ class CheckKind(Enum):
     MODEL = "model"
     ASSUMPTIONS = "assumptions"
     INITIAL = "initial states"
+    FAIRNESS = "fairness"
     INVARIANT = "invariant"
     PROPERTY = "property"
     POSSIBLE = "possible"
@@ -43,6 +44,7 @@ class Check:
 MODEL = Check(CheckKind.MODEL, "the model")
 ASSUMPTIONS = Check(CheckKind.ASSUMPTIONS, "ASSUME")
 INITIAL = Check(CheckKind.INITIAL, "an initial state")
+FAIRNESS = Check(CheckKind.FAIRNESS, "a fair behaviour")
 DEADLOCK = Check(CheckKind.DEADLOCK, "no deadlock")
 ASSERTIONS = Check(CheckKind.ASSERTIONS, "assertions")
 EVALUATION = Check(CheckKind.EVALUATION, "no undefined value")
@@ -142,6 +144,8 @@ class Finding:
     violation  the behaviour, if one violates the check.  A false ASSUME has none.
     reason     why the check is not checked, or is violated without a behaviour; ``place`` is its cause.
     model_refused  why the TLC model was not explored, if the finding is about a small instance instead.
+    failed     whether an error has kept the check from being evaluated in some states.
+    hidden_by  ``SYMMETRY`` and ``VIEW``, if the violation was found only without them.
     """
 
     status: Status
@@ -151,6 +155,20 @@ class Finding:
     place: Place | None = None
     hints: tuple[str, ...] = ()
     model_refused: str = ""
+    failed: bool = False
+    hidden_by: tuple[str, ...] = ()
+
+    @property
+    def passed(self) -> bool:
+        """Whether the exploration alone answers the check positively for the model."""
+        return self.status in (Status.TRUE_IN_ALL, Status.WITNESSED, Status.WITHIN_CONSTRAINT)
+
+    @property
+    def hiding(self) -> str:
+        """A sentence about the reductions that hide the violation; empty if none does."""
+        if not self.hidden_by:
+            return ""
+        return f"the {' or '.join(self.hidden_by)} hides this from TLC, so it is not sound for this model"
 
     @property
     def phrase(self) -> str:

@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any, Final, TypeAlias
 
-from tlaverify.evaluate.values import Value
+from tlaverify.evaluate.values import Function, Value
 from tlaverify.kernel.rewrite import children, expand_call, subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, is_builtin, is_builtin_of
@@ -41,6 +41,8 @@ class StateSpace:
         self.values: Final[list[list[Value]]] = [[] for _ in variables]
         self._numbers: Final[list[dict[Value, int]]] = [{} for _ in variables]
         self._fields: Final = [(values, i * BITS) for i, values in enumerate(self.values)]
+        self.stored = 0
+        """The number of elements in all stored values, as a measure of the memory that they take."""
         self._recent: dict[int, State] = {}
         self._actions: list[tuple[int, dict[int, tuple[int, ...]], Callable[[int], tuple[int, ...]]]] = []
 
@@ -52,6 +54,9 @@ class StateSpace:
             if number > FIELD:
                 raise NotExplored("a variable has too many values")
             values.append(value)
+            self.instance.note_value(value)
+            if isinstance(value, frozenset | tuple | Function):
+                self.stored += len(value)
         return number
 
     def key(self, state: State) -> int:
@@ -70,10 +75,11 @@ class StateSpace:
         wanted = set(variables)
         return sum(FIELD << i * BITS for i, v in enumerate(self.instance.system.variables) if v in wanted)
 
-    def successors(self, key: int, failed: Callable[[int, NotExplored], None]) -> list[int]:
+    def successors(self, key: int, failed: Callable[[int, NotExplored], None] | None = None) -> list[int]:
         """The successors in the order of the actions; some may occur twice.
 
-        failed  called with the key and the error if an action cannot be evaluated.
+        failed  called with the key and the error if an action cannot be evaluated; by default, the error
+                is raised.
         """
         out: list[int] = []
         for mask, cache, compute in self._actions or self._compiled():
@@ -82,6 +88,8 @@ class StateSpace:
                 try:
                     changes = compute(key)
                 except NotExplored as error:
+                    if failed is None:
+                        raise
                     failed(key, error)
                     continue
                 if len(cache) >= MAX_CACHED:

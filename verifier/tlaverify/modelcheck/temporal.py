@@ -127,12 +127,17 @@ def normal_form(instance: Instance, formula: Term) -> Ltl:
     return _Translation(instance).of(formula, ())
 
 
+def is_temporal(instance: Instance, formula: Term) -> bool:
+    """Whether the formula has a temporal operator, after the replacements of the configuration."""
+    return _Translation(instance).is_temporal(formula)
+
+
 class _Translation:
     def __init__(self, instance: Instance) -> None:
         self._instance = instance
         self._temporal: dict[Term, bool] = {}
 
-    def _is_temporal(self, term: Term) -> bool:
+    def is_temporal(self, term: Term) -> bool:
         if term not in self._temporal:
             self._temporal[term] = False  # the assumption for recursive occurrences
             definition = self._instance.definitions.get(term.op) if isinstance(term, Apply) else None
@@ -141,14 +146,14 @@ class _Translation:
                 or (
                     isinstance(term, Bind) and term.binder in (Binder.TEMPORAL_EXISTS, Binder.TEMPORAL_FORALL)
                 )
-                or any(map(self._is_temporal, children(term)))
-                or (definition is not None and self._is_temporal(definition.body))
+                or any(map(self.is_temporal, children(term)))
+                or (definition is not None and self.is_temporal(definition.body))
             )
         return self._temporal[term]
 
     def of(self, term: Term, bindings: Bindings) -> Ltl:
         term = self._replaced(term)
-        if not self._is_temporal(term):
+        if not self.is_temporal(term):
             inner = unfold_head(term, self._instance.own_definitions)
             term = inner if is_builtin_of(inner, ("[]_", "<<>>_")) else term
             return StepAtom(term, tuple((s, v) for s, v in dict(bindings).items() if s in term.free))

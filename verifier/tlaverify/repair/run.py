@@ -12,8 +12,9 @@ from typing import Final
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Term
-from tlaverify.ledger.coverage import MAX_STATES, CheckOutcome, ConfiguredModel, SpecTheorem, theorems_of
-from tlaverify.ledger.violations import find_violations, is_obsolete, models_of
+from tlaverify.ledger.coverage import CheckOutcome, ConfiguredModel, SpecTheorem, theorems_of
+from tlaverify.ledger.violations import find_violations, models_of
+from tlaverify.modelcheck.exploration import MAX_STATES
 from tlaverify.modelcheck.results import CheckKind, Status
 from tlaverify.proofs.edit import Edit
 from tlaverify.proofs.recipe import recipe_of
@@ -184,16 +185,8 @@ class _ModuleRepairer:
             return None
         if version.text not in self._mended_texts:
             self._models = self._open_models(version)
-            self._mended_texts[version.text] = self._mended(self._without_obsolete(version))
+            self._mended_texts[version.text] = self._mended(version)
         return self._mended_texts[version.text]
-
-    def _without_obsolete(self, version: Version) -> Version:
-        """If steps fail, remove the generated theorems whose checks the configuration no longer has."""
-        theorems = version.module.theorems if self._bench.suspects(version) else ()
-        gone = [t for t in theorems if is_obsolete(version.module, t, self._models.values())]
-        changes = (f"removed the generated THEOREM {t.id}, whose check is gone" for t in gone)
-        shorter = self._bench.edited(version, (version.editor.remove(t.node) for t in gone), *changes)
-        return shorter if gone and shorter.succeeds(version) else version
 
     def _is_proved(self, version: Version | None) -> bool:
         return version is not None and not self._bench.failures(version)
@@ -211,7 +204,8 @@ class _ModuleRepairer:
         extended = {head.module.name, *head.module.all_extends} if head.readable else set()
         pairs = ((name.partition("!"), value) for name, value in options.digests.items())
         digests = {name: value for (module, _, name), value in pairs if module in extended}
-        evidence = Evidence(options.renamed, digests, frozenset(checked), self._outside)
+        imported = frozenset(head.module.scope.names if head.readable else ())
+        evidence = Evidence(options.renamed, digests, frozenset(checked), self._outside, imported)
         return follow_names(self._bench, version, evidence, remove)
 
     def _head(self, version: Version) -> Version:
@@ -289,14 +283,13 @@ class _ModuleRepairer:
             raise _False(false)
 
     def _test_models(self, models: Mapping[Path, ConfiguredModel], theorems: Sequence[SpecTheorem]) -> bool:
-        """Test the checks that no theorem covers.  Returns whether all tests are finished.  Raises _False."""
+        """Test the models.  Returns whether all tests are finished.  Raises _False."""
         known, finished = [*self._repairer.theorems, *theorems], True
         for model in models.values():
-            outcomes = model.outcomes(known, self._options.max_states, self._bench.status, True)
+            outcomes = model.outcomes(known, self._options.max_states, self._bench.status)
             if false := [o for o in outcomes if o.verdict == "violated"]:
                 raise _False(false)
             for outcome in (o for o in outcomes if o.verdict == "unfinished"):
-                assert outcome.finding is not None
                 self._note(f"the test is not finished: {outcome.check.name} is {outcome.finding.phrase}")
                 finished = False
         return finished
@@ -324,7 +317,7 @@ class _ModuleRepairer:
                 version = add_theorem(bench, version, theorem_name(name), text, protected)
                 added = (f"added ASSUME {a.name}" for a in version.module.assumes if a.name not in before)
                 version = Version(version.text, version.snapshot, (*version.changes, *added))
-        if self._options.proofs or "--property" in recipe.words:
+        if self._options.proofs or "--property" in recipe.words or "--spec" in recipe.words:
             return version
         named = [bench.path.parent / name for name in recipe.values("--config")]
         for model in (m for file, m in self._models.items() if named and _same(file, named[0])):
@@ -332,9 +325,9 @@ class _ModuleRepairer:
             for check in (c for c in claimed if c.name not in recipe.unproved):
                 if any(model.is_stated(check, version.module, t) for t in version.module.theorems):
                     continue
-                finding = model.test([check], self._options.max_states, self._bench.status, True)[check]
-                if finding.status is Status.VIOLATED:
-                    raise _False([CheckOutcome(check, finding=finding)])
+                outcomes = model.outcomes((), self._options.max_states, bench.status)
+                if false := [outcome for outcome in outcomes if outcome.verdict == "violated"]:
+                    raise _False(false)
                 if (proof := self._search(_without_proofs(version), check.name, ())) is None:
                     self._note(f"no proof was found for {check.name}; the gate tests it in the model")
                 else:

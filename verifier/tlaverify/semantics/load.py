@@ -108,6 +108,18 @@ def _refuse_namesakes(modules: Iterable[ModuleInfo]) -> None:
             raise error_at("redefinition", message, module.source.place(module.node.span), hints=_RENAME)
 
 
+def own_folders(file: Path) -> tuple[Path, ...]:
+    """The folders that are searched first for the modules that a file names.
+
+    The Toolbox copies a specification into ``Spec.toolbox/Model`` before each run.  These copies may be out
+    of date, so the folder of the originals comes first.
+    """
+    above = Path(os.path.abspath(file)).parent.parent  # noqa: PTH100 -- links are not followed
+    if above.suffix != ".toolbox":
+        return (file.parent,)
+    return Path(os.path.normpath(file.parent / ".." / "..")), file.parent
+
+
 def library_modules() -> dict[str, str]:
     """The modules of the package library: name -> path for messages."""
     folder = resources.files("tlaverify.library")
@@ -241,7 +253,7 @@ class _Loader:
                 "cyclic-module", f"module {name} depends on itself: {' -> '.join(chain)}", scope, span
             )
         if not scope.library:
-            for folder in (Path(scope.source.path).parent, *self._roots):
+            for folder in (*own_folders(Path(scope.source.path)), *self._roots):
                 candidate = folder / f"{name}.tla"
                 if self._is_file(candidate):
                     self._stay_inside(candidate, folder, span, scope)

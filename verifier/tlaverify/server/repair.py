@@ -8,8 +8,8 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
-from tlaverify.ledger.files import LedgerProblem, definition_digests, read_ledger
-from tlaverify.ledger.record import definition_records
+from tlaverify.ledger.files import LedgerProblem, definition_digests, ledger_file, read_ledger
+from tlaverify.ledger.record import definition_records, relative_path
 from tlaverify.semantics.meaning import statement_digest
 from tlaverify.server.invariants import Surroundings, shown_behaviour
 from tlaverify.server.proposals import NothingFound, Proposal
@@ -39,7 +39,7 @@ def repaired(state: ModuleState, around: Surroundings, ledgers: Path) -> Proposa
         module, job = around.job(state, prover, token, on_progress)
         result = api.repair(module, ledgers=ledgers, job=job)
         for outcome in result.violations:
-            violation = None if outcome.finding is None else outcome.finding.violation
+            violation = outcome.finding.violation
             why = f"nothing was repaired, because the check `{outcome.check.name}` is false"
             raise (
                 NothingFound(why) if violation is None else shown_behaviour(why, violation.trace, state.path)
@@ -58,8 +58,8 @@ def outcomes_of(
     """For the theorems that the ledger lists as proved: what the gate would say of them now."""
     program = None if state.snapshot is None else state.snapshot.program
     try:
-        ledger = read_ledger(ledgers / f"{state.path.stem}.json")
-    except LedgerProblem:
+        ledger = read_ledger(ledger_file(ledgers, state.path.stem, relative_path(state.path, ledgers)))
+    except (LedgerProblem, ValueError):
         return
     if state.snapshot is None or program is None or (ledgers / ledger.path).resolve() != state.path.resolve():
         return

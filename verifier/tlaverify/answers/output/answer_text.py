@@ -33,6 +33,7 @@ def violation_lines(answer: CheckAnswer, width: int) -> Iterator[str]:
         walked = "; a random walk found it, so there may be a shorter one"
         how = "" if violation.shortest or trace.loop is not None else walked
         yield from textwrap.wrap(f"this is a behaviour of {finding.coverage.phrase}{how}", width)
+        yield from textwrap.wrap(finding.hiding, width)
 
 
 def _headline(answer: CheckAnswer, violation: Violation) -> str:

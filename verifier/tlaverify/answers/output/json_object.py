@@ -111,6 +111,8 @@ def _details(answer: CheckAnswer, interrupted: bool) -> dict[str, Any]:
         out["result"] = "proved"
     elif violation is not None:
         out["result"] = "false" if violation.certain else "not known"
+    elif attempt.proved:
+        out["result"] = "not known"
     return out | {
         "trace": None if violation is None or answer.status is Status.PROVED else _trace(violation),
         "model": _model(answer.finding),

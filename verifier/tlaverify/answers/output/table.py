@@ -38,6 +38,13 @@ def table_lines(report: InferReport, width: int) -> Iterator[str]:
 
 def summary(answer: CheckAnswer) -> str:
     """The answer in a few words, with the assumptions and conditions on which it rests."""
+    text = _summary(answer)
+    if answer.initial_only and answer.status is not Status.VIOLATED:
+        return f"initial states only: {text}"
+    return text
+
+
+def _summary(answer: CheckAnswer) -> str:
     finding, attempt, coverage = answer.finding, answer.attempt, answer.finding.coverage
     where = "" if finding.place is None else f" ({finding.place.path}:{finding.place.line})"
     match answer.status:
@@ -49,6 +56,8 @@ def summary(answer: CheckAnswer) -> str:
             assert attempt is not None
             assumed = ", ".join(show(formula, ONE_LINE) for _, formula in attempt.assumptions)
             text = "proved for every size" + (f", assuming {assumed}" if assumed else "")
+            if answer.proof is not None and answer.proof.gap:
+                return f"{text}; {answer.proof.gap}"
             return text + (
                 f"; the model replaces {', '.join(coverage.replaced)}" if coverage.replaced else ""
             )
@@ -72,7 +81,7 @@ def summary(answer: CheckAnswer) -> str:
 
 
 def _violated(answer: CheckAnswer) -> str:
-    violation, attempt = answer.violation, answer.attempt
+    violation = answer.violation
     assert violation is not None
     trace = violation.trace
     steps = len(trace.actions)
@@ -84,7 +93,18 @@ def _violated(answer: CheckAnswer) -> str:
     if violation is not answer.finding.violation and answer.finding.coverage.states:
         text += f" {answer.finding.coverage.elsewhere}; true in {answer.finding.coverage.extent} of the model"
     text += f", if {' and '.join(trace.given)}" if trace.given else ""
-    return text + ("; proved for the specification as written" if attempt and attempt.proved else "")
+    text += f"; {answer.finding.hiding}" if answer.finding.hidden_by else ""
+    return text + _proved_as_written(answer)
+
+
+def _proved_as_written(answer: CheckAnswer) -> str:
+    """The remark about a proof that does not decide the check."""
+    if answer.proof is None:
+        return ""
+    if answer.decision.contradictory:
+        return "; also proved, which is an internal error"
+    but = f", but {answer.proof.gap}" if answer.proof.gap else ""
+    return f"; proved for the specification as written{but}"
 
 
 def _limits(coverage: Coverage) -> str:
@@ -96,6 +116,8 @@ def _limits(coverage: Coverage) -> str:
 
 
 def _no_proof(answer: CheckAnswer) -> str:
+    if answer.proof is not None:
+        return _proved_as_written(answer)
     if answer.attempt is not None and answer.attempt.objection:
         return f"; not proved: {answer.attempt.objection}"
     needs_proof = answer.check.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY)

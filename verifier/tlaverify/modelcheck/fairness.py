@@ -1,0 +1,90 @@
+"""Find out whether the fairness of a specification rules out behaviours that its steps allow.
+
+If every fair action is a part of Next, each finite behaviour has a fair continuation: the specification is
+machine closed.  Otherwise it may have no behaviour at all, and then it implies everything.
+
+Source: L. Lamport, "Specifying Systems", section 8.9.2.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import islice
+from typing import Final
+
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_builtin, is_builtin_of
+from tlaverify.modelcheck.liveness import StepTests, find_lasso
+from tlaverify.modelcheck.space import StateSpace
+from tlaverify.modelcheck.temporal import both, normal_form
+from tlaverify.states.instance import Instance
+from tlaverify.states.problems import NotExplored, OutOfSteps
+from tlaverify.systems.actions import disjuncts
+from tlaverify.systems.unfold import unfold_head
+
+_FIRST_STATES: Final = 64
+_GROWTH: Final = 4
+_ITERATIONS_PER_STATE: Final = 2_000
+
+
+def looks_machine_closed(instance: Instance) -> bool:
+    """Whether all temporal conjuncts are WF and SF of actions that Next lists.  Arguments are ignored."""
+    system, definitions = instance.system, instance.own_definitions
+    listed = {_name(action.formula) for action in disjuncts(system.next, definitions, system.place)}
+
+    def is_closed(formula: Term) -> bool:
+        inner = unfold_head(formula, definitions)
+        if isinstance(inner, Bind):
+            return inner.binder is Binder.FORALL and is_closed(inner.body)
+        if is_builtin(inner, "/\\"):
+            return all(map(is_closed, inner.args))
+        if not is_builtin_of(inner, ("WF_", "SF_")):
+            return False
+        return all(_name(a.formula) in listed for a in disjuncts(inner.args[1], definitions, system.place))
+
+    return all(map(is_closed, system.fairness))
+
+
+def _name(action: Term) -> Symbol | Term:
+    return action.op if isinstance(action, Apply) and action.op.kind is Kind.DEFINED else action
+
+
+def lacks_fair_behaviour(instance: Instance, limit: int) -> bool:
+    """Whether the instance is known to have initial states, but no behaviour that satisfies its fairness.
+
+    limit  the number of states after which the search gives up.
+    """
+    if not instance.system.fairness:
+        return False
+    instance.allow(_ITERATIONS_PER_STATE * (limit + _FIRST_STATES))
+    try:
+        return _search(StateSpace(instance), limit) and not instance.reach.cut
+    except (NotExplored, OutOfSteps, RecursionError):
+        return False
+    finally:
+        instance.allow(None)
+
+
+def _search(space: StateSpace, limit: int) -> bool:
+    """Grow the graph depth first, because that soon reaches a cycle or a final state."""
+    instance, tests = space.instance, StepTests(space)
+    fairness = both([normal_form(instance, formula) for formula in instance.system.fairness])
+    initial = iter(instance.all_initial())
+    graph: dict[int, Sequence[int]] = {}
+    roots: list[int] = []
+    stack: list[int] = []
+    size = _FIRST_STATES
+    while True:
+        while len(graph) < size:
+            if not stack:
+                stack += map(space.key, islice(initial, 1))
+                roots += stack
+            if not stack:
+                break
+            if (key := stack.pop()) not in graph:
+                graph[key] = [after for after in space.successors(key) if after != key]
+                stack += graph[key]
+        if not roots or find_lasso(fairness, list(dict.fromkeys(roots)), graph, tests) is not None:
+            return False
+        if len(graph) < size or size > limit:
+            return len(graph) < size
+        size *= _GROWTH
