@@ -1,9 +1,11 @@
-"""``python tools/against_tlc.py DIR...``: compare the exploration of ``verify infer`` with TLC.
+"""``python tools/against_tlc.py DIR...``: compare the answers of ``verify infer`` with TLC's.
 
 A model is a TLC configuration below DIR with the module of its name; a checkout of tlaplus/Examples and
-``test-model`` of tlaplus/tlaplus have many.  Both programs stop at the first violation, and no proof is
-searched.  A model counts if TLC answers it within the limit.  The exit code is 1 if a verdict is the opposite
-of TLC's without a warning, or if the numbers of states of a complete exploration differ.
+``test-model`` of tlaplus/tlaplus have many, and ``random_models.py`` writes more.  Both programs stop at the
+first violation.  A search for proofs is interrupted at the limit, and what is known by then counts.
+
+The exit code is 1 if, without a warning, a verdict is the opposite of TLC's, a model holds in which TLC meets
+an error, or the numbers of states of a complete exploration differ.
 """
 
 from __future__ import annotations
@@ -13,6 +15,7 @@ import json
 import random
 import re
 import resource
+import signal
 import subprocess
 import sys
 import tempfile
@@ -34,11 +37,12 @@ from tlaverify.session.prove import Prover
 
 VIOLATIONS = {10: "ASSUME", 11: "deadlock", 12: "safety", 13: "liveness", 14: "assertion"}
 """TLC's exit codes for violations."""
+OTHER_CONSTANTS = "in a small instance"
 
 
 @dataclass(frozen=True)
 class Verdict:
-    """``answer`` is "ok", "violated" or "none"; ``states`` is 0 unless the exploration is complete."""
+    """``answer`` is "ok", "violated", "error" or "none"; ``states`` is 0 unless all were explored."""
 
     answer: str
     states: int = 0
@@ -79,48 +83,61 @@ def tlc_verdict(configuration: Path, classpath: str, seconds: int) -> Verdict:
     counts = re.findall(r"(\d+) distinct states found, 0 states left", output)
     if code == 0 and "No error has been found" in output:
         return Verdict("ok", int(counts[-1]) if counts else 0, seconds=used)
-    return Verdict(
-        "violated" if code in VIOLATIONS else "none", 0, VIOLATIONS.get(code, f"exit {code}"), seconds=used
-    )
+    if code in VIOLATIONS and not re.search("Evaluating assumption .* failed", output):
+        return Verdict("violated", 0, VIOLATIONS[code], seconds=used)
+    return Verdict("error" if code > 0 else "none", 0, f"exit {code}", seconds=used)
 
 
-def own_verdict(configuration: Path, seconds: int) -> Verdict:
-    command = [sys.executable, str(Path(__file__).resolve()), "--explore", configuration.name]
-    code, output, used = limited(command, configuration.parent, seconds)
+def own_verdict(configuration: Path, seconds: int, prove: bool) -> Verdict:
+    command = [sys.executable, str(Path(__file__).resolve()), "--answer", configuration.name]
+    command += ["--seconds", str(seconds), *([] if prove else ["--no-proofs"])]
+    code, output, used = limited(command, configuration.parent, 2 * seconds)
     if code != 0:
         return Verdict("none", detail=output.strip().rpartition("\n")[2] or "out of time", seconds=used)
     return Verdict(**{**json.loads(output), "seconds": used})
 
 
-def explore(configuration: Path) -> Verdict:
+def answer(configuration: Path, prove: bool) -> Verdict:
     """The verdict of this program, in this process."""
 
-    def stop(answer: CheckAnswer) -> None:
-        if answer.status is Status.VIOLATED:
+    def stop(found: CheckAnswer) -> None:
+        if found.status is Status.VIOLATED:
             raise KeyboardInterrupt
 
     question = Question(configuration.with_suffix(".tla"), configuration=configuration)
-    options = InferOptions(max_states=50_000_000, prove=False)
+    options = InferOptions(max_states=50_000_000, prove=prove)
     try:
         with Prover(Options(jobs=1)) as prover:
             report = answer_question(question, prover, options, Listener(violated=stop))
     except DiagnosticError as error:
         return Verdict("none", detail=error.diagnostics[0].message)
     warned = any(w.code in ("two-readings", "configuration") for w in report.warnings)
-    for answer in report.answers:
-        if answer.status is Status.VIOLATED:
-            return Verdict("violated", 0, answer.check.name, warned)
-    for answer in report.answers:
-        if answer.status in (Status.NOT_CHECKED, Status.TRUE_SO_FAR):
-            why = answer.finding.reason or answer.finding.coverage.stopped
-            return Verdict("none", 0, f"{answer.check.name}: {why}", warned)
+    warned = warned or any(row.finding.hidden_by for row in report.answers)
+    for row in report.answers:
+        if row.status is Status.VIOLATED:
+            return Verdict(
+                "violated",
+                0,
+                row.check.name if row.finding.status is Status.VIOLATED else OTHER_CONSTANTS,
+                warned,
+            )
+    for row in report.answers:
+        if row.status in (Status.NOT_CHECKED, Status.TRUE_SO_FAR):
+            why = row.finding.reason or row.finding.coverage.stopped
+            return Verdict("none", 0, f"{row.check.name}: {why}", warned)
     complete = [a.finding.coverage.states for a in report.answers if a.finding.coverage.complete]
     return Verdict("ok", max(complete, default=0), "", warned)
 
 
 def compared(tlc: Verdict, own: Verdict) -> str:
+    if tlc.answer == "error":
+        if own.answer != "ok":
+            return "error in TLC, not ok"
+        return "error in TLC, ok with a warning" if own.warned else "ERROR MISSED"
     if own.answer == "none":
         return "no verdict"
+    if own.detail == OTHER_CONSTANTS:
+        return "violated with other constants"
     if own.answer != tlc.answer:
         return "opposite, with a warning" if own.warned else "OPPOSITE"
     if own.states and own.states != tlc.states:
@@ -140,12 +157,15 @@ def main() -> int:
     parser.add_argument("--seed", type=int, default=0)
     parser.add_argument("--only", default="", metavar="REGEX", help="only models whose path matches")
     parser.add_argument("--keep", type=Path, metavar="FILE", help="keep TLC's verdicts here for the next run")
-    parser.add_argument("--explore", type=Path, help=argparse.SUPPRESS)
+    parser.add_argument("--no-proofs", action="store_true", help="only explore the models")
+    parser.add_argument("--answer", type=Path, help=argparse.SUPPRESS)
     given = parser.parse_args()
-    if given.explore is not None:
+    if given.answer is not None:
+        signal.signal(signal.SIGPROF, signal.default_int_handler)
+        signal.setitimer(signal.ITIMER_PROF, given.seconds)
         more_recursion()
         with rarely_collected():
-            print(json.dumps(asdict(explore(given.explore))))
+            print(json.dumps(asdict(answer(given.answer, not given.no_proofs))))
         return 0
     models = [c for f in given.folders for c in sorted(f.rglob("*.cfg")) if c.with_suffix(".tla").is_file()]
     if given.properties:
@@ -164,7 +184,7 @@ def main() -> int:
         if tlc.answer == "none":
             counts["TLC has no verdict"] += 1
             continue
-        own = own_verdict(model, 3 * given.seconds)
+        own = own_verdict(model, 3 * given.seconds, not given.no_proofs)
         counts[result := compared(tlc, own)] += 1
         print(
             f"{result:12} {model.parent.name}/{model.stem}: TLC {tlc.answer} {tlc.detail or tlc.states}, "
@@ -172,7 +192,7 @@ def main() -> int:
             flush=True,
         )
     print(f"of {len(models)} models: " + ", ".join(f"{n} {result}" for result, n in counts.most_common()))
-    return 1 if counts["OPPOSITE"] or counts["OTHER COUNT"] else 0
+    return 1 if counts["OPPOSITE"] or counts["ERROR MISSED"] or counts["OTHER COUNT"] else 0
 
 
 if __name__ == "__main__":

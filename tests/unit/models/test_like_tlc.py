@@ -1,0 +1,157 @@
+"""The exploration evaluates what TLC evaluates, and nothing else.  The outcomes are those of TLC."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+Folder = Any
+
+HEAD = r"""EXTENDS Integers, Sequences, FiniteSets, TLC, Randomization
+VARIABLES x, y
+Share == [n \in 0..3 |-> 6 \div n]
+Distance == [m \in 0..3 |-> [n \in 0..3 |-> 6 \div (m - n)]]
+At(f, n) == f[n]
+Either(p, q) == p \/ q
+Check(n) == \E i \in 0..1 : Assert(n + i < 3, "late")
+RECURSIVE Count(_, _), Even(_, _), Odd(_, _)
+Count(n, spare) == IF n = 0 THEN 0 ELSE Count(n - 1, Head(<<>>))
+Even(n, spare) == IF n = 0 THEN 1 ELSE Odd(n - 1, 1 \div 0)
+Odd(n, spare) == IF n = 0 THEN 0 ELSE Even(n - 1, spare)
+Zero(S) == 0
+Second(a, b) == b
+Yes(p, message) == TRUE
+"""
+
+PASSES, FAILS = "passes", "fails"
+ACTIONS = [
+    # every branch of a condition, as long as a variable has no next value
+    ("Check(x) /\\ y' = 0", FAILS),
+    ("y' = 0 /\\ Check(x)", PASSES),
+    ('(TRUE \\/ Assert(x < 2, "")) /\\ y\' = 0', FAILS),
+    ('Either(TRUE, Assert(x < 2, "")) /\\ y\' = 0', FAILS),
+    ("(\\A j \\in {x} : j >= 0 => Check(j)) /\\ y' = 0", FAILS),
+    ("(CASE x >= 0 -> Check(x) [] OTHER -> TRUE) /\\ y' = 0", FAILS),
+    ("LET c == Check(x) IN c /\\ y' = 0", FAILS),
+    ("(IF Check(x) THEN TRUE ELSE TRUE) /\\ y' = 0", PASSES),
+    ("(x = 0 \\/ 6 \\div x > 0) /\\ y' = 0", FAILS),
+    ("~~(x = 0 \\/ 6 \\div x > 0) /\\ y' = 0", PASSES),
+    ("PrintT(Share[x]) /\\ y' = 0", FAILS),
+    ("PrintT(<<x, JavaTime>>) /\\ PrintT(Nat) /\\ y' = Print(x, 0)", PASSES),
+    # lazy arguments, definitions and entries
+    ("y' = Count(x, 0) + Even(x, 0)", PASSES),
+    ("y' = LET RECURSIVE F(_, _) F(n, a) == IF n = 0 THEN 0 ELSE F(n - 1, 1 \\div 0) IN F(x, 0)", PASSES),
+    ("y' = LET G(a) == IF x > 0 THEN a ELSE 0 H(b) == G(b) IN H(6 \\div x)", PASSES),
+    ("y' = LET s == x \\cup {1} IN IF x >= 0 THEN 0 ELSE s", PASSES),
+    ("y' = Second(x = {}, 0)", PASSES),
+    ("y' = Share[x + 1]", PASSES),
+    ("y' = Share[x]", FAILS),
+    ("y' = LET g[m \\in 0..2] == [n \\in 0..2 |-> IF n = 0 THEN m ELSE g[m][n - 1]] IN g[x][2]", PASSES),
+    ("y' = Distance[3][x]", PASSES),
+    ("y' = At([n \\in 0..3 |-> x \\div n], 1)", PASSES),
+    ("LET f == [n \\in 0..3 |-> x \\div n] IN y' = f[1] + f[2]", PASSES),
+    ("LET f == [n \\in 0..3 |-> x \\div n] IN y' = f", FAILS),
+    # conjuncts that assign
+    ("(x < 1 => y' = 1) /\\ (x >= 1 => y' = 0)", PASSES),
+    ("(x < 1 => y' = 1) /\\ (x >= 1 => y' = 9)", FAILS),
+    ("\\A i \\in 0..x : i = x => y' = i", PASSES),
+    ("\\A i \\in 0..x, j \\in {x} : i = j => y' = 7 + i", FAILS),
+    ("(\\A i \\in 1..x : y' \\in {i, 9}) /\\ (x = 0 => y' = 0)", FAILS),
+    ("LET next == y' IN next = 9", FAILS),
+    # values
+    ('y\' = IF ToString(<<"a", 1>>) = "<<\\"a\\", 1>>" THEN 0 ELSE 9', PASSES),
+    ("y' = 9 * (CHOOSE r \\in [late : 0..1, early : 0..1] : r.late # r.early).early", FAILS),
+    ("y' = 9 * (CHOOSE r \\in [early : 0..1, late : 0..1] : r.late # r.early).early", PASSES),
+    ("y' = Cardinality(RandomSubset(2, 0..5))", PASSES),
+]
+REPLACEMENTS = [
+    ("y' = 9 - 9 * Cardinality({x})", "Cardinality <- Zero", FAILS),
+    ("y' = RandomElement({9})", "RandomElement <- Zero", PASSES),
+    ("y' = 9 - 9 * Len(<<x>>)", "Len <- Zero", FAILS),
+    ("y' = 1 @@ 9", "@@ <- Second", FAILS),
+    ("Assert(FALSE, 0) /\\ y' = 0", "Assert <- Yes", PASSES),
+    ("y' = 9 \\o 9", "\\o <- -", PASSES),
+]
+
+
+def write(folder: Folder, action: str, replacement: str = "") -> None:
+    body = f"{HEAD}Init == x = 0 /\\ y = 0\nNext == x' = (x + 1) % 3 /\\ {action}\nOk == y # 9"
+    folder.module("M", body, f"INIT Init NEXT Next INVARIANT Ok CONSTANTS {replacement}")
+
+
+@pytest.mark.parametrize(
+    ("action", "replacement", "outcome"), [*((a, "", o) for a, o in ACTIONS), *REPLACEMENTS]
+)
+def test_actions(folder: Folder, action: str, replacement: str, outcome: str) -> None:
+    write(folder, action, replacement)
+    assert folder.verify("ledger update --accept-regressions") == (0 if outcome == PASSES else 10), (
+        folder.output
+    )
+
+
+@pytest.mark.parametrize(
+    ("action", "warning"),
+    [
+        ("y' > 0 /\\ y' = 1", "TLC cannot read a variable before"),
+        ("y' = (x * 65536 * 65536) % 2", "more than 32 bits"),
+        ("y' = IF \\E n \\in Nat : n > x THEN 0 ELSE 1", "TLC cannot enumerate an infinite set"),
+        ("y' = CHOOSE n : n \\in {x}", "CHOOSE without a set"),
+        ("y' = Len(ToString(0..x)) % 2", "may have another text in TLC"),
+    ],
+)
+def test_a_difference_from_tlc_has_a_warning(folder: Folder, action: str, warning: str) -> None:
+    write(folder, action)
+    assert folder.verify("ledger update") == 0
+    assert warning in folder.output
+
+
+def test_a_comparison_that_cannot_be_replaced_is_refused(folder: Folder) -> None:
+    write(folder, "y' = IF x > 5 THEN 9 ELSE 0", "> <- Yes")
+    assert folder.gate() == 11
+    assert "replacing < or > is not supported" in folder.output
+
+
+def test_an_undefined_value_in_an_invariant_is_not_excused_by_the_rest(folder: Folder) -> None:
+    write(folder, "y' = 0")
+    folder.edit("M.tla", "Ok == y # 9", "Ok == Share[x] > 0 \\/ x = 0")
+    assert folder.gate() == 10
+
+
+@pytest.mark.parametrize("formula", ["[]<>(<<TRUE>>[x])", "x = 1 ~> <<TRUE>>[x]"])
+def test_a_liveness_property_needs_a_value_in_all_states(folder: Folder, formula: str) -> None:
+    body = f"VARIABLE x\nSpec == x = 0 /\\ [][x' = 1]_x /\\ WF_x(x' = 1)\nOften == {formula}"
+    folder.module("M", body, "SPECIFICATION Spec PROPERTY Often")
+    assert folder.gate() == 10
+
+
+def test_a_set_of_different_kinds_has_a_warning(folder: Folder) -> None:
+    folder.module("M", 'VARIABLE x\nSpec == x = {1, "a"} /\\ [][UNCHANGED x]_x', "SPECIFICATION Spec")
+    assert folder.gate() == 0
+    assert "TLC cannot build a set of values of different kinds" in folder.output
+
+
+def test_a_copy_of_a_standard_module_has_tlcs_operators(folder: Folder) -> None:
+    folder.module("TLC", "EXTENDS Naturals\nRandomElement(S) == CHOOSE x \\in S : TRUE")
+    body = "EXTENDS TLC\nVARIABLE x\nSpec == x = 0 /\\ [][x' = RandomElement(0..1)]_x\nOk == x = 0"
+    folder.module("M", body, "SPECIFICATION Spec INVARIANT Ok")
+    assert folder.gate() == 10
+
+
+def test_an_instance_with_parameters_has_the_same_library(folder: Folder) -> None:
+    folder.module("Inner", 'VARIABLE x\nNext == Assert(x < 1, "") /\\ x\' = x + 1')
+    folder.module(
+        "M", "VARIABLE x\nI(n) == INSTANCE Inner\nSpec == x = 0 /\\ [][I(1)!Next]_x", "SPECIFICATION Spec"
+    )
+    assert folder.verify("infer M.tla") == 10
+
+
+@pytest.mark.parametrize(("counts", "code"), [("1", 0), ("2", 11)])
+def test_a_postcondition_reads_the_number_of_witnesses(folder: Folder, counts: str, code: int) -> None:
+    body = f"""EXTENDS Naturals, _Possible
+VARIABLE x
+Spec == x = 0 /\\ [][x' = (x + 1) % 3]_x
+Two == x = 2
+Counted == _Counts["Two"] = {counts}"""
+    folder.module("M", body, "SPECIFICATION Spec _POSSIBLE Two POSTCONDITION Counted")
+    assert folder.verify("infer M.tla") == code

@@ -1,0 +1,187 @@
+"""Every command gives a model the same answer, and a proof never hides what the exploration finds."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from tlaverify.modelcheck.decision import Proof, decide
+from tlaverify.modelcheck.results import Finding, Status
+
+Folder = Any
+
+PROOF = r"""EXTENDS M, TLAPS
+THEOREM Safe == Spec => []Ok
+<1>1. x = 0 => Ok BY DEF Ok
+<1>2. Ok /\ [Next]_x => Ok' BY DEF Ok, Next
+<1> QED BY <1>1, <1>2, PTL DEF Spec"""
+
+
+@pytest.mark.parametrize(
+    ("kind", "module", "code", "text"),
+    [
+        ("01", "Shelf", 10, "an assertion fails"),
+        ("02", "Lift", 10, "NotFull is false"),
+        ("03", "Fare", 10, "applied to 0"),
+        ("04", "Dice", 10, "Double is false"),
+        ("05", "Ladder", 11, "TLC would check another model"),
+        ("06", "Scale", 11, "not known whether ASSUME line 6 holds"),
+        ("07", "Choir", 11, "nothing gives song' a value"),
+        ("11", "Draw", 10, "RandomSubset is one fixed value"),
+        ("15", "Sum", 0, "in all"),
+        ("16", "Ring", 0, "AXIOM line 4 is false"),
+        ("18", "Tag", 10, "Plain is false"),
+        ("19", "Wrap", 10, "Low is false"),
+        ("20", "Start", 10, "bad start"),
+        ("21", "Bag", 0, "in all"),
+    ],
+)
+def test_infer_and_the_gate_agree(folder: Folder, kind: str, module: str, code: int, text: str) -> None:
+    folder.copy(f"disagreements/{kind}-*")
+    assert folder.verify(f"infer {module}.tla --write") == code
+    assert text in folder.output
+    assert folder.gate() == code
+    assert text in folder.output.replace("is now false", "is false")
+
+
+@pytest.mark.parametrize(
+    ("kind", "command", "code", "text"),
+    [
+        ("03", "repair", 10, "has no value"),
+        ("04", "repair", 10, "Double is false"),
+        ("04", "inductive Dice.tla", 10, "TLC evaluates RandomElement differently"),
+        ("06", "infer Scale.tla -p Bounded", 11, "not known whether"),
+        ("07", "infer Choir.tla -p Known", 11, "nothing gives song' a value"),
+        ("07", "inductive Choir.tla", 11, "nothing gives song' a value"),
+        ("08", "infer Tank.tla", 10, "but the model replaces Fits"),
+        ("09", "infer Boil.tla -p Boils", 10, "Spec of Boil.tla"),
+        ("09", "infer Boil.tla -p Boils --config MCBoil.cfg", 0, "about MCSpec, not about Spec"),
+        ("10", "infer Dial.tla --config Dial.toolbox/Model_1/MC.cfg", 10, "no deadlock violated"),
+        ("10", "ledger update", 13, "Model_1/Dial.tla differs from Dial.tla"),
+        ("10", "infer Dial.toolbox/Model_1/Dial.tla", 4, "which differs from"),
+        ("12", "infer Meter.tla", 4, "Grows is an action, not a property"),
+        ("12", "ledger update", 13, "Grows is an action, not a property"),
+        ("17", "ledger update", 0, "1 tested in all states"),
+    ],
+)
+def test_other_commands(folder: Folder, kind: str, command: str, code: int, text: str) -> None:
+    folder.copy(f"disagreements/{kind}-*")
+    assert folder.verify(command) == code
+    assert text in folder.output
+
+
+def test_a_proof_in_a_toolbox_folder_is_about_the_original(folder: Folder) -> None:
+    folder.copy("disagreements/10-*")
+    folder.edit("Dial.toolbox/Model_1/MC.cfg", "INVARIANT", "CHECK_DEADLOCK FALSE INVARIANT")
+    assert folder.verify("infer Dial.tla --config Dial.toolbox/Model_1/MC.cfg --write") == folder.gate() == 0
+    assert "1 proved" in folder.output
+    folder.edit("Dial.tla", "hand < N", "hand <= N")
+    assert folder.verify("ledger check") == 13 and "OnDial is now false" in folder.output
+
+
+def test_init_and_next_do_not_take_the_fairness_from_a_named_property(folder: Folder) -> None:
+    folder.copy("disagreements/09-*")
+    folder.edit("Boil.tla", "[][Next]_heat", "[][Next]_heat /\\ WF_heat(Next)")
+    Path("MCBoil.cfg").write_text("INIT Init NEXT Next")
+    assert folder.verify("infer Boil.tla -p Boils") == 0
+
+
+@pytest.mark.parametrize("limit", ["SYMMETRY Ok", "CONSTRAINT Bad", "VIEW Seen"])
+def test_a_proof_does_not_excuse_an_error_of_the_configuration(folder: Folder, limit: str) -> None:
+    body = "VARIABLE x\nNext == x' = (x + 1) % 4\nSpec == x = 0 /\\ [][Next]_x\nOk == x \\in Nat\n"
+    folder.module(
+        "M",
+        body + "Bad == <<TRUE, TRUE>>[x + 1]\nSeen == <<1, 2>>[x + 1]",
+        f"SPECIFICATION Spec INVARIANT Ok {limit}",
+    )
+    folder.module("MProof", PROOF)
+    codes = {
+        folder.verify(command)
+        for command in ("infer M.tla", "infer M.tla -p Ok", "inductive M.tla", "repair")
+    }
+    assert codes | {folder.gate()} in ({10}, {11})
+
+
+def test_an_error_is_found_long_after_the_proof(folder: Folder) -> None:
+    body = r"""VARIABLES x, y
+Next == x < 9 /\ x' = x + 1 /\ y' = y /\ (x = 8 /\ y = 15000 => <<TRUE>>[x])
+Spec == x = 0 /\ y \in 1..15000 /\ [][Next]_<<x, y>>
+Ok == x \in Nat"""
+    folder.module("M", body, "SPECIFICATION Spec INVARIANT Ok CHECK_DEADLOCK FALSE")
+    assert folder.verify("infer M.tla -p Ok") == 10
+    assert "no undefined value violated after 8 steps" in folder.output
+
+
+def test_a_proof_stands_for_the_states_beyond_the_bound(folder: Folder) -> None:
+    body = "VARIABLE x\nNext == x' = x + 1\nSpec == x = 0 /\\ [][Next]_x\nOk == x \\in Nat"
+    folder.module("M", body, "SPECIFICATION Spec INVARIANT Ok CHECK_DEADLOCK FALSE")
+    Path("tlaverify.toml").write_text("max_states = 100\n")
+    assert folder.gate() == 11
+    folder.module("MProof", PROOF)
+    assert folder.gate() == 0
+
+
+def test_a_witness_does_not_end_the_exploration(folder: Folder) -> None:
+    body = "VARIABLE x\nSpec == x = 1 /\\ [][x' = <<2, 3>>[x]]_x\nStart == x = 1"
+    folder.module("M", body, "SPECIFICATION Spec _POSSIBLE Start CHECK_DEADLOCK FALSE")
+    assert folder.verify("infer M.tla") == folder.gate() == 10
+
+
+def test_a_value_inside_an_unnamed_instance_is_a_replacement(folder: Folder) -> None:
+    folder.copy("disagreements/05-*")
+    folder.edit("Ladder.cfg", "Top <- Two", "Top = 2")
+    assert folder.gate() == 11
+    assert "Top = 2 of Ladder.cfg is also applied inside module Climb" in folder.output
+
+
+def test_a_proof_and_a_violation_need_an_explanation() -> None:
+    violated = Finding(Status.VIOLATED, reason="it is false")
+    assert decide(violated, Proof()).contradictory
+    explained = decide(violated, Proof("the model replaces Top"))
+    assert (explained.status, explained.contradictory) == (Status.VIOLATED, False)
+    assert explained.explanation == "the model replaces Top"
+
+
+@pytest.mark.parametrize(
+    ("command", "code", "text"),
+    [
+        ("Parcel.tla", 11, "a fair behaviour not checked: no behaviour satisfies the fairness conditions"),
+        ("Gauge.tla", 0, "Low initial states only: proved"),
+        ("Gauge.tla -p Low", 10, "Gauge.cfg has it under PROPERTY"),
+        ("Shift.tla", 0, "Small proved for every size"),
+        ("Blinker.tla", 10, "Fresh violated after 3 steps; the VIEW hides this"),
+        ("Chair.tla", 10, "Stays violated after 1 step; the SYMMETRY hides this"),
+        ("Fuse.tla", 10, "assertions violated after 2 steps; the VIEW hides this"),
+        ("Pair.tla", 11, "no proof: the subscript of [][Next]_tick lacks spare"),
+    ],
+)
+def test_weak_results_say_so(folder: Folder, command: str, code: int, text: str) -> None:
+    folder.copy("misleading")
+    assert folder.verify(f"infer {command}") == code
+    assert text in folder.output
+    assert "other constants" not in folder.output and "--hint" not in folder.output
+
+
+@pytest.mark.parametrize(
+    ("module", "code", "text"),
+    [
+        ("Parcel", 11, "no behaviour satisfies the fairness conditions"), ("Gauge", 0, "initial states only"),
+        ("Blinker", 10, "the VIEW hides this"), ("Pair", 0, "lacks spare"),
+    ],
+)
+def test_the_gate_says_so_too(folder: Folder, module: str, code: int, text: str) -> None:
+    folder.copy("misleading")
+    assert folder.verify(f"ledger update --accept-regressions {module}.tla") == code
+    assert text in folder.output
+
+
+def test_unsatisfiable_fairness_is_found_without_a_liveness_property_or_a_model(folder: Folder) -> None:
+    folder.copy("misleading")
+    folder.edit("Parcel.cfg", "PROPERTY Arrives", "")
+    assert folder.verify("infer Parcel.tla") == 11
+    Path("Parcel.cfg").unlink()
+    assert folder.verify("infer Parcel.tla -p NeverArrives") == 11
+    folder.edit("Parcel.tla", "SF_place(Deliver)", "WF_place(Deliver)")  # Return disables it again and again
+    assert folder.verify("infer Parcel.tla -p NeverArrives") == 0
