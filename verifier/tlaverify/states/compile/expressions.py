@@ -147,6 +147,8 @@ class TermCompiler:
         assert isinstance(term, Apply)
         if self.facts.definition(term) is not None:
             return self._call(term, here, self.truth)
+        if (standard := self.facts.standard_name(term)) in NATIVE:
+            return NATIVE[standard](self, term.args, here)
         rule = FORMULAS.get(term.op.name)
         if rule is None:
             raise self.refuse(term)
