@@ -457,22 +457,22 @@ class ModelChecker:
         for check, formula in list(self._liveness.items()):
             if not coverage.states or self._live_coverage.get(check) == coverage:
                 continue
-            if not self._has_values(check):
-                continue
             try:
                 lasso = find_lasso(formula, self._roots, self._graph, self._compile_live)
             except NotExplored as error:
+                self._require_values(check)  # this finds a trace to the error, if it is in a state
                 self._give_up(check, error)
                 continue
             if lasso is None:
                 self._live_coverage[check] = coverage
+                self._require_values(check)
             elif (why := unconfirmed(self._space, lasso, formula)) is not None:
                 self._give_up(check, NotExplored(f"the evaluator does not confirm the lasso found: {why}"))
             else:
                 assert check.formula is not None
                 self._violate(check, self._violation(lasso.keys, check.formula, loop=lasso.loop))
 
-    def _has_values(self, check: Check) -> bool:
+    def _require_values(self, check: Check) -> None:
         """Evaluate a property's predicates in all states, as TLC does.  The search for lassos skips some."""
         for key, holds in product(self._graph, self._predicates[check]):
             try:
@@ -480,8 +480,7 @@ class ModelChecker:
             except NotExplored as error:
                 self._give_up(check, error)
                 self._fault(self._path(key), error, check.formula)
-                return False
-        return True
+                return
 
     def walk(self, steps: int) -> None:
         """Take random steps from the states at which the breadth-first search has stopped.
