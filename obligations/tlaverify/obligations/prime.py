@@ -90,7 +90,12 @@ class _Distributor:
             raise _refuse(f"{op.name}, which is not a state function")
         elif not self._commutes(op, args):
             return builtin("'", term)
-        return Apply(op, tuple(self.prime(a) for a in args))
+        try:
+            return Apply(op, tuple(self.prime(a) for a in args))
+        except DiagnosticError:
+            if op.kind is not Kind.DEFINED:
+                raise
+            return builtin("'", term)  # an argument that the definition ignores may be an action
 
     def _commutes(self, op: Symbol, args: tuple[Term, ...]) -> bool:
         """Whether ``Op(e)'`` equals ``Op(e')``."""

@@ -13,7 +13,6 @@ Source: "Specifying Systems", sections 17.5, 17.6 and 17.8.
 from __future__ import annotations
 
 from collections import ChainMap
-from collections.abc import Iterable
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
@@ -28,7 +27,7 @@ from tlaverify.semantics.instance_values import parameter_limits, substituted_va
 from tlaverify.semantics.levels import Analysis, info_of
 from tlaverify.semantics.problems import refuse
 from tlaverify.semantics.scope import ModuleEntry, OperatorInfo, Scope
-from tlaverify.semantics.unfold import unfold_enabled
+from tlaverify.semantics.unfold import CannotUnfold, expand_all, unfold_enabled
 from tlaverify.syntax import ast
 
 if TYPE_CHECKING:
@@ -127,16 +126,18 @@ class ModuleInstance:
         """
         if not (old.arity and self._rule.renames_variables and old in self._rule.binding_operators):
             return False
-        return any(s.kind is Kind.VARIABLE for s in self._symbols_under(old))
+        definitions = self.module.scope.definitions
+        try:
+            body = expand_all(definitions[old].operator, definitions)
+        except CannotUnfold:
+            return True
+        binders = filter(self._rule.binds_parameter, subterms(body))
+        return any(s.kind is Kind.VARIABLE for binder in binders for s in symbols_in(binder))
 
     def require_no_capture(self, part: Term) -> None:
         """Raises NotInstantiable if a selector could put an argument under a renamed ENABLED."""
         if self._rule.renames_variables and any(map(self._rule.binds_parameter, subterms(part))):
             raise NotInstantiable("it has a parameter under ENABLED, WF or SF")
-
-    def _symbols_under(self, old: Symbol) -> Iterable[Symbol]:
-        definitions = self.module.scope.definitions
-        return symbols_in(definitions[old].body, definitions)
 
     def _add_copy(self, old: Symbol) -> None:
         d = self.module.scope.definitions[old]
@@ -163,11 +164,12 @@ class ModuleInstance:
             self._copies[old] = Symbol(name, Kind.DEFINED, arity, info.level, scope)
             given = (Level.CONSTANT,) * len(own) if constant else self.infos[old].limits
             limits = tuple(map(min, info.limits, self.limits + given))
+            strict = constant or self.infos[old].strict
             if self.captures(old):
-                limits = without_primes(limits)
-            strict = constant or self.captures(old) or self.infos[old].strict
+                strict, limits = True, without_primes(limits)
             if self.params:  # an expanded ENABLED takes them for constants
-                strict = strict or any(s.name in BINDS_VARIABLES for s in self._symbols_under(old))
+                used = symbols_in(d.body, self.module.scope.definitions)
+                strict = strict or any(s.name in BINDS_VARIABLES for s in used)
             self.infos[self._copies[old]] = replace(info, limits=limits, strict=strict)
         symbol, closed = self._copies[old], lambda_(params, body)
         self.definitions[symbol] = Definition(
