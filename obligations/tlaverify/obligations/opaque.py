@@ -10,8 +10,10 @@ which is the same for all formulas of one obligation.  Terms with the same patte
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import suppress
 
 from tlaverify.kernel.binders import ScopeError, abstract_subterms
+from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.operators import OPERATOR_LEVEL, is_formula
 from tlaverify.kernel.rewrite import canonical, map_children
@@ -76,8 +78,9 @@ class Opaque:
             op = inner.op
             primed = Symbol(f"{op.name}'", Kind.OPAQUE, op.arity, Level.ACTION, op.scope)
             self._hides[primed] = frozenset((op,))
-            args = (distribute_prime(Apply(_PRIME, (a,)), self._definitions) for a in inner.args)
-            return Apply(primed, tuple(self.hide(a) for a in args))
+            with suppress(DiagnosticError):  # an argument that the definition ignores may be an action
+                args = [distribute_prime(Apply(_PRIME, (a,)), self._definitions) for a in inner.args]
+                return Apply(primed, tuple(self.hide(a) for a in args))
         return self._abstract(term)
 
     def _is_function(self, term: Apply) -> bool:

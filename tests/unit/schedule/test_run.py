@@ -247,7 +247,7 @@ def test_options_that_make_no_sense(obligation: Make, options: Settings, setting
     "total = 1", "total = 0\n[[pass]]\nname='a'\nencoding='e'\nsolver='z3'", "total = 1\n[[pass]]\nname='a'",
     "total = 1\n[[pass]]\nname='a'\nencoding='e'\nsolver='z3'\ntypo=1",
     "total = 1\n[[pass]]\nname='a'\nencoding='e'\nsolver='nobody'", "total = ",
-    "total = 1\n[[pass]]\nname='a'\nencoding='e'\nsolver='z3'\n[[pass]]\nname='a'\nencoding='e'\nsolver='z3'",
+    "total = 1" + 2 * "\n[[pass]]\nname='a'\nencoding='e'\nsolver='z3'",
 ])
 def test_bad_portfolios(obligation: Make, options: Settings, text: str) -> None:
     with pytest.raises(ValueError):
