@@ -53,10 +53,12 @@ if TYPE_CHECKING:
     from tlaverify.infer.certify.check import Checked
     from tlaverify.proofs.draft import Draft
 
-_STATES_BEFORE_PROOFS: Final = 120_000
-"""Exploring this many states takes about as long as a search for a proof that fails."""
+_STATES_BEFORE_PROOFS: Final = 5_000
+"""Exploring this many states takes about as long as a proof without lemmas."""
 _STATES_BEFORE_NAMED_PROOFS: Final = 500
-"""The same if only named invariants are asked for.  The others follow as soon as a proof is slow."""
+"""The same if only named invariants are asked for."""
+_STATES_BEFORE_SEARCHES: Final = 120_000
+"""The states to explore as soon as a proof is slow.  That takes about as long as a search that fails."""
 _SMALL_STATES: Final = 10_000
 """The states to explore in a small instance, at budget 1."""
 _EVIDENCE_STATES: Final = 3_000
@@ -184,6 +186,8 @@ class _Session:
         self._explore(_STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS)
         self._prove([*invariants, *(c for c in self._checks if c.kind is CheckKind.PROPERTY)])
         if self._needs_proof_of_no_deadlock():
+            self._explore(_STATES_BEFORE_SEARCHES)
+        if self._needs_proof_of_no_deadlock():  # the model is not small
             self._prove([DEADLOCK])
         self._finish()
         for check in self._checks:
@@ -284,7 +288,7 @@ class _Session:
                 raise _Refuted
 
         def true_in_model() -> bool:
-            self._explore(_STATES_BEFORE_PROOFS)
+            self._explore(_STATES_BEFORE_SEARCHES)
             stop_if_refuted()
             return self._finding(check).status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR)
 
@@ -323,7 +327,7 @@ class _Session:
                 Proof() if self._exploration is None else self._exploration.proof(check, assumed)
             )
         elif self._exploration is not None and (attempt.violation is not None or attempt.refused):
-            self._exploration.explore_unreduced(min(_STATES_BEFORE_PROOFS, self._options.max_states))
+            self._exploration.explore_unreduced(min(_STATES_BEFORE_SEARCHES, self._options.max_states))
         if attempt.proved or attempt.violation is not None:  # more states may still explain a failure
             self._announce(check)
             self._warn(self._search.warnings(attempt))

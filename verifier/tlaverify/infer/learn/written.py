@@ -60,7 +60,7 @@ def true_definitions(instances: Instances) -> list[Apply]:
     """
     system, new = instances.problem.system, set(_predicates(instances.problem))
     out = []
-    for term in (ref(s) for s in system.own if not s.arity and s.level is Level.STATE):
+    for term in map(ref, _defined_predicates(instances.problem)):
         parts = {term, *all_conjuncts(term, system.definitions)}
         if term != system.init and term.op.name in system.module.scope.names and not new.isdisjoint(parts):
             with suppress(NotExplored, OutOfSteps, RecursionError):
@@ -84,9 +84,16 @@ def _always(sample: Sample, term: Term) -> bool:
         sample.instance.allow(None)
 
 
+def _defined_predicates(problem: Problem) -> list[Symbol]:
+    """The state-level definitions without parameters that a proof can mention."""
+    system, original = problem.system, problem.additions.module
+    # The module that adds the hints defines a name for each, but no proof extends that module.
+    temporary = system.module.name if original and original != system.module.name else None
+    return [s for s in system.own if not s.arity and s.level is Level.STATE and s.scope != temporary]
+
+
 def _predicates(problem: Problem) -> Iterator[Term]:
     system = problem.system
-    own = (s for s in system.own if not s.arity and s.level is Level.STATE)
     types = problem.typing.types.items()
     known: set[Term] = {builtin("\\in", ref(v), t) for v, t in types}
     known |= {builtin("\\subseteq", ref(v), t.args[0]) for v, t in types if is_builtin(t, "SUBSET")}
@@ -97,7 +104,7 @@ def _predicates(problem: Problem) -> Iterator[Term]:
         """Whether the term uses a recursive operator. Its recursion need not end in an unreachable state."""
         return any(s in system.own and system.own[s].recursive for s in symbols_in(term, system.definitions))
 
-    for term in (*given, *map(ref, own)):
+    for term in (*given, *map(ref, _defined_predicates(problem))):
         parts = list(all_conjuncts(term, system.definitions))
         for part in parts if len(parts) > 1 else (term,):
             in_scope = set(system.variables).issuperset(variables_in(part, system.definitions))

@@ -67,7 +67,8 @@ def open_module(
     lines = [f"---- MODULE {name} ----", f"EXTENDS {', '.join([module.name, *extends])}"]
     begins: dict[int, str] = {}
     given = [("--assume", f"ASSUME {n} ==", f) for n, f in zip(names, assumed, strict=True)]
-    given += [("--hint", f"{n} ==", f) for n, f in zip(own, hints, strict=True)]
+    # LOCAL keeps a hint from being taken for the module's type invariant, which a proof would cite by name.
+    given += [("--hint", f"LOCAL {n} ==", f) for n, f in zip(own, hints, strict=True)]
     for flag, head, formula in given:
         if (shown := formula.encode("utf-8", "replace").decode()) != formula:
             raise DiagnosticError([Diagnostic("usage", f"{flag} {shown}: the formula is not UTF-8 text")])
@@ -82,7 +83,7 @@ def open_module(
         hint = "give each formula its own --assume, --hint or --lemma"
         message = "a formula contains an ASSUME, a definition, or the end of a module"
         raise DiagnosticError([Diagnostic("usage", message, hints=(hint,))])
-    bodies = [found.exports[n] for n in own]
+    bodies = [found.scope.lookup(n) for n in own]
     terms = tuple(b.definition.body for b in bodies if isinstance(b, Defined))
     return found, Additions(module.name, dict.fromkeys(names, "--assume"), terms, extends)
 
