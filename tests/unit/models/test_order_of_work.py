@@ -20,4 +20,4 @@ def test_a_cheap_proof_comes_before_most_of_the_exploration(folder) -> None:
 def test_a_hint_that_types_every_variable_keeps_the_proof_readable(folder) -> None:
     folder.module("Counters", "Top == 3" + COUNTERS, "SPECIFICATION Spec INVARIANT Bounded")
     assert folder.verify(r"infer Counters.tla --hint 'low \in Nat /\ high \in Nat' --write") == 0
-    assert folder.verify("check") == 0
+    assert folder.verify("all") == 0
