@@ -258,3 +258,9 @@ def test_the_named_cases_of_an_action_get_rows_of_their_own(ask: Ask) -> None:
     assert [tuple(row.values()) for row in refines["temporal"]["step_map"]] == [
         ("Count", "stutters"), ("Carry", "implements Hours!Tick"),
     ]
+
+
+def test_the_specification_may_bind_the_name_of_a_variable_of_the_property(ask: Ask) -> None:
+    answer = ask("Parcels.tla", "-p", "Arrives")
+    assert answer["exit"] == 0
+    assert answer["Arrives"]["temporal"]["rankings"]  # the reduction has written the proof, not its fallback

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
 from itertools import count, islice
@@ -106,7 +106,8 @@ class ProofBuilder:
             for i, h in enumerate(assumed, 1) if h.name not in citable and isinstance(h.statement, Term)
         }
         self.assumed = [*citable, *self._repeated, *(n for n, _ in self._outside.values()), *self._selections]
-        self.specification, self.opening = self._specification()
+        self._specified, self.opening = self._specification()
+        self.specification = self.specification_without(())
 
     def module(self) -> ProofModule:
         added = self.plan.problem.additions
@@ -242,7 +243,7 @@ class ProofBuilder:
         )
         return self._theorem(self.safe, f"{self.specification} => []{goal.name}", proof)
 
-    def _specification(self) -> tuple[str, tuple[str, ...]]:
+    def _specification(self) -> tuple[Term, tuple[str, ...]]:
         system = self._system
         specification = system.specification
         fair = symbols_in(conjunction(system.fairness), system.definitions)
@@ -250,7 +251,14 @@ class ProofBuilder:
         temporal = [s for s in used if s.kind is Kind.DEFINED and s.level is Level.TEMPORAL and s not in fair]
         if len(unfolded := self.called(temporal)) < len(temporal):  # LOCAL definitions cannot be unfolded
             specification, unfolded = system.formula, ()
-        return (self._line if is_builtin(specification, "/\\") else self._operand)(specification), unfolded
+        return specification, unfolded
+
+    def specification_without(self, names: Collection[str]) -> str:
+        """The specification as the premise of an implication.  Its bound variables avoid these names."""
+        formula = self._specified
+        text = show(formula, ONE_LINE, avoid=frozenset(names), names=self._names)
+        named = isinstance(formula, Apply) and formula.op.kind is Kind.DEFINED
+        return text if named or is_builtin(formula, "/\\") else f"({text})"
 
     def _types(self, conjunct: Conjunct) -> Conjunct:
         """The type invariant that the conjunct's steps assume."""

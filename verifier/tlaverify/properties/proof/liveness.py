@@ -69,7 +69,7 @@ class LivenessProof:
         impossible = steps.add(
             f"ASSUME {self._given} PROVE []~({start})", self._impossible(steps, safe, start)
         )
-        specification = invariance.specification
+        specification = w.specification
         stated = [
             steps.add(f"{specification} => {w.operand(f)}", by(unfold=invariance.opening)) for f in fair
         ]

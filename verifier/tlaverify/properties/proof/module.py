@@ -79,7 +79,7 @@ class _Builder:
 
     def _units(self) -> Iterator[ModuleUnit]:
         w, invariance, parts = self._w, self._invariance, self._plan.parts
-        specification, whole = invariance.specification, invariance.whole
+        specification, whole = w.specification, invariance.whole
         for name, formula in self._assumed.items():
             yield ModuleUnit("ASSUME", name, w.line(formula))
         for name, formula in self.exact.items():
@@ -103,7 +103,7 @@ class _Builder:
         w, part, steps = self._w, reduced.part, StepList()
         if part.bounds:
             steps.suffices(
-                w.each(part.bounds, f"{self._invariance.specification} => {w.operand(part.formula)}"), OBVIOUS
+                w.each(part.bounds, f"{w.specification} => {w.operand(part.formula)}"), OBVIOUS
             )
         premises = [self._steps[s] for s in reduced.steps]
         if isinstance(part.claim, Initially):

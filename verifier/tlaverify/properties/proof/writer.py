@@ -75,6 +75,7 @@ class ProofWriter:
         self._assumed, self._names = assumed, NamesAt(self.system.module.scope)
         self._local: Final = {*variables, *assumed}
         self._chosen: Final[dict[str, str]] = {}
+        self.specification: Final = invariance.specification_without(self._local)
         self.subscript: Final = self.operand(self.system.subscript)
         self.next: Final = f"[{self.line(self.system.next)}]_{self.subscript}"
 
