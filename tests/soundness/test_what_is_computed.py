@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from itertools import product
 from typing import Final, TypeAlias
 
-from tlaverify.kernel.compute import computed
+from tlaverify.kernel.compute import fold_constants
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Num, Symbol, Term, builtin, ref
 
 Value: TypeAlias = object
@@ -118,7 +118,7 @@ def test_it_means_the_same() -> None:
     made, changed = Terms(0), 0
     for _ in range(TERMS):
         term = made.formula(3, ())
-        other = computed(term)
+        other = fold_constants(term)
         changed += other != term
         for a, b in product(VALUES[:2], VALUES[:3]):
             table = {v: made.rng.choice(VALUES) for v in VALUES}

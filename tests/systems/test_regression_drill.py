@@ -301,7 +301,7 @@ def test_a_weaker_solver_is_stopped_by_name(drill: Drill) -> None:
     assert "ledger-statement" not in done.stdout
 
 
-def test_a_corrupted_cache_is_told_and_changes_nothing(drill: Drill, tmp_path: Path) -> None:
+def test_a_corrupted_cache_is_reported_and_changes_nothing(drill: Drill, tmp_path: Path) -> None:
     own = Drill(drill.folder, tmp_path / "cache")
     assert own.verify("ledger", "check", "paxos", "--trust-cache").returncode == 0
     for file in own.cache.glob("*.sqlite"):

@@ -13,7 +13,7 @@ from itertools import islice
 from typing import Final
 
 from tlaverify.encodings.lemmas import Lemmas
-from tlaverify.kernel.compute import computed
+from tlaverify.kernel.compute import fold_constants
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.rules import Fact
 from tlaverify.kernel.term import Apply, Num, Term, builtin, is_builtin
@@ -34,4 +34,4 @@ def power_facts(hypotheses: Sequence[Term], goal: Term, lemmas: Lemmas) -> Itera
 def _previous_power(power: Apply) -> Apply:
     """The previous power: ``x ^ (n - 1)`` for ``x ^ n``."""
     base, exponent = power.args
-    return builtin("^", base, computed(builtin("-", exponent, Num(1))))
+    return builtin("^", base, fold_constants(builtin("-", exponent, Num(1))))

@@ -45,7 +45,7 @@ def test_figures_and_what_is_missing(loaded: str, project: Path) -> None:
     assert not confirmed["unconfirmed"]
 
 
-def test_what_is_not_confirmed_is_told_and_is_incomplete_with_strict(loaded: str, project: Path) -> None:
+def test_what_is_not_confirmed_is_reported_and_is_incomplete_with_strict(loaded: str, project: Path) -> None:
     said = verify(loaded, project, "all", "--solver", "z3", "--confirm", "--strict", "-q", "--no-cache")
     assert said.returncode == 11
     assert "Twice!Always/goal is not confirmed by another solver" in said.stdout

@@ -110,7 +110,7 @@ def run(loaded: str, folder: Path, name: str, text: str) -> dict[str, tuple[str,
     return {theorem: (verdict, why) for verdict, why, theorem in found}
 
 
-def test_what_an_action_says_nothing_of_is_told(loaded: str, tmp_path: Path) -> None:
+def test_what_an_action_says_nothing_of_is_reported(loaded: str, tmp_path: Path) -> None:
     (tmp_path / "Inner.tla").write_text(INNER, encoding="utf-8")
     found = run(loaded, tmp_path, "Forgot", MODULE)
     assert {name: found[name] for name in SAID} == {name: ("refuted", why) for name, why in SAID.items()}

@@ -159,7 +159,7 @@ Safe == x # 1"""
     assert "if ASSUME Far holds for N = 2: Safe is false in a reachable state" in capsys.readouterr().out
 
 
-def test_what_tla_leaves_open_is_told(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_what_tla_leaves_open_is_reported(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """Whether 1 is the string "a" decides the property: that is not a counterexample."""
     text = 'EXTENDS Naturals\nVARIABLE x\nInit == x = 1\nNext == x\' = x\nInv ==\n  x = "a"'
     (folder / "Open.tla").write_text(f"---- MODULE Open ----\n{text}\n====\n", encoding="utf-8")

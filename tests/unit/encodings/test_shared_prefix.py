@@ -80,7 +80,7 @@ THEOREM NotEmpty == ASSUME r # {}, a = v, r = {} PROVE a = r
 """
 
 
-def test_what_gave_a_symbol_its_form_is_told_where_the_forms_contradict(tmp_path: Path) -> None:
+def test_what_gave_a_symbol_its_form_is_reported_where_the_forms_contradict(tmp_path: Path) -> None:
     """``r = {}`` makes ``r # {}`` false, which stands before it; the solver has to see both."""
     file = tmp_path / "M.tla"
     file.write_text(EMPTY, encoding="utf-8")

@@ -266,7 +266,7 @@ def test_mutants(
 
 
 @pytest.mark.drill
-def test_where_none_is_exact_it_is_told_when_alone_it_fails(tmp_path: Path) -> None:
+def test_where_none_is_exact_it_is_reported_when_alone_it_fails(tmp_path: Path) -> None:
     """Two values are chosen by quorums that do not meet; whether the values differ is the goal itself."""
     step = "Consistent!<1>1!<2>2!<3>QED"
     condition = condition_of(mutant("paxos", "quorums-disjoint", "PaxosHistVar", step, tmp_path))

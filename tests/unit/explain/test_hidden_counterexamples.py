@@ -68,7 +68,7 @@ def test_there_is_none_to_what_holds(steps: dict[str, Obligation], name: str) ->
     assert refute(steps[f"Holds!{name}/goal"]) is None
 
 
-def test_the_values_between_known_points_are_told(steps: dict[str, Obligation]) -> None:
+def test_the_values_between_known_points_are_reported(steps: dict[str, Obligation]) -> None:
     refutation = refute(steps["Hidden!KnownPoints/goal"])
     assert refutation is not None
     assert "f = [x \\in Int |-> IF x < " in "\n".join(refutation.lines(200))

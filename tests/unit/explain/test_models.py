@@ -158,7 +158,7 @@ def test_the_values_are_those_that_the_goal_needs(large: Mapping[str, Obligation
     assert len(found("Elements")["S"].split(",")) == 4
 
 
-def test_what_the_goal_quantifies_is_told(large: Mapping[str, Obligation]) -> None:
+def test_what_the_goal_quantifies_is_reported(large: Mapping[str, Obligation]) -> None:
     for name, said in (("Quotient", "k = 20303"), ("Sequences", "s = <<0, "), ("Functions", "f = (S1 :> ")):
         found = find_counterexample(large[name])
         assert found is not None

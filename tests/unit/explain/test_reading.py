@@ -91,7 +91,7 @@ def test_only_what_changed_is_shown_after(readings: dict[str, Reading]) -> None:
     assert "unchanged: sent" in changed
 
 
-def test_the_witnesses_of_the_action_are_told(readings: dict[str, Reading]) -> None:
+def test_the_witnesses_of_the_action_are_reported(readings: dict[str, Reading]) -> None:
     shown = text(readings["Voting"])
     assert "Vote(a" in shown.split("state after")[0].split("state before")[1]
     assert "b = " in shown and "v = v" in shown
@@ -104,7 +104,7 @@ def test_the_false_conjunct_with_its_values(readings: dict[str, Reading]) -> Non
     assert "bal[m.acc]' = 0" in shown
 
 
-def test_what_does_not_fit_a_set_is_told(readings: dict[str, Reading]) -> None:
+def test_what_does_not_fit_a_set_is_reported(readings: dict[str, Reading]) -> None:
     shown = words(readings["Typing"])
     assert "demands bal \\in [Acceptors -> Nat] but [a" in shown
     assert "is -1, which is not in Nat" in shown

@@ -112,7 +112,7 @@ def test_a_file_with_two_modules_is_listed_as_by_tlc(capsys: pytest.CaptureFixtu
     assert run(["all", "Joined.tla", "--jobs", "1", "--no-cache"]) == 11  # Unproved has no proof
 
 
-def test_a_violation_under_replaced_definitions_is_told(capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_violation_under_replaced_definitions_is_reported(capsys: pytest.CaptureFixture[str]) -> None:
     text = "---- MODULE Up ----\nEXTENDS Naturals\nVARIABLE x\nLimit == 3\nBig == 9\nInit == x = 0\n"
     Path("Up.cfg").write_text("INIT Init NEXT Next CONSTANT Limit <- Big", encoding="utf-8")
     assert infer(text + "Next == x < Limit /\\ x' = x + 1\nLow == x <= 5\n====\n", "Low") == 10

@@ -31,7 +31,7 @@ def test_a_module_whose_lemmas_stand_in_another_is_no_regression(two):
     assert "nothing differs from 2 ledgers" in done.stdout
 
 
-def test_what_is_lost_in_the_module_below_is_told(two, tmp_path):
+def test_what_is_lost_in_the_module_below_is_reported(two, tmp_path):
     project = two.copy(tmp_path / "project")
     project.edit("specs/Below.tla", "OBVIOUS", "OMITTED")
     done = project.verify("ledger", "check", "specs/Above.tla", "--trust-cache")

@@ -273,7 +273,7 @@ THEOREM T1 == C
     assert facts(o) == ["A = B"] and {s.name for s in o.visible} == {"D"}
 
 
-def test_hidden_facts_are_told_for_hints(proofs: Make) -> None:
+def test_hidden_facts_are_reported_for_hints(proofs: Make) -> None:
     p = proofs(HEAD + """
 ASSUME Ax == A = B
 THEOREM T1 == C
@@ -283,7 +283,7 @@ THEOREM T1 == C
     assert [h.name for h in p["T1!<1>QED/goal"].unused] == ["<1>1", "Ax"]
 
 
-def test_what_a_fact_of_the_proof_and_the_module_both_say_is_told_once(proofs: Make) -> None:
+def test_what_a_fact_of_the_proof_and_the_module_both_say_is_reported_once(proofs: Make) -> None:
     p = proofs(HEAD + """
 ASSUME Ax == A = B
 THEOREM T1 == C

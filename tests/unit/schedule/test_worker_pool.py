@@ -125,6 +125,6 @@ def test_nobody_stays_at_work_for_a_run_that_was_stopped(obligation: Make, optio
         assert processes() <= before
 
 
-def test_options_that_make_no_sense_are_told_at_the_first_use(options: Settings) -> None:
+def test_options_that_make_no_sense_are_reported_at_the_first_use(options: Settings) -> None:
     with WorkerPool(options(jobs=0)) as pool, pytest.raises(ValueError, match="jobs"):
         pool.ahead()

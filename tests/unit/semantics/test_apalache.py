@@ -42,7 +42,7 @@ def test_a_module_for_apalache_is_proved_and_refuted(loaded: str, tmp_path: Path
     assert "Counted is false in a reachable state, after 2 steps" in said, "a node votes twice"
 
 
-def test_a_free_choice_is_told(loaded: str, tmp_path: Path) -> None:
+def test_a_free_choice_is_reported(loaded: str, tmp_path: Path) -> None:
     text = MODULE.replace("Next ==", "Any == Vote(Guess(Node))\nNext ==")
     (tmp_path / "Votes.tla").write_text(text, encoding="utf-8")
     done = subprocess.run(

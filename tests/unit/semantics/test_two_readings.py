@@ -18,7 +18,7 @@ E == SUBSET {0} \\ {{}}
 """
 
 
-def test_each_place_is_told(tmp_path: Path) -> None:
+def test_each_place_is_reported(tmp_path: Path) -> None:
     path = tmp_path / "M.tla"
     path.write_text(MODULE, encoding="utf-8")
     warnings = two_readings(load_module(path))

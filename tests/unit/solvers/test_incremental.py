@@ -29,7 +29,7 @@ def where(request: pytest.FixtureRequest, pool: WorkerPool) -> Open:
     return LocalContext if request.param == "here" else pool.open_context
 
 
-def test_what_is_told_stays_and_what_is_pushed_goes(where: Open) -> None:
+def test_what_is_reported_stays_and_what_is_pushed_goes(where: Open) -> None:
     dialogue = IncrementalSolver(BUDGET, options=OPTIONS, where=where)
     dialogue.add("(declare-const x Int)(declare-const p Bool)(assert (=> p (< x 3)))")
     assert dialogue.ask() is Answer.SAT
@@ -45,7 +45,7 @@ def test_what_is_told_stays_and_what_is_pushed_goes(where: Open) -> None:
     assert dialogue.values(["x", "(< x 3)"]) == [["-", "7"], "true"]
 
 
-def test_text_that_is_not_accepted_is_told(where: Open) -> None:
+def test_text_that_is_not_accepted_is_reported(where: Open) -> None:
     dialogue = IncrementalSolver(BUDGET, where=where)
     with pytest.raises(Refused):
         dialogue.add("(declare-const x Int)(assert (< y 3))")
@@ -92,6 +92,6 @@ os._exit(0)
 """
 
 
-def test_ctrl_c_is_told_although_z3_catches_it() -> None:
+def test_ctrl_c_is_reported_although_z3_catches_it() -> None:
     ran = subprocess.run([sys.executable, "-c", INTERRUPTED], capture_output=True, text=True, check=True)
     assert ran.stdout == "KeyboardInterrupt\n"

@@ -74,7 +74,7 @@ def test_a_search_goes_through_a_part_and_says_so(listed: Listed) -> None:
     assert again.cut and {s[0] for s in again.states} == {0, 1, 2, 3}
 
 
-def test_what_nobody_can_tell_is_told(listed: Listed) -> None:
+def test_undecided_quantifier_over_nat_raises_not_explored(listed: Listed) -> None:
     instance = listed(COUNTER + r"\A n \in Nat : (n * n + n + x) % 2 = 0").instance
     (symbol,) = [s for s in instance.system.definitions if s.name == "P"]
     with pytest.raises(NotExplored, match="quantifier over Nat"):

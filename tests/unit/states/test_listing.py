@@ -99,7 +99,7 @@ def test_many_disjunctions_in_turn(listed: Listed) -> None:
         ("x' = <<1>> /\\ y' = (LET r == x' IN r.a)", "operator to values of a wrong kind", 7),
     ],
 )
-def test_what_cannot_be_listed_is_told_with_its_line(listed: Listed, action: str, why: str, line: int) -> None:
+def test_what_cannot_be_listed_is_reported_with_its_line(listed: Listed, action: str, why: str, line: int) -> None:
     module = f"{HEAD}Init == x = 0 /\\ y = 0\nNext ==\n  {action}\nSpec == Init /\\ [][Next]_vars"
     with pytest.raises(NotExplored) as refused:
         listed(module).instance.explore(10)

@@ -102,7 +102,7 @@ def test_the_statement_counts_where_it_can_be_read(old: str, new: str, stated: b
         assert isinstance(unit, ast.RefusedTheorem)
 
 
-def test_several_theorems_may_be_wrong_and_each_is_told() -> None:
+def test_several_theorems_may_be_wrong_and_each_is_reported() -> None:
     text = HEAD + TYPED.replace("QED BY <1>1, <1>2", "QED BY") + REST.replace("BY Typed", "BY Typed,")
     module = read(text)
     assert [p.annotations[0].place.line for p in module.problems] == [18, 23]

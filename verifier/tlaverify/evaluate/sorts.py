@@ -39,7 +39,7 @@ class Sort:
         self._same: Sort | None = None
 
     @property
-    def found(self) -> Sort:
+    def representative(self) -> Sort:
         """The representative of all sorts that are unified with this one."""
         while self._same is not None:
             self = self._same
@@ -47,7 +47,7 @@ class Sort:
 
     def unify(self, other: Sort) -> Sort:
         """Unify the two sorts; contradictions are ignored."""
-        a, b = self.found, other.found
+        a, b = self.representative, other.representative
         if a is b:
             return a
         if not a.shape or (a.shape == "function" and b.shape in ("tuple", "record")):
@@ -73,7 +73,9 @@ class Sort:
     def _holds(self, other: Sort, depth: int) -> bool:
         """Whether ``other`` occurs in this sort.  Unifying them would then give an infinite sort."""
         parts = (*self.parts, *self.fields.values())
-        return any(p.found is other or (depth and p.found._holds(other, depth - 1)) for p in parts)
+        return any(
+            p.representative is other or (depth and p.representative._holds(other, depth - 1)) for p in parts
+        )
 
 
 def _set(element: Sort) -> Sort:
@@ -105,7 +107,7 @@ class Sorts:
 
     def of(self, symbol: Symbol) -> Sort:
         """The sort of a constant or variable; for an operator, the sort of its values."""
-        return self._symbols.setdefault(symbol, Sort()).found
+        return self._symbols.setdefault(symbol, Sort()).representative
 
     def analyse(self, terms: Iterable[Term]) -> None:
         """Infer sorts from the terms and from the definitions that they use."""
@@ -126,14 +128,14 @@ class Sorts:
             return Sort()
         kind = term.op.kind
         if kind is Kind.BUILTIN:
-            return self._builtin(term, env).found
+            return self._builtin(term, env).representative
         if kind is Kind.BOUND:
             known = env.get(term.op)
             if callable(known):
                 return known(*(self._sort(a, env) for a in term.args)) if term.args else Sort()
-            return known.found if known is not None else Sort()
+            return known.representative if known is not None else Sort()
         if kind is Kind.DEFINED:
-            return self._defined(term, env).found
+            return self._defined(term, env).representative
         for a in term.args:
             self._sort(a, env)
         return self.of(term.op)
@@ -236,7 +238,7 @@ def _all_one(sorts: Iterable[Sort]) -> Sort:
 
 
 def _application(term: Apply, args: list[Sort]) -> Sort:
-    function, x = args[0].found, term.args[1]
+    function, x = args[0].representative, term.args[1]
     if function.shape == "record" or isinstance(x, Str):
         name = x.value if isinstance(x, Str) else ""
         return function.unify(Sort("record", fields={name: Sort()})).fields.get(name, Sort())

@@ -61,7 +61,7 @@ class Values:
 
     def draw_value(self, sort: Sort, depth: int = _MAX_DEPTH) -> Value:
         """A value of the sort; an atom if the sort is not known."""
-        sort, random = sort.found, self.random
+        sort, random = sort.representative, self.random
         if sort.shape == "integer":
             return random.choice(self._numbers)
         if sort.shape == "Boolean":
@@ -77,7 +77,7 @@ class Values:
         elements = [self.draw_value(sort.parts[0], depth - 1) for _ in range(random.choice(_SIZES))]
         if sort.shape == "set":
             return frozenset(elements)
-        if sort.parts[0].found.shape == "integer" and random.random() < 0.5:
+        if sort.parts[0].representative.shape == "integer" and random.random() < 0.5:
             elements = [*range(1, len(elements) + 1)]  # a sequence
         return function({key: self.draw_value(sort.parts[1], depth - 1) for key in elements})
 

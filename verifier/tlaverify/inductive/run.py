@@ -185,7 +185,7 @@ class _Run:
         self._violated: dict[str, CheckAnswer] = {}
         self._untyped = [v for v in self._system.variables if v not in typing.types]
         self._types = self._missing_types()
-        families = self._searched("quorums", self._conjectures) or {}
+        families = self._search_unless_failed("quorums", self._conjectures) or {}
         self._checker = CellChecker(
             self._problem, candidate, families, self._search.checker, self._memory, self._on_ask
         )
@@ -200,7 +200,9 @@ class _Run:
         proof, objection, vacuous, interrupted, warnings = None, "", False, False, self._subject.warnings
         in_model, assumed, states = ModelOutcome(), None, self._options.max_states
         try:
-            unmet = self._searched("contradiction", lambda: require_consistent(self._problem, self._prover))
+            unmet = self._search_unless_failed(
+                "contradiction", lambda: require_consistent(self._problem, self._prover)
+            )
             solver.solve(self._memory.plans(names))
             if len(solver.proved) < len(solver.plans):
                 self._explore()
@@ -208,7 +210,9 @@ class _Run:
                 proof, objection, work, assumed = self._certified()
                 unmet = unmet and require_consistent(self._problem, self._prover, work)
                 warnings += (possibly_vacuous(None, unmet),) if unmet else ()
-                vacuous = bool(self._searched("vacuity", lambda: lacks_initial_state(self._system)))
+                vacuous = bool(
+                    self._search_unless_failed("vacuity", lambda: lacks_initial_state(self._system))
+                )
             if not self._violated:
                 states = states or (MAX_STATES if proof else _SEARCHED_STATES)
                 in_model = check_in_model(self._search, self._given, assumed if proof else None, states)
@@ -273,8 +277,8 @@ class _Run:
             return facts_of_operators(samples, self._problem.typing.types) | facts_of_families(samples)
         return {}
 
-    def _searched(self, name: str, search: Callable[[], T]) -> T | None:
-        """Run a search about the specification and the types, unless it has found nothing before."""
+    def _search_unless_failed(self, name: str, search: Callable[[], T]) -> T | None:
+        """Run ``search``, unless the cache records that it failed for this specification and these types."""
         system, types = self._system, self._problem.typing.formula
         key = implication(system, builtin("/\\", system.init, system.next), types)
         if self._memory.failure(name, key):

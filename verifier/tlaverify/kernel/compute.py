@@ -38,11 +38,11 @@ _COMPARISONS: Final[dict[str, Callable[[int, int], bool]]] = {
 }
 
 
-def computed(term: Term) -> Term:
+def fold_constants(term: Term) -> Term:
     """An equivalent term in which all operators that can be evaluated are replaced by their values."""
     if isinstance(term, Bind):
         term = _for_each(_beta_reduced(term))
-    out = map_in_place(term, computed)
+    out = map_in_place(term, fold_constants)
     if not isinstance(out, Apply) or out.op.kind is not Kind.BUILTIN or not out.args:
         return out
     name, args = out.op.name, out.args

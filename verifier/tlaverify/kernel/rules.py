@@ -18,7 +18,7 @@ from functools import lru_cache
 from typing import Final, TypeGuard
 
 from tlaverify.kernel import binders
-from tlaverify.kernel.compute import computed
+from tlaverify.kernel.compute import fold_constants
 from tlaverify.kernel.operators import is_operator
 from tlaverify.kernel.rewrite import canonical, children, conjuncts
 from tlaverify.kernel.rigidity import is_modal, is_rigid, occurs_under_modality
@@ -344,4 +344,4 @@ def enumeration(elements: Sequence[Term]) -> Fact:
 
 def compute(fact: Fact) -> Fact:
     """The fact with its operators evaluated on explicit values (``kernel.compute``)."""
-    return _derived(computed(fact.term), fact)
+    return _derived(fold_constants(fact.term), fact)

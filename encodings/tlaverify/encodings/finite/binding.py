@@ -198,8 +198,8 @@ def _first(
     before: list[Lit] = []
     ordered = sorted(rows, key=lambda r: ORDER.key(r[0]))
     if grounder.descending:
-        first = [r for r in ordered if r[0] in RESERVED]
-        ordered = first + ordered[: len(first) - 1 if first else None : -1]
+        reserved = [r for r in ordered if r[0] in RESERVED]
+        ordered = reserved + ordered[len(reserved) :][::-1]  # reserved values stay first
     for x, inner, guard in ordered:
         if guard == FALSE:
             continue
@@ -211,7 +211,8 @@ def _first(
     return grounder.combine.merge(cases)
 
 
-def _count(grounder: Grounder, s: SymbolicSet) -> Symbolic:
+def _encode_cardinality(grounder: Grounder, s: SymbolicSet) -> Symbolic:
+    """A unary counter: ``counts[n]`` holds if exactly n of the elements so far are members."""
     counts: list[Lit] = [TRUE]
     c = grounder.circuit
     for g in s.items.values():
@@ -231,7 +232,7 @@ def native_operator(
     if op.name == "IsFiniteSet" and found and not isinstance(found[0], LazySet):
         return values.TRUE
     if op.name == "Cardinality" and found and isinstance(found[0], SymbolicSet):
-        return _count(grounder, found[0])
+        return _encode_cardinality(grounder, found[0])
 
     def run(vs: tuple[Value, ...]) -> Value | None:
         out = NATIVE[(op.scope, op.name)](vs, grounder.work)

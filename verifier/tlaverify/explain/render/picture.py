@@ -38,7 +38,7 @@ _WIDTH: Final = 72
 class Message:
     """A message that a step sends; ``sender`` and ``receiver`` are numbers of columns.
 
-    label  what it says apart from them, in short: ``grant, term 3``.
+    label  the fields other than sender and receiver: ``grant, term 3``.
     """
 
     sender: int
@@ -225,11 +225,11 @@ class _Painter:
         ends = [p for p in self.processes if self._column(p) in (sender, receiver)]
         if not isinstance(element, FiniteFunction) or not _is_record(element):
             return Message(sender, receiver, text, text)
-        change_lines = [
+        payload = [
             value if isinstance(value, str) else f"{field} {self.layout.flat(value)}"
             for field, value in pairs(element).items() if value not in ends
         ]
-        return Message(sender, receiver, text, ", ".join(change_lines) or text)
+        return Message(sender, receiver, text, ", ".join(payload) or text)
 
 
 def _added(old: Value, new: Value) -> tuple[Value, ...]:

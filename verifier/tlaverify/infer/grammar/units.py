@@ -57,7 +57,7 @@ class AbstractTypes:
         """Whether the formula relates only numbers of the same unit."""
         unifier, units = self._copy()
         unifier.parameters(formula)
-        return len({unit.found for unit in units}) == len(units)
+        return len({unit.representative for unit in units}) == len(units)
 
     def with_indices(self, formulas: Iterable[Template]) -> Iterator[Template]:
         """Give index parameters the domain INDICES. Also yield each formula with the index 0.
@@ -71,7 +71,7 @@ class AbstractTypes:
             indices = [
                 b.symbol for b in formula.parameters
                 if b.domain is not None and is_builtin(unfold_head(b.domain, definitions), "Nat")
-                and sorts[b.symbol].found is unifier.index.found
+                and sorts[b.symbol].representative is unifier.index.representative
             ]
             bounds = tuple(Bound(b.symbol, INDICES) if b.symbol in indices else b for b in formula.parameters)
             yield Template(formula.term, bounds)
@@ -82,11 +82,11 @@ class AbstractTypes:
         copies: dict[Sort, Sort] = {}
 
         def copied(sort: Sort) -> Sort:
-            if sort.found not in copies:
-                new = copies[sort.found] = Sort(sort.found.shape)
-                new.parts = tuple(map(copied, sort.found.parts))
-                new.fields = {name: copied(field) for name, field in sort.found.fields.items()}
-            return copies[sort.found]
+            if sort.representative not in copies:
+                new = copies[sort.representative] = Sort(sort.representative.shape)
+                new.parts = tuple(map(copied, sort.representative.parts))
+                new.fields = {name: copied(field) for name, field in sort.representative.fields.items()}
+            return copies[sort.representative]
 
         unifier = _Unifier(self._problem)
         unifier.index = copied(self._known.index)

@@ -224,7 +224,7 @@ def _relations(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Ite
 
     def element(constant: Symbol) -> Sort:
         parts = sorts.of(constant).parts
-        return parts[0].found if parts else Sort()
+        return parts[0].representative if parts else Sort()
 
     single = [(c, v) for c, v in examples.items() if isinstance(v, Model | str)]
     sets = [

@@ -37,22 +37,36 @@ _UNBOUNDED_STATES: Final = 20_000
 Stage: TypeAlias = Callable[[InferenceRun], Turns[Inference | None]]
 """Returns None if the next stage is needed. Raises Violated and KeyboardInterrupt."""
 
-STAGES: Final[tuple[Stage, ...]] = (
-    without_lemmas,
-    by_enumeration,
-    partial(take_turn, name="quorum-sequences", first=True),
-    with_own_predicates,
-    partial(take_turn, name="general", first=True),
-    with_hints,
-    with_other_types,
-    without_circuit,
+_begin_quorums: Final = partial(take_turn, name="quorum-sequences", first=True)
+_begin_general: Final = partial(take_turn, name="general", first=True)
+_LONG_SEARCHES: Final = (
     partial(take_turn, name="short-clauses"),
     partial(take_turn, name="quorum-sequences"),
     partial(take_turn, name="general"),
 )
-_STAGES_FOR_STEPS: Final = (
-    without_lemmas, without_types, *STAGES[2:5], with_proved_lemmas, *STAGES[5:-3], by_enumeration,
-    *STAGES[-3:],
+STAGES: Final[tuple[Stage, ...]] = (
+    without_lemmas,
+    by_enumeration,
+    _begin_quorums,
+    with_own_predicates,
+    _begin_general,
+    with_hints,
+    with_other_types,
+    without_circuit,
+    *_LONG_SEARCHES,
+)
+_STAGES_FOR_STEPS: Final[tuple[Stage, ...]] = (
+    without_lemmas,
+    without_types,
+    _begin_quorums,
+    with_own_predicates,
+    _begin_general,
+    with_proved_lemmas,
+    with_hints,
+    with_other_types,
+    without_circuit,
+    by_enumeration,
+    *_LONG_SEARCHES,
 )
 """Proving a step goal for each enumerated state is slow, so lemmas come first."""
 
@@ -79,7 +93,7 @@ def infer_in_turns(
     Raises DiagnosticError if no instance can be searched, or if the assumptions are contradictory.
     """
     on_status("trying a proof without lemmas")
-    unmet = require_consistent(problem, checker.prover)
+    possibly_inconsistent = require_consistent(problem, checker.prover)
     run = InferenceRun(problem, checker, on_stage, on_status, on_slow, budget, small, shared or SharedState())
     result: Inference | None = None
     try:
@@ -93,7 +107,7 @@ def infer_in_turns(
     if isinstance(result, Synthesised) and not result.checked.unproved:
         run.shared.add(result)
     assert result is not None
-    if unmet and isinstance(result, Synthesised) and not result.checked.unproved:
+    if possibly_inconsistent and isinstance(result, Synthesised) and not result.checked.unproved:
         hardest = max(r.work for r in result.checked.results)  # look for a contradiction with as much effort
         return replace(result, unmet=require_consistent(run.problem, checker.prover, hardest))
     return result

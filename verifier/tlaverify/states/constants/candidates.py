@@ -51,7 +51,7 @@ class Candidates:
             return 6
         sort = self._sorts.of(symbol)
         if sort.shape == "set":
-            element = sort.parts[0].found.shape
+            element = sort.parts[0].representative.shape
             return 0 if element in ("", "string") else 2 if element in ("integer", "Boolean") else 3
         return {"integer": 1, "": 5, "string": 5}.get(sort.shape, 4)
 
@@ -93,7 +93,7 @@ class Candidates:
         if sort.shape == "Boolean":
             return self._rotated(symbol, (boolean(True), boolean(False)))
         if sort.shape == "set":
-            return self._sets(symbol, sort.parts[0].found, chosen)
+            return self._sets(symbol, sort.parts[0].representative, chosen)
         return self._samples(chosen).of(sort)
 
     def _like(self, symbol: Symbol, example: Value, chosen: Constants) -> Iterator[Value]:
@@ -151,7 +151,7 @@ class Candidates:
 
     def _has_element(self, symbol: Symbol, sort: Sort) -> bool:
         other = self._sorts.of(symbol)
-        return other.shape == "set" and other.parts[0].found is sort.found
+        return other.shape == "set" and other.parts[0].representative is sort.representative
 
     def _set_sizes(self, symbol: Symbol) -> Iterable[int]:
         """The numbers of elements to try for a set, the wanted number first."""
@@ -188,15 +188,15 @@ class Candidates:
         carriers: dict[int, list[Sequence[Value]]] = {}
         for c, v in chosen.items():
             if self._sorts.of(c).shape == "set" and isinstance(v, frozenset):
-                carriers.setdefault(id(self._sorts.of(c).parts[0].found), []).append(ORDER.sorted(v))
+                carriers.setdefault(id(self._sorts.of(c).parts[0].representative), []).append(ORDER.sorted(v))
         return Samples(self.size, carriers, (v for v in chosen.values() if isinstance(v, int)))
 
     def base(self, symbol: Symbol) -> Symbol | None:
         """The constant B if this constant is a set of subsets of B."""
         sort = self._sorts.of(symbol)
-        if sort.shape != "set" or sort.parts[0].found.shape != "set":
+        if sort.shape != "set" or sort.parts[0].representative.shape != "set":
             return None
-        element = sort.parts[0].found.parts[0]
+        element = sort.parts[0].representative.parts[0]
         return next((c for c in self._constants if self._has_element(c, element)), None)
 
 

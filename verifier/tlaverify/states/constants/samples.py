@@ -27,17 +27,17 @@ class Samples:
 
     def of(self, sort: Sort) -> Iterator[Value]:
         """At most 500 values of the sort, the simplest first."""
-        return itertools.islice(self._all(sort.found, 3), _MAX_SAMPLES)
+        return itertools.islice(self._all(sort.representative, 3), _MAX_SAMPLES)
 
     def sets_of(self, element: Sort) -> Iterator[Value]:
         """Sample sets of this sort. The first set of pairs has no loops, as most are graph edges."""
-        items = list(itertools.islice(self._all(element.found, 3), 20))
+        items = list(itertools.islice(self._all(element.representative, 3), 20))
         yield frozenset(v for v in items if not _repeats(v))
         yield frozenset(items)
         yield from itertools.islice(self._subsets(items), _MAX_SAMPLES)
 
     def _all(self, sort: Sort, depth: int) -> Iterator[Value]:
-        sort = sort.found
+        sort = sort.representative
         if id(sort) in self._carriers:
             yield from dict.fromkeys(e for carrier in self._carriers[id(sort)] for e in carrier)
         elif sort.shape == "integer":
@@ -60,7 +60,7 @@ class Samples:
                 yield function(dict(zip(names, row, strict=True)))
         elif sort.shape == "function":
             values = list(itertools.islice(self._all(sort.parts[1], depth), 8))
-            relation = sort.parts[1].found.shape == "Boolean"
+            relation = sort.parts[1].representative.shape == "Boolean"
             domains = self._domains(sort.parts[0], depth)
             made = [_relation(d) if relation else iter(()) for d in domains]
             made += [_functions(d, values) for d in domains]
@@ -73,10 +73,10 @@ class Samples:
         known elements, then each known set.
         """
         known = list(itertools.islice(self._all(argument, depth), 20))
-        carriers = self._carriers.get(id(argument.found), ())
+        carriers = self._carriers.get(id(argument.representative), ())
         if len(carriers) > 1:
             return [known, *carriers]
-        if argument.found.shape != "integer" or id(argument.found) in self._carriers:
+        if argument.representative.shape != "integer" or id(argument.representative) in self._carriers:
             return [known]
         ranges = (range(first, first + n) for n in self._lengths for first in (1, 0))
         return [*ranges, known]
