@@ -19,6 +19,9 @@ RECURSIVE Count(_, _), Even(_, _), Odd(_, _)
 Count(n, spare) == IF n = 0 THEN 0 ELSE Count(n - 1, Head(<<>>))
 Even(n, spare) == IF n = 0 THEN 1 ELSE Odd(n - 1, 1 \div 0)
 Odd(n, spare) == IF n = 0 THEN 0 ELSE Even(n - 1, spare)
+RECURSIVE Below(_, _), Late(_)
+Below(n, top) == IF n = 0 THEN TRUE ELSE n < top /\ Below(n - 1, top)
+Late(n) == IF n = 0 THEN TRUE ELSE Check(n) /\ Late(n - 1)
 Zero(S) == 0
 Second(a, b) == b
 Yes(p, message) == TRUE
@@ -60,6 +63,9 @@ ACTIONS = [
     ("(\\A i \\in 1..x : y' \\in {i, 9}) /\\ (x = 0 => y' = 0)", FAILS),
     ("LET next == y' IN next = 9", FAILS),
     # values
+    ("y' = IF Below(x, 3) THEN 0 ELSE 9", PASSES),
+    ("y' = IF Below(x, 2) THEN 0 ELSE 9", FAILS),
+    ("y' = IF Below(x, 3) \\in {TRUE} THEN 9 ELSE 0", FAILS),
     ('y\' = IF ToString(<<"a", 1>>) = "<<\\"a\\", 1>>" THEN 0 ELSE 9', PASSES),
     ("y' = 9 * (CHOOSE r \\in [late : 0..1, early : 0..1] : r.late # r.early).early", FAILS),
     ("y' = 9 * (CHOOSE r \\in [early : 0..1, late : 0..1] : r.late # r.early).early", PASSES),

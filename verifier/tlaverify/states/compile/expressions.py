@@ -387,7 +387,9 @@ class TermCompiler:
             try:
                 with self.source.inside(definition.symbol):
                     body, here = definition.body, self.whole_step(bound)
-                    text = self.truth(body, here) if self.facts.formula(body) else self.raw(body, here)
+                    # The callers of a recursive operator expect a value, also if the body is a formula.
+                    is_formula = self.facts.formula(body) and not definition.recursive
+                    text = self.truth(body, here) if is_formula else self.raw(body, here)
                     self.define(name, f"def {name}({', '.join([*states, *names])}):\n return {text}\n")
                 if not states and not any(v.delayed or v.raw for v in given) and _lists_subsets(body):
                     self.names[name] = lru_cache(_MEMO_SIZE)(self.names[name])
