@@ -32,6 +32,11 @@ ACTIONS = [
     # every branch of a condition, as long as a variable has no next value
     ("Check(x) /\\ y' = 0", FAILS),
     ("y' = 0 /\\ Check(x)", PASSES),
+    ("Late(x) /\\ y' = 0", FAILS),
+    ("Late(x % 2) /\\ y' = 0", PASSES),
+    ("y' = 0 /\\ Late(x)", PASSES),
+    ("[Check(x)]_x /\\ y' = 0", FAILS),
+    ("<<Check(x)>>_x /\\ y' = 0", FAILS),
     ('(TRUE \\/ Assert(x < 2, "")) /\\ y\' = 0', FAILS),
     ('Either(TRUE, Assert(x < 2, "")) /\\ y\' = 0', FAILS),
     ("(\\A j \\in {x} : j >= 0 => Check(j)) /\\ y' = 0", FAILS),

@@ -14,7 +14,7 @@ from tlaverify.kernel.binders import open_first
 from tlaverify.kernel.rewrite import expand_call
 from tlaverify.kernel.term import Apply, Bind, Binder, Let, Term, is_builtin, is_builtin_of
 from tlaverify.states.compile import binders, lets, operators
-from tlaverify.states.compile.library import NATIVE
+from tlaverify.states.compile.library import AS_IN_TLC, NATIVE
 from tlaverify.states.compile.views import CodeScope
 
 if TYPE_CHECKING:
@@ -24,7 +24,11 @@ if TYPE_CHECKING:
 def has_branches(w: TermCompiler, term: Term) -> bool:
     r"""Whether TLC reaches a ``\/`` or an ``\E`` when it splits the formula."""
     if term not in w.branching:
-        w.branching[term] = _is_choice(term) or any(has_branches(w, part) for part in _parts(w, term))
+        if (definition := w.facts.definition(term)) is not None and definition.recursive:
+            native = w.facts.standard_name(term) in (*NATIVE, *AS_IN_TLC)
+            w.branching[term] = not native and any(map(_is_choice, w.facts.all_of(definition.body)))
+        else:
+            w.branching[term] = _is_choice(term) or any(has_branches(w, part) for part in _parts(w, term))
     return w.branching[term]
 
 
@@ -43,11 +47,13 @@ def _parts(w: TermCompiler, term: Term) -> tuple[Term, ...]:
         return ()
     if (definition := w.facts.definition(term)) is not None:
         evaluated_once = not term.args and w.facts.constant(term)
-        if evaluated_once or definition.recursive or w.facts.standard_name(term) in NATIVE:
+        if evaluated_once or w.facts.standard_name(term) in NATIVE:
             return ()
         return (expand_call(definition, term.args),)
     if is_builtin_of(term, ("=>", "IF")):
         return term.args[1:]
+    if is_builtin_of(term, ("[]_", "<<>>_")):
+        return term.args[:1]
     if is_builtin(term, "CASE"):
         return tuple(part for i, part in enumerate(term.args) if not _is_guard(term, i))
     return term.args if is_builtin(term, "/\\") else ()
@@ -78,9 +84,13 @@ def in_all_branches(w: TermCompiler, term: Term, here: CodeScope) -> str:
         return lets.let(w, term, here, write)
     assert isinstance(term, Apply)
     if (definition := w.facts.definition(term)) is not None:
+        if definition.recursive:
+            return w.recursive_call(term, here, write)
         with w.source.inside(definition.symbol):
             return write(expand_call(definition, term.args))
     args = term.args
+    if is_builtin_of(term, ("[]_", "<<>>_")):
+        return f"[{write(args[0])}, {w.truth(term, here)}][1]"
     if is_builtin(term, "=>"):
         return f"(not {w.truth(args[0], here)} or {write(args[1])})"
     if is_builtin(term, "IF"):

@@ -320,7 +320,11 @@ class TermCompiler:
         )
         return f"{var.text}({', '.join(given)})"
 
-    def _call(self, term: Apply, here: CodeScope, write: Write) -> str:
+    def recursive_call(self, term: Apply, here: CodeScope, write: Write) -> str:
+        """Like ``truth`` for a call of a recursive operator, whose body ``write`` translates as a formula."""
+        return self._call(term, here, write, write)
+
+    def _call(self, term: Apply, here: CodeScope, write: Write, write_body: Write | None = None) -> str:
         """An application of a defined operator."""
         definition = self.facts.definition(term)
         assert definition is not None
@@ -343,7 +347,7 @@ class TermCompiler:
             if here.after is None:
                 raise self.refuse(term, "it refers to the next state, which does not exist here")
             states.append(here.after.text)
-        name = self._function(definition, tuple(var for _, var in given), reads.now, reads.after)
+        name = self._function(definition, tuple(var for _, var in given), reads.now, reads.after, write_body)
         return f"{name}({', '.join([*states, *(text for text, _ in given)])})"
 
     def arguments(
@@ -375,9 +379,10 @@ class TermCompiler:
         return f"Delayed(lambda: {text})", Var("", delayed=True)
 
     def _function(
-        self, definition: Definition, given: tuple[Var, ...], now: object, after: object
+        self, definition: Definition, given: tuple[Var, ...], now: object, after: object,
+        write: Write | None = None,
     ) -> str:
-        key = (definition.symbol, given)
+        key = (definition.symbol, given, write is None)
         name = self._functions.get(key)
         if name is None:
             name = self._functions[key] = self.fresh("d")
@@ -389,7 +394,8 @@ class TermCompiler:
                     body, here = definition.body, self.whole_step(bound)
                     # The callers of a recursive operator expect a value, also if the body is a formula.
                     is_formula = self.facts.formula(body) and not definition.recursive
-                    text = self.truth(body, here) if is_formula else self.raw(body, here)
+                    usual = self.truth if is_formula else self.raw
+                    text = (write or usual)(body, here)
                     self.define(name, f"def {name}({', '.join([*states, *names])}):\n return {text}\n")
                 if not states and not any(v.delayed or v.raw for v in given) and _lists_subsets(body):
                     self.names[name] = lru_cache(_MEMO_SIZE)(self.names[name])
