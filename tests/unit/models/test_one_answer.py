@@ -50,6 +50,7 @@ def test_infer_and_the_gate_agree(folder: Folder, kind: str, module: str, code: 
     ("kind", "command", "code", "text"),
     [
         ("03", "repair", 10, "has no value"),
+        ("03", "inductive Fare.tla", 10, "applied to 0"),
         ("04", "repair", 10, "Double is false"),
         ("04", "inductive Dice.tla", 10, "TLC evaluates RandomElement differently"),
         ("06", "infer Scale.tla -p Bounded", 11, "not known whether"),

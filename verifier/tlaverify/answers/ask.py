@@ -103,8 +103,14 @@ class InvariantSearch:
         return self._opened(())[0]
 
     def assuming(self) -> tuple[TransitionSystem, Additions]:
-        """The transition system with the assumptions of the command line and of the TLC model."""
-        return self._opened(self.assumptions)
+        """The transition system with the assumptions of the command line and of the TLC model.
+
+        The model suggests none if no state can be explored.  Its exploration reports why.
+        """
+        try:
+            return self._opened(self.assumptions)
+        except NotExplored:
+            return self._opened(())
 
     def attempt(
         self, name: str, formula: Term, budget: float, true_in_model: Callable[[], bool],
