@@ -68,6 +68,7 @@ ACTIONS = [
     ("(\\A i \\in 1..x : y' \\in {i, 9}) /\\ (x = 0 => y' = 0)", FAILS),
     ("LET next == y' IN next = 9", FAILS),
     # values
+    ("y' = IF [a |-> x] \\in [1..3 -> Nat] THEN 9 ELSE 0", PASSES),
     ("y' = IF Below(x, 3) THEN 0 ELSE 9", PASSES),
     ("y' = IF Below(x, 2) THEN 0 ELSE 9", FAILS),
     ("y' = IF Below(x, 3) \\in {TRUE} THEN 9 ELSE 0", FAILS),

@@ -58,6 +58,9 @@ def _equal_sets(a: Value, b: Value, work: Work) -> Truth:
         return True
     if alike(a, b):
         return False
+    # Elements of one kind are known to differ, so the sizes of both sets are known.
+    if work.by_size and len({len(s) for s in (a, b) if isinstance(s, frozenset) and all_alike(s)}) == 2:
+        return False
     return both(subset(a, b, work), subset(b, a, work))
 
 

@@ -23,6 +23,7 @@ class Work:
     apart      whether values of different kinds are different.
     witnesses  values to try for quantifiers over sets that cannot be enumerated.
     order      the order in which the elements of sets are tried.
+    by_size    whether sets of different sizes differ, as in TLC, also if their elements cannot be compared.
     """
 
     steps: int = 2_000_000
@@ -32,6 +33,7 @@ class Work:
     witnesses: tuple[Value, ...] = field(default=())
     apart: bool = False
     order: Order = ORDER
+    by_size: bool = False
 
     def met(self, value: Value) -> None:
         """Record a counterexample to a quantifier, so that it is tried again and can be reported."""

@@ -30,7 +30,7 @@ from tlaverify.evaluate.values import (
 )
 from tlaverify.evaluate.work import Work
 from tlaverify.states.compile.described import ImageWithMembership, Selection, SubsetsOfSize
-from tlaverify.states.compile.equality import MAX_SET_SIZE, member, rules, same
+from tlaverify.states.compile.equality import MAX_SET_SIZE, member, rules, same, tlc_rules
 from tlaverify.states.compile.exact import or_evaluator
 from tlaverify.states.compile.library import library
 from tlaverify.states.compile.membership import kind_inside, plain
@@ -301,5 +301,5 @@ def runtime(order: Order, reach: Reach, departures: dict[str, None], like_tlc: b
         "reached": reached,
         "possible": possible,
         **library(order, departures),
-        **rules,
+        **(tlc_rules if like_tlc else rules),
     }

@@ -24,9 +24,9 @@ MAX_SET_SIZE: Final = 1 << 20
 _ATOMS: Final = (int, str, Boolean, Model)
 
 
-def ask(name: str, *args: Value) -> Any:
+def ask(name: str, *args: Value, by_size: bool = False) -> Any:
     """Apply the evaluator's rule for the operator. Raises Undecided if TLA+ leaves the result undefined."""
-    found = STRICT[name](args, Work(size=MAX_SET_SIZE))
+    found = STRICT[name](args, Work(size=MAX_SET_SIZE, by_size=by_size))
     if isinstance(found, Undefined):
         literal = next((a for a in args if type(a) is str), None)
         named = to_text(literal or "")
@@ -44,16 +44,16 @@ def _outside_domain(name: str, args: tuple[Value, ...]) -> bool:
     return name in ("Head", "Tail", "SubSeq") and type(args[0]) is tuple
 
 
-def same(a: Value, b: Value) -> bool:
+def same(a: Value, b: Value, by_size: bool = False) -> bool:
     if a == b:
         return True
     kind = type(a)
     if kind is Model or type(b) is Model or (kind is type(b) and (kind in _ATOMS or not a or not b)):
         return False
-    return common(kind_of(a), kind_of(b)) is None and bool(ask("=", a, b))
+    return common(kind_of(a), kind_of(b)) is None and bool(ask("=", a, b, by_size=by_size))
 
 
-def member(x: Value, s: Value) -> bool:
+def member(x: Value, s: Value, by_size: bool = False) -> bool:
     if type(s) is frozenset:
         if not s:  # most sets of messages are empty in most states
             return False
@@ -62,7 +62,9 @@ def member(x: Value, s: Value) -> bool:
         kind, own = kind_of(s), kind_of(x)
         if kind is not None and (own is kind[1] or own is ANY or common(own, kind[1]) is not None):
             return False
-    return included(x, s.base) if type(s) is Powerset and type(x) is frozenset else bool(ask("\\in", x, s))
+    if type(s) is Powerset and type(x) is frozenset:
+        return included(x, s.base)
+    return bool(ask("\\in", x, s, by_size=by_size))
 
 
 @lru_cache(256)
@@ -142,3 +144,7 @@ rules: Final[dict[str, Any]] = {
     "subseq": subseq,
 }
 """The functions that generated code calls, by name."""
+tlc_rules: Final[dict[str, Any]] = {
+    **rules, "same": lambda a, b: same(a, b, True), "member": lambda x, s: member(x, s, True),
+}
+"""The same for a TLC model.  TLC compares the sizes of two sets before their elements."""

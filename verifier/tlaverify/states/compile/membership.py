@@ -79,13 +79,13 @@ def kind_in(w: TermCompiler, term: Term, here: CodeScope) -> Kind | None:
     return "integer" if w.kind(term, here) == "int" else None
 
 
-def member_of(s: Value) -> Callable[[Value], bool]:
+def member_of(s: Value, by_size: bool = False) -> Callable[[Value], bool]:
     """A test of membership in a constant set, as in a type invariant.
 
     It recognises elements by their form, and asks ``member`` about all other values.
     """
     fits = _recogniser(s)
-    return lambda x: fits(x) or member(x, s)
+    return lambda x: fits(x) or member(x, s, by_size)
 
 
 def _recogniser(s: Value) -> Callable[[Any], bool]:

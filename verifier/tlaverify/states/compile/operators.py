@@ -104,7 +104,7 @@ def _member(w: TermCompiler, args: Args, here: CodeScope) -> str:
         types = {type(e) for e in known} if type(known) is frozenset else set()
         x = w.value(item, here)
         if isinstance(known, LazySet):
-            return f"{w.keep(member_of(known))}({x})"
+            return f"{w.keep(member_of(known, w.like_tlc))}({x})"
         only = next(iter(types)).__name__ if len(types) == 1 else ""
         if only == "Model" or (only and w.kind(item, here) == only):
             return f"({x} in {w.keep(known)})"
