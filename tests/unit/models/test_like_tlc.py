@@ -167,3 +167,9 @@ Two == x = 2
 Counted == _Counts["Two"] = {counts}"""
     folder.module("M", body, "SPECIFICATION Spec _POSSIBLE Two POSTCONDITION Counted")
     assert folder.verify("infer M.tla") == code
+
+
+def test_what_is_no_function_to_numbers_is_no_bag(folder: Folder) -> None:
+    body = 'EXTENDS Bags\nASSUME IsABag(<<1>>) /\\ ~IsABag(<<0>>) /\\ ~IsABag(<<"a">>) /\\ ~IsABag(TRUE)'
+    folder.module("M", body, "")
+    assert folder.verify("infer M.tla") == 0

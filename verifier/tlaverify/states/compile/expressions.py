@@ -145,6 +145,8 @@ class TermCompiler:
         if isinstance(term, Let):
             return lets.let(self, term, here, self.truth)
         assert isinstance(term, Apply)
+        if (in_tlc := self._as_in_tlc(term, here)) is not None:
+            return in_tlc
         if self.facts.definition(term) is not None:
             return self._call(term, here, self.truth)
         if (standard := self.facts.standard_name(term)) in NATIVE:
@@ -191,10 +193,8 @@ class TermCompiler:
         if not isinstance(term, Apply):
             raise self.refuse(term)
         name = self.facts.standard_name(term)
-        if self.facts.in_order and name in AS_IN_TLC:
-            rule, condition = AS_IN_TLC[name]
-            self.facts.relied[condition] = None
-            return rule(self, term.args, here)
+        if (in_tlc := self._as_in_tlc(term, here)) is not None:
+            return in_tlc
         if self.facts.definition(term) is not None:
             return self._call(term, here, self.raw)
         if term.op.kind is Kind.BOUND:
@@ -209,6 +209,15 @@ class TermCompiler:
         if name not in NATIVE:
             raise self.refuse(term)
         return NATIVE[name](self, term.args, here)
+
+    def _as_in_tlc(self, term: Apply, here: CodeScope) -> str | None:
+        """The source of a call that TLC evaluates in its own way; None for other terms."""
+        name = self.facts.standard_name(term)
+        if not self.facts.in_order or name not in AS_IN_TLC:
+            return None
+        rule, condition = AS_IN_TLC[name]
+        self.facts.relied[condition] = None
+        return rule(self, term.args, here)
 
     def _is_truth(self, term: Term, here: CodeScope) -> bool:
         return isinstance(term, Apply) and term.op.kind is Kind.BOUND and here.bound[term.op].truth

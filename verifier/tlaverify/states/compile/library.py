@@ -132,6 +132,7 @@ _FOLD_ORDER: Final = "folds take the elements in TLC's order"
 _WHOLE_SEQUENCE: Final = "SelectInSubSeq counts from the start of the whole sequence, as in TLC"
 
 AS_IN_TLC: Final[dict[tuple[str, str], tuple[Rule, str]]] = {
+    ("Bags", "IsABag"): (_calls("is_bag"), "IsABag is false for all but functions to numbers, as in TLC"),
     ("BagsExt", "FoldBag"): (
         _calls("fold_bag"), "FoldBag calls its operator as TLC does, not as it is defined"
     ),
@@ -194,6 +195,12 @@ def _extreme(of: Callable[[Iterable[int]], int]) -> Callable[[Any], int]:
 def _sub_bag(bag: Any) -> frozenset[Value]:
     counts = [[(e, n) for n in range(most + 1)] for e, most in pairs(bag).items() if isinstance(most, int)]
     return frozenset(function((e, n) for e, n in row if n) for row in itertools.product(*counts))
+
+
+def _is_bag(value: Any) -> bool:
+    if not isinstance(value, tuple | Function):
+        return False
+    return all(type(count) is int and count > 0 for count in pairs(value).values())
 
 
 def _copies(bag: Any, order: Order) -> Iterator[Value]:
@@ -340,6 +347,7 @@ def library(order: Order, departures: dict[str, None]) -> dict[str, Any]:
         "set_to_seq": lambda s: tuple(order.sorted(_set(s))),
         "set_to_seqs": lambda s: frozenset(itertools.permutations(_set(s))),
         "sub_bag": _sub_bag,
+        "is_bag": _is_bag,
         "level": 0, "registers": registers, "register": register,
         "dice": RandomChoices(order, departures),
         "asserted": _asserted,
