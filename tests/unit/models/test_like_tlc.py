@@ -68,6 +68,8 @@ ACTIONS = [
     ("(\\A i \\in 1..x : y' \\in {i, 9}) /\\ (x = 0 => y' = 0)", FAILS),
     ("LET next == y' IN next = 9", FAILS),
     # values
+    ("y' = IF Cardinality([0..1 -> 1..(2000 + x)]) = (2000 + x) ^ 2 THEN 0 ELSE 9", PASSES),
+    ("y' = IF Cardinality([1..x -> {}]) = (IF x = 0 THEN 1 ELSE 0) THEN 0 ELSE 9", PASSES),
     ("y' = IF [a |-> x] \\in [1..3 -> Nat] THEN 9 ELSE 0", PASSES),
     ("y' = IF Below(x, 3) THEN 0 ELSE 9", PASSES),
     ("y' = IF Below(x, 2) THEN 0 ELSE 9", FAILS),

@@ -27,7 +27,7 @@ from tlaverify.evaluate.values import (
     pairs,
     to_text,
 )
-from tlaverify.kernel.term import Lambda, Str, Term
+from tlaverify.kernel.term import Lambda, Str, Term, is_builtin
 from tlaverify.states.compile import graphs
 from tlaverify.states.compile.views import CodeScope, Var
 from tlaverify.states.problems import PRINTED, SAMPLED, AssertionFailed, NotExplored
@@ -61,6 +61,14 @@ def _argument(w: TermCompiler, term: Term, here: CodeScope) -> str:
 
 def _finite(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
     return f"is_finite({w.raw(args[0], here)})"
+
+
+def _cardinality(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
+    """Like TLC, count the functions from one set to another without listing them."""
+    if not is_builtin(args[0], "[->]"):
+        return _calls("size")(w, args, here)
+    source, target = (_cardinality(w, (part,), here) for part in args[0].args)
+    return f"sized({target} ** {source})"
 
 
 def _assert(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
@@ -101,7 +109,7 @@ def _tlc_get(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
 
 NATIVE: Final[dict[tuple[str, str], Rule]] = {
     ("FiniteSets", "IsFiniteSet"): _finite,
-    ("FiniteSets", "Cardinality"): _calls("size"),
+    ("FiniteSets", "Cardinality"): _cardinality,
     ("TLC", ":>"): _calls("single"),
     ("TLC", "@@"): _calls("merged"),
     ("TLC", "Assert"): _assert,
