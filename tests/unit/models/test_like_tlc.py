@@ -175,3 +175,10 @@ def test_what_is_no_function_to_numbers_is_no_bag(folder: Folder) -> None:
     body = 'EXTENDS Bags\nASSUME IsABag(<<1>>) /\\ ~IsABag(<<0>>) /\\ ~IsABag(<<"a">>) /\\ ~IsABag(TRUE)'
     folder.module("M", body, "")
     assert folder.verify("infer M.tla") == 0
+
+
+@pytest.mark.parametrize(("elements", "code"), [("{0, 1, 2}", 0), ("{0, 1, 9}", 11)])
+def test_a_random_invariant_must_hold_for_all_outcomes(folder: Folder, elements: str, code: int) -> None:
+    write(folder, "y' = 0")
+    folder.edit("M.tla", "Ok == y # 9", f"Ok == y + RandomElement({elements}) # 9")
+    assert folder.gate() == code

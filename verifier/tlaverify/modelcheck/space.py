@@ -147,7 +147,7 @@ class StateSpace:
         """
         instance, state_of = self.instance, self.state
         params, values = [s for s, _ in bindings], [v for _, v in bindings]
-        function = (instance.predicate if formula else instance.function)(term, params)
+        function = (instance.steady_predicate if formula else instance.function)(term, params)
         reads = instance.reads(term)
         now, after, width = self.mask(reads.now), self.mask(reads.after), BITS * len(self.values)
         cache: dict[int, Any] = {}

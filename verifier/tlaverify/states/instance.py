@@ -202,6 +202,22 @@ class Instance:
         library = library_modules()
         return {s: d for s, d in self.definitions.items() if s.scope not in library or s in self.replaced}
 
+    def steady_predicate(self, term: Term, params: Sequence[Symbol] = ()) -> Callable[..., bool]:
+        """Like ``predicate``, but it fails rather than hold for only some outcomes of a random choice."""
+        holds = self.predicate(term, params)
+        if not self._writer.facts.random(term):
+            return holds
+        outcomes = self._writer.names["dice"].all_outcomes(lambda args: [self.call(holds, *args)])
+
+        def always(*args: Any) -> bool:
+            if not self.call(holds, *args):
+                return False
+            if not all(outcomes(args)):
+                raise Unlisted("it is false for some outcomes of a random choice")
+            return True
+
+        return always
+
     def interpretation(self) -> Interpretation:
         """The constants and definitions for the evaluator, which shares no code with generated functions."""
         return Interpretation(
