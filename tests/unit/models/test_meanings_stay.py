@@ -118,3 +118,21 @@ def test_a_toolbox_model_beside_another(folder: Folder) -> None:
         folder.copy("everyday/lease", name)
         assert folder.verify(f"infer {name}/MC.tla -p TypeOK --write") == 0
     assert folder.gate() == 0
+
+
+@pytest.mark.parametrize(
+    ("outer", "inner", "statement", "code"),
+    [
+        ("One == 1", "Cap == 0\nOne == 1", "J!Cap = One", 11),
+        ("Cap == 0\nOne == 1", "One == 1", "J!One = Cap", 11),
+        ("One == 1", "One == 1", "J!One = One", 0),
+    ],
+)
+def test_a_renaming_spares_the_same_name_in_another_module(
+    folder: Folder, outer: str, inner: str, statement: str, code: int
+) -> None:
+    folder.module("Outer", f"EXTENDS Integers\n{outer}")
+    folder.module("Inner", f"EXTENDS Integers\n{inner}")
+    folder.module("P", "EXTENDS Outer\nJ == INSTANCE Inner\nTHEOREM T == J!Cap = Cap\nBY DEF J!Cap, Cap")
+    assert folder.verify("repair P.tla --rename Cap=One --write --budget 0.1") == code
+    assert f"THEOREM T == {statement}\n" in Path("P.tla").read_text(encoding="utf-8")

@@ -65,6 +65,17 @@ def unknown_name(version: Version, error: Diagnostic) -> str:
     return quoted[1] if quoted and place.path == str(version.snapshot.path) else ""
 
 
+def _unknown_symbol(version: Version, error: Diagnostic) -> str:
+    """Like ``unknown_name``, but with the instances through which the name is reached: ``I!Op``."""
+    name = unknown_name(version, error)
+    if not name or error.code == "redefinition":
+        return name
+    place = error.annotations[0].place
+    start = version.editor.offset(place.line, place.column)
+    later = (o for o in occurrences(version.editor) if o.name == name and o.start >= start)
+    return next((o.qualifier for o in later), "") + name
+
+
 class _Follower:
     def __init__(self, bench: Workbench, version: Version, evidence: Evidence, remove: bool) -> None:
         self._bench, self._evidence, self._remove = bench, evidence, remove
@@ -74,10 +85,10 @@ class _Follower:
     def follow(self, version: Version, compare: bool, tried: frozenset[str] = frozenset()) -> Version:
         """compare: whether the prover chooses among candidates; otherwise the likeliest is taken."""
         while error := next(
-            (e for e in version.errors if unknown_name(version, e) not in ("", *tried)), None
+            (e for e in version.errors if _unknown_symbol(version, e) not in ("", *tried)), None
         ):
             name = unknown_name(version, error)
-            tried |= {name}
+            tried |= {_unknown_symbol(version, error)}
             if error.code == "redefinition":
                 paths = {annotation.place.path for annotation in error.annotations}
                 version = self._made_room(version, name, imported=len(paths) > 1) or version
@@ -91,19 +102,20 @@ class _Follower:
         usage, evidence = _Usage(version, name, self._evidence), self._evidence
         if name in named_units(version.editor.tree):  # its own error comes first
             return None
+        qualifier = _unknown_symbol(version, error).removesuffix(name)
         if name in evidence.stated:
-            return self._stated(version, name)
+            return self._stated(version, name, qualifier)
         pool = self._candidates(version, usage, error) if name not in self._own else {}
         same = [
             n for n, e in pool.items() if name in evidence.digests and _digest(e) == evidence.digests[name]
         ]
         if len(same) == 1:
-            return self._renamed(version, {name: same[0]})
+            return self._renamed(version, {name: same[0]}, qualifier)
         if usage.outside_proofs:  # nothing can confirm a candidate; this may be a typing error
             return None
         if usage.frozen:
             pool = {n: e for n, e in pool.items() if self._is_credible(version, usage, n, e)}
-        renamed = (self._renamed(version, {name: new}) for new in pool)
+        renamed = (self._renamed(version, {name: new}, qualifier) for new in pool)
         options = list(islice((v for v in renamed if _kinds(v) <= _kinds(version)), _MAX_CANDIDATES))
         if usage.frozen and len(options) > 1 and usage.expanded:
             options = []
@@ -174,7 +186,7 @@ class _Follower:
         checked = new in self._evidence.checked and not (usage.personal or usage.in_specification)
         return not known and (checked or _similarity(usage.name, new) >= _SIMILAR)
 
-    def _stated(self, version: Version, name: str) -> Version | None:
+    def _stated(self, version: Version, name: str, qualifier: str) -> Version | None:
         """Follow the user's renaming of ``name``, together with those of the names that it takes over.
 
         After ``A=B`` and ``B=C``, the old B is still defined, so no error would lead to its renaming.
@@ -185,9 +197,9 @@ class _Follower:
             name = stated[name]
         if len(names) > 1 and not _declared(version).isdisjoint(names):
             return None  # the specification is in this module, so some uses of B may already mean the new B
-        return self._renamed(version, names)
+        return self._renamed(version, names, qualifier)
 
-    def _renamed(self, version: Version, names: Mapping[str, str]) -> Version:
+    def _renamed(self, version: Version, names: Mapping[str, str], qualifier: str) -> Version:
         """The module after the renamings.  What would capture a new name gets another name first."""
         roomy = version
         for new in names.values():
@@ -196,7 +208,7 @@ class _Follower:
             if imported and new in _declared(roomy):
                 return version
         changes = (f"followed the renaming of {old} to {new}" for old, new in names.items())
-        after = self._bench.edited(roomy, renaming(roomy.editor, names), *changes)
+        after = self._bench.edited(roomy, renaming(roomy.editor, names, qualifier), *changes)
         return after if keeps_structure(version, after) else version
 
     def _made_room(self, version: Version, name: str, imported: bool) -> Version | None:
@@ -208,7 +220,8 @@ class _Follower:
         defined = imported and name in _declared(version)
         if defined and name in protected_names(version, self._evidence.outside):
             return None
-        own = [o for o in occurrences(editor) if o.name == name and (defined or o.binder is not None)]
+        plain = (o for o in occurrences(editor) if o.name == name and not o.qualifier)
+        own = [o for o in plain if defined or o.binder is not None]
         if not imported:  # the specification is in this module, and must stay
             theorems = [u for u in editor.tree.units if isinstance(u, ast.Theorem)]
             own = [o for o in own if any(editor.start(t) <= o.start < editor.end(t) for t in theorems)]

@@ -21,12 +21,14 @@ _Scope: TypeAlias = Mapping[str, int]
 class Occurrence:
     """An identifier in the text.
 
-    binder  the offset of the occurrence that binds it; None if it names something at the module's level.
+    binder     the offset of the occurrence that binds it; None if it names something at the module's level.
+    qualifier  ``I!J!`` for the Op of ``I!J!Op``, which is another symbol than a plain Op.
     """
 
     name: str
     start: int
     binder: int | None
+    qualifier: str = ""
 
     def renamed(self, new: str) -> Edit:
         return Edit(self.start, self.start + len(self.name), new)
@@ -59,9 +61,9 @@ class _Resolver:
         word = re.compile(rf"(?<![^\W_]){name}\b").search(self._editor.code, offset)
         return None if word is None else word.start()
 
-    def _use(self, name: str | None, span: ast.Span, scope: _Scope) -> None:
+    def _use(self, name: str | None, span: ast.Span, scope: _Scope, qualifier: str = "") -> None:
         if name and (start := self._start(name, span)) is not None:
-            self.found.append(Occurrence(name, start, scope.get(name)))
+            self.found.append(Occurrence(name, start, scope.get(name), qualifier))
 
     def _bind(self, name: str | None, span: ast.Span, scope: _Scope) -> _Scope:
         if not name or (start := self._start(name, span)) is None:
@@ -86,9 +88,10 @@ class _Resolver:
         match node:
             case ast.OpApp():
                 self.visit(node.path[0], scope)
-                for part in node.path[1:]:  # in ``I!Op``, Op belongs to another module
+                for i, part in enumerate(node.path[1:], 1):  # in ``I!Op``, Op belongs to another module
                     if isinstance(part, ast.Name):
-                        self._use(part.name, part.span, {})
+                        outer = (p.name if isinstance(p, ast.Name) else "" for p in node.path[:i])
+                        self._use(part.name, part.span, {}, "!".join(outer) + "!")
                     self.visit(tuple(_parts(part)), scope)
             case ast.Name() | ast.Arity() | ast.Assumption():
                 self._use(node.name, node.span, scope)

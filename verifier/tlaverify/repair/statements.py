@@ -117,9 +117,13 @@ def relabelled(text: str, level: int, labels: Mapping[str, str], deeper: int = 0
     return re.sub(r"(?<!<)<(\d+)>(\w*)", moved, text)
 
 
-def renaming(editor: ModuleEditor, names: Mapping[str, str]) -> Iterator[Edit]:
-    """The edits that rename symbols of the module's level.  Bound variables keep their names."""
-    return (o.renamed(names[o.name]) for o in occurrences(editor) if o.name in names and o.binder is None)
+def renaming(editor: ModuleEditor, names: Mapping[str, str], qualifier: str = "") -> Iterator[Edit]:
+    """The edits that rename symbols of the module's level, or of the instance ``qualifier``, such as ``I!``.
+
+    Bound variables keep their names.
+    """
+    free = (o for o in occurrences(editor) if o.binder is None and o.qualifier == qualifier)
+    return (o.renamed(names[o.name]) for o in free if o.name in names)
 
 
 @dataclass(frozen=True, slots=True)
