@@ -186,3 +186,16 @@ def test_unsatisfiable_fairness_is_found_without_a_liveness_property_or_a_model(
     assert folder.verify("infer Parcel.tla -p NeverArrives") == 11
     folder.edit("Parcel.tla", "SF_place(Deliver)", "WF_place(Deliver)")  # Return disables it again and again
     assert folder.verify("infer Parcel.tla -p NeverArrives") == 0
+
+
+@pytest.mark.parametrize(("steps", "warned"), [("Tick", True), ("Tick \\/ Finish(1)", False)])
+def test_fairness_outside_next_is_named_under_a_constraint(folder: Folder, steps: str, warned: bool) -> None:
+    body = f"""VARIABLES done, n
+Finish(i) == done = 0 /\\ done' = i /\\ n' = n
+Tick == n' = n + 1 /\\ done' = done
+Spec == done = 0 /\\ n = 0 /\\ [][{steps}]_<<done, n>> /\\ \\A i \\in {{1}} : WF_done(n >= 0 /\\ Finish(i))
+Ends == <>(done = 1)
+Few == n < 3"""
+    folder.module("M", body, "SPECIFICATION Spec PROPERTY Ends CONSTRAINT Few")
+    folder.gate()
+    assert ("Next does not allow it" in folder.output) == warned

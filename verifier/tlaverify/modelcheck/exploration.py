@@ -21,7 +21,7 @@ from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Term
 from tlaverify.modelcheck.checker import ModelChecker
 from tlaverify.modelcheck.decision import Proof
-from tlaverify.modelcheck.fairness import lacks_fair_behaviour
+from tlaverify.modelcheck.fairness import has_fair_step_outside_next, lacks_fair_behaviour
 from tlaverify.modelcheck.instances import AssumptionValues, evaluate_assumptions
 from tlaverify.modelcheck.model import FiniteModel, TlcModel, symbols_under
 from tlaverify.modelcheck.reduction import without_large_symmetry
@@ -55,6 +55,8 @@ _UNREDUCED_STATES: Final = 20_000
 """The number of states in which to look for a violation that SYMMETRY or VIEW hides."""
 _PROVED_LIVENESS_STATES: Final = 100_000
 """The size of the graph in which a proved liveness property is checked, which takes much memory."""
+_FAIRNESS_STATES: Final = 500
+"""The number of states in which to look for a fair action that Next does not allow."""
 _STATES_PER_WALK_STEP: Final = 50
 _FAULTS: Final = (ASSERTIONS, EVALUATION)
 _RUN_DEPENDENT: Final = (("TLC", "TLCGet"), ("TLC", "JavaTime"))
@@ -282,6 +284,9 @@ class Exploration:
         whole = coverage.complete and not coverage.constraints
         if whole and lacks_fair_behaviour(checker.model.instance, max_states):
             self._add_problem(FAIRNESS, NO_FAIR_BEHAVIOUR, (FAIRNESS_HINT,))
+        elif has_fair_step_outside_next(checker.model.instance, checker.some_states(_FAIRNESS_STATES)):
+            message = "an action under WF or SF is enabled in a state in which Next does not allow it"
+            self._warn(message, "no behaviour can take that step, so a property may hold vacuously")
 
     @property
     def is_violated(self) -> bool:

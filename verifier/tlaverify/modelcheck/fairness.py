@@ -12,10 +12,12 @@ from collections.abc import Sequence
 from itertools import islice
 from typing import Final
 
-from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_builtin, is_builtin_of
+from tlaverify.kernel.binders import forall, open_bind
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, is_builtin_of
 from tlaverify.modelcheck.liveness import StepTests, find_lasso
 from tlaverify.modelcheck.space import StateSpace
 from tlaverify.modelcheck.temporal import both, normal_form
+from tlaverify.states.explore import State
 from tlaverify.states.instance import Instance
 from tlaverify.states.problems import NotExplored, OutOfSteps
 from tlaverify.systems.actions import disjuncts
@@ -46,6 +48,34 @@ def looks_machine_closed(instance: Instance) -> bool:
 
 def _name(action: Term) -> Symbol | Term:
     return action.op if isinstance(action, Apply) and action.op.kind is Kind.DEFINED else action
+
+
+def has_fair_step_outside_next(instance: Instance, states: Sequence[State]) -> bool:
+    """Whether, in one of the states, an action under WF or SF is enabled although Next forbids its steps."""
+    system, definitions = instance.system, instance.own_definitions
+
+    def is_allowed(formula: Term) -> Term:
+        inner = unfold_head(formula, definitions)
+        if isinstance(inner, Bind) and inner.binder is Binder.FORALL:
+            bounds, body = open_bind(inner)
+            return forall(bounds, is_allowed(body))
+        if is_builtin(inner, "/\\"):
+            return builtin("/\\", *map(is_allowed, inner.args))
+        if not is_builtin_of(inner, ("WF_", "SF_")):
+            return builtin("TRUE")
+        step = builtin("<<>>_", inner.args[1], inner.args[0])
+        return builtin("=>", builtin("ENABLED", step), builtin("ENABLED", builtin("/\\", system.next, step)))
+
+    if looks_machine_closed(instance):
+        return False
+    instance.allow(_ITERATIONS_PER_STATE * (len(states) + _FIRST_STATES))
+    try:
+        tests = [instance.predicate(is_allowed(formula)) for formula in system.fairness]
+        return not all(instance.call(holds, state) for holds in tests for state in states)
+    except (NotExplored, OutOfSteps, RecursionError):
+        return False
+    finally:
+        instance.allow(None)
 
 
 def lacks_fair_behaviour(instance: Instance, limit: int) -> bool:
