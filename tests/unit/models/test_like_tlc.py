@@ -182,3 +182,22 @@ def test_a_random_invariant_must_hold_for_all_outcomes(folder: Folder, elements:
     write(folder, "y' = 0")
     folder.edit("M.tla", "Ok == y # 9", f"Ok == y + RandomElement({elements}) # 9")
     assert folder.gate() == code
+
+
+@pytest.mark.parametrize(
+    ("formula", "replacement", "warning"),
+    [
+        ("<><<x' = 1>>_x", "One", "an action outside []<> and <>[]"),
+        ("<>[]TRUE => TRUE", "One", "mentions no variable"),
+        ("<>(x = 1)", "Now", "by something that is not constant"),
+        ("WF_x(x' = 1) /\\ SF_x(x' = 1) /\\ [][x' = 1]_x /\\ <>[][FALSE]_x", "One", ""),
+    ],
+)
+def test_a_model_that_tlc_refuses_has_a_warning(
+    folder: Folder, formula: str, replacement: str, warning: str
+) -> None:
+    body = "CONSTANT C\nVARIABLE x\nOne == 1\nNow == x\nSpec == x = 0 /\\ [][x' = 1]_x /\\ WF_x(x' = 1)"
+    configuration = f"SPECIFICATION Spec PROPERTY Live CONSTANT C <- {replacement}"
+    folder.module("M", f"{body}\nLive == {formula}", configuration)
+    assert folder.gate() == 0
+    assert warning in folder.output if warning else "warning" not in folder.output

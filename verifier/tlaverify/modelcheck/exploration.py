@@ -37,7 +37,7 @@ from tlaverify.modelcheck.results import (
     Finding,
     Status,
 )
-from tlaverify.modelcheck.warnings import replaced_in_instances
+from tlaverify.modelcheck.warnings import replaced_in_instances, varying_constants
 from tlaverify.semantics.printing import ONE_LINE, show
 from tlaverify.semantics.program import Program
 from tlaverify.semantics.readings import first_difference, original_name, two_readings
@@ -114,6 +114,9 @@ class Exploration:
         if finite is not configured:
             message = f"SYMMETRY of {name} is not used, because it has too many permutations"
             self._warn(message, "TLC counts fewer states", "note")
+        for constant in varying_constants(finite.instance):
+            message = f"{name} replaces the constant {constant.name} by something that is not constant"
+            self._warn(message, "TLC may refuse this model")
         if not self._check_assumptions(finite):
             return
         added = evaluate_assumptions(finite.instance, assumed)

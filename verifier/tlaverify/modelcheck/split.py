@@ -9,7 +9,7 @@ from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.modelcheck.fairness import looks_machine_closed
 from tlaverify.modelcheck.temporal import Ltl, StepAtom, is_temporal, normal_form, operands, under
 from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotExplored
+from tlaverify.states.problems import CONSTANT_PROPERTY, NESTED_ACTION, NotExplored
 from tlaverify.systems.unfold import unfold_head
 
 
@@ -49,6 +49,10 @@ def split_property(instance: Instance, formula: Term) -> SplitProperty:
                 parts.always.append(body)
             else:
                 parts.rest.append(part)
+    if any(_has_action_outside_limits(instance, part) for part in parts.rest):
+        instance.note_departure(NESTED_ACTION)
+    if parts.rest and not instance.reads(formula).now:
+        instance.note_departure(CONSTANT_PROPERTY)
     return parts
 
 
@@ -69,6 +73,15 @@ def _has_bare_action(instance: Instance, formula: Ltl) -> bool:
     if isinstance(formula, StepAtom):
         return bool(instance.reads(formula.term).after)
     return formula.op in ("and", "or") and any(_has_bare_action(instance, part) for part in formula.args)
+
+
+def _has_action_outside_limits(instance: Instance, formula: Ltl) -> bool:
+    """Whether an action stands elsewhere than under ``[]<>`` or ``<>[]``."""
+    if isinstance(formula, StepAtom):
+        return bool(instance.reads(formula.term).after)
+    if under(formula, "always", "eventually") or under(formula, "eventually", "always"):
+        return False
+    return any(_has_action_outside_limits(instance, part) for part in formula.args)
 
 
 def state_predicates(instance: Instance, formulas: Iterable[Ltl]) -> Iterator[StepAtom]:

@@ -8,14 +8,15 @@ from pathlib import Path
 from tlaverify.evaluate.show import show_value
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.mentions import symbols_in, variables_in
-from tlaverify.kernel.term import Level, Symbol
-from tlaverify.modelcheck.model import TlcModel
+from tlaverify.kernel.term import Kind, Level, Symbol
+from tlaverify.modelcheck.model import TlcModel, symbols_under
 from tlaverify.modelcheck.results import Check, CheckKind
 from tlaverify.semantics.levels import level_of
 from tlaverify.semantics.naming import NamesAt
 from tlaverify.semantics.printing import ONE_LINE, show
 from tlaverify.semantics.readings import original_name
 from tlaverify.semantics.scope import Defined
+from tlaverify.states.instance import Instance
 from tlaverify.systems.system import TransitionSystem
 
 
@@ -84,6 +85,15 @@ def replaced_in_instances(model: TlcModel) -> Iterator[Diagnostic]:
                 notes=("TLC keeps the old definition in a module that INSTANCE takes in",),
                 hints=(f"{name} <- [{home}]{given.replaced.get(name, 'Other')} means the same for both",),
             )
+
+
+def varying_constants(instance: Instance) -> Iterator[Symbol]:
+    """The constants without parameters whose replacements read a variable, or ask about the run of TLC."""
+    for symbol, definition in instance.replaced.items():
+        if symbol.kind is Kind.CONSTANT and not symbol.arity:
+            used = symbols_under([definition.body], instance.definitions)
+            if any(s.kind is Kind.VARIABLE or original_name(s) == ("TLC", "TLCGet") for s in used):
+                yield symbol
 
 
 def _old_copies(model: TlcModel) -> Iterator[Diagnostic]:

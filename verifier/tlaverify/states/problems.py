@@ -15,6 +15,8 @@ INFINITE: Final = "TLC cannot enumerate an infinite set"
 REORDERED: Final = "TLC cannot read a variable before a conjunct of the form x' = e gives it a value"
 MIXED: Final = "TLC cannot build a set of values of different kinds, such as numbers and strings"
 OVERFLOW: Final = "TLC cannot calculate with numbers that need more than 32 bits"
+NESTED_ACTION: Final = "TLC cannot check a liveness property with an action outside []<> and <>[]"
+CONSTANT_PROPERTY: Final = "TLC may refuse a liveness property that mentions no variable"
 # Where TLC may have another value.
 SAMPLED: Final = "RandomSubset has too many outcomes, so only one was tried"
 COUNTED: Final = "TLC may count more witnesses of _POSSIBLE, because it generates some steps several times"
