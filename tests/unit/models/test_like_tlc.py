@@ -19,6 +19,9 @@ RECURSIVE Count(_, _), Even(_, _), Odd(_, _)
 Count(n, spare) == IF n = 0 THEN 0 ELSE Count(n - 1, Head(<<>>))
 Even(n, spare) == IF n = 0 THEN 1 ELSE Odd(n - 1, 1 \div 0)
 Odd(n, spare) == IF n = 0 THEN 0 ELSE Even(n - 1, spare)
+RECURSIVE Below(_, _), Late(_)
+Below(n, top) == IF n = 0 THEN TRUE ELSE n < top /\ Below(n - 1, top)
+Late(n) == IF n = 0 THEN TRUE ELSE Check(n) /\ Late(n - 1)
 Zero(S) == 0
 Second(a, b) == b
 Yes(p, message) == TRUE
@@ -29,6 +32,11 @@ ACTIONS = [
     # every branch of a condition, as long as a variable has no next value
     ("Check(x) /\\ y' = 0", FAILS),
     ("y' = 0 /\\ Check(x)", PASSES),
+    ("Late(x) /\\ y' = 0", FAILS),
+    ("Late(x % 2) /\\ y' = 0", PASSES),
+    ("y' = 0 /\\ Late(x)", PASSES),
+    ("[Check(x)]_x /\\ y' = 0", FAILS),
+    ("<<Check(x)>>_x /\\ y' = 0", FAILS),
     ('(TRUE \\/ Assert(x < 2, "")) /\\ y\' = 0', FAILS),
     ('Either(TRUE, Assert(x < 2, "")) /\\ y\' = 0', FAILS),
     ("(\\A j \\in {x} : j >= 0 => Check(j)) /\\ y' = 0", FAILS),
@@ -60,6 +68,12 @@ ACTIONS = [
     ("(\\A i \\in 1..x : y' \\in {i, 9}) /\\ (x = 0 => y' = 0)", FAILS),
     ("LET next == y' IN next = 9", FAILS),
     # values
+    ("y' = IF Cardinality([0..1 -> 1..(2000 + x)]) = (2000 + x) ^ 2 THEN 0 ELSE 9", PASSES),
+    ("y' = IF Cardinality([1..x -> {}]) = (IF x = 0 THEN 1 ELSE 0) THEN 0 ELSE 9", PASSES),
+    ("y' = IF [a |-> x] \\in [1..3 -> Nat] THEN 9 ELSE 0", PASSES),
+    ("y' = IF Below(x, 3) THEN 0 ELSE 9", PASSES),
+    ("y' = IF Below(x, 2) THEN 0 ELSE 9", FAILS),
+    ("y' = IF Below(x, 3) \\in {TRUE} THEN 9 ELSE 0", FAILS),
     ('y\' = IF ToString(<<"a", 1>>) = "<<\\"a\\", 1>>" THEN 0 ELSE 9', PASSES),
     ("y' = 9 * (CHOOSE r \\in [late : 0..1, early : 0..1] : r.late # r.early).early", FAILS),
     ("y' = 9 * (CHOOSE r \\in [early : 0..1, late : 0..1] : r.late # r.early).early", PASSES),
@@ -155,3 +169,35 @@ Two == x = 2
 Counted == _Counts["Two"] = {counts}"""
     folder.module("M", body, "SPECIFICATION Spec _POSSIBLE Two POSTCONDITION Counted")
     assert folder.verify("infer M.tla") == code
+
+
+def test_what_is_no_function_to_numbers_is_no_bag(folder: Folder) -> None:
+    body = 'EXTENDS Bags\nASSUME IsABag(<<1>>) /\\ ~IsABag(<<0>>) /\\ ~IsABag(<<"a">>) /\\ ~IsABag(TRUE)'
+    folder.module("M", body, "")
+    assert folder.verify("infer M.tla") == 0
+
+
+@pytest.mark.parametrize(("elements", "code"), [("{0, 1, 2}", 0), ("{0, 1, 9}", 11)])
+def test_a_random_invariant_must_hold_for_all_outcomes(folder: Folder, elements: str, code: int) -> None:
+    write(folder, "y' = 0")
+    folder.edit("M.tla", "Ok == y # 9", f"Ok == y + RandomElement({elements}) # 9")
+    assert folder.gate() == code
+
+
+@pytest.mark.parametrize(
+    ("formula", "replacement", "warning"),
+    [
+        ("<><<x' = 1>>_x", "One", "an action outside []<> and <>[]"),
+        ("<>[]TRUE => TRUE", "One", "mentions no variable"),
+        ("<>(x = 1)", "Now", "by something that is not constant"),
+        ("WF_x(x' = 1) /\\ SF_x(x' = 1) /\\ [][x' = 1]_x /\\ <>[][FALSE]_x", "One", ""),
+    ],
+)
+def test_a_model_that_tlc_refuses_has_a_warning(
+    folder: Folder, formula: str, replacement: str, warning: str
+) -> None:
+    body = "CONSTANT C\nVARIABLE x\nOne == 1\nNow == x\nSpec == x = 0 /\\ [][x' = 1]_x /\\ WF_x(x' = 1)"
+    configuration = f"SPECIFICATION Spec PROPERTY Live CONSTANT C <- {replacement}"
+    folder.module("M", f"{body}\nLive == {formula}", configuration)
+    assert folder.gate() == 0
+    assert warning in folder.output if warning else "warning" not in folder.output

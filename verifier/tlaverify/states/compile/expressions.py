@@ -145,6 +145,8 @@ class TermCompiler:
         if isinstance(term, Let):
             return lets.let(self, term, here, self.truth)
         assert isinstance(term, Apply)
+        if (in_tlc := self._as_in_tlc(term, here)) is not None:
+            return in_tlc
         if self.facts.definition(term) is not None:
             return self._call(term, here, self.truth)
         if (standard := self.facts.standard_name(term)) in NATIVE:
@@ -191,10 +193,8 @@ class TermCompiler:
         if not isinstance(term, Apply):
             raise self.refuse(term)
         name = self.facts.standard_name(term)
-        if self.facts.in_order and name in AS_IN_TLC:
-            rule, condition = AS_IN_TLC[name]
-            self.facts.relied[condition] = None
-            return rule(self, term.args, here)
+        if (in_tlc := self._as_in_tlc(term, here)) is not None:
+            return in_tlc
         if self.facts.definition(term) is not None:
             return self._call(term, here, self.raw)
         if term.op.kind is Kind.BOUND:
@@ -209,6 +209,15 @@ class TermCompiler:
         if name not in NATIVE:
             raise self.refuse(term)
         return NATIVE[name](self, term.args, here)
+
+    def _as_in_tlc(self, term: Apply, here: CodeScope) -> str | None:
+        """The source of a call that TLC evaluates in its own way; None for other terms."""
+        name = self.facts.standard_name(term)
+        if not self.facts.in_order or name not in AS_IN_TLC:
+            return None
+        rule, condition = AS_IN_TLC[name]
+        self.facts.relied[condition] = None
+        return rule(self, term.args, here)
 
     def _is_truth(self, term: Term, here: CodeScope) -> bool:
         return isinstance(term, Apply) and term.op.kind is Kind.BOUND and here.bound[term.op].truth
@@ -320,7 +329,11 @@ class TermCompiler:
         )
         return f"{var.text}({', '.join(given)})"
 
-    def _call(self, term: Apply, here: CodeScope, write: Write) -> str:
+    def recursive_call(self, term: Apply, here: CodeScope, write: Write) -> str:
+        """Like ``truth`` for a call of a recursive operator, whose body ``write`` translates as a formula."""
+        return self._call(term, here, write, write)
+
+    def _call(self, term: Apply, here: CodeScope, write: Write, write_body: Write | None = None) -> str:
         """An application of a defined operator."""
         definition = self.facts.definition(term)
         assert definition is not None
@@ -343,7 +356,7 @@ class TermCompiler:
             if here.after is None:
                 raise self.refuse(term, "it refers to the next state, which does not exist here")
             states.append(here.after.text)
-        name = self._function(definition, tuple(var for _, var in given), reads.now, reads.after)
+        name = self._function(definition, tuple(var for _, var in given), reads.now, reads.after, write_body)
         return f"{name}({', '.join([*states, *(text for text, _ in given)])})"
 
     def arguments(
@@ -375,9 +388,10 @@ class TermCompiler:
         return f"Delayed(lambda: {text})", Var("", delayed=True)
 
     def _function(
-        self, definition: Definition, given: tuple[Var, ...], now: object, after: object
+        self, definition: Definition, given: tuple[Var, ...], now: object, after: object,
+        write: Write | None = None,
     ) -> str:
-        key = (definition.symbol, given)
+        key = (definition.symbol, given, write is None)
         name = self._functions.get(key)
         if name is None:
             name = self._functions[key] = self.fresh("d")
@@ -387,7 +401,10 @@ class TermCompiler:
             try:
                 with self.source.inside(definition.symbol):
                     body, here = definition.body, self.whole_step(bound)
-                    text = self.truth(body, here) if self.facts.formula(body) else self.raw(body, here)
+                    # The callers of a recursive operator expect a value, also if the body is a formula.
+                    is_formula = self.facts.formula(body) and not definition.recursive
+                    usual = self.truth if is_formula else self.raw
+                    text = (write or usual)(body, here)
                     self.define(name, f"def {name}({', '.join([*states, *names])}):\n return {text}\n")
                 if not states and not any(v.delayed or v.raw for v in given) and _lists_subsets(body):
                     self.names[name] = lru_cache(_MEMO_SIZE)(self.names[name])

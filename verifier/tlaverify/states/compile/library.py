@@ -27,7 +27,7 @@ from tlaverify.evaluate.values import (
     pairs,
     to_text,
 )
-from tlaverify.kernel.term import Lambda, Str, Term
+from tlaverify.kernel.term import Lambda, Str, Term, is_builtin
 from tlaverify.states.compile import graphs
 from tlaverify.states.compile.views import CodeScope, Var
 from tlaverify.states.problems import PRINTED, SAMPLED, AssertionFailed, NotExplored
@@ -61,6 +61,14 @@ def _argument(w: TermCompiler, term: Term, here: CodeScope) -> str:
 
 def _finite(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
     return f"is_finite({w.raw(args[0], here)})"
+
+
+def _cardinality(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
+    """Like TLC, count the functions from one set to another without listing them."""
+    if not is_builtin(args[0], "[->]"):
+        return _calls("size")(w, args, here)
+    source, target = (_cardinality(w, (part,), here) for part in args[0].args)
+    return f"sized({target} ** {source})"
 
 
 def _assert(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
@@ -101,7 +109,7 @@ def _tlc_get(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
 
 NATIVE: Final[dict[tuple[str, str], Rule]] = {
     ("FiniteSets", "IsFiniteSet"): _finite,
-    ("FiniteSets", "Cardinality"): _calls("size"),
+    ("FiniteSets", "Cardinality"): _cardinality,
     ("TLC", ":>"): _calls("single"),
     ("TLC", "@@"): _calls("merged"),
     ("TLC", "Assert"): _assert,
@@ -132,6 +140,7 @@ _FOLD_ORDER: Final = "folds take the elements in TLC's order"
 _WHOLE_SEQUENCE: Final = "SelectInSubSeq counts from the start of the whole sequence, as in TLC"
 
 AS_IN_TLC: Final[dict[tuple[str, str], tuple[Rule, str]]] = {
+    ("Bags", "IsABag"): (_calls("is_bag"), "IsABag is false for all but functions to numbers, as in TLC"),
     ("BagsExt", "FoldBag"): (
         _calls("fold_bag"), "FoldBag calls its operator as TLC does, not as it is defined"
     ),
@@ -194,6 +203,12 @@ def _extreme(of: Callable[[Iterable[int]], int]) -> Callable[[Any], int]:
 def _sub_bag(bag: Any) -> frozenset[Value]:
     counts = [[(e, n) for n in range(most + 1)] for e, most in pairs(bag).items() if isinstance(most, int)]
     return frozenset(function((e, n) for e, n in row if n) for row in itertools.product(*counts))
+
+
+def _is_bag(value: Any) -> bool:
+    if not isinstance(value, tuple | Function):
+        return False
+    return all(type(count) is int and count > 0 for count in pairs(value).values())
 
 
 def _copies(bag: Any, order: Order) -> Iterator[Value]:
@@ -340,6 +355,7 @@ def library(order: Order, departures: dict[str, None]) -> dict[str, Any]:
         "set_to_seq": lambda s: tuple(order.sorted(_set(s))),
         "set_to_seqs": lambda s: frozenset(itertools.permutations(_set(s))),
         "sub_bag": _sub_bag,
+        "is_bag": _is_bag,
         "level": 0, "registers": registers, "register": register,
         "dice": RandomChoices(order, departures),
         "asserted": _asserted,
