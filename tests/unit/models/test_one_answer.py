@@ -197,5 +197,5 @@ Spec == done = 0 /\\ n = 0 /\\ [][{steps}]_<<done, n>> /\\ \\A i \\in {{1}} : WF
 Ends == <>(done = 1)
 Few == n < 3"""
     folder.module("M", body, "SPECIFICATION Spec PROPERTY Ends CONSTRAINT Few")
-    folder.gate()
+    assert (folder.gate() == 0) != warned
     assert ("Next does not allow it" in folder.output) == warned

@@ -21,7 +21,7 @@ from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Term
 from tlaverify.modelcheck.checker import ModelChecker
 from tlaverify.modelcheck.decision import Proof
-from tlaverify.modelcheck.fairness import has_fair_step_outside_next, lacks_fair_behaviour
+from tlaverify.modelcheck.fairness import has_fair_behaviour, has_fair_step_outside_next, lacks_fair_behaviour
 from tlaverify.modelcheck.instances import AssumptionValues, evaluate_assumptions
 from tlaverify.modelcheck.model import FiniteModel, TlcModel, symbols_under
 from tlaverify.modelcheck.reduction import without_large_symmetry
@@ -289,7 +289,10 @@ class Exploration:
             self._add_problem(FAIRNESS, NO_FAIR_BEHAVIOUR, (FAIRNESS_HINT,))
         elif has_fair_step_outside_next(checker.model.instance, checker.some_states(_FAIRNESS_STATES)):
             message = "an action under WF or SF is enabled in a state in which Next does not allow it"
-            self._warn(message, "no behaviour can take that step, so a property may hold vacuously")
+            if whole or has_fair_behaviour(checker.model.instance, _FAIRNESS_STATES):
+                self._warn(message, "no behaviour can take that step, so a property may hold vacuously")
+            else:
+                self._add_problem(FAIRNESS, f"none was found, and {message}", (FAIRNESS_HINT,))
 
     @property
     def is_violated(self) -> bool:

@@ -79,22 +79,28 @@ def has_fair_step_outside_next(instance: Instance, states: Sequence[State]) -> b
 
 
 def lacks_fair_behaviour(instance: Instance, limit: int) -> bool:
-    """Whether the instance is known to have initial states, but no behaviour that satisfies its fairness.
+    """Whether the instance is known to have initial states, but no behaviour that satisfies its fairness."""
+    return has_fair_behaviour(instance, limit) is False
+
+
+def has_fair_behaviour(instance: Instance, limit: int) -> bool | None:
+    """Whether a behaviour satisfies the fairness conditions; None if that is unknown, or without states.
 
     limit  the number of states after which the search gives up.
     """
     if not instance.system.fairness:
-        return False
+        return True
     instance.allow(_ITERATIONS_PER_STATE * (limit + _FIRST_STATES))
     try:
-        return _search(StateSpace(instance), limit) and not instance.reach.cut
+        found = _search(StateSpace(instance), limit)
     except (NotExplored, OutOfSteps, RecursionError):
-        return False
+        return None
     finally:
         instance.allow(None)
+    return None if instance.reach.cut and not found else found
 
 
-def _search(space: StateSpace, limit: int) -> bool:
+def _search(space: StateSpace, limit: int) -> bool | None:
     """Grow the graph depth first, because that soon reaches a cycle or a final state."""
     instance, tests = space.instance, StepTests(space)
     fairness = both([normal_form(instance, formula) for formula in instance.system.fairness])
@@ -113,8 +119,12 @@ def _search(space: StateSpace, limit: int) -> bool:
             if (key := stack.pop()) not in graph:
                 graph[key] = [after for after in space.successors(key) if after != key]
                 stack += graph[key]
-        if not roots or find_lasso(fairness, list(dict.fromkeys(roots)), graph, tests) is not None:
+        if not roots:
+            return None
+        if find_lasso(fairness, list(dict.fromkeys(roots)), graph, tests) is not None:
+            return True
+        if len(graph) < size:
             return False
-        if len(graph) < size or size > limit:
-            return len(graph) < size
+        if size > limit:
+            return None
         size *= _GROWTH

@@ -143,7 +143,12 @@ def quantifier(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     few = len(through) == 1 and isinstance(w.names.get(through[0].items), tuple)  # a constant set
     count = "" if few and len(w.names[through[0].items]) <= _MAX_UNCOUNTED_SIZE else "step() or "
     text = f"{word}(({count}{w.truth(body, inner)}) {' '.join(map(str, through))})"
-    return f"conclusive({text}, {word == 'any'})" if partly else text
+    if partly:
+        return f"conclusive({text}, {word == 'any'})"
+    # TLC evaluates all domains first, also those after an empty one.
+    later = {b.domain: None for b in term.bounds[1:] if b.domain and b.domain != term.bounds[0].domain}
+    risky = [w.raw(d, here) for d in later if w.like_tlc and not infinite and not w.is_total(d, here)]
+    return f"[{', '.join(risky)}, {text}][-1]" if risky else text
 
 
 def _as_action(w: TermCompiler, term: Bind) -> Term | None:

@@ -13,7 +13,8 @@ from typing import TYPE_CHECKING
 from tlaverify.kernel.binders import open_first
 from tlaverify.kernel.rewrite import expand_call
 from tlaverify.kernel.term import Apply, Bind, Binder, Let, Term, is_builtin, is_builtin_of
-from tlaverify.states.compile import binders, lets, operators
+from tlaverify.states.compile import binders, lets
+from tlaverify.states.compile.cases import cases, is_guard
 from tlaverify.states.compile.library import AS_IN_TLC, NATIVE
 from tlaverify.states.compile.views import CodeScope
 
@@ -42,7 +43,7 @@ def _parts(w: TermCompiler, term: Term) -> tuple[Term, ...]:
         return (term.body,) if term.binder is Binder.FORALL else ()
     if isinstance(term, Let):
         first, rest = open_first(term)
-        return (rest,) if first.recursive else (lets.inline(first, rest),)
+        return (first.body, rest) if first.recursive else (lets.inline(first, rest),)
     if not isinstance(term, Apply):
         return ()
     if (definition := w.facts.definition(term)) is not None:
@@ -55,12 +56,8 @@ def _parts(w: TermCompiler, term: Term) -> tuple[Term, ...]:
     if is_builtin_of(term, ("[]_", "<<>>_")):
         return term.args[:1]
     if is_builtin(term, "CASE"):
-        return tuple(part for i, part in enumerate(term.args) if not _is_guard(term, i))
+        return tuple(part for i, part in enumerate(term.args) if not is_guard(term, i))
     return term.args if is_builtin(term, "/\\") else ()
-
-
-def _is_guard(case: Apply, index: int) -> bool:
-    return index % 2 == 0 and index + 1 < len(case.args)
 
 
 def in_all_branches(w: TermCompiler, term: Term, here: CodeScope) -> str:
@@ -75,13 +72,13 @@ def in_all_branches(w: TermCompiler, term: Term, here: CodeScope) -> str:
         if any(bound.domain is None or w.is_infinite(bound.domain, here) for bound in term.bounds):
             return w.truth(term, here)
         through, inner, body = binders.loops(w, term, here)
-        cases = f"step() or {write(body, inner)} {' '.join(map(str, through))}"
-        return f"any([{cases}])" if term.binder is Binder.EXISTS else f"all({cases})"
+        each = f"step() or {write(body, inner)} {' '.join(map(str, through))}"
+        return f"any([{each}])" if term.binder is Binder.EXISTS else f"all({each})"
     if isinstance(term, Let):
         first, rest = open_first(term)
         if has_branches(w, first.body) and not first.recursive:
             return write(lets.inline(first, rest))
-        return lets.let(w, term, here, write)
+        return lets.let(w, term, here, write, write if first.recursive else None)
     assert isinstance(term, Apply)
     if (definition := w.facts.definition(term)) is not None:
         if definition.recursive:
@@ -96,7 +93,7 @@ def in_all_branches(w: TermCompiler, term: Term, here: CodeScope) -> str:
     if is_builtin(term, "IF"):
         return f"({write(args[1])} if {w.truth(args[0], here)} else {write(args[2])})"
     if is_builtin(term, "CASE"):
-        parts = [w.truth(part, here) if _is_guard(term, i) else write(part) for i, part in enumerate(args)]
-        return operators.cases(w, args, parts)
+        parts = [w.truth(part, here) if is_guard(term, i) else write(part) for i, part in enumerate(args)]
+        return cases(w, args, parts)
     parts = [write(part) + w.source.mark(part) for part in args]
     return f"any([{', '.join(parts)}])" if is_builtin(term, "\\/") else f"({'and '.join(parts)})"

@@ -13,6 +13,7 @@ from tlaverify.kernel.binders import open_first
 from tlaverify.kernel.rewrite import expand_call
 from tlaverify.kernel.term import Apply, Kind, Let, Term, is_builtin
 from tlaverify.states.compile import binders, lets
+from tlaverify.states.compile.cases import cases, is_guard
 from tlaverify.states.compile.facts import is_constructor
 from tlaverify.states.compile.library import NATIVE
 from tlaverify.states.compile.views import CodeScope
@@ -39,7 +40,25 @@ def has_lazy_entries(w: TermCompiler, term: Term, here: CodeScope) -> bool:
         return has_lazy_entries(w, expand_call(definition, term.args), here)
     if is_builtin(term, "IF"):
         return any(has_lazy_entries(w, value, here) for value in term.args[1:])
-    return is_builtin(term, "APPLY") and is_applied_lazily(w, term.args[0], here)
+    if is_builtin(term, "CASE"):
+        values = (part for i, part in enumerate(term.args) if not is_guard(term, i))
+        return any(has_lazy_entries(w, value, here) for value in values)
+    if not is_builtin(term, "APPLY"):
+        return False
+    function, argument = term.args
+    if argument in (fields := _fields(w, function)):
+        return has_lazy_entries(w, fields[argument], here)
+    return is_applied_lazily(w, function, here)
+
+
+def _fields(w: TermCompiler, record: Term) -> dict[Term, Term]:
+    """The values of the fields by name; empty unless the term is written or defined as a record."""
+    while (definition := w.facts.definition(record)) is not None and not definition.recursive:
+        assert isinstance(record, Apply)
+        record = expand_call(definition, record.args)
+    if not is_builtin(record, "REC"):
+        return {}
+    return dict(zip(record.args[::2], record.args[1::2], strict=True))
 
 
 def is_applied_lazily(w: TermCompiler, function: Term, here: CodeScope) -> bool:
@@ -65,5 +84,10 @@ def lazily(w: TermCompiler, term: Term, here: CodeScope) -> str:
     if is_builtin(term, "IF"):
         test, yes, no = term.args
         return f"({write(yes, here)} if {w.truth(test, here)} else {write(no, here)})"
+    if is_builtin(term, "CASE"):
+        parts = [(w.truth if is_guard(term, i) else write)(part, here) for i, part in enumerate(term.args)]
+        return cases(w, term.args, parts)
     function, argument = term.args
+    if argument in (fields := _fields(w, function)):  # TLC evaluates all fields
+        return f"[{', '.join(write(value, here) for value in fields.values())}][{[*fields].index(argument)}]"
     return f"apply({write(function, here)}, {w.value(argument, here)})"

@@ -15,13 +15,22 @@ from tlaverify.states.compile.views import CodeScope, Var
 if TYPE_CHECKING:
     from tlaverify.states.compile.expressions import TermCompiler
 
+_Write = Callable[[Term, CodeScope], str]
 
-def let(w: TermCompiler, term: Let, here: CodeScope, write: Callable[[Term, CodeScope], str]) -> str:
-    """Translate ``LET x == e IN b`` to ``(lambda x: b)(e)``.  ``write`` translates b."""
+
+def let(w: TermCompiler, term: Let, here: CodeScope, write: _Write, write_truth: _Write | None = None) -> str:
+    """Translate ``LET x == e IN b`` to ``(lambda x: b)(e)``.
+
+    write        translates b.
+    write_truth  translates e instead of ``w.truth``, if it is a formula with parameters.
+    """
     first, rest = open_first(term)
     if must_inline(first, rest, w.facts.definitions):
         return write(inline(first, rest), here)
-    text, var = defined(w, first, rest, here)
+    if first.params:
+        text, var = _operator(w, first, w.fresh("v"), here, write_truth or w.truth)
+    else:
+        text, var = defined(w, first, rest, here)
     return f"(lambda {var.text}: {write(rest, here.binding({first.symbol: var}))})({text})"
 
 
@@ -74,7 +83,7 @@ def defined(w: TermCompiler, d: LetDef, rest: Term, here: CodeScope) -> tuple[st
     """Translate a LET definition. Returns its source and the ``Var`` that ``rest`` uses."""
     name = w.fresh("v")
     if d.params:
-        return _operator(w, d, name, here)
+        return _operator(w, d, name, here, w.truth)
     if not w.may_be_raw(d.body, here) and (delayed := w.delayed_function(d.body, here)) is not None:
         return delayed, Var(name, delayed=True, entries=True, let=_closure(d, here))
     if w.facts.formula(d.body):
@@ -94,7 +103,7 @@ def _closure(d: LetDef, here: CodeScope) -> tuple[LetDef, dict[Symbol, Var]]:
     return d, {s: v for s, v in here.bound.items() if s in d.body.free and s not in own}
 
 
-def _operator(w: TermCompiler, d: LetDef, name: str, here: CodeScope) -> tuple[str, Var]:
+def _operator(w: TermCompiler, d: LetDef, name: str, here: CodeScope, write_truth: _Write) -> tuple[str, Var]:
     truth = w.facts.formula(d.body)
     delayed = tuple(not needed for needed in w.facts.needed(d))
     itself = Var(name, truth=truth, params=delayed, let=_closure(d, here))
@@ -102,6 +111,6 @@ def _operator(w: TermCompiler, d: LetDef, name: str, here: CodeScope) -> tuple[s
     inner = {p: Var(n, delayed=x) for p, n, x in zip(d.params, names, delayed, strict=True)}
     if d.recursive:
         inner[d.symbol] = itself
-    body = (w.truth if truth else w.value)(d.body, here.binding(inner))
+    body = (write_truth if truth else w.value)(d.body, here.binding(inner))
     text = f"lambda {', '.join(names)}: {body}"
     return (f"recursive(lambda {name}: {text})" if d.recursive else text), itself

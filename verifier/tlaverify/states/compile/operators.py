@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from typing import TYPE_CHECKING, Final, TypeAlias
 
 from tlaverify.evaluate.rules import STRICT
 from tlaverify.evaluate.values import LazySet
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Num, Str, Term, builtin, is_builtin
 from tlaverify.states.compile.binders import comprehension
+from tlaverify.states.compile.cases import cases
 from tlaverify.states.compile.entries import is_applied_lazily
 from tlaverify.states.compile.membership import kind_in, member_of
 from tlaverify.states.compile.updates import update
@@ -187,16 +188,6 @@ FORMULAS: Final[dict[str, Rule]] = {
     "ENABLED": lambda w, a, h: w.enabled(a[0], h),
 }
 """Rules for formulas; the expressions have the value True or False."""
-
-
-def cases(w: TermCompiler, args: Args, parts: Sequence[str]) -> str:
-    """A CASE from its translated parts: pairs of a test and a value, then perhaps the value for OTHER."""
-    if not w.facts.exclusive(args[: len(args) // 2 * 2 : 2]):
-        return f"case({', '.join(f'lambda: {p}' for p in parts)})"
-    out = parts[-1] if len(parts) % 2 else "no_case()"
-    for test, value in reversed(list(zip(parts[::2], parts[1::2], strict=False))):
-        out = f"({value} if {test} else {out})"
-    return out
 
 
 def _if(w: TermCompiler, args: Args, here: CodeScope) -> str:

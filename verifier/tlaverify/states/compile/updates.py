@@ -25,7 +25,7 @@ def update(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
     symbol = fresh("old")
     new = _replaced(value, old, ref(symbol), {})
     function, argument = w.value(f, here), w.value(x, here)
-    if new is value:
+    if new is value and w.is_total(value, here):  # otherwise it may have no value outside the domain
         return f"except_({function}, {argument}, {w.value(value, here)})"
     name = w.fresh("x")
     inner = w.value(new, here.binding({symbol: Var(name)}))
