@@ -148,8 +148,9 @@ class _Instance(ModuleInstance):
         """The member for a definition that keeps its symbol."""
         if self.prefix and self.captures(entry.definition.symbol):
             entry = replace(entry, info=replace(entry.info, limits=without_primes(entry.info.limits)))
-        # The text may still mention a parameter that the term has lost.
-        return replace(entry, text=self._text(entry.text)) if self.values or self.prefix else entry
+        # The text may still mention a parameter that the term has lost, or have an ENABLED of its own.
+        affected = self.values or (self.prefix and self.module.scope.declared)
+        return replace(entry, text=self._text(entry.text)) if affected else entry
 
     def reason(self, error: NotInstantiable) -> str:
         """Why a member of this instance cannot be used."""
