@@ -70,9 +70,11 @@ test-all: .venv/.dev-stamp
 
 lint: .venv/.dev-stamp
 	$(BIN)/ruff check verifier encodings obligations tests tools bench docs
+	$(BIN)/ruff format --check --quiet verifier encodings obligations tests tools bench docs
 	$(BIN)/mypy
 	$(BIN)/lint-imports
 	$(BIN)/python tools/lint_kernel.py
+	$(BIN)/python tools/lint_style.py
 
 # Every page is read again: an incremental build would miss a link whose target has gone.
 docs: .venv/.docs-stamp

@@ -162,21 +162,24 @@ def all_rows(before: Build, folder: Path, examples: Path | None, whole: bool) ->
     yield Row("specs again, nothing changed", {"CPU s": 0.45, "wall s": 0.45}, again("specs", specs))
     if examples is not None:
         two_phase = examples.resolve() / TWO_PHASE
-        yield Row("TwoPhase of tlaplus/Examples, cold", {"CPU s": 0.35, "wall s": 0.35},
-                  command("all", "--no-cache", two_phase))
+        yield Row(
+            "TwoPhase of tlaplus/Examples, cold",
+            {"CPU s": 0.35, "wall s": 0.35},
+            command("all", "--no-cache", two_phase),
+        )
         yield Row("TwoPhase again", {"CPU s": 0.45, "wall s": 0.45}, again("two-phase", two_phase))
         if whole:
-            yield Row("all of tlaplus/Examples", {"CPU s": 0.60},
-                      command("all", "--no-cache", "-q", examples.resolve() / "specifications"))
+            yield Row(
+                "all of tlaplus/Examples",
+                {"CPU s": 0.60},
+                command("all", "--no-cache", "-q", examples.resolve() / "specifications"),
+            )
 
 
 def with_failures() -> str:
     """A module with a step that is false and one that lacks a fact, among some that are proved."""
     text = module(20, "Failing")
-    for true, other in (
-        ("BY Positive DEF Inv, Up", "BY DEF Inv, Up"),
-        ("x + 2 = 2 + x", "x + 2 = 3 + x"),
-    ):
+    for true, other in (("BY Positive DEF Inv, Up", "BY DEF Inv, Up"), ("x + 2 = 2 + x", "x + 2 = 3 + x")):
         assert true in text
         text = text.replace(true, other, 1)
     return text

@@ -117,8 +117,10 @@ def cold_and_warm(flags: argparse.Namespace) -> dict[str, Any]:
             cpus.append(children_cpu() - used)
     warm = sorted(walls)[2]
     return figures | {
-        "warm_wall_s": warm, "warm_cpu_s": sorted(cpus)[2], "warm_over_cold": warm / figures["wall_s"],
-    }  # fmt: skip
+        "warm_wall_s": warm,
+        "warm_cpu_s": sorted(cpus)[2],
+        "warm_over_cold": warm / figures["wall_s"],
+    }
 
 
 def generated(sizes: list[int], jobs: int) -> dict[str, Any]:
@@ -139,13 +141,15 @@ def generated(sizes: list[int], jobs: int) -> dict[str, Any]:
             file.write_text(module(size), encoding="utf-8")
             found = median([measured([str(file)], jobs) for _ in range(AGAIN if size < 2_000 else 1)])
             assert found["proved"] == found["obligations"] == size, found
-            rows.append({
-                "obligations": size,
-                "cpu_ms": round(1000 * (found["cpu_s"] - start) / (size - least), 3),
-                "read_ms": round(1000 * found["read_s"] / size, 3),
-                "command_mb": round(found["command_mb"], 1),
-                "worker_mb": round(found["worker_mb"], 1),
-            })
+            rows.append(
+                {
+                    "obligations": size,
+                    "cpu_ms": round(1000 * (found["cpu_s"] - start) / (size - least), 3),
+                    "read_ms": round(1000 * found["read_s"] / size, 3),
+                    "command_mb": round(found["command_mb"], 1),
+                    "worker_mb": round(found["worker_mb"], 1),
+                }
+            )
     each, workers = [row["cpu_ms"] for row in rows], [row["worker_mb"] for row in rows]
     return {
         "generated": rows,
@@ -252,8 +256,12 @@ def plot(figures: dict[str, Any], file: Path) -> None:
         print("no plot: matplotlib is not installed (it is in the dev extra)")
         return
     picture, (left, right) = pyplot.subplots(1, 2, figsize=(9, 3.6))
-    parts = {"solvers": "solver_s", "encoding": "encode_s", "other work in workers": "worker_rest_s",
-             "the command": "command_s"}  # fmt: skip
+    parts = {
+        "solvers": "solver_s",
+        "encoding": "encode_s",
+        "other work in workers": "worker_rest_s",
+        "the command": "command_s",
+    }
     left.barh(list(parts), [figures[key] for key in parts.values()], color="#4477aa")
     left.set_xlabel("seconds, all processes together")
     left.set_title(f"cold run, {figures['obligations']} obligations")

@@ -58,7 +58,8 @@ MODELS = (
     Model("CacheCoherence", "Coherence", f"{strings('Cache', 8)} {strings('Value', 4)}"),
     Model("AlternatingBit", "Delivered", strings("Data", 3)),
     Model(
-        "RaftElection", "ElectionSafety",
+        "RaftElection",
+        "ElectionSafety",
         f'{strings("Server", 3)} Quorum = {{{{"s0", "s1"}}, {{"s0", "s2"}}, {{"s1", "s2"}}}} Nat <- Few',
     ),
 )
@@ -118,7 +119,8 @@ def whole_models(before: str, folder: Path) -> None:
         assert old[0] == new[0], f"{model.module}: {old[0]} states before, {new[0]} now"
         print(
             f"| {model.module} | {new[0]} | {old[1]:.1f} | {new[1]:.1f} | {new[1] / old[1]:.2f} "
-            f"| {old[2]:.0f} | {new[2]:.0f} | {new[2] / old[2]:.2f} |", flush=True,
+            f"| {old[2]:.0f} | {new[2]:.0f} | {new[2] / old[2]:.2f} |",
+            flush=True,
         )
 
 

@@ -19,7 +19,8 @@ sys.path.insert(0, str(ROOT / "tests/unit/server"))
 from wire import Editor  # type: ignore[import-not-found] # noqa: E402
 
 INVARIANT = (
-    "specs/bakery/BakeryDeconstructed.tla", "PairInv(i, j)\n\nMutex",
+    "specs/bakery/BakeryDeconstructed.tla",
+    "PairInv(i, j)\n\nMutex",
     "PairInv(i, j) /\\ number[i] >= 0\n\nMutex",
 )
 """A file, and the end of its invariant without and with one more conjunct."""

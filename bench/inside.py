@@ -32,9 +32,11 @@ def main(files: list[str]) -> None:
         solvers += min(sum(r.solver_seconds for r in results), max(0.0, children_cpu() - before - encoded))
         obligations += len(results)
         proved += sum(r.proved for r in results)
-    print(json.dumps({
-        "encoding_ms": 1000 * encoding / max(1, obligations), "solvers_s": solvers, "proved": proved,
-    }))
+    print(
+        json.dumps(
+            {"encoding_ms": 1000 * encoding / max(1, obligations), "solvers_s": solvers, "proved": proved}
+        )
+    )
 
 
 if __name__ == "__main__":

@@ -15,8 +15,14 @@ extensions = ["myst_parser", "sphinx.ext.autodoc", "site_reference"]
 
 root_doc = "docs/index"
 include_patterns = [
-    "docs/**", "specs/*/README.md", "bench/README.md", "findings/README.md", "tests/README.md",
-    "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md",
+    "docs/**",
+    "specs/*/README.md",
+    "bench/README.md",
+    "findings/README.md",
+    "tests/README.md",
+    "ARCHITECTURE.md",
+    "CHANGELOG.md",
+    "CONTRIBUTING.md",
 ]
 exclude_patterns = [".*", "build", "verifier", "encodings", "obligations"]
 

@@ -56,8 +56,14 @@ def limited(command: Sequence[str], folder: Path, seconds: int) -> tuple[int, st
     before = resource.getrusage(resource.RUSAGE_CHILDREN)
     try:
         ran = subprocess.run(
-            command, cwd=folder, capture_output=True, text=True, errors="replace", stdin=subprocess.DEVNULL,
-            check=False, timeout=8 * seconds,
+            command,
+            cwd=folder,
+            capture_output=True,
+            text=True,
+            errors="replace",
+            stdin=subprocess.DEVNULL,
+            check=False,
+            timeout=8 * seconds,
             preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_CPU, (seconds, seconds)),
         )
         code, output = ran.returncode, ran.stdout or ran.stderr

@@ -40,7 +40,9 @@ class Deletion:
         """What the step has to prove without it."""
         module = with_citations(self.program.main, [self.proof])
         return [
-            o for t in obligations_of(module, self.program) for o in t.obligations
+            o
+            for t in obligations_of(module, self.program)
+            for o in t.obligations
             if o.step == self.proof.step
         ]
 

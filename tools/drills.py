@@ -70,13 +70,23 @@ def start(folder: Path, *arguments: str, **more: str) -> subprocess.Popen[str]:
     kept = {k: v for k, v in os.environ.items() if not k.startswith("TLAVERIFY_")}
     sources = os.pathsep.join(str(ROOT / part) for part in ("verifier", "encodings", "obligations"))
     environment = {
-        **kept, "PYTHONPATH": sources, "TLAVERIFY_JOBS": "1", "TLAVERIFY_BUDGET": "0.1",
-        "TLAVERIFY_CACHE_DIR": str(folder / "cache"), **more,
-    }  # fmt: skip
+        **kept,
+        "PYTHONPATH": sources,
+        "TLAVERIFY_JOBS": "1",
+        "TLAVERIFY_BUDGET": "0.1",
+        "TLAVERIFY_CACHE_DIR": str(folder / "cache"),
+        **more,
+    }
     return subprocess.Popen(
-        [*VERIFY, *arguments], cwd=folder, env=environment, text=True, stdin=subprocess.DEVNULL,
-        stdout=subprocess.PIPE, stderr=subprocess.PIPE, start_new_session=True,
-    )  # fmt: skip
+        [*VERIFY, *arguments],
+        cwd=folder,
+        env=environment,
+        text=True,
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.PIPE,
+        start_new_session=True,
+    )
 
 
 def verdicts(text: str) -> dict[str, str]:
@@ -261,9 +271,15 @@ def main() -> int:
     kills.add_argument("--kills", type=int, default=200)
     kills.add_argument("--seed", type=int, default=0)
     throttle = drills.add_parser("throttle")
-    throttle.add_argument("--modules", nargs="+", default=[
-        "specs/paxos", "specs/bakery/BakeryData.tla", "specs/bakery/BakeryDeconstructedAtomicAuto.tla",
-    ])  # fmt: skip
+    throttle.add_argument(
+        "--modules",
+        nargs="+",
+        default=[
+            "specs/paxos",
+            "specs/bakery/BakeryData.tla",
+            "specs/bakery/BakeryDeconstructedAtomicAuto.tla",
+        ],
+    )
     throttle.add_argument("--budget", default="1")
     flags = parser.parse_args()
     if flags.drill == "kill":

@@ -34,9 +34,7 @@ it starts another.
 """
 
 
-def typing_drill(
-    folder: Path, changes: int, seed: int, say: Callable[[str], None] = print
-) -> Iterator[str]:
+def typing_drill(folder: Path, changes: int, seed: int, say: Callable[[str], None] = print) -> Iterator[str]:
     """Make so many changes, and yield what is wrong afterwards.  Linux only."""
     text = (DATA / "Gauge.tla").read_text(encoding="utf-8")
     dice = random.Random(seed)
@@ -82,9 +80,7 @@ def _at_rest(editor: Editor, uri: str) -> tuple[dict[int, str], tuple[int, int]]
     editor.check(uri, 1)
     marks = editor.marks(uri, lambda m: not {"pending", "progress"} & set(m.values()))
     at = {"line": 0, "character": 0}
-    asked = {
-        "textDocument": {"uri": uri}, "range": {"start": at, "end": at}, "context": {"diagnostics": []},
-    }  # fmt: skip
+    asked = {"textDocument": {"uri": uri}, "range": {"start": at, "end": at}, "context": {"diagnostics": []}}
     while any("Stop" in a["title"] for a in editor.request("textDocument/codeAction", asked)):
         pass
     return marks, _in_use(editor.process.pid)
@@ -93,8 +89,11 @@ def _at_rest(editor: Editor, uri: str) -> tuple[dict[int, str], tuple[int, int]]
 def _wait_for(editor: Editor, uri: str, version: int) -> None:
     """Until that version has been read."""
     editor.until(
-        lambda m: m.get("method") == "textDocument/publishDiagnostics"
-        and m["params"]["uri"] == uri and m["params"].get("version") == version
+        lambda m: (
+            m.get("method") == "textDocument/publishDiagnostics"
+            and m["params"]["uri"] == uri
+            and m["params"].get("version") == version
+        )
     )
 
 

@@ -111,7 +111,11 @@ def in_process(file: Path, name: str, arguments: argparse.Namespace) -> dict[str
     row = {"module": module, "theorem": name, "found": False, "kind": "", "cpu_s": 0.0, "proof": ""}
     try:
         done = subprocess.run(
-            command, capture_output=True, text=True, timeout=arguments.timeout, check=False,
+            command,
+            capture_output=True,
+            text=True,
+            timeout=arguments.timeout,
+            check=False,
             stdin=subprocess.DEVNULL,
         )
     except subprocess.TimeoutExpired:
@@ -148,8 +152,10 @@ def look(file: Path, name: str, arguments: argparse.Namespace) -> dict[str, Any]
         found = not attempt.open(theorem.id) and all(r.proved for r in run_or_raise(made, options, pool=pool))
     used = [resource.getrusage(who) for who in (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN)]
     return {
-        "found": found, "kind": kind(theorem.context.goal, theorem.context.definitions),
-        "cpu_s": sum(u.ru_utime + u.ru_stime for u in used), "proof": "\n".join(lines(attempt.draft)),
+        "found": found,
+        "kind": kind(theorem.context.goal, theorem.context.definitions),
+        "cpu_s": sum(u.ru_utime + u.ru_stime for u in used),
+        "proof": "\n".join(lines(attempt.draft)),
     }
 
 

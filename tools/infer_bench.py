@@ -26,8 +26,15 @@ def main(folder: Path, only: list[str]) -> int:
     for name, about in wanted.items():
         if only and name not in only:
             continue
-        words = [str(VERIFY), "infer", str(folder / f"{name}.tla"), "--property", about["property"],
-        "--jobs", "1"]
+        words = [
+            str(VERIFY),
+            "infer",
+            str(folder / f"{name}.tla"),
+            "--property",
+            about["property"],
+            "--jobs",
+            "1",
+        ]
         words += [w for formula in about.get("assume", []) for w in ("--assume", formula)]
         before = os.times()
         ran = subprocess.run(words, capture_output=True, text=True, check=False)

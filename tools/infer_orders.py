@@ -85,7 +85,8 @@ def main() -> int:
         times = [seconds for _, _, seconds in runs]
         print(
             f"{file.stem:20} {len(runs) - len(failed)} of {len(runs)} proved, median {median(times):.1f} s,"
-            f" at most {max(times):.1f} s  {', '.join(failed)}", flush=True,
+            f" at most {max(times):.1f} s  {', '.join(failed)}",
+            flush=True,
         )
         steady = steady and not failed
     return int(not steady)

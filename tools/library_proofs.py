@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Write down which theorems of the library ``tests/library`` proves, and what each proof cites.
 
-It writes ``verifier/tlaverify/library/proved.json`` and the table in ``docs/library.md``; whether the proofs
+It writes ``library/proved.json`` and the table in ``docs/library.md``; whether the proofs
 hold is what ``tests/library/test_proofs.py`` finds out.
 """
 
@@ -49,7 +49,8 @@ def proved_by(file: Path) -> dict[str, tuple[str, ...]]:
         found[theorem.id] = cited_in(theorem, found)
     return {
         name.replace("_proofs!", "!").removesuffix(SUFFIX): cited
-        for name, cited in found.items() if name.endswith(SUFFIX)
+        for name, cited in found.items()
+        if name.endswith(SUFFIX)
     }
 
 

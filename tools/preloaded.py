@@ -61,8 +61,8 @@ def command() -> str:
     atexit.register(shutil.rmtree, folder, ignore_errors=True)
     address = str(folder / "socket")
     server = subprocess.Popen(
-        [sys.executable, __file__, address], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-    )  # fmt: skip
+        [sys.executable, __file__, address], stdin=subprocess.PIPE, stdout=subprocess.PIPE
+    )
     assert server.stdin is not None and server.stdout is not None
     atexit.register(server.stdin.close)  # it ends with this process
     assert server.stdout.readline(), "the loaded process did not start"
@@ -71,7 +71,7 @@ def command() -> str:
     client.write_text(
         CLIENT.format(python=sys.executable, settings=settings, command=installed, address=address),
         encoding="utf-8",
-    )  # fmt: skip
+    )
     client.chmod(0o755)
     return str(client)
 

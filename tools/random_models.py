@@ -51,12 +51,20 @@ class Draft:
             return self.pick(*names, *names, "1", "2")
         a, b = self.number(names, depth - 1), self.number(names, self.chance.randrange(depth))
         return self.pick(
-            f"Table[{a}]", f"Table[({a} % 3) + 1]", f"Share[{a}]", f"(4 \\div {a})", f"(({a} + {b}) % 3)",
-            f"Either({self.condition(names, 0)}, {a}, {b})", f"Sum(<<{a}, {b}>>, 1)",
-            f"(IF {self.condition(names, 0)} THEN {a} ELSE {b})", f"Cardinality({{{a}, {b}}})",
-            f"[k{depth} \\in 0..2 |-> 2 \\div k{depth}][{a}]", f"Len(Tail(SubSeq(Table, 1, {a})))",
+            f"Table[{a}]",
+            f"Table[({a} % 3) + 1]",
+            f"Share[{a}]",
+            f"(4 \\div {a})",
+            f"(({a} + {b}) % 3)",
+            f"Either({self.condition(names, 0)}, {a}, {b})",
+            f"Sum(<<{a}, {b}>>, 1)",
+            f"(IF {self.condition(names, 0)} THEN {a} ELSE {b})",
+            f"Cardinality({{{a}, {b}}})",
+            f"[k{depth} \\in 0..2 |-> 2 \\div k{depth}][{a}]",
+            f"Len(Tail(SubSeq(Table, 1, {a})))",
             f"(LET v{depth} == {a} IN IF x = 0 THEN 1 ELSE v{depth})",
-            f"(CHOOSE c{depth} \\in 0..2 : c{depth} >= {a})", f"(CASE x = 0 -> {a} [] x < 3 -> {b})",
+            f"(CHOOSE c{depth} \\in 0..2 : c{depth} >= {a})",
+            f"(CASE x = 0 -> {a} [] x < 3 -> {b})",
         )
 
     def condition(self, names: tuple[str, ...] = ("x", "y"), depth: int = 1) -> str:
@@ -67,9 +75,13 @@ class Draft:
         """A formula without primes in which TLC evaluates the leaf although another case is true."""
         plain, quantified, other = leaf(("x", "y")), leaf(("x", "i")), self.condition(depth=0)
         return self.pick(
-            f"(\\E i \\in 0..2 : {quantified})", f"({other} \\/ {plain})", f"({other} => {plain})",
-            f"(\\A i \\in 1..x : x >= 0 \\/ {quantified})", f"(\\E i \\in {{x, y}} : {quantified})",
-            f"(IF {other} THEN TRUE \\/ {plain} ELSE TRUE)", f"(LET g == {other} \\/ {plain} IN g)",
+            f"(\\E i \\in 0..2 : {quantified})",
+            f"({other} \\/ {plain})",
+            f"({other} => {plain})",
+            f"(\\A i \\in 1..x : x >= 0 \\/ {quantified})",
+            f"(\\E i \\in {{x, y}} : {quantified})",
+            f"(IF {other} THEN TRUE \\/ {plain} ELSE TRUE)",
+            f"(LET g == {other} \\/ {plain} IN g)",
         )
 
     def add_guard(self, formula: str) -> None:
@@ -97,9 +109,12 @@ def add_undefined_condition(draft: Draft) -> None:
 def add_partial_assignment(draft: Draft) -> None:
     limit = draft.pick("1", "2", "N")
     draft.updates["y"] = draft.pick(
-        f"(x < {limit} => y' = 1)", f"(x < {limit} => y' = 1) /\\ (x >= {limit} => y' = 0)",
-        f"(\\A i \\in x..{limit} : i = x => y' = i)", f"(IF x < {limit} THEN y' = 0 ELSE TRUE)",
-        "(\\A i \\in 0..x : i < x \\/ y' = i)", "x = y'",
+        f"(x < {limit} => y' = 1)",
+        f"(x < {limit} => y' = 1) /\\ (x >= {limit} => y' = 0)",
+        f"(\\A i \\in x..{limit} : i = x => y' = i)",
+        f"(IF x < {limit} THEN y' = 0 ELSE TRUE)",
+        "(\\A i \\in 0..x : i < x \\/ y' = i)",
+        "x = y'",
     )
 
 
@@ -174,17 +189,30 @@ def add_property(draft: Draft) -> None:
 def add_algorithm(draft: Draft) -> None:
     test, other = draft.condition(("x", "i"), 0), draft.condition(depth=0)
     message = '"Failure of assertion at line 9, column 5."'
-    draft.algorithm = draft.chance.choice((
-        (f"with (i \\in 0..2) {{ assert {test} }}", f"\\E i \\in 0..2: Assert({test}, {message})"),
-        (f"either {{ skip }} or {{ assert {other} }}", f"(TRUE \\/ Assert({other}, {message}))"),
-        (f"if (x > 0) {{ assert {other} }}", f"IF x > 0 THEN Assert({other}, {message}) ELSE TRUE"),
-    ))
+    draft.algorithm = draft.chance.choice(
+        (
+            (f"with (i \\in 0..2) {{ assert {test} }}", f"\\E i \\in 0..2: Assert({test}, {message})"),
+            (f"either {{ skip }} or {{ assert {other} }}", f"(TRUE \\/ Assert({other}, {message}))"),
+            (f"if (x > 0) {{ assert {other} }}", f"IF x > 0 THEN Assert({other}, {message}) ELSE TRUE"),
+        )
+    )
 
 
 HAZARDS: Final = (
-    add_algorithm, add_assertion, add_undefined_value, add_undefined_condition, add_partial_assignment,
-    add_replacement, add_replacement_in_instance, add_assumption, add_constraint, add_view, add_symmetry,
-    add_random_choice, add_instance, add_property,
+    add_algorithm,
+    add_assertion,
+    add_undefined_value,
+    add_undefined_condition,
+    add_partial_assignment,
+    add_replacement,
+    add_replacement_in_instance,
+    add_assumption,
+    add_constraint,
+    add_view,
+    add_symmetry,
+    add_random_choice,
+    add_instance,
+    add_property,
 )
 
 
@@ -238,7 +266,8 @@ def _files(draft: Draft) -> dict[str, str]:
         variables, behaviour = "x, y, pc", _algorithm(draft, *draft.algorithm)
     head = [
         "EXTENDS Integers, Sequences, FiniteSets, TLC, Randomization",
-        f"CONSTANTS {', '.join(draft.constants)}", f"VARIABLES {variables}",
+        f"CONSTANTS {', '.join(draft.constants)}",
+        f"VARIABLES {variables}",
     ]
     body, files = [_OPERATORS, *behaviour], {}
     if draft.instance:

@@ -84,9 +84,11 @@ def install_as_action(source: Path, folder: Path) -> Path:
     steps = yaml.safe_load((source / "action.yml").read_text(encoding="utf-8"))["runs"]["steps"]
     (install,) = (step["run"] for step in steps if "GITHUB_PATH" in step.get("run", ""))
     runner = {
-        "GITHUB_ACTION_PATH": str(source), "GITHUB_PATH": str(folder / "path"), "RUNNER_TEMP": str(folder),
+        "GITHUB_ACTION_PATH": str(source),
+        "GITHUB_PATH": str(folder / "path"),
+        "RUNNER_TEMP": str(folder),
         "PYTHON": sys.executable,
-    }  # fmt: skip
+    }
     run("bash", "-eo", "pipefail", "-c", install, more=runner)
     command = Path((folder / "path").read_text(encoding="utf-8").strip(), "verify")
     return command.resolve().parent

@@ -84,7 +84,7 @@ def list_fields(app: Any, kind: str, name: str, value: object, options: object, 
     in_list = False
     for number, line in enumerate(lines):
         if field := DOCSTRING_FIELD.match(line):
-            lines[number] = f"- **{field[1]}**: {line[field.end():]}"
+            lines[number] = f"- **{field[1]}**: {line[field.end() :]}"
         elif in_list and line:
             lines[number] = f"  {line.lstrip()}"
         in_list = bool(field or (in_list and line))

@@ -88,9 +88,7 @@ class Specification:
 
     def variant(self, action: ast.OpDef, name: str, edits: Sequence[Edit]) -> str:
         """The text of the action under another name, after edits inside it."""
-        changed = ModuleEditor(
-            self.editor.apply([*edits, *self._renaming(action.name, name, [action])])
-        )
+        changed = ModuleEditor(self.editor.apply([*edits, *self._renaming(action.name, name, [action])]))
         return changed.source(named_units(changed.tree)[name])
 
     def new_action(self, chance: Random) -> Edited | None:
@@ -254,8 +252,12 @@ def _bound(node: ast.Node) -> Iterator[str]:
 
 
 KINDS: dict[str, Callable[[Specification, Random], Edited | None]] = {
-    "new action": Specification.new_action, "new variable": Specification.new_variable,
-    "renaming": Specification.renaming, "weaker guard": Specification.weaker_guard,
-    "stronger guard": Specification.stronger_guard, "split": Specification.split,
-    "new invariant": Specification.new_invariant, "bug": Specification.bug,
+    "new action": Specification.new_action,
+    "new variable": Specification.new_variable,
+    "renaming": Specification.renaming,
+    "weaker guard": Specification.weaker_guard,
+    "stronger guard": Specification.stronger_guard,
+    "split": Specification.split,
+    "new invariant": Specification.new_invariant,
+    "bug": Specification.bug,
 }

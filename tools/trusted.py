@@ -22,8 +22,13 @@ ROOTS = ("semantics.load", "obligations.generate", "obligations.temporal.leaf", 
 """From the text of a module to the evidence for an obligation."""
 CHECKED = {
     "kernel.rules": (
-        "encodings.horizon", "encodings.instances", "encodings.matching", "encodings.witnesses",
-        "encodings.equations", "encodings.cases", "encodings.unfold",
+        "encodings.horizon",
+        "encodings.instances",
+        "encodings.matching",
+        "encodings.witnesses",
+        "encodings.equations",
+        "encodings.cases",
+        "encodings.unfold",
     ),
     "kernel.instantiation": ("obligations.schema",),
     "encodings.lemmas": ("encodings.cardinality", "encodings.extrema", "encodings.powers"),
@@ -37,7 +42,11 @@ CHECKED = {
 }
 """The searches that trusted code calls, by the trusted module that checks their results."""
 WORDING = (
-    "kernel.diagnostic", "syntax.explain", "syntax.labels", "semantics.problems", "semantics.name_errors",
+    "kernel.diagnostic",
+    "syntax.explain",
+    "syntax.labels",
+    "semantics.problems",
+    "semantics.name_errors",
     "obligations.temporal_goals",
 )
 """Modules that only word or raise errors.  ``returned_by_wording`` shows that they return nothing else."""
@@ -49,10 +58,22 @@ RESOURCES = ("kernel.work", "kernel.garbage")
 """Modules that limit work or tune the cycle collector.  They see no terms and return nothing."""
 UNTRUSTED = (*chain.from_iterable(CHECKED.values()), *WORDING, *ADVICE, *ARBITRARY, *RESOURCES, "kernel.lint")
 ALONE = (
-    "audit.dependencies", "session.cited", "session.run", "session.results", "session.unchanged",
-    "schedule.result", "schedule.record", "schedule.sqlite_cache", "schedule.module_cache", "solvers.request",
-    "solvers.driver", "solvers.z3_engine", "solvers.cvc5_engine", "solvers.command_engine",
-    "session.certificate", "session.standing",
+    "audit.dependencies",
+    "session.cited",
+    "session.run",
+    "session.results",
+    "session.unchanged",
+    "schedule.result",
+    "schedule.record",
+    "schedule.sqlite_cache",
+    "schedule.module_cache",
+    "solvers.request",
+    "solvers.driver",
+    "solvers.z3_engine",
+    "solvers.cvc5_engine",
+    "solvers.command_engine",
+    "session.certificate",
+    "session.standing",
 )
 """Modules that read solvers' answers, store verdicts or combine them.  Their other imports only report."""
 

@@ -113,12 +113,22 @@ def serving(folder: Path) -> Iterator[str]:
     with socket.create_server(("127.0.0.1", 0)) as free:
         port = free.getsockname()[1]
     command = [
-        *_code_server(folder), "--auth", "none", "--bind-addr", f"127.0.0.1:{port}", "--disable-telemetry",
-        "--disable-update-check", "--disable-workspace-trust",
-    ]  # fmt: skip
+        *_code_server(folder),
+        "--auth",
+        "none",
+        "--bind-addr",
+        f"127.0.0.1:{port}",
+        "--disable-telemetry",
+        "--disable-update-check",
+        "--disable-workspace-trust",
+    ]
     with (folder / "code-server.log").open("w") as log:
         server = subprocess.Popen(
-            command, env=_environment(folder), stdin=subprocess.DEVNULL, stdout=log, stderr=log,
+            command,
+            env=_environment(folder),
+            stdin=subprocess.DEVNULL,
+            stdout=log,
+            stderr=log,
             start_new_session=True,
         )
         try:
@@ -238,9 +248,14 @@ def browser(folder: Path) -> Iterator[webdriver.Chrome]:
     options = webdriver.ChromeOptions()
     options.binary_location = shutil.which("chromium") or ""
     flags = [
-        "--headless=new", "--disable-gpu", "--no-first-run", "--disable-background-networking",
-        "--disable-dev-shm-usage", "--window-size=1400,900", f"--user-data-dir={folder / 'chromium'}",
-    ]  # fmt: skip
+        "--headless=new",
+        "--disable-gpu",
+        "--no-first-run",
+        "--disable-background-networking",
+        "--disable-dev-shm-usage",
+        "--window-size=1400,900",
+        f"--user-data-dir={folder / 'chromium'}",
+    ]
     if hasattr(os, "geteuid") and os.geteuid() == 0:  # Chromium does not start for root otherwise
         flags.append("--no-sandbox")
     for flag in flags:
@@ -318,9 +333,15 @@ def stages(editor: Editor, module: Path) -> Iterator[tuple[str, Callable[[], Non
         editor.command("TLA+: Focus on Current Proof Step View")
 
     yield from {
-        "open": opened, "check": checked, "hover": hovered, "type": typed, "quick-fix": mended,
-        "rename": renamed, "command": proved_by_command, "panel": panel,
-    }.items()  # fmt: skip
+        "open": opened,
+        "check": checked,
+        "hover": hovered,
+        "type": typed,
+        "quick-fix": mended,
+        "rename": renamed,
+        "command": proved_by_command,
+        "panel": panel,
+    }.items()
 
 
 def main() -> int:

@@ -176,8 +176,15 @@ class Sequents:
             return boolean(self.rng.random() < 0.6)
 
         constants: dict[Symbol, Value | Lambda | Operator] = {
-            C: number(), D: number(), S: some(), U: some(), F: table(1, number), T: table(1, some),
-            P: table(1, true), G: table(2, number), R: table(2, true),
+            C: number(),
+            D: number(),
+            S: some(),
+            U: some(),
+            F: table(1, number),
+            T: table(1, some),
+            P: table(1, true),
+            G: table(2, number),
+            R: table(2, true),
         }
         return Interpretation(constants, {V: number()}, {V: number()})
 

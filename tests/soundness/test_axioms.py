@@ -57,7 +57,9 @@ pytestmark = pytest.mark.slow
 HERE: Final = Path(__file__).parent
 INTERPRETATIONS: Final = int(os.environ.get("TLAVERIFY_INTERPRETATIONS", "2"))
 SEARCHES: Final[dict[str, Callable[..., Iterator[Fact]]]] = {
-    "extrema": extremum_facts, "powers": power_facts, "sizes": cardinality_facts,
+    "extrema": extremum_facts,
+    "powers": power_facts,
+    "sizes": cardinality_facts,
 }
 
 Definitions = Mapping[Symbol, Definition]
@@ -166,7 +168,9 @@ def _check_pass(name: str) -> None:
 def _check_recursion() -> None:
     axioms = {
         (unfolding.termination_condition, axiom.statement): obligation
-        for obligation, form, _ in prepared() for unfolding in form.recursive for axiom in unfolding.axioms
+        for obligation, form, _ in prepared()
+        for unfolding in form.recursive
+        for axiom in unfolding.axioms
     }
     noticed = 0
     for (termination, statement), obligation in axioms.items():

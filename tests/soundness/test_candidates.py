@@ -61,13 +61,39 @@ def provable(obligation: Obligation) -> bool:
 
 LARGE = (-400, -37, 12, 55, 90, 300, 1000)
 TERMS = (
-    "x", "y", "x + y", "x * y", "x - {n}", "Len(s)", "s[1]", "s[{i}]", "f[a]", "f[b]", "r.m", "v", "v'",
-    "v' - v", "x % 7",
+    "x",
+    "y",
+    "x + y",
+    "x * y",
+    "x - {n}",
+    "Len(s)",
+    "s[1]",
+    "s[{i}]",
+    "f[a]",
+    "f[b]",
+    "r.m",
+    "v",
+    "v'",
+    "v' - v",
+    "x % 7",
 )
 FACTS = (
-    "{t} < {n}", "{t} > {n}", "{t} = {u}", "{t} # {n}", "{n} \\in T", "{t} \\in T", "\\A i \\in T : i > {n}",
-    "\\A e \\in S : f[e] >= {n}", "v' = v + {n}", "Len(s) > {i}", "\\A k \\in Nat : k > {n} => k # {t}",
-    "\\E e \\in S : f[e] = {n}", "a # b", "Head(s) = {t}", "s = Append(<<x, y>>, {t})", "UNCHANGED v",
+    "{t} < {n}",
+    "{t} > {n}",
+    "{t} = {u}",
+    "{t} # {n}",
+    "{n} \\in T",
+    "{t} \\in T",
+    "\\A i \\in T : i > {n}",
+    "\\A e \\in S : f[e] >= {n}",
+    "v' = v + {n}",
+    "Len(s) > {i}",
+    "\\A k \\in Nat : k > {n} => k # {t}",
+    "\\E e \\in S : f[e] = {n}",
+    "a # b",
+    "Head(s) = {t}",
+    "s = Append(<<x, y>>, {t})",
+    "UNCHANGED v",
 )
 NEWS = (
     "NEW x \\in Int, NEW y \\in Nat, NEW s \\in Seq(Int), NEW S, NEW f \\in [S -> Int], NEW a \\in S, "

@@ -71,13 +71,20 @@ POOL: dict[str, list[Value]] = {
     "T": [*(frozenset(map(int, ns)) for ns in ((), (1,), (0, 1))), frozenset([A])],
     "p": [TRUE, FALSE, A],
     "f": [
-        function({}), function({0: 5}), (1, 0),
-        function({0: 0, 1: -1}), function({A: B}), 0,
+        function({}),
+        function({0: 5}),
+        (1, 0),
+        function({0: 0, 1: -1}),
+        function({A: B}),
+        0,
         function({n: n for n in (1, 2, 5)}),
     ],
     "r": [
-        function({"a": 1, "b": TRUE}), function({"a": -2, "b": FALSE}), function({"a": A}),
-        function({"a": 0, "b": TRUE, "c": 0}), B,
+        function({"a": 1, "b": TRUE}),
+        function({"a": -2, "b": FALSE}),
+        function({"a": A}),
+        function({"a": 0, "b": TRUE, "c": 0}),
+        B,
     ],
     "s": [*(tuple(map(int, ns)) for ns in ((), (1,), (2, 0))), (A,)],
     "v": [0, 1, 4, A],
@@ -260,7 +267,10 @@ def checking(count: int, number: int, *, shrink: bool = True) -> Callable[[], No
 
     @seed(number)
     @settings(
-        max_examples=max(1, count // 8), deadline=None, database=None, phases=phases,
+        max_examples=max(1, count // 8),
+        deadline=None,
+        database=None,
+        phases=phases,
         suppress_health_check=list(HealthCheck),
     )
     @given(theorems())

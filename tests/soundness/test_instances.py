@@ -82,9 +82,7 @@ def linear(by: list[int]) -> Operator:
     def operate(args: tuple[Value, ...]) -> Value | Undefined:
         if not all(isinstance(a, int) for a in args):
             return Undefined("an argument that is no number")
-        return (
-            by[0] + sum(n * a for n, a in zip(by[1:], args, strict=False) if isinstance(a, int))
-        )
+        return by[0] + sum(n * a for n, a in zip(by[1:], args, strict=False) if isinstance(a, int))
 
     return operate
 

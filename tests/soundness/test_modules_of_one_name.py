@@ -68,9 +68,17 @@ def test_a_nested_module_keeps_the_parameters_that_it_shares_with_the_enclosing_
     shared = "---- MODULE Shared ----\nCONSTANTS c, F(_)\n====\n"
     (tmp_path / "Shared.tla").write_text(shared, encoding="utf-8")
     lines = [
-        "---- MODULE Outer ----", "EXTENDS Shared, Integers", "ASSUME A == c = 1 /\\ F(0) = 1", "Two(a) == 2",
-        "---- MODULE Inner ----", "EXTENDS Shared", "LEMMA L == c = 1 /\\ F(0) = 1 BY A", "====",
-        f"I == INSTANCE Inner {substitution}", f"THEOREM T == {claim} BY I!L DEF Two", "====",
+        "---- MODULE Outer ----",
+        "EXTENDS Shared, Integers",
+        "ASSUME A == c = 1 /\\ F(0) = 1",
+        "Two(a) == 2",
+        "---- MODULE Inner ----",
+        "EXTENDS Shared",
+        "LEMMA L == c = 1 /\\ F(0) = 1 BY A",
+        "====",
+        f"I == INSTANCE Inner {substitution}",
+        f"THEOREM T == {claim} BY I!L DEF Two",
+        "====",
     ]
     (tmp_path / "Outer.tla").write_text("\n".join(lines), encoding="utf-8")
     assert run(["all", str(tmp_path / "Outer.tla"), "--no-cache", "-j", "1"]) == code
@@ -87,12 +95,15 @@ TWO_DECLARATIONS = {
 }
 
 
-@pytest.mark.parametrize("instance", [
-    "EXTENDS A, TLAPS\nI == INSTANCE Mid WITH y <- x",
-    "EXTENDS TLAPS\nVARIABLE y\nI == INSTANCE AB WITH x <- y",
-    "EXTENDS A, TLAPS\nI == INSTANCE AB",
-    "EXTENDS B, A, TLAPS\nI == INSTANCE AB",
-])
+@pytest.mark.parametrize(
+    "instance",
+    [
+        "EXTENDS A, TLAPS\nI == INSTANCE Mid WITH y <- x",
+        "EXTENDS TLAPS\nVARIABLE y\nI == INSTANCE AB WITH x <- y",
+        "EXTENDS A, TLAPS\nI == INSTANCE AB",
+        "EXTENDS B, A, TLAPS\nI == INSTANCE AB",
+    ],
+)
 def test_an_instance_replaces_both_parameters_of_one_name(instance: str, tmp_path: Path) -> None:
     names = "I!J!Val, I!J!Other" if "Mid" in instance else "I!Val, I!Other"
     main = f"{instance}\nTHEOREM T == FALSE BY I!L, ExpandENABLED DEF I!En, {names}"

@@ -75,7 +75,8 @@ def obligations(use: Use, folder: Path) -> tuple[Obligation, Obligation]:
 
     declared = "\n".join(use.declared.replace("@", n) for n in names if use.declared)
     (folder / "M.tla").write_text(
-        "---- MODULE M ----\nEXTENDS Integers, Sequences\nCONSTANTS S, a, b, r, f\n" + declared
+        "---- MODULE M ----\nEXTENDS Integers, Sequences\nCONSTANTS S, a, b, r, f\n"
+        + declared
         + f"\nFacts ==\n{of_all(use.fact)}\n  /\\ a \\in S /\\ b \\in S /\\ a # b\n"
         + "THEOREM Wrong == Facts => FALSE BY DEF Facts\n"
         + f"THEOREM Right == Facts =>\n{of_all(use.follows)}\n  BY DEF Facts\n====\n",

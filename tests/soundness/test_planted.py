@@ -26,7 +26,8 @@ MISTAKES = {
     "functions that agree are equal whatever their domains": ("(= (dom! f) (dom! g))", "true"),
     "what agrees on a domain is a function": ("(isfcn! f) (isfcn! g)", "true true"),
     "every value is an integer": (
-        "(=> (isint! x) (= (i2u! (u2i! x)) x))", "(and (isint! x) (= (i2u! (u2i! x)) x))"
+        "(=> (isint! x) (= (i2u! (u2i! x)) x))",
+        "(and (isint! x) (= (i2u! (u2i! x)) x))",
     ),
     "an interval has no lower end": ("(<= a (u2i! x))", "true"),
 }

@@ -94,7 +94,10 @@ def run_on(root: Path, *, shrink: bool = False) -> subprocess.CompletedProcess[s
     program = f"import test_differential as t; t.{check}(); print(dict(t.FOUND))"
     paths = os.pathsep.join((str(root), str(HERE)))
     return subprocess.run(
-        [sys.executable, "-c", program], capture_output=True, text=True, check=False,
+        [sys.executable, "-c", program],
+        capture_output=True,
+        text=True,
+        check=False,
         env={**os.environ, "PYTHONPATH": paths, "TLAVERIFY_RANDOM_BUDGET": "0.02"},
     )
 

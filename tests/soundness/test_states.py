@@ -54,7 +54,10 @@ def listed(module: ModuleInfo, obligation: Obligation, meaning: Interpretation) 
 def test_random_formulas(tmp_path: Path) -> None:
     @seed(0)
     @settings(
-        max_examples=120, deadline=None, database=None, phases=(Phase.generate, Phase.shrink),
+        max_examples=120,
+        deadline=None,
+        database=None,
+        phases=(Phase.generate, Phase.shrink),
         suppress_health_check=list(HealthCheck),
     )
     @given(theorems())
@@ -84,5 +87,3 @@ def test_random_formulas(tmp_path: Path) -> None:
     check()
     assert FOUND["listed"] >= 500, FOUND
     assert FOUND["listed"] >= 0.5 * FOUND["known"], FOUND
-
-

@@ -20,11 +20,20 @@ from tlaverify.systems.unread import without_unread
 
 PROTOCOLS = Path(__file__).parents[2] / "specs" / "protocols"
 PROPERTIES = {
-    "AlternatingBit": "Delivered", "CacheCoherence": "Coherence", "ChainReplication": "NothingLost",
-    "Lease": "OneUser", "Paxos": "Agreement", "PrimaryBackup": "NothingLost",
-    "RaftElection": "ElectionSafety", "RaftLog": "OneLog", "ReadersWriters": "Exclusion",
-    "RingElection": "OneLeader", "ShardedStore": "OneServer", "Termination": "Correct",
-    "TicketLock": "MutualExclusion", "TwoPhaseRecovery": "Agreement",
+    "AlternatingBit": "Delivered",
+    "CacheCoherence": "Coherence",
+    "ChainReplication": "NothingLost",
+    "Lease": "OneUser",
+    "Paxos": "Agreement",
+    "PrimaryBackup": "NothingLost",
+    "RaftElection": "ElectionSafety",
+    "RaftLog": "OneLog",
+    "ReadersWriters": "Exclusion",
+    "RingElection": "OneLeader",
+    "ShardedStore": "OneServer",
+    "Termination": "Correct",
+    "TicketLock": "MutualExclusion",
+    "TwoPhaseRecovery": "Agreement",
 }
 SPEC = r"Spec == Init /\ [][Next]_vars"
 UNUSED = """RECURSIVE Countdown(_)

@@ -107,7 +107,8 @@ class Context:
         inner = self.enter(statement).env
         named = {
             reference: Closure((), part, inner)
-            for reference, part in parts_of(name, statement) if isinstance(part, Node)
+            for reference, part in parts_of(name, statement)
+            if isinstance(part, Node)
         }
         return replace(self, env={**self.env, **named})
 

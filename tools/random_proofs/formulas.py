@@ -20,8 +20,12 @@ class Signature(NamedTuple):
 
 VALUE, FORMULA = Signature("v"), Signature("f")
 _NAMES: Final = {
-    VALUE: "x y c d n m k", FORMULA: "A B C D", Signature("f", "v"): "P Q", Signature("v", "v"): "F G",
-    Signature("f", "vv"): "R", Signature("f", "f"): "Op",
+    VALUE: "x y c d n m k",
+    FORMULA: "A B C D",
+    Signature("f", "v"): "P Q",
+    Signature("v", "v"): "F G",
+    Signature("f", "vv"): "R",
+    Signature("f", "f"): "Op",
 }
 _AWKWARD: Final = {
     **dict.fromkeys(("and", "or", "not", "ite"), 15),
@@ -31,22 +35,54 @@ _AWKWARD: Final = {
 """Names that mean something in SMT-LIB, or that resemble generated names, with weights."""
 _OPERATORS: Final = (
     # the sort of the result, the operator, the sorts of its arguments, its level, its weight
-    ("f", "=", "vv", CONSTANT, 5), ("f", "in", "v", CONSTANT, 1), ("f", "~", "f", CONSTANT, 2),
-    ("f", "/\\", "ff", CONSTANT, 2), ("f", "\\/", "ff", CONSTANT, 1), ("f", "=>", "ff", CONSTANT, 2),
-    ("f", "<=>", "ff", CONSTANT, 1), ("f", "\\A", "f", CONSTANT, 2), ("f", "\\E", "f", CONSTANT, 1),
-    ("f", "\\A in", "f", CONSTANT, 1), ("f", "\\E in", "f", CONSTANT, 1), ("f", "ENABLED", "f", STATE, 2),
-    ("f", "'", "f", ACTION, 2), ("f", "UNCHANGED", "v", ACTION, 2), ("f", "[]", "f", TEMPORAL, 8),
-    ("f", "<>", "f", TEMPORAL, 3), ("f", "~>", "ff", TEMPORAL, 1), ("f", "[][]_", "fv", TEMPORAL, 2),
-    ("f", "<><<>>_", "fv", TEMPORAL, 1), ("f", "WF", "fv", TEMPORAL, 1), ("f", "SF", "fv", TEMPORAL, 1),
-    ("v", "IF", "fvv", CONSTANT, 1), ("v", "CHOOSE", "f", CONSTANT, 1), ("v", "'", "v", ACTION, 5),
+    ("f", "=", "vv", CONSTANT, 5),
+    ("f", "in", "v", CONSTANT, 1),
+    ("f", "~", "f", CONSTANT, 2),
+    ("f", "/\\", "ff", CONSTANT, 2),
+    ("f", "\\/", "ff", CONSTANT, 1),
+    ("f", "=>", "ff", CONSTANT, 2),
+    ("f", "<=>", "ff", CONSTANT, 1),
+    ("f", "\\A", "f", CONSTANT, 2),
+    ("f", "\\E", "f", CONSTANT, 1),
+    ("f", "\\A in", "f", CONSTANT, 1),
+    ("f", "\\E in", "f", CONSTANT, 1),
+    ("f", "ENABLED", "f", STATE, 2),
+    ("f", "'", "f", ACTION, 2),
+    ("f", "UNCHANGED", "v", ACTION, 2),
+    ("f", "[]", "f", TEMPORAL, 8),
+    ("f", "<>", "f", TEMPORAL, 3),
+    ("f", "~>", "ff", TEMPORAL, 1),
+    ("f", "[][]_", "fv", TEMPORAL, 2),
+    ("f", "<><<>>_", "fv", TEMPORAL, 1),
+    ("f", "WF", "fv", TEMPORAL, 1),
+    ("f", "SF", "fv", TEMPORAL, 1),
+    ("v", "IF", "fvv", CONSTANT, 1),
+    ("v", "CHOOSE", "f", CONSTANT, 1),
+    ("v", "'", "v", ACTION, 5),
 )
 _ARGUMENT_LEVELS: Final = {
-    "ENABLED": ACTION, "'": STATE, "UNCHANGED": STATE, "[]": STATE, "<>": STATE, "~>": STATE,
-    "[][]_": ACTION, "<><<>>_": ACTION, "WF": ACTION, "SF": ACTION,
+    "ENABLED": ACTION,
+    "'": STATE,
+    "UNCHANGED": STATE,
+    "[]": STATE,
+    "<>": STATE,
+    "~>": STATE,
+    "[][]_": ACTION,
+    "<><<>>_": ACTION,
+    "WF": ACTION,
+    "SF": ACTION,
 }
 _PREFIXES: Final = {
-    "[]": 3, "<>": 1, "'": 2, "~": 1, "ENABLED": 1, "ENABLED '": 1, "~ ENABLED ~": 1, "~ ENABLED ~ '": 1,
-    "[] <>": 0.5, "<> []": 0.5,
+    "[]": 3,
+    "<>": 1,
+    "'": 2,
+    "~": 1,
+    "ENABLED": 1,
+    "ENABLED '": 1,
+    "~ ENABLED ~": 1,
+    "~ ENABLED ~ '": 1,
+    "[] <>": 0.5,
+    "<> []": 0.5,
 }
 """The modalities of TLA+, with weights: "always", "in the next state", "in every next state" and so on."""
 _CHANGES: Final = {"take a part": 4, "add a prefix": 5, "combine": 2, "replace a part": 2}

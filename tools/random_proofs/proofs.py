@@ -14,15 +14,7 @@ from typing import Final
 from random_proofs.contexts import as_formula, parts_of
 from random_proofs.dice import Dice
 from random_proofs.formulas import FORMULA, VALUE, Signature
-from random_proofs.semantics import (
-    ACTION,
-    CONSTANT,
-    TEMPORAL,
-    Closure,
-    IllFormed,
-    Value,
-    evaluate,
-)
+from random_proofs.semantics import ACTION, CONSTANT, TEMPORAL, Closure, IllFormed, Value, evaluate
 from random_proofs.statements import Fact, Scope, Statements, is_small, retry
 from random_proofs.trees import (
     By,
@@ -38,7 +30,11 @@ from random_proofs.trees import (
 
 _LITERALS: Final = [("0", "1")] * 12 + [('"a"', '"b"'), ('""', '" "'), ('"a\tb"', '"a b"'), ('"\\""', '"|"')]
 _DEFINITIONS: Final = {
-    FORMULA: 8, VALUE: 1, Signature("f", "v"): 3, Signature("v", "v"): 1, Signature("f", "f"): 1,
+    FORMULA: 8,
+    VALUE: 1,
+    Signature("f", "v"): 3,
+    Signature("v", "v"): 1,
+    Signature("f", "f"): 1,
     Signature("f", "vv"): 0.5,
 }
 _UNITS: Final = {"THEOREM": 1, "DEFINE": 3, "DECLARE": 1, "ASSUME": 1}

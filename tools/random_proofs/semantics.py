@@ -182,10 +182,22 @@ def evaluate(node: Node, env: Env, time: _Time = _START) -> Value:
 
 
 _RULES: Final[dict[str, Callable[..., int]]] = {
-    "TRUE": lambda: ALL, "FALSE": lambda: 0, "0": lambda: 0, "1": lambda: ALL, "label": lambda a: a,
-    "~": lambda a: ALL ^ a, "/\\": and_, "\\/": or_, "=>": lambda a, b: (ALL ^ a) | b,
-    "<=>": _equal, "=": _equal, "in": lambda a: _equal(a, a & ALL), "IF": _choose,
-    "[]": always, "<>": _eventually, "~>": lambda a, b: always((ALL ^ a) | _eventually(b)),
+    "TRUE": lambda: ALL,
+    "FALSE": lambda: 0,
+    "0": lambda: 0,
+    "1": lambda: ALL,
+    "label": lambda a: a,
+    "~": lambda a: ALL ^ a,
+    "/\\": and_,
+    "\\/": or_,
+    "=>": lambda a, b: (ALL ^ a) | b,
+    "<=>": _equal,
+    "=": _equal,
+    "in": lambda a: _equal(a, a & ALL),
+    "IF": _choose,
+    "[]": always,
+    "<>": _eventually,
+    "~>": lambda a, b: always((ALL ^ a) | _eventually(b)),
 }
 
 

@@ -12,31 +12,22 @@ from typing import Final, TypeVar
 from random_proofs.contexts import Context, as_formula
 from random_proofs.dice import Dice
 from random_proofs.formulas import FORMULA, VALUE, Formulas, Signature
-from random_proofs.semantics import (
-    ACTION,
-    ALL,
-    CONSTANT,
-    STATE,
-    TEMPORAL,
-    IllFormed,
-    always,
-    evaluate,
-    shift,
-)
-from random_proofs.trees import (
-    Declaration,
-    Node,
-    Sequent,
-    make_node,
-    substitute_names,
-)
+from random_proofs.semantics import ACTION, ALL, CONSTANT, STATE, TEMPORAL, IllFormed, always, evaluate, shift
+from random_proofs.trees import Declaration, Node, Sequent, make_node, substitute_names
 
 T = TypeVar("T")
 
 _DECLARATIONS: Final = {
-    ("CONSTANT", VALUE): 6, ("CONSTANT", FORMULA): 1, ("CONSTANT", Signature("f", "v")): 3,
-    ("CONSTANT", Signature("v", "v")): 2, ("CONSTANT", Signature("f", "vv")): 1, ("VARIABLE", VALUE): 1,
-    ("STATE", VALUE): 0.5, ("STATE", FORMULA): 1, ("STATE", Signature("f", "v")): 0.5, ("ACTION", FORMULA): 1,
+    ("CONSTANT", VALUE): 6,
+    ("CONSTANT", FORMULA): 1,
+    ("CONSTANT", Signature("f", "v")): 3,
+    ("CONSTANT", Signature("v", "v")): 2,
+    ("CONSTANT", Signature("f", "vv")): 1,
+    ("VARIABLE", VALUE): 1,
+    ("STATE", VALUE): 0.5,
+    ("STATE", FORMULA): 1,
+    ("STATE", Signature("f", "v")): 0.5,
+    ("ACTION", FORMULA): 1,
     ("TEMPORAL", FORMULA): 1,
 }
 _LEVELS: Final = {CONSTANT: 1, STATE: 2, ACTION: 1, TEMPORAL: 2}
@@ -227,7 +218,8 @@ class Statements:
         """An earlier statement with random expressions of any level for its NEW symbols."""
         values = {
             symbol.name: self._formulas.make_definition(symbol.name, self._names(scope), scope.earlier)
-            for symbol in schema.context if isinstance(symbol, Declaration)
+            for symbol in schema.context
+            if isinstance(symbol, Declaration)
         }
         assumptions = (as_formula(e) for e in schema.context if not isinstance(e, Declaration))
         context = tuple(substitute_names(formula, values) for formula in assumptions)
@@ -238,7 +230,8 @@ class Statements:
     def _make_statement(self, scope: Scope, name: str) -> tuple[Sequent, tuple[str, ...]]:
         """A statement, and the schema that it is an instance of, if any."""
         schemas = [
-            (fact.name, fact.statement) for fact in scope.facts
+            (fact.name, fact.statement)
+            for fact in scope.facts
             if fact.statement and any(isinstance(element, Declaration) for element in fact.statement.context)
         ]
         if schemas and self._dice.uses("schema", 0.2):

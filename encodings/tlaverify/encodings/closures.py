@@ -56,7 +56,12 @@ class Closures:
         self._names[key] = name
         params = tuple(parts.values())
         return LiftedTerm(
-            smt.app(name, tuple(parts), U), smt.app(name, params, U), params, own, shapes, known is None
+            term=smt.app(name, tuple(parts), U),
+            shape=smt.app(name, params, U),
+            params=params,
+            x=own,
+            bodies=shapes,
+            fresh=known is None,
         )
 
 

@@ -189,7 +189,10 @@ def _prepared(obligation: Obligation) -> Prepared | OutOfWork:
 
 
 def _scripts(
-    goal: OpenSequent, definitions: Mapping[Symbol, Definition], options: FormOptions, stating: Stating,
+    goal: OpenSequent,
+    definitions: Mapping[Symbol, Definition],
+    options: FormOptions,
+    stating: Stating,
     numeric: bool = False,
 ) -> list[str]:
     out: list[str] = []

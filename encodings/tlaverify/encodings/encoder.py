@@ -316,9 +316,7 @@ class Encoder(Vocabulary):
             universal, hint, domain, lambda v: self.quantify(universal, tuple(rest), body, (*done, v))
         )
 
-    def each(
-        self, universal: bool, hint: str, domain: Value | None, body: Callable[[Value], Expr]
-    ) -> Expr:
+    def each(self, universal: bool, hint: str, domain: Value | None, body: Callable[[Value], Expr]) -> Expr:
         """Like ``quantify``, for a single set."""
         parts: list[Expr] = []
         if isinstance(domain, IteVal):

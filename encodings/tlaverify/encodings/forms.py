@@ -85,10 +85,7 @@ def match(enc: Encoder, t: Type, v: Value) -> tuple[Expr, tuple[Expr, ...]]:
             return smt.conj((smt.not_(v.test), g2)), l2
         if g2 == FALSE:
             return smt.conj((v.test, g1)), l1
-        return (
-            smt.ite(v.test, g1, g2),
-            tuple(smt.ite(v.test, a, b) for a, b in zip(l1, l2, strict=True)),
-        )
+        return (smt.ite(v.test, g1, g2), tuple(smt.ite(v.test, a, b) for a, b in zip(l1, l2, strict=True)))
     match t:
         case IntT():
             if isinstance(v, IntVal):

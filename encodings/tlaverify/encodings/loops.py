@@ -51,9 +51,11 @@ def _closure_triggers(guards: list[Expr], wanted: frozenset[Expr], core: list[Ex
     (atom,) = core
     fed = [g for g in guards if g.name == atom.name and _recurs(g, wanted, atom)]
     return [
-        a for g in fed for a, b in zip(atom.args, g.args, strict=True)
+        a
+        for g in fed
+        for a, b in zip(atom.args, g.args, strict=True)
         if a != b and a.op is smt.APPLY and a.free & wanted and _plain(a)
-    ][:_MAX_TRIGGERS]  # fmt: skip
+    ][:_MAX_TRIGGERS]
 
 
 def _collect_candidates(e: Expr, wanted: frozenset[Expr], found: dict[Expr, None]) -> None:

@@ -53,7 +53,8 @@ def _numeric_part(e: Expr) -> Expr | None:
 
 def _is_numeric(e: Expr) -> bool:
     return all(
-        part.sort in (INT, BOOL) and not (part.op is smt.APPLY and part.args)
+        part.sort in (INT, BOOL)
+        and not (part.op is smt.APPLY and part.args)
         and all(b.sort in (INT, BOOL) for b in part.bound)
         for part in _parts(e)
     )

@@ -61,7 +61,10 @@ class SharedPrefix:
         self._alternatives: Final[dict[Symbol, int]] = {}
 
     def scripts(
-        self, goal: OpenSequent, definitions: Mapping[Symbol, Definition], stating: Stating = EVERYTHING,
+        self,
+        goal: OpenSequent,
+        definitions: Mapping[Symbol, Definition],
+        stating: Stating = EVERYTHING,
         numeric: bool = False,
     ) -> list[str | OpenSequent]:
         """The scripts for a sequent: one for each combination of types of the constants with several types.
@@ -90,7 +93,11 @@ class SharedPrefix:
         self._truncate(0)
 
     def _script(
-        self, goal: OpenSequent, confinement: Confinement, choice: Mapping[Symbol, int], stating: Stating,
+        self,
+        goal: OpenSequent,
+        confinement: Confinement,
+        choice: Mapping[Symbol, int],
+        stating: Stating,
         numeric: bool,
     ) -> tuple[str | OpenSequent, dict[Symbol, int]]:
         """The script (or sequent) for the types in ``choice``, and the number of types of each constant."""

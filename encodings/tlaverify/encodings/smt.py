@@ -116,7 +116,7 @@ class Expr:
 
     def with_args(self, args: tuple[Expr, ...]) -> Expr:
         """The same operator, symbol or quantifier with other arguments.  Nothing is simplified."""
-        return Expr(self.op, args, self.sort, self.name, self.bound, self.pats)
+        return Expr(self.op, args, self.sort, self.name, self.bound, pats=self.pats)
 
 
 _COMPARING: Final = frozenset((LE, EQ, NOT))
@@ -373,7 +373,7 @@ def quantified(
     kind: Op, body: Expr, bound: tuple[Expr, ...], pats: tuple[tuple[Expr, ...], ...] = ()
 ) -> Expr:
     """The quantifier FORALL or EXISTS over at least one variable.  Nothing is simplified."""
-    return Expr(kind, (body,), BOOL, "", bound, pats)
+    return Expr(op=kind, args=(body,), sort=BOOL, name="", bound=bound, pats=pats)
 
 
 def _quantify(kind: Op, bound: tuple[Expr, ...], body: Expr, pats: tuple[tuple[Expr, ...], ...]) -> Expr:

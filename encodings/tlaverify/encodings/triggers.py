@@ -90,9 +90,7 @@ def _body_triggers(
     return ()
 
 
-def _other_triggers(
-    body: Expr, wanted: frozenset[Expr], chosen: list[Expr]
-) -> tuple[tuple[Expr, ...], ...]:
+def _other_triggers(body: Expr, wanted: frozenset[Expr], chosen: list[Expr]) -> tuple[tuple[Expr, ...], ...]:
     """Further triggers: terms with a defined operator and all variables, so that lemmas apply to them.
 
     Also ``app!(f, x)`` if the guard is ``x \\in DOMAIN f``.

@@ -42,9 +42,16 @@ class Vocabulary(Knowledge):
 
     def tables(self) -> tuple[dict[Any, Any], ...]:
         return (
-            self.signature, self.axioms, self.strings, self.theories, self.tuples, self.formed_terms,
-            self.closed_terms, *self.names.tables, *self._closures.tables,
-        )  # fmt: skip
+            self.signature,
+            self.axioms,
+            self.strings,
+            self.theories,
+            self.tuples,
+            self.formed_terms,
+            self.closed_terms,
+            *self.names.tables,
+            *self._closures.tables,
+        )
 
     @contextmanager
     def forming(self) -> Iterator[None]:
@@ -125,9 +132,7 @@ class Vocabulary(Knowledge):
         if name not in self.signature:
             bound = tuple(smt.var(f"f{i}", U) for i in range(n))
             e = self.call(name, bound, U)
-            facts = [
-                smt.eq(self.app_u(e, self.int_u(smt.integer(i + 1))), b) for i, b in enumerate(bound)
-            ]
+            facts = [smt.eq(self.app_u(e, self.int_u(smt.integer(i + 1))), b) for i, b in enumerate(bound)]
             facts += [
                 self.is_fcn_u(e),
                 smt.eq(self.dom_u(e), self.interval_u(smt.integer(1), smt.integer(n))),

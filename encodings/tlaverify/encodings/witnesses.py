@@ -52,7 +52,8 @@ def _negated_instances(fact: Fact, possible: Sequence[Term]) -> Iterator[Fact]:
         return
     guards = [
         builtin("\\in", Apply(b.symbol), b.domain)
-        for b in bounds if b.domain is not None and b.symbol in variables
+        for b in bounds
+        if b.domain is not None and b.symbol in variables
     ]
     parts = [p for p in (*conjuncts(body), *guards) if not p.free.isdisjoint(variables)]
     parts.sort(key=lambda p: -len(p.free & variables))

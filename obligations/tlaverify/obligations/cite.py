@@ -20,8 +20,12 @@ from tlaverify.syntax import ast
 
 
 def cite(
-    context: Context, facts: Sequence[ast.Expr], defs: Sequence[ast.OpApp], only: bool,
-    step: str, emitter: Emitter,
+    context: Context,
+    facts: Sequence[ast.Expr],
+    defs: Sequence[ast.OpApp],
+    only: bool,
+    step: str,
+    emitter: Emitter,
 ) -> Context:
     """The context with ``facts`` usable and ``defs`` visible.
 
@@ -58,8 +62,10 @@ def _cite_one(context: Context, fact: ast.Expr, number: int, step: str, emitter:
             )
         case FormulaFact(formula=formula):
             if isinstance(formula, Sequent):
-                return _cite_sequent(context, formula, number, step, place, emitter)
-            return _cite_formula(context, formula, number, step, place, emitter)
+                return _cite_sequent(
+                    context, sequent=formula, number=number, step=step, place=place, emitter=emitter
+                )
+            return _cite_formula(context, formula, number, step, place, emitter=emitter)
 
 
 def _refuse_own_theorem(scope: Scope, fact: ast.Expr, place: Place) -> None:

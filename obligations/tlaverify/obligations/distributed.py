@@ -33,7 +33,11 @@ class Distributor:
     """
 
     def __init__(
-        self, definitions: Mapping[Symbol, Definition], visible: frozenset[Symbol], *, enabled: bool,
+        self,
+        definitions: Mapping[Symbol, Definition],
+        visible: frozenset[Symbol],
+        *,
+        enabled: bool,
         composition: bool = False,
     ) -> None:
         self._definitions = definitions

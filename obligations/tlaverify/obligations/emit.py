@@ -81,8 +81,17 @@ class Emitter:
         """Add the obligation of a step with an error; its result is that error."""
         self.obligations.append(
             Obligation(
-                self._name(f"{step}/{kind}"), step, kind, place, context.scope.declared, (), context.goal,
-                context.definitions, frozenset(), refused=why, names=NamesAt(context.scope),
+                id=self._name(f"{step}/{kind}"),
+                step=step,
+                kind=kind,
+                place=place,
+                declared=context.scope.declared,
+                hypotheses=(),
+                goal=context.goal,
+                definitions=context.definitions,
+                visible=frozenset(),
+                refused=why,
+                names=NamesAt(context.scope),
             )
         )
 

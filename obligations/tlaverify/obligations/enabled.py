@@ -85,8 +85,11 @@ def _expanded_action(action: Term, definitions: Mapping[Symbol, Definition]) -> 
     while True:
         out = expand_enabled(Expander(definitions, shown).expand(action), definitions)
         out = distribute_prime(expand_actions(out), definitions)
-        primed = {t.args[0].op for t in subterms(out) if is_builtin(t, "'")
-                  and isinstance(t.args[0], Apply) and t.args[0].op.kind is Kind.DEFINED}
+        primed = {
+            t.args[0].op
+            for t in subterms(out)
+            if is_builtin(t, "'") and isinstance(t.args[0], Apply) and t.args[0].op.kind is Kind.DEFINED
+        }
         if primed <= shown:
             return out
         shown |= primed

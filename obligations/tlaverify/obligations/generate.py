@@ -61,8 +61,14 @@ class _State:
 
     def context(self, scope: Scope, goal: Term) -> Context:
         return Context(
-            scope, goal, self.facts, self.visible, backends=self.backends, around=Around.of(self.around),
-            before=self.before, formulas=self.formulas,
+            scope,
+            goal,
+            self.facts,
+            self.visible,
+            backends=self.backends,
+            around=Around.of(self.around),
+            before=self.before,
+            formulas=self.formulas,
         )
 
 
@@ -190,8 +196,12 @@ def _theorem(
     emitter = Emitter(lost=lost)
     prove(context, proof, own, module.source.place(unit.node.statement.span), emitter, stated=unit.statement)
     made = TheoremObligations(
-        own, unit.id, unit.keyword, module.source.place(unit.node.span), unit.statement,
-        tuple(emitter.obligations),
+        id=own,
+        name=unit.id,
+        keyword=unit.keyword,
+        place=module.source.place(unit.node.span),
+        statement=unit.statement,
+        obligations=tuple(emitter.obligations),
     )
     return made, tuple(emitter.diagnostics)
 
@@ -199,14 +209,28 @@ def _theorem(
 def _refused(own: str, unit: RefusedUnit) -> TheoremObligations:
     """The single obligation of a theorem with an error; its result is that error."""
     obligation = Obligation(
-        f"{own}/goal", own, "goal", unit.place, (), (), _TRUE, {}, frozenset(), refused=unit.why
+        id=f"{own}/goal",
+        step=own,
+        kind="goal",
+        place=unit.place,
+        declared=(),
+        hypotheses=(),
+        goal=_TRUE,
+        definitions={},
+        visible=frozenset(),
+        refused=unit.why,
     )
-    return TheoremObligations(own, unit.id, unit.keyword, unit.place, None, (obligation,))
+    return TheoremObligations(
+        id=own,
+        name=unit.id,
+        keyword=unit.keyword,
+        place=unit.place,
+        statement=None,
+        obligations=(obligation,),
+    )
 
 
-def _use(
-    module: ModuleInfo, unit: UseHideUnit, state: _State
-) -> tuple[_State, TheoremObligations | None]:
+def _use(module: ModuleInfo, unit: UseHideUnit, state: _State) -> tuple[_State, TheoremObligations | None]:
     """Apply a module-level USE or HIDE; the obligations are those of the formulas that it cites.
 
     Raises DiagnosticError if it has an error.
@@ -218,7 +242,7 @@ def _use(
     if unit.node.hide:
         context = hide(context, unit.node)
     else:
-        context = cite(context, unit.node.facts, unit.node.defs, unit.node.only, own, emitter)
+        context = cite(context, unit.node.facts, unit.node.defs, unit.node.only, step=own, emitter=emitter)
     facts = context.facts
     used = Cited(own, "theorem", own, unit.place)
     if emitter.obligations:  # proofs that use these formulas depend on this USE, as on a theorem
@@ -226,4 +250,11 @@ def _use(
     state = replace(state, facts=facts, visible=context.visible, backends=context.backends)
     if not emitter.obligations:
         return state, None
-    return state, TheoremObligations(own, name, "USE", unit.place, None, tuple(emitter.obligations))
+    return state, TheoremObligations(
+        id=own,
+        name=name,
+        keyword="USE",
+        place=unit.place,
+        statement=None,
+        obligations=tuple(emitter.obligations),
+    )

@@ -17,18 +17,7 @@ from tlaverify.kernel.leibniz import is_leibniz
 from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.rewrite import expand_call, map_children
 from tlaverify.kernel.sequent import Definition, Place
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Kind,
-    Level,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.obligations.context import Context, ContextFact
 from tlaverify.obligations.emit import Emitter
 from tlaverify.semantics import elaborate
@@ -103,7 +92,8 @@ def take(context: Context, node: ast.Take, step: str, name: str | None, emitter:
                 raise error_at(
                     "proof-goal",
                     f"TAKE {variable} and the goal differ in whether {bound.symbol.name} is bounded",
-                    place, hints=(hint,),
+                    place,
+                    hints=(hint,),
                 )
             if own is not None and bound.domain is not None and own != bound.domain:
                 emitter.support(declared, step, "domain", place, builtin("\\subseteq", bound.domain, own))

@@ -28,8 +28,18 @@ BOOLEAN = "boolean$"  # not a legal module name
 OTHER = "opaque$"
 """The scope of all other opaque symbols, whose values are unknown."""
 
-_WORDS = {"[]": "always", "<>": "eventually", "~>": "leadsto", "-+->": "guarantees", "\\cdot": "cdot",
-          "WF_": "WF", "SF_": "SF", "\\EE": "EE", "\\AA": "AA", "'": "next"}
+_WORDS = {
+    "[]": "always",
+    "<>": "eventually",
+    "~>": "leadsto",
+    "-+->": "guarantees",
+    "\\cdot": "cdot",
+    "WF_": "WF",
+    "SF_": "SF",
+    "\\EE": "EE",
+    "\\AA": "AA",
+    "'": "next",
+}
 
 
 class Opaque:

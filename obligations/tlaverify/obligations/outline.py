@@ -92,13 +92,13 @@ def _steps(source: Source, parent: str, proof: ast.Proof | None) -> tuple[StepOu
         place = source.place(step.span)
         out.append(
             StepOutline(
-                own_id,
-                name,
-                _KEYWORDS.get(type(step.body), ""),
-                _before(place, step.proof, source),
-                place,
-                step.id.text if isinstance(step.body, ast.Qed) and step.id.label else None,
-                _steps(source, own_id, step.proof),
+                id=own_id,
+                name=name,
+                keyword=_KEYWORDS.get(type(step.body), ""),
+                head=_before(place, step.proof, source),
+                place=place,
+                alias=step.id.text if isinstance(step.body, ast.Qed) and step.id.label else None,
+                children=_steps(source, own_id, step.proof),
             )
         )
     return tuple(out)

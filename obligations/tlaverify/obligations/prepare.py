@@ -66,7 +66,9 @@ class _Preparation:
         self._obligation = obligation
         self._definitions = obligation.definitions
         self._distributor = Distributor(
-            obligation.definitions, obligation.visible, enabled="expandenabled" in obligation.backends,
+            obligation.definitions,
+            obligation.visible,
+            enabled="expandenabled" in obligation.backends,
             composition="expandcdot" in obligation.backends,
         )
         self._opaque = Opaque(obligation.definitions)

@@ -21,7 +21,12 @@ from tlaverify.syntax import ast
 
 
 def prove(
-    context: Context, proof: ast.Proof | None, step: str, place: Place, emitter: Emitter, kind: str = "goal",
+    context: Context,
+    proof: ast.Proof | None,
+    step: str,
+    place: Place,
+    emitter: Emitter,
+    kind: str = "goal",
     stated: Term | Sequent | None = None,
 ) -> None:
     """Emit the obligations of a proof of ``context``'s goal.
@@ -44,7 +49,7 @@ def prove(
         return
     if isinstance(proof, ast.By):
         try:
-            context = cite(context, proof.facts, proof.defs, proof.only, step, emitter)
+            context = cite(context, proof.facts, proof.defs, proof.only, step, emitter=emitter)
         except DiagnosticError as error:
             emitter.refuse(context, step, suffix, place, emitter.report(error))
             return
@@ -94,7 +99,14 @@ class _Walk:
                 self._assert(step, statement, own, name, place)
             case ast.CaseStep(condition=condition):
                 formula = elaborate.formula(condition, scope)
-                self._asserted(step, Sequent((formula,), context.goal), scope.at(own), own, name, place)
+                self._asserted(
+                    step,
+                    sequent=Sequent((formula,), context.goal),
+                    inner=scope.at(own),
+                    own=own,
+                    name=name,
+                    place=place,
+                )
             case ast.Suffices(statement=statement):
                 self._suffices(step, statement, own, name, place)
             case ast.Pick():
@@ -118,12 +130,17 @@ class _Walk:
                 self._context = hide(context, step.body)
                 self._named_otherwise(name, step, None)
             case ast.UseHide(facts=facts, defs=defs, only=only):
-                self._context = cite(context, facts, defs, only, own, self._emitter)
+                self._context = cite(context, facts, defs, only, step=own, emitter=self._emitter)
                 self._named_otherwise(name, step, None)
 
     def _named(
-        self, context: Context, step: ast.Step, name: str | None, cited: tuple[ContextFact, ...],
-        statement: Term | Sequent | None = None, inner: Scope | None = None,
+        self,
+        context: Context,
+        step: ast.Step,
+        name: str | None,
+        cited: tuple[ContextFact, ...],
+        statement: Term | Sequent | None = None,
+        inner: Scope | None = None,
     ) -> Context:
         """``context`` with the name of the step in scope.
 
@@ -134,9 +151,7 @@ class _Walk:
         if name is None:
             return context
         before = self._with_at(self._context.scope.origin)
-        entry = elaborate.step_entry(
-            name, step.body, before, data=cited, stated=statement, inner=inner
-        )
+        entry = elaborate.step_entry(name, step.body, before, data=cited, stated=statement, inner=inner)
         return replace(context, scope=context.scope.bind_step(entry))
 
     def _named_otherwise(self, name: str | None, step: ast.Step, data: object) -> None:
@@ -155,7 +170,7 @@ class _Walk:
     ) -> None:
         base = self._with_at(own)
         sequent, inner = elaborate.assume(statement, base)
-        self._asserted(step, sequent, inner, own, name, place)
+        self._asserted(step, sequent, inner, own, name, place=place)
         self._at = _right_side(statement, inner, self._at)
 
     def _asserted(
@@ -167,7 +182,7 @@ class _Walk:
         inside = context.enter(sequent, facts, inner)
         statement = _closed(sequent)
         cited = tuple(f for f in facts if not f.domain)
-        inside = self._named(inside, step, name, cited, statement, inner)
+        inside = self._named(inside, step=step, name=name, cited=cited, statement=statement, inner=inner)
         stated = self._stated if isinstance(step.body, ast.CaseStep) else statement
         prove(inside, step.proof, own, place, self._emitter, stated=stated)
         fact = self._fact(statement, name, name is None, place)
@@ -191,7 +206,7 @@ class _Walk:
         facts = assumptions(sequent, context.definitions, name or "", name is None, place)
         after = context.enter(sequent, facts, inner)
         cited = tuple(f for f in facts if not f.domain)
-        self._context = self._named(after, step, name, cited, whole, inner)
+        self._context = self._named(after, step=step, name=name, cited=cited, statement=whole, inner=inner)
 
     def _pick(self, step: ast.Step, node: ast.Pick, own: str, name: str | None, place: Place) -> None:
         """PICK: prove that such values exist; then add rigid constants for them."""
@@ -199,7 +214,7 @@ class _Walk:
         exists = elaborate.formula(ast.Quant("\\E", node.binds, node.body, span=node.span), context.scope)
         check_pick(node, exists, context.scope)
         asked = self._named(replace(context, goal=exists), step, name, ())
-        prove(asked, step.proof, own, place, self._emitter, "pick")
+        prove(asked, proof=step.proof, step=own, place=place, emitter=self._emitter, kind="pick")
         introduced = elaborate.introduce(node.binds, context.scope.at(own))
         body = elaborate.expression(node.body, introduced.scope)
         cited: list[ContextFact] = []
@@ -237,9 +252,7 @@ def _is_only_cited(step: ast.Step) -> bool:
     return step.id.label is not None and isinstance(step.body, ast.Assertion | ast.CaseStep)
 
 
-def _right_side(
-    statement: ast.Expr | ast.AssumeProve, scope: Scope, old: Meaning | None
-) -> Meaning | None:
+def _right_side(statement: ast.Expr | ast.AssumeProve, scope: Scope, old: Meaning | None) -> Meaning | None:
     """The meaning of ``@`` in the step after ``statement``: the right side of its relation."""
     node: ast.Expr | ast.AssumeProve = statement
     if isinstance(node, ast.AssumeProve):

@@ -27,18 +27,7 @@ from tlaverify.kernel.rewrite import (
     with_symbols,
 )
 from tlaverify.kernel.sequent import New, Obligation
-from tlaverify.kernel.term import (
-    Apply,
-    Bind,
-    Binder,
-    Kind,
-    Lambda,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Symbol, Term, builtin, is_builtin, ref
 from tlaverify.obligations.formula import Schema
 from tlaverify.obligations.replace import symbols_of, terms_of
 

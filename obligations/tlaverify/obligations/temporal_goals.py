@@ -68,7 +68,9 @@ def _require_constant(expressions: Iterable[ast.Expr | None], scope: Scope, word
             continue
         if level_of(elaborate.expression(node, scope), scope.definitions) is not Level.CONSTANT:
             raise error_at(
-                "level", f"{word} must be of constant level where a temporal formula is proved",
-                scope.place(node.span), "is not constant",
+                "level",
+                f"{word} must be of constant level where a temporal formula is proved",
+                scope.place(node.span),
+                "is not constant",
                 ("prove what holds in the present state in a step of its own",),
-            )  # fmt: skip
+            )

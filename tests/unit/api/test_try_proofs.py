@@ -8,7 +8,9 @@ from tlaverify import api
 from tlaverify.documents.try_proofs import try_document
 from tlaverify.session.usage import UsageProblem
 
-MODULE = api.ModuleText("M.tla", r"""---- MODULE M ----
+MODULE = api.ModuleText(
+    "M.tla",
+    r"""---- MODULE M ----
 EXTENDS Integers
 Double(n) == n + n
 LEMMA Gap == FALSE
@@ -23,7 +25,8 @@ THEOREM Even == \A n \in Int : Double(n) = 2 * n
 THEOREM Wrong == \A n \in Int : n > 0
 THEOREM Last == \A n \in Int : n > 1
 ====
-""")
+""",
+)
 JOB = api.Job(api.Options(jobs=1, budget=0.1))
 
 

@@ -75,7 +75,9 @@ def test_the_ledger_holds_second_opinions(loaded: str, project: Path) -> None:
     assert verify(loaded, project, "ledger", "update", "--confirm", "--no-cache").returncode == 0
     lines = json.loads((project / "ledgers" / "Twice.json").read_text(encoding="utf-8"))["obligations"]
     assert {o["step"].split("!")[1]: o["confirmed"] for o in lines} == {
-        "Always/goal": "cvc5, one text", "Plain/goal": "cvc5, one text", "Same/goal": "needs none",
+        "Always/goal": "cvc5, one text",
+        "Plain/goal": "cvc5, one text",
+        "Same/goal": "needs none",
         "Step/goal": "cvc5, untyped",
     }
     assert verify(loaded, project, "ledger", "check", "--confirm").returncode == 0
@@ -85,11 +87,13 @@ def test_a_solver_that_is_contradicted_is_an_internal_error(loaded: str, tmp_pat
     """A program that calls everything unsatisfiable "proves" a false theorem; the others have a model."""
     (tmp_path / "Wrong.tla").write_text(
         "---- MODULE Wrong ----\nEXTENDS Integers\n"
-        "THEOREM Positive == ASSUME NEW n \\in Int PROVE n > 0 OBVIOUS\n====\n", encoding="utf-8",
+        "THEOREM Positive == ASSUME NEW n \\in Int PROVE n > 0 OBVIOUS\n====\n",
+        encoding="utf-8",
     )
     (tmp_path / "liar.toml").write_text(
         "name = 'liar'\nengine = 'command'\nunits_per_second = 10\n"
-        "command = ['{python}', '-c', 'import sys; sys.stdin.read(); print(\"unsat\")']\n", encoding="utf-8",
+        "command = ['{python}', '-c', 'import sys; sys.stdin.read(); print(\"unsat\")']\n",
+        encoding="utf-8",
     )
     (tmp_path / "passes.toml").write_text(
         "total = 1.0\n[[pass]]\nname = 'all'\nencoding = 'typed-def'\nsolver = 'liar.toml'\n",

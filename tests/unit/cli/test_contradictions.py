@@ -59,8 +59,11 @@ def verify(loaded: str, tmp_path: Path) -> Verify:
 def test_the_same_answer_of_all_commands(verify: Verify, tmp_path: Path) -> None:
     (tmp_path / "Grounds.tla").write_text(MODULE, encoding="utf-8")
     for words in (
-        ("all", "Grounds.tla"), ("all", "Grounds.tla"), ("check", "Grounds!Absurd"),
-        ("explain", "Grounds!Absurd"), ("ledger", "update", "Grounds.tla"),
+        ("all", "Grounds.tla"),
+        ("all", "Grounds.tla"),
+        ("check", "Grounds!Absurd"),
+        ("explain", "Grounds!Absurd"),
+        ("ledger", "update", "Grounds.tla"),
     ):
         done = verify(*words)
         assert done.returncode == 10, (words, done.stdout, done.stderr)
@@ -76,10 +79,13 @@ def test_every_report_has_it(verify: Verify, tmp_path: Path) -> None:
     output = json.loads(done.stdout)
     theorems = {t["name"]: t for t in output["modules"][0]["theorems"]}
     assert {name: t["verdict"] for name, t in theorems.items()} == {
-        "Sound": "proved", "Absurd": "conditional", "User": "conditional"
+        "Sound": "proved",
+        "Absurd": "conditional",
+        "User": "conditional",
     }
     assert [(f["name"], f["state"], f["line"]) for f in theorems["Absurd"]["open"]] == [
-        ("Pos", "contradictory", 4), ("Neg", "contradictory", 5)
+        ("Pos", "contradictory", 4),
+        ("Neg", "contradictory", 5),
     ]
     assert "contradictory" in (tmp_path / "page.html").read_text(encoding="utf-8")
     assert "<failure" in (tmp_path / "junit.xml").read_text(encoding="utf-8")

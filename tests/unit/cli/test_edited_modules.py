@@ -44,7 +44,8 @@ def test_an_edited_module_is_told_of_as_a_new_one(
         theorems = json.loads(capsys.readouterr().out)["modules"][0]["theorems"]
         return [
             {k: v for k, v in o.items() if k not in ("solver_s", "solver_version")}
-            for theorem in theorems for o in theorem["obligations"]
+            for theorem in theorems
+            for o in theorem["obligations"]
         ]
 
     file.write_text(TEXT.lstrip(), encoding="utf-8")

@@ -38,7 +38,12 @@ def verify(loaded: str, folder: Path, *words: str) -> subprocess.CompletedProces
     if (folder / "liar.toml").exists():
         kept |= {"TLAVERIFY_PORTFOLIO": "passes.toml", "TLAVERIFY_SOLVER": "liar.toml"}
     return subprocess.run(
-        [loaded, *words, "-j", "1"], cwd=folder, env=kept, capture_output=True, text=True, check=False,
+        [loaded, *words, "-j", "1"],
+        cwd=folder,
+        env=kept,
+        capture_output=True,
+        text=True,
+        check=False,
         stdin=subprocess.DEVNULL,
     )
 

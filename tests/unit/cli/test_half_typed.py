@@ -28,7 +28,10 @@ THEOREM a \\in {7} BY Big
 def verdicts(loaded: str, folder: Path, text: str) -> tuple[int, dict[str, str]]:
     (folder / "Typing.tla").write_text(text, encoding="utf-8")
     done = subprocess.run(
-        [loaded, "all", "Typing.tla", "--json", "--no-cache"], cwd=folder, capture_output=True, text=True,
+        [loaded, "all", "Typing.tla", "--json", "--no-cache"],
+        cwd=folder,
+        capture_output=True,
+        text=True,
         timeout=120,
     )
     modules = json.loads(done.stdout)["modules"]
@@ -39,17 +42,32 @@ def verdicts(loaded: str, folder: Path, text: str) -> tuple[int, dict[str, str]]
     ("old", "new", "expected"),
     [
         # Its statement can be read: who cites it rests on it, and it is not proved.
-        ("BY <1>1", "BY <1>1,",
-         {"First": "proved", "Second": "error", "Third": "conditional", "line 13": "proved"}),
-        ("BY Big\nL", "BY (Big\nL",
-         {"First": "error", "Second": "conditional", "Third": "conditional", "line 13": "proved"}),
+        (
+            "BY <1>1",
+            "BY <1>1,",
+            {"First": "proved", "Second": "error", "Third": "conditional", "line 13": "proved"},
+        ),
+        (
+            "BY Big\nL",
+            "BY (Big\nL",
+            {"First": "error", "Second": "conditional", "Third": "conditional", "line 13": "proved"},
+        ),
         # It cannot: nobody can use it, though Big would prove as much.
-        ("Second == {a}", "Second == {a",
-         {"First": "proved", "Second": "error", "Third": "error", "line 13": "proved"}),
-        ("Second == {a}", "Second == {b}",
-         {"First": "proved", "Second": "error", "Third": "error", "line 13": "proved"}),
-        ("THEOREM a", "THEOREM a <",
-         {"First": "proved", "Second": "proved", "Third": "proved", "line 13": "error"}),
+        (
+            "Second == {a}",
+            "Second == {a",
+            {"First": "proved", "Second": "error", "Third": "error", "line 13": "proved"},
+        ),
+        (
+            "Second == {a}",
+            "Second == {b}",
+            {"First": "proved", "Second": "error", "Third": "error", "line 13": "proved"},
+        ),
+        (
+            "THEOREM a",
+            "THEOREM a <",
+            {"First": "proved", "Second": "proved", "Third": "proved", "line 13": "error"},
+        ),
     ],
 )
 def test_a_half_typed_theorem_leaves_the_others_checked(

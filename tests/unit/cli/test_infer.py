@@ -167,7 +167,7 @@ def test_what_tla_leaves_open_is_reported(folder: Path, capsys: pytest.CaptureFi
     reported = "".join(capsys.readouterr())
     assert "is false" not in reported
     assert 'TLA+ does not say whether 1 = "a"' in reported and "Open.tla:6" in reported
-    assert "declare a constant in place of \"a\"" in reported
+    assert 'declare a constant in place of "a"' in reported
 
 
 def test_a_hint_goes_on_where_the_search_gave_up(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:

@@ -38,12 +38,23 @@ def asked(capsys: pytest.CaptureFixture[str], *words: str) -> dict[str, Any]:
 @pytest.mark.parametrize(
     ("command", "code", "violated"),
     [
-        ("Lift.tla", 10, ["NeverTop"]), ("Till.tla", 10, ["assertions"]), ("Stuck.tla", 10, ["no deadlock"]),
-        ("Unasked.tla", 10, ["NeverBack", "NeverThree"]), ("Gauge.tla", 10, ["Positive"]),
-        ("Labels.tla", 10, ["Fresh"]), ("Links.tla", 10, ["Reaches"]), ("Twice.tla -p Low", 10, ["Low"]),
-        ("Lift.tla --config Lift_possible.cfg", 0, []), ("Blink.tla", 0, []), ("CalmsDown.tla", 0, []),
-        ("OwnRange.tla", 0, []), ("OnlyNaturals.tla", 0, []), ("TwoSwitches.tla", 0, []),
-        ("Stays.tla -p Grows", 0, []), ("Evens.tla -p Even", 0, []), ("Twice.tla -p Even", 0, []),
+        ("Lift.tla", 10, ["NeverTop"]),
+        ("Till.tla", 10, ["assertions"]),
+        ("Stuck.tla", 10, ["no deadlock"]),
+        ("Unasked.tla", 10, ["NeverBack", "NeverThree"]),
+        ("Gauge.tla", 10, ["Positive"]),
+        ("Labels.tla", 10, ["Fresh"]),
+        ("Links.tla", 10, ["Reaches"]),
+        ("Twice.tla -p Low", 10, ["Low"]),
+        ("Lift.tla --config Lift_possible.cfg", 0, []),
+        ("Blink.tla", 0, []),
+        ("CalmsDown.tla", 0, []),
+        ("OwnRange.tla", 0, []),
+        ("OnlyNaturals.tla", 0, []),
+        ("TwoSwitches.tla", 0, []),
+        ("Stays.tla -p Grows", 0, []),
+        ("Evens.tla -p Even", 0, []),
+        ("Twice.tla -p Even", 0, []),
     ],
 )
 def test_exit_codes(capsys: pytest.CaptureFixture[str], command: str, code: int, violated: list[str]) -> None:
@@ -88,8 +99,7 @@ def write(name: str, body: str, configuration: str | None = "SPECIFICATION Spec 
 
 
 @pytest.mark.parametrize(
-    ("guard", "code", "status"),
-    [("TRUE", 0, "proved"), ("x < 99999", 11, "true in the first states")],
+    ("guard", "code", "status"), [("TRUE", 0, "proved"), ("x < 99999", 11, "true in the first states")]
 )
 def test_a_deadlock_beyond_the_explored_states(
     capsys: pytest.CaptureFixture[str], guard: str, code: int, status: str
@@ -131,7 +141,9 @@ def test_a_folder(capsys: pytest.CaptureFixture[str], jobs: str) -> None:
     found = asked(capsys, "some", "--jobs", jobs)
     assert found["exit"] == 10
     assert [(Path(m["configuration"]).name, m["exit"]) for m in found["models"]] == [
-        ("Blink.tla", 0), ("Lift.cfg", 10), ("Lift_possible.cfg", 0)
+        ("Blink.tla", 0),
+        ("Lift.cfg", 10),
+        ("Lift_possible.cfg", 0),
     ]
 
 
@@ -158,7 +170,7 @@ def test_an_early_exit_of_tlc_has_a_warning(capsys: pytest.CaptureFixture[str], 
     """TLC of April 2026 stops at x = 2 and finds no error."""
     (tmp_path / "Early.tla").write_text(
         "---- MODULE Early ----\nEXTENDS Naturals, TLC\nVARIABLE x\n"
-        "Spec == x = 0 /\\ [][x' = x + 1]_x\nStop == TLCSet(\"exit\", x > 1)\nSmall == x < 9\n====\n"
+        'Spec == x = 0 /\\ [][x\' = x + 1]_x\nStop == TLCSet("exit", x > 1)\nSmall == x < 9\n====\n'
     )
     (tmp_path / "Early.cfg").write_text("SPECIFICATION Spec\nINVARIANTS Stop Small\n")
     found = asked(capsys, str(tmp_path / "Early.tla"))

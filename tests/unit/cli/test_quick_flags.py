@@ -68,5 +68,6 @@ def test_what_is_typed_every_day_is_read_quickly() -> None:
 @pytest.mark.parametrize("command", ["all", "check", "infer", "prove", "ledger check"])
 def test_everyday_commands_do_not_import_typer(command: str, tmp_path: Path) -> None:
     words = [*command.split(), "Missing.tla", "--jobs", "1"]
-    code = f"import sys; from tlaverify.cli.start import run; run({words}); sys.exit('typer' in sys.modules)"
+    code = "import sys; from tlaverify.cli.start import run; "
+    code += f"run({words}); sys.exit('typer' in sys.modules)"
     subprocess.run([sys.executable, "-c", code], cwd=tmp_path, capture_output=True, check=True)

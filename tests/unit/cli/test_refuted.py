@@ -41,7 +41,9 @@ def test_a_step_that_only_a_model_refutes_is_refuted(loaded: str, meter: Path) -
     assert said.returncode == 10
     found = {o["id"]: o["verdict"] for o in _obligations(json.loads(said.stdout))}
     assert found == {
-        "Meter!Kept/goal": "refuted", "Meter!Square/goal": "refuted", "Meter!Opaque/goal": "unknown",
+        "Meter!Kept/goal": "refuted",
+        "Meter!Square/goal": "refuted",
+        "Meter!Opaque/goal": "unknown",
         "Meter!Holds/goal": "proved",
     }
 

@@ -35,9 +35,7 @@ def tower(tmp_path: Path) -> Path:
 
 
 def test_operators_of_instances_have_their_instances_names(loaded: str, tower: Path) -> None:
-    said = subprocess.run(
-        [loaded, "show", "Tower!T"], cwd=tower, capture_output=True, text=True, check=False
-    )
+    said = subprocess.run([loaded, "show", "Tower!T"], cwd=tower, capture_output=True, text=True, check=False)
     assert said.returncode == 0
     assert said.stdout.splitlines() == [
         "\\* Tower!T/goal  (Tower.tla:6:14)",

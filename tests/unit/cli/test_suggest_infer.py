@@ -32,7 +32,11 @@ THEOREM Kept == Mutex /\ Next => Mutex'
     ids=["true", "false in a reachable state", "no specification"],
 )
 def test_one_line_where_it_can_help(
-    old: str, new: str, expected: str, tmp_path: Path, capsys: pytest.CaptureFixture[str],
+    old: str,
+    new: str,
+    expected: str,
+    tmp_path: Path,
+    capsys: pytest.CaptureFixture[str],
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.chdir(tmp_path)

@@ -86,10 +86,7 @@ def test_a_dumb_terminal_gets_plain_lines():
 
 @pytest.mark.parametrize(
     ("command", "doing"),
-    [
-        ("explain", "proving 1 obligation"),
-        ("prove", r"looking for a proof of \S+, \d+% of the budget left"),
-    ],
+    [("explain", "proving 1 obligation"), ("prove", r"looking for a proof of \S+, \d+% of the budget left")],
 )
 def test_a_search_tells_what_it_does_and_for_how_long(command, doing, tmp_path):
     module = "---- MODULE One ----\nEXTENDS Integers\nTHEOREM T == 1 + 1 = 2\n====\n"

@@ -14,11 +14,11 @@ from tlaverify.evaluate.compare import equal
 from tlaverify.evaluate.values import Model, Undefined, Value, function
 from tlaverify.evaluate.work import Work
 
-ATOMS = st.one_of(
-    st.integers(0, 1).map(int), st.just("a"), st.sampled_from(["m", "n"]).map(Model),
-)
+ATOMS = st.one_of(st.integers(0, 1).map(int), st.just("a"), st.sampled_from(["m", "n"]).map(Model))
 VALUES: st.SearchStrategy[Value] = st.one_of(
-    ATOMS, st.lists(ATOMS, max_size=2).map(frozenset), ATOMS.map(lambda v: function({"f": v})),
+    ATOMS,
+    st.lists(ATOMS, max_size=2).map(frozenset),
+    ATOMS.map(lambda v: function({"f": v})),
     st.lists(ATOMS, max_size=2).map(lambda items: tuple(items)),
 )
 CHOICES = st.lists(VALUES, min_size=1, max_size=4, unique=True)

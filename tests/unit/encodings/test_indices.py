@@ -20,7 +20,10 @@ VALUES = {BOOL: range(2), INT: range(4), U: range(3)}
 RANGES = VALUES | {INT: range(-3, 7)}
 """A bound integer is guarded by ``0 <= i <= 3``, and a shift moves that by at most 2."""
 OPERATORS: dict[str, Callable[..., int]] = {
-    "not": operator.not_, "=": operator.eq, "<=": operator.le, "+": operator.add,
+    "not": operator.not_,
+    "=": operator.eq,
+    "<=": operator.le,
+    "+": operator.add,
     "ite": lambda test, a, b: a if test else b,
 }
 

@@ -55,9 +55,7 @@ def integers(depth: int) -> st.SearchStrategy[Pair]:
         st.tuples(sub, sub).map(lambda p: Pair(smt.add(p[0].e, p[1].e), f"(+ {p[0].plain} {p[1].plain})")),
         st.tuples(sub, sub).map(lambda p: Pair(smt.sub(p[0].e, p[1].e), f"(- {p[0].plain} {p[1].plain})")),
         st.tuples(formulas(depth - 1), sub, sub).map(
-            lambda p: Pair(
-                smt.ite(p[0].e, p[1].e, p[2].e), f"(ite {p[0].plain} {p[1].plain} {p[2].plain})"
-            )
+            lambda p: Pair(smt.ite(p[0].e, p[1].e, p[2].e), f"(ite {p[0].plain} {p[1].plain} {p[2].plain})")
         ),
     )
 
@@ -88,7 +86,10 @@ def formulas(depth: int) -> st.SearchStrategy[Pair]:
         return st.tuples(chosen, sub).map(build)
 
     return st.one_of(
-        nary("and"), nary("or"), quantified("forall"), quantified("exists"),
+        nary("and"),
+        nary("or"),
+        quantified("forall"),
+        quantified("exists"),
         sub.map(lambda p: Pair(smt.not_(p.e), f"(not {p.plain})")),
         st.tuples(sub, sub).map(lambda p: Pair(smt.iff(p[0].e, p[1].e), f"(= {p[0].plain} {p[1].plain})")),
         st.tuples(sub, sub).map(

@@ -49,8 +49,7 @@ It runs in a process of its own.  The collector also counts what other tests and
 def obligations(tmp_path: Path) -> list[Obligation]:
     """One for each theorem, no two of them alike; each theorem's name makes a scope of its own."""
     theorems = (
-        f"THEOREM T{n} == \\A x \\in Nat : P(x, {n}) => x + {n + 1} > {n}\nBY DEF P"
-        for n in range(THEOREMS)
+        f"THEOREM T{n} == \\A x \\in Nat : P(x, {n}) => x + {n + 1} > {n}\nBY DEF P" for n in range(THEOREMS)
     )
     text = "\n".join(["EXTENDS Integers", "P(a, b) == a # b", *theorems])
     path = tmp_path / "Many.tla"

@@ -19,7 +19,9 @@ from tlaverify.evaluate.values import (
 from tlaverify.evaluate.work import Work
 
 ATOMS = st.one_of(
-    st.integers(0, 2), st.sampled_from("ab"), st.booleans().map(boolean),
+    st.integers(0, 2),
+    st.sampled_from("ab"),
+    st.booleans().map(boolean),
     st.sampled_from(["m", "n"]).map(Model),
 )
 VALUES: st.SearchStrategy[Value] = st.recursive(

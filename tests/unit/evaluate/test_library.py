@@ -30,8 +30,8 @@ def test_positions_in_sequences(statement: str, tmp_path: Path) -> None:
     assert value("SequencesExt", statement, tmp_path) is True
 
 
-PATH = '[node |-> {1, 2, 3}, edge |-> {<<1, 2>>, <<2, 3>>}]'
-EDGES = '[node |-> {1, 2, 3}, edge |-> {{1, 2}}]'
+PATH = "[node |-> {1, 2, 3}, edge |-> {<<1, 2>>, <<2, 3>>}]"
+EDGES = "[node |-> {1, 2, 3}, edge |-> {{1, 2}}]"
 
 
 @pytest.mark.parametrize(
@@ -62,7 +62,7 @@ EDGES = '[node |-> {1, 2, 3}, edge |-> {{1, 2}}]'
         ("VectorClocks", "IsCausalOrder(<<[a |-> 1], [a |-> 1, b |-> 1]>>, LAMBDA e : e)"),
         ("VectorClocks", "~ IsCausalOrder(<<[a |-> 1, b |-> 1], [a |-> 1]>>, LAMBDA e : e)"),
         ("TLCExt", "AssertEq(1, 1) /\\ TLCNoOp(3) = 3 /\\ PickSuccessor(TRUE)"),
-        ("SVG", 'PointOnLine([x |-> 0, y |-> 0], [x |-> 8, y |-> 4], 4) = [x |-> 2, y |-> 1]'),
+        ("SVG", "PointOnLine([x |-> 0, y |-> 0], [x |-> 8, y |-> 4], 4) = [x |-> 2, y |-> 1]"),
         ("Bags, BagsTheorems", "SeqToBag(<<1, 2, 1>>) = Scaling(1, (1 :> 2) @@ (2 :> 1))"),
     ],
 )

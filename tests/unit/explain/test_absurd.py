@@ -100,5 +100,8 @@ def test_explain_tells_of_steps(path: Path, capsys: pytest.CaptureFixture[str]) 
     assert verify(["explain", str(path), "--json", "--no-cache"]) == 10
     found = json.loads(capsys.readouterr().out)["contradictory"]
     assert found == [
-        "Bad!Vacuous/goal", "Bad!Deep!<1>1/goal", "Bad!Deep!<1>2!<2>QED/goal", "Bad!Deep!<1>QED/goal"
+        "Bad!Vacuous/goal",
+        "Bad!Deep!<1>1/goal",
+        "Bad!Deep!<1>2!<2>QED/goal",
+        "Bad!Deep!<1>QED/goal",
     ]

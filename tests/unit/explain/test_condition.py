@@ -109,10 +109,16 @@ def holds_as_printed(condition: Condition) -> bool:
     lines = condition_lines(condition, 80)
     start = next(i for i, line in enumerate(lines) if line.endswith("when:"))
     end = next(i for i, line in enumerate(lines) if line.startswith("    ("))
-    cited = sorted({
-        called(s, base.names) for s in base.visible
-        if s in base.definitions and "!" not in s.scope and s.scope not in STANDARD and called(s, base.names)
-    })
+    cited = sorted(
+        {
+            called(s, base.names)
+            for s in base.visible
+            if s in base.definitions
+            and "!" not in s.scope
+            and s.scope not in STANDARD
+            and called(s, base.names)
+        }
+    )
     output = "\n".join(lines[start + 1 : end])
     proof = f"BY DEF {', '.join(cited)}" if cited else "OBVIOUS"
     path = module.with_name("Printed.tla")
@@ -230,7 +236,9 @@ def mutant(system: str, name: str, module: str, theorem: str, folder: Path) -> O
         (folder / path.name).write_text(text, encoding="utf-8")
     program = load_module(folder / f"{module}.tla")
     return next(
-        o for t in obligations_of(program.main, program) for o in t.obligations
+        o
+        for t in obligations_of(program.main, program)
+        for o in t.obligations
         if o.id == f"{module}!{theorem}/goal"
     )
 
@@ -240,18 +248,40 @@ def mutant(system: str, name: str, module: str, theorem: str, folder: Path) -> O
     ("system", "name", "module", "theorem", "expected"),
     [
         # a votes in m's ballot, though its promise m_1 said that it had not voted there and would not
-        ("paxos", "phase2b-no-guard", "PaxosHistVarAuto", "Inductive",
-         {"a = m_1.acc /\\ b = m.bal /\\ v = m.val"}),
+        (
+            "paxos",
+            "phase2b-no-guard",
+            "PaxosHistVarAuto",
+            "Inductive",
+            {"a = m_1.acc /\\ b = m.bal /\\ v = m.val"},
+        ),
         # a vote that is not the last is reported: m_1 leaves out one that was cast
-        ("paxos", "last-voted-any", "PaxosHistVarAuto", "Inductive",
-         {"VotedForIn(m_1.acc, v, b)", "VotedForIn(a, v, b)"}),
+        (
+            "paxos",
+            "last-voted-any",
+            "PaxosHistVarAuto",
+            "Inductive",
+            {"VotedForIn(m_1.acc, v, b)", "VotedForIn(a, v, b)"},
+        ),
         # i takes the very ticket that it read of another process
-        ("bakery", "atomic-ticket-not-greater", "BakeryDeconstructedAtomicProof", "Invariance!<1>2!<2>2",
-         {"n = localNum[j][i_1] /\\ j = i", "n = localNum[i][i_1] /\\ j = i"}),
+        (
+            "bakery",
+            "atomic-ticket-not-greater",
+            "BakeryDeconstructedAtomicProof",
+            "Invariance!<1>2!<2>2",
+            {"n = localNum[j][i_1] /\\ j = i", "n = localNum[i][i_1] /\\ j = i"},
+        ),
         # L does not wait for its sub-processes
-        ("bakery", "atomic-l-no-wait", "BakeryDeconstructedAtomicProof", "Synchronization!<1>2!<2>3",
-         {"i_1 = i /\\ ~(\\A j \\in OtherProcs(i_1) : pc[i_1, j] = \"ch\")",
-          "i_1 = i /\\ ~(\\A j \\in OtherProcs(i) : pc[i, j] = \"ch\")"}),
+        (
+            "bakery",
+            "atomic-l-no-wait",
+            "BakeryDeconstructedAtomicProof",
+            "Synchronization!<1>2!<2>3",
+            {
+                'i_1 = i /\\ ~(\\A j \\in OtherProcs(i_1) : pc[i_1, j] = "ch")',
+                'i_1 = i /\\ ~(\\A j \\in OtherProcs(i) : pc[i, j] = "ch")',
+            },
+        ),
     ],
     ids=lambda v: v if isinstance(v, str) and "-" in v else "",
 )

@@ -174,9 +174,9 @@ def test_what_a_scope_may_take_is_counted(tmp_path: Path) -> None:
 
 
 def test_one_in_which_what_was_not_cited_cannot_be_decided_says_so(tmp_path: Path) -> None:
-    text = COUNTER.replace("Limit > 0", "Limit > 0 /\\ Limit \\notin {{\"none\"}}")
+    text = COUNTER.replace("Limit > 0", 'Limit > 0 /\\ Limit \\notin {{"none"}}')
     assert find_counterexample(obligation(text, "NeedsAssumption", tmp_path)) is None
-    text = COUNTER.replace("Limit > 0", "\"none\" \\notin {Limit}")
+    text = COUNTER.replace("Limit > 0", '"none" \\notin {Limit}')
     about = obligation(text, "NeedsAssumption", tmp_path)
     found = check(find_counterexample(about), about)
     assert found.undecided == ("Positive",)

@@ -56,8 +56,7 @@ def steps(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Obligation]:
 
 
 @pytest.mark.parametrize(
-    "name",
-    ["ThirdElement", "UnusedStack", "OtherChoice", "ChoiceOfSet", "KnownPoints", "Growing", "Updated"],
+    "name", ["ThirdElement", "UnusedStack", "OtherChoice", "ChoiceOfSet", "KnownPoints", "Growing", "Updated"]
 )
 def test_it_is_found_at_once(steps: dict[str, Obligation], name: str) -> None:
     assert refute(steps[f"Hidden!{name}/goal"]) is not None

@@ -73,9 +73,7 @@ def messages(value: Value) -> int:
     return sum(len(queue) for queue in queues if isinstance(queue, FiniteFunction))
 
 
-def violated(
-    tlc: Callable[..., str], obligation: Obligation, found: Counterexample, folder: Path
-) -> bool:
+def violated(tlc: Callable[..., str], obligation: Obligation, found: Counterexample, folder: Path) -> bool:
     """Whether the real TLC reports first that the goal is false in the exported counterexample."""
     texts = tlc_module(obligation, found, "Shown")
     (folder / "Shown.tla").write_text(texts.module, encoding="utf-8")

@@ -147,6 +147,7 @@ def test_values_are_laid_out_under_their_bracket() -> None:
     layout = Layout(30, {"type": 0, "acc": 1})
     assert layout.assigned("x = ", message, 2) == ["  x = [type |-> <<1, 1, 1>>,", "       acc |-> a1]"]
     assert layout.assigned("x = ", frozenset(list(range(14))), 2) == [
-        "  x = {0, 1, 2, 3, 4, 5, 6, 7,", "       8, 9, 10, 11, 12, 13}",
+        "  x = {0, 1, 2, 3, 4, 5, 6, 7,",
+        "       8, 9, 10, 11, 12, 13}",
     ]
     assert layout.flat(frozenset([message])) == "{[type |-> <<1, 1, 1>>, acc |-> a1]}"

@@ -128,8 +128,7 @@ THEOREM Goal == Init /\ [][Next]_x => []Safe
 
 
 @pytest.mark.parametrize(
-    ("goal", "cfg"),
-    [("x # 3", "Step <- Fast"), ("x + 2 \\in Nat", "Nat <- Few"), ("Max = 7", "Max = 3")],
+    ("goal", "cfg"), [("x # 3", "Step <- Fast"), ("x + 2 \\in Nat", "Nat <- Few"), ("Max = 7", "Max = 3")]
 )
 def test_what_a_configuration_replaces_is_no_part_of_the_theorem(find: Find, goal: str, cfg: str) -> None:
     module = COUNT.replace("GOAL", goal).replace("ASSUMED", "N \\in Nat")

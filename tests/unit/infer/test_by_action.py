@@ -32,7 +32,10 @@ Counted == \A d \in Desk : served[d] >= 0
 
 @pytest.mark.parametrize(("night", "open_steps"), [("0", []), ("0 - 1", ["<1>2!<2>1"])])
 def test_a_step_for_each_action(
-    night: str, open_steps: list[str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch,
+    night: str,
+    open_steps: list[str],
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
 ) -> None:
     """Only the action that makes the property false stays open."""

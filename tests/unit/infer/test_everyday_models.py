@@ -67,9 +67,7 @@ def replace_in(file: str, old: str, new: str) -> None:
         ("Newest", "TypeOK", "CHOOSE", "IF old = {} THEN S", "IF S = {} THEN S"),
         ("Turnstile", "NeverStuck", "Proc # {}", "holder' = None /\\ pc'", "holder' = p /\\ pc'"),
         ("Pool", "NotOvercommitted", "Used(Tenants) = Pages", "free + leased[t]", "free + 2"),
-        pytest.param(
-            "Bank", "NoMoneyPrinted", "AmountsChange", "![b] = @ + n", "![b] = @ + 2"
-        ),
+        pytest.param("Bank", "NoMoneyPrinted", "AmountsChange", "![b] = @ + n", "![b] = @ + 2"),
         ("Unrelated", "Alone", "busy", r"~busy /\ at[d]", "at[d]"),
     ],
 )

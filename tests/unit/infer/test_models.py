@@ -54,7 +54,8 @@ def test_each_invariant_of_the_configuration_is_proved(
     found = asked(capsys, "Queue.tla")
     assert found["exit"] == 0
     assert [(a["property"]["name"], a["result"]) for a in found["answers"]] == [
-        ("TypeOK", "proved"), ("DoneIsFree", "proved")
+        ("TypeOK", "proved"),
+        ("DoneIsFree", "proved"),
     ]
     model = found["answers"][0]["model"]
     assert (model["name"], model["complete"]) == ("Queue.cfg", True)
@@ -113,21 +114,35 @@ def test_a_named_property_needs_no_configuration(
 @pytest.mark.parametrize(
     ("module", "name", "result", "lemmas"),
     [
-        ("Stairs", "Passed", "proved", None), ("Coins", "Large", "proved", None),
+        ("Stairs", "Passed", "proved", None),
+        ("Coins", "Large", "proved", None),
         ("Transfer", "Enough", "proved", None),
-        ("Journal", "One", "proved", []), ("Switch", "Slow", "false", []), ("Seats", "Few", "proved", []),
-        ("Token", "Known", "proved", ["Inv"]), ("Gossip", "ByFriends", "proved", None),
-        ("Pipes", "ByPipe", "proved", None), ("Swing", "High", "proved", None),
-        ("Gear", "Small", "proved", None), ("Hoist", "Above", "proved", []),
-        ("Post", "OneKey", "proved", None), ("Ballots", "Everybody", "proved", None),
-        ("Marks", "Counted", "proved", ["SoFar"]), ("Echo", "Silent", "proved", None),
-        ("Errand", "Signed", "proved", []), ("Lamp", "OnOrOff", "proved", []),
-        ("Clock", "Shown", "proved", []), ("Visits", "Counted", "proved", []),
+        ("Journal", "One", "proved", []),
+        ("Switch", "Slow", "false", []),
+        ("Seats", "Few", "proved", []),
+        ("Token", "Known", "proved", ["Inv"]),
+        ("Gossip", "ByFriends", "proved", None),
+        ("Pipes", "ByPipe", "proved", None),
+        ("Swing", "High", "proved", None),
+        ("Gear", "Small", "proved", None),
+        ("Hoist", "Above", "proved", []),
+        ("Post", "OneKey", "proved", None),
+        ("Ballots", "Everybody", "proved", None),
+        ("Marks", "Counted", "proved", ["SoFar"]),
+        ("Echo", "Silent", "proved", None),
+        ("Errand", "Signed", "proved", []),
+        ("Lamp", "OnOrOff", "proved", []),
+        ("Clock", "Shown", "proved", []),
+        ("Visits", "Counted", "proved", []),
         ("Archive", "Staffed", "proved", []),
     ],
 )
 def test_specifications_without_a_configuration(
-    module: str, name: str, result: str, lemmas: list[str] | None, folder: Path,
+    module: str,
+    name: str,
+    result: str,
+    lemmas: list[str] | None,
+    folder: Path,
     capsys: pytest.CaptureFixture[str],
 ) -> None:
     """Each module says what it is about."""

@@ -97,13 +97,21 @@ def test_a_proof_does_not_rest_on_the_users_copy_of_a_library(ask: Ask, fact: st
     names = ("EmptySet", "Interval", "Singleton", "CardinalityType", "AddElement", "RemoveElement", "Subset")
     write("FiniteSetTheorems", *(fact.format(f"FS_{name}") for name in names))
     write(
-        "Box", "EXTENDS Naturals, FiniteSets", "VARIABLE s", "Few == Cardinality(s) < 40",
+        "Box",
+        "EXTENDS Naturals, FiniteSets",
+        "VARIABLE s",
+        "Few == Cardinality(s) < 40",
         "Spec == s = {} /\\ [][s' = s \\cup {Cardinality(s)}]_s",
     )
     found = ask("Box.tla", "-p", "Few", "--write", "Proof.tla")
     assert found["exit"] != 0 and not Path("Proof.tla").exists()
-    write("Box", "EXTENDS Naturals, FiniteSets", "VARIABLE s", "Few == Cardinality(s) < 40",
-          "Spec == s = {} /\\ [][s' = s \\cup {1}]_s")
+    write(
+        "Box",
+        "EXTENDS Naturals, FiniteSets",
+        "VARIABLE s",
+        "Few == Cardinality(s) < 40",
+        "Spec == s = {} /\\ [][s' = s \\cup {1}]_s",
+    )
     found = ask("Box.tla", "-p", "Few")
     assert found["exit"] == 11 and why in found["text"]
 
@@ -112,12 +120,17 @@ def test_prove_does_not_rest_on_the_users_copy_of_a_library(
     ask: Ask, capsys: pytest.CaptureFixture[str]
 ) -> None:
     write(
-        "NaturalsInduction", "EXTENDS Integers",
+        "NaturalsInduction",
+        "EXTENDS Integers",
         "THEOREM NatInduction == ASSUME NEW P(_), P(0) PROVE \\A n \\in Nat : P(n)",
     )
     write(
-        "Steps", "EXTENDS Integers, TLAPS", "CONSTANT F(_)", "ASSUME Zero == F(0)",
-        "ASSUME Up == \\A n \\in Nat : F(n) => F(n + 1)", "THEOREM All == \\A n \\in Nat : F(n)",
+        "Steps",
+        "EXTENDS Integers, TLAPS",
+        "CONSTANT F(_)",
+        "ASSUME Zero == F(0)",
+        "ASSUME Up == \\A n \\in Nat : F(n) => F(n + 1)",
+        "THEOREM All == \\A n \\in Nat : F(n)",
     )
     assert run(["prove", "Steps!All", "--jobs", "1", "--no-cache", "--budget", "0.1"]) != 0
     assert "0 of 1 theorems proved" in capsys.readouterr().out
@@ -185,8 +198,13 @@ def test_proved_but_false_in_the_model(ask: Ask) -> None:
 )
 def test_the_certificate(ask: Ask, theorem: str, objection: str | None) -> None:
     write(
-        "Asked", "EXTENDS Naturals", "CONSTANT N", "VARIABLE x", "Ok == x = 0",
-        "Spec == [](x = 0) /\\ [][x' = x]_x", "THEOREM Open == Spec => []Ok",
+        "Asked",
+        "EXTENDS Naturals",
+        "CONSTANT N",
+        "VARIABLE x",
+        "Ok == x = 0",
+        "Spec == [](x = 0) /\\ [][x' = x]_x",
+        "THEOREM Open == Spec => []Ok",
     )
     write("Proof", "EXTENDS Asked, TLAPS", theorem)
     workspace = Workspace()

@@ -70,7 +70,8 @@ def test_a_step_is_one_disjunct_with_the_values_of_its_quantifiers(file: Path) -
     after = next(iter(instance.successors(before)))
     parts = parts_of_step(instance, before, after, system.next)
     assert [show(term) for term, _ in parts] == [
-        "minutes' = [minutes EXCEPT ![s] = Append(minutes[s], v)]", "agreed' = agreed",
+        "minutes' = [minutes EXCEPT ![s] = Append(minutes[s], v)]",
+        "agreed' = agreed",
     ]
     (log,) = [log for log in after[0].values() if log]
     assert {value for _, values in parts for s, value in values.items() if s.name == "v"} == {log[0]}

@@ -45,8 +45,7 @@ def test_a_constant_that_a_variable_begins_with(assumed: str, expected: list[str
 
 
 @pytest.mark.parametrize(
-    ("assumed", "expected"),
-    [("", ['"none" \\notin Node']), ('\nASSUME "none" \\notin Node', [])],
+    ("assumed", "expected"), [("", ['"none" \\notin Node']), ('\nASSUME "none" \\notin Node', [])]
 )
 def test_a_value_beside_a_declared_set(assumed: str, expected: list[str], tmp_path: Path) -> None:
     (tmp_path / "M.tla").write_text(MODULE.replace("{more}", assumed), encoding="utf-8")

@@ -44,12 +44,15 @@ def _larger(inner: st.SearchStrategy[Term]) -> st.SearchStrategy[Term]:
         st.builds(builtin, st.just("+"), inner, inner),
         st.builds(
             lambda own, domain, body: Bind(Binder.FORALL, tuple(Bound(s, domain) for s in own), body),
-            variables, inner, inner,
+            variables,
+            inner,
+            inner,
         ),
         st.builds(lambda p, b: Apply(F, (Lambda((p,), b),)), flexible, inner),
         st.builds(
             lambda defs, body: Let(tuple(LetDef(s, (), d, r) for s, d, r in defs), body),
-            st.lists(st.tuples(flexible, inner, st.booleans()), min_size=1, max_size=2), inner,
+            st.lists(st.tuples(flexible, inner, st.booleans()), min_size=1, max_size=2),
+            inner,
         ),
     )
 
@@ -169,8 +172,15 @@ def test_the_suite_checks_terms_after_each_pass(wrong) -> None:
 
 @pytest.mark.parametrize(
     "line",
-    ["B(t.binder, t.bounds, t.body)", "Lambda(p, b)", "Let(d, b)", "Symbol('x', Kind.BOUND)",
-     "Symbol('x', s.kind)", "map(B, a, b, c)", "import tlaverify.kernel.term"],
+    [
+        "B(t.binder, t.bounds, t.body)",
+        "Lambda(p, b)",
+        "Let(d, b)",
+        "Symbol('x', Kind.BOUND)",
+        "Symbol('x', s.kind)",
+        "map(B, a, b, c)",
+        "import tlaverify.kernel.term",
+    ],
 )
 def test_make_lint_refuses_binders_outside_the_kernel(line: str) -> None:
     head = "from tlaverify.kernel.term import Bind as B, Kind, Lambda, Let, Symbol\n"

@@ -74,6 +74,7 @@ def test_values_without_equality_are_themselves_only() -> None:
 
 def test_what_has_more_to_its_making_needs_the_standard_one() -> None:
     with pytest.raises(TypeError):
+
         @dataclass(frozen=True, slots=True)
         class Checked:
             size: int

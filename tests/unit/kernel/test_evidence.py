@@ -13,16 +13,7 @@ from tlaverify.kernel.hypotheses import assume_always, theorem
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
 from tlaverify.kernel.term import Apply, Num, builtin
-from tlaverify.kernel.verdict import (
-    Answer,
-    Error,
-    Outcome,
-    Proved,
-    Query,
-    prove,
-    prove_trivial,
-    text_digest,
-)
+from tlaverify.kernel.verdict import Answer, Error, Outcome, Proved, Query, prove, prove_trivial, text_digest
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.obligations.temporal.leaf import decide_temporal
 from tlaverify.schedule.result import result_for

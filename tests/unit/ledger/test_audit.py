@@ -57,9 +57,7 @@ def test_what_everything_rests_on(project):
     done = project.verify("audit", "--json")
     assert done.returncode == 10  # Wrong is not proved
     output = json.loads(done.stdout)
-    rests = {
-        t["id"]: {(r["kind"], r["name"]): r["chain"] for r in t["rests_on"]} for t in output["theorems"]
-    }
+    rests = {t["id"]: {(r["kind"], r["name"]): r["chain"] for r in t["rests_on"]} for t in output["theorems"]}
     assert rests["Top!Plain"] == {}
     assert rests["Top!Uses"] == {
         ("omitted", "Base!Left"): ["Top!Uses", "Base!Middle", "Base!Left"],

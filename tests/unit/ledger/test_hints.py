@@ -56,4 +56,3 @@ def test_files_of_hints_are_written_anew_or_removed(workspace):
     assert workspace.verify("ledger", "update", "--accept-regressions").returncode == 0
     assert workspace.file(HINTS).read_text() == before
     assert not workspace.file("record/Pairs.hints").exists()
-

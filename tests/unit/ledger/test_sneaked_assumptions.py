@@ -41,16 +41,14 @@ WAYS = {
         [],
     ),
     "USE for the module": (
-        "AXIOM Magic == \\A x : x + 0 = x\nUSE Magic", "  OBVIOUS", "Claim!Magic (axiom)", []
+        "AXIOM Magic == \\A x : x + 0 = x\nUSE Magic",
+        "  OBVIOUS",
+        "Claim!Magic (axiom)",
+        [],
     ),
     "an omitted lemma": ("LEMMA Gap == FALSE\n  OMITTED", "  BY Gap", "Claim!Gap (omitted)", ["Claim!Gap"]),
     "a lemma without a proof": ("LEMMA Gap == FALSE", "  BY Gap", "Claim!Gap (omitted)", ["Claim!Gap"]),
-    "an axiom of a module that is extended": (
-        "EXTENDS Deep",
-        "  BY Abyss",
-        "Deep!Abyss (axiom)",
-        [],
-    ),
+    "an axiom of a module that is extended": ("EXTENDS Deep", "  BY Abyss", "Deep!Abyss (axiom)", []),
     "an axiom below a lemma of another module": (
         "EXTENDS Deep",
         "  BY Falls",

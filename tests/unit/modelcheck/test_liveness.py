@@ -25,8 +25,10 @@ STEPS = st.frozensets(st.sampled_from([(a, b) for a in STATES for b in STATES if
 FAIRNESS = st.tuples(st.sampled_from(["WF", "SF"]), st.sampled_from("AB"))
 FORMULAS: st.SearchStrategy[Formula] = st.recursive(
     st.tuples(st.just("in"), st.frozensets(st.sampled_from(STATES), min_size=1, max_size=2)) | FAIRNESS,
-    lambda inner: st.tuples(st.sampled_from(["~", "[]", "<>"]), inner)
-    | st.tuples(st.sampled_from(["/\\", "\\/", "~>", "=>"]), inner, inner),
+    lambda inner: (
+        st.tuples(st.sampled_from(["~", "[]", "<>"]), inner)
+        | st.tuples(st.sampled_from(["/\\", "\\/", "~>", "=>"]), inner, inner)
+    ),
     max_leaves=4,
 )
 

@@ -22,8 +22,10 @@ def rows(answers: dict[str, CheckAnswer]) -> dict[str, str]:
 def test_every_check_gets_its_own_shortest_trace(explore: Explore) -> None:
     body = UP + "Low == x < 2\nTyped == x \\in Nat\nSlow == [][x' < 3]_x\nStart == x = 1\nFirst == x = 0"
     assert rows(explore(body, "SPECIFICATION Spec INVARIANTS Low Typed PROPERTIES Slow Start First")) == {
-        "Low": "violated after 2 steps", "Typed": "true in all 4 states; not proved",
-        "Slow": "violated after 3 steps", "Start": "violated in an initial state",
+        "Low": "violated after 2 steps",
+        "Typed": "true in all 4 states; not proved",
+        "Slow": "violated after 3 steps",
+        "Start": "violated in an initial state",
         "First": "initial states only: true in all 4 states; not proved",
         "no deadlock": "violated after 3 steps",
     }
@@ -87,7 +89,8 @@ def test_a_limit_of_this_program_is_no_violation(explore: Explore) -> None:
 def test_possible(explore: Explore) -> None:
     body = UP + "Top == x = 3\nJump == x' = x + 2\nStep == x' = 2"
     assert rows(explore(body, "SPECIFICATION Spec _POSSIBLE Top Jump Step CHECK_DEADLOCK FALSE")) == {
-        "Top": "witnessed in the model", "Jump": "violated: no witness in all 4 states",
+        "Top": "witnessed in the model",
+        "Jump": "violated: no witness in all 4 states",
         "Step": "witnessed in the model",
     }
 
@@ -210,8 +213,11 @@ def test_the_composition_of_actions(explore: Explore) -> None:
 @pytest.mark.parametrize(
     "step",
     [
-        "LET a == x IN a' = x + 1", "LET a == x  b == a IN b' = x + 1", "LET a == x IN ~UNCHANGED a",
-        "LET a == x IN Grows(a)", "LET a == x  Up(v) == v' > v IN Up(a)",
+        "LET a == x IN a' = x + 1",
+        "LET a == x  b == a IN b' = x + 1",
+        "LET a == x IN ~UNCHANGED a",
+        "LET a == x IN Grows(a)",
+        "LET a == x  Up(v) == v' > v IN Up(a)",
     ],
 )
 def test_a_let_definition_under_a_prime(explore: Explore, step: str) -> None:

@@ -168,8 +168,10 @@ def test_weak_results_say_so(folder: Folder, command: str, code: int, text: str)
 @pytest.mark.parametrize(
     ("module", "code", "text"),
     [
-        ("Parcel", 11, "no behaviour satisfies the fairness conditions"), ("Gauge", 0, "initial states only"),
-        ("Blinker", 10, "the VIEW hides this"), ("Pair", 0, "lacks spare"),
+        ("Parcel", 11, "no behaviour satisfies the fairness conditions"),
+        ("Gauge", 0, "initial states only"),
+        ("Blinker", 10, "the VIEW hides this"),
+        ("Pair", 0, "lacks spare"),
     ],
 )
 def test_the_gate_says_so_too(folder: Folder, module: str, code: int, text: str) -> None:

@@ -47,8 +47,10 @@ def eq(a: Term, b: Term) -> Term:
 
 SAME = op("Same", eq(ref(P), ref(C)), Level.CONSTANT, True)
 SOME = op(
-    "Some", Bind(Binder.EXISTS, (Bound(B1, TWO),), builtin("/\\", eq(ref(B1), ref(X)), eq(ref(P), ref(B1)))),
-    Level.STATE, True,
+    "Some",
+    Bind(Binder.EXISTS, (Bound(B1, TWO),), builtin("/\\", eq(ref(B1), ref(X)), eq(ref(P), ref(B1)))),
+    Level.STATE,
+    True,
 )
 STEP = op("Step", eq(builtin("'", ref(P)), ref(P)), Level.ACTION, False)
 _CAN = builtin("/\\", eq(builtin("'", ref(X)), ref(P)), Apply(SOME.symbol, (ref(P),)))
@@ -65,11 +67,15 @@ def _extend(formulas: st.SearchStrategy[Term]) -> st.SearchStrategy[Term]:
         st.builds(lambda a: builtin("~", a), formulas),
         st.builds(
             lambda s, body, e: Bind(Binder.EXISTS, (Bound(s, builtin("{}", e, Num(1))),), body),
-            bound, formulas, values,
+            bound,
+            formulas,
+            values,
         ),
         st.builds(
             lambda s, body, e: builtin("\\in", e, Bind(Binder.FILTER, (Bound(s, TWO),), body)),
-            bound, formulas, values,
+            bound,
+            formulas,
+            values,
         ),
         st.builds(
             lambda a, b: Let((LetDef(F, (P,), a),), builtin("/\\", Apply(F, (b,)), a)), formulas, values
@@ -108,16 +114,22 @@ bits = st.integers(0, 1).map(int)
 
 @settings(max_examples=150, deadline=None)
 @given(actions.map(closed), bits, bits, bits, bits, bits)
-def test_value_is_kept(
-    term: Term, x: int, y: int, x1: int, y1: int, c: int
-) -> None:
+def test_value_is_kept(term: Term, x: int, y: int, x1: int, y1: int, c: int) -> None:
     step = Interpretation({C: c}, {X: x, Y: y}, {X: x1, Y: y1}, DEFINITIONS)
     expected = evaluate(term, step)
     shown = Expander(DEFINITIONS, {STEP.symbol}).expand(term)
     moved = distribute_prime(expand_actions(shown), DEFINITIONS)
     obligation = Obligation(
-        "M!T/goal", "M!T", "goal", Place("M.tla", 1, 1, 1, 2), (X, Y, C), (), term, DEFINITIONS,
-        frozenset(DEFINITIONS), backends=frozenset({"expandenabled"}),
+        "M!T/goal",
+        "M!T",
+        "goal",
+        Place("M.tla", 1, 1, 1, 2),
+        (X, Y, C),
+        (),
+        term,
+        DEFINITIONS,
+        frozenset(DEFINITIONS),
+        backends=frozenset({"expandenabled"}),
     )
     for other in (moved, prepare(obligation).goal):
         found = evaluate(other, step)

@@ -74,9 +74,15 @@ def run(
 ) -> Prepared:
     return prepare(
         Obligation(
-            "M!T/goal", "M!T", "goal", HERE, (x, y, c),
-            tuple(theorem(closed(f)) for f in facts), goal,
-            {d.symbol: d for d in definitions}, frozenset(d.symbol for d in visible),
+            "M!T/goal",
+            "M!T",
+            "goal",
+            HERE,
+            (x, y, c),
+            tuple(theorem(closed(f)) for f in facts),
+            goal,
+            {d.symbol: d for d in definitions},
+            frozenset(d.symbol for d in visible),
         )
     )
 
@@ -92,9 +98,7 @@ def test_expansion_avoids_capture() -> None:
 
 def test_let_is_expanded_in_order() -> None:
     f, g = Symbol("f", Kind.BOUND, 1, rigid=False), Symbol("g", Kind.BOUND, rigid=False)
-    let = Let(
-        (LetDef(f, (p,), eq(ref(p), ref(x))), LetDef(g, (), Apply(f, (Num(1),)))), Apply(g)
-    )
+    let = Let((LetDef(f, (p,), eq(ref(p), ref(x))), LetDef(g, (), Apply(f, (Num(1),)))), Apply(g))
     assert Expander({}, set()).expand(let) == eq(Num(1), ref(x))
 
 
@@ -166,8 +170,7 @@ def test_double_prime_is_refused() -> None:
 def test_unchanged_and_boxed_action() -> None:
     out = run(builtin("[]_", eq(prime(ref(x)), ref(c)), builtin("<<>>", ref(x), ref(y))))
     assert out.goal == builtin(
-        "\\/", eq(prime(ref(x)), ref(c)),
-        builtin("/\\", eq(prime(ref(x)), ref(x)), eq(prime(ref(y)), ref(y))),
+        "\\/", eq(prime(ref(x)), ref(c)), builtin("/\\", eq(prime(ref(x)), ref(x)), eq(prime(ref(y)), ref(y)))
     )
 
 
@@ -206,7 +209,8 @@ def test_induction_schema_is_instantiated_with_the_goal() -> None:
         builtin(
             "=>",
             builtin(
-                "/\\", body(Num(0)),
+                "/\\",
+                body(Num(0)),
                 forall(n, builtin("=>", body(ref(n)), body(builtin("+", ref(n), Num(1)))), nat),
             ),
             forall(n, body(ref(n)), nat),
@@ -237,8 +241,16 @@ def test_operator_argument_is_part_of_the_atom() -> None:
 def with_backend(goal: Term, *definitions: Definition) -> Term:
     return prepare(
         Obligation(
-            "M!T/goal", "M!T", "goal", HERE, (x, y, c), (), goal,
-            {d.symbol: d for d in definitions}, frozenset(), backends=frozenset({"expandenabled"}),
+            "M!T/goal",
+            "M!T",
+            "goal",
+            HERE,
+            (x, y, c),
+            (),
+            goal,
+            {d.symbol: d for d in definitions},
+            frozenset(),
+            backends=frozenset({"expandenabled"}),
         )
     ).goal
 

@@ -31,52 +31,67 @@ def prepared(o: Obligation) -> tuple[list[str], str]:
 
 
 def test_take_and_pick_tuples(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == \\A <<a, b>> \\in S : P(a)
   <1>1 TAKE <<a, b>> \\in S
   <1>2 PICK <<c, d>> \\in T : Q(c) OBVIOUS
   <1>3 QED BY <1>2
-""")
+"""
+    )
     o = p["T1!<1>QED/goal"]
     assert facts(o) == ["<<a, b>> \\in S", "<<c, d>> \\in T", "Q(c)"] and show(o.goal) == "P(a)"
 
 
 def test_take_of_a_product_splits_into_its_factors(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == \\A <<a, b>> \\in S \\X T : P(a)
   <1>1 TAKE <<a, b>> \\in S \\X T
   <1>2 QED OBVIOUS
-""")
+"""
+    )
     assert facts(p["T1!<1>QED/goal"]) == ["a \\in S", "b \\in T"]
 
 
 def test_take_under_a_prime(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 Inv == \\A n \\in x : n = y
 THEOREM T1 == Inv'
   <1> TAKE n \\in x'
   <1> QED OBVIOUS
-""")
+"""
+    )
     assert prepared(p["T1!<1>QED/goal"]) == (["n \\in x'"], "n = y'")
 
 
 def test_picked_value_is_rigid(proofs: Make) -> None:
     """``PICK n : n = x`` does not give ``n = x'``."""
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == A = A
   <1>1 PICK n : n = x OBVIOUS
   <1>2 (n = x)' BY <1>1
   <1>3 QED OBVIOUS
-""")
+"""
+    )
     assert prepared(p["T1!<1>2/goal"]) == (["n = x"], "n = x'")
 
 
 def test_prime_does_not_enter_a_hidden_definition(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 D(n) == n = x
 E(n) == n = A
 THEOREM T1 == D(y)' /\\ E(y)' BY D(y), E(y')
-""")
+"""
+    )
     hypotheses, goal = prepared(p["T1/goal"])
     assert goal == "D'(y') /\\ E(y')" and hypotheses == ["D(y)", "E(y')"]
 
@@ -99,7 +114,8 @@ def test_theorem_of_a_parameterised_instance(proofs: Make) -> None:
 
 def test_instance_inside_a_proof(proofs: Make) -> None:
     p = proofs(
-        HEAD + """
+        HEAD
+        + """
 THEOREM T1 == ASSUME NEW n PROVE A = A
   <1> I == INSTANCE N WITH K <- n
   <1>1 I!D = n BY DEF I!D
@@ -113,13 +129,16 @@ THEOREM T1 == ASSUME NEW n PROVE A = A
 
 
 def test_nested_module_proves_its_own_theorems(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 ASSUME Ax == A = B
 ---- MODULE Inner ----
 THEOREM T0 == A = B BY Ax
 ====
 THEOREM T1 == A = B BY Ax
-""")
+"""
+    )
     assert list(p.all) == ["Inner!T0/goal", "M!T1/goal"]
 
 
@@ -144,21 +163,26 @@ THEOREM T1 == ASSUME NEW c, NEW VARIABLE v, NEW STATE s, NEW ACTION a, NEW TEMPO
 
 
 def test_symbols_of_one_name_in_two_steps_stay_apart(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == A = A
   <1>1 ASSUME NEW n, P(n) PROVE Q(n)
     BY <1>1
   <1>2 ASSUME NEW n PROVE Q(n)
     BY <1>1
   <1>3 QED OBVIOUS
-""")
+"""
+    )
     one, two = p["T1!<1>1/goal"], p["T1!<1>2/goal"]
     assert one.goal != two.goal
     assert prepared(two) == (["\\A n : P(n) => Q(n)"], "Q(n)")
 
 
 def test_definitions_of_one_name_in_two_steps_stay_apart(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == A = A
   <1>1 P(A)
     <2> DEFINE D == A
@@ -167,19 +191,23 @@ THEOREM T1 == A = A
     <2> DEFINE D == B
     <2> QED BY D = B
   <1>3 QED OBVIOUS
-""")
+"""
+    )
     assert prepared(p["T1!<1>1!<2>QED/fact1"])[1] == "A = A"
     assert prepared(p["T1!<1>2!<2>QED/fact1"])[1] == "B = B"
 
 
 def test_boxed_assume_leaves_facts_of_the_present_state_behind(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == ASSUME x = A PROVE C
   <1> y = C OBVIOUS
   <1> []ASSUME y = A []PROVE y = B
     OBVIOUS
   <1> QED OBVIOUS
-""")
+"""
+    )
     assert facts(p["T1!<1>#2/goal"]) == ["y = A"]
     assert [h.necessitable for h in p["T1!<1>#2/goal"].hypotheses] == [True]
 
@@ -197,8 +225,17 @@ THEOREM T1 == ASSUME x = A PROVE C
         "THEOREM T1 == C\n  <1>1 ASSUME NEW n PROVE C OBVIOUS\n  <1> QED BY n = n",
         "THEOREM T1 == C\n  <1>1 C\n    <2> DEFINE D == A\n    <2> QED OBVIOUS\n  <1> QED BY DEF D",
     ],
-    ids=["name twice", "no QED", "a constant", "later theorem", "a formula hidden", "built in",
-         "a constant of the language", "out of scope", "defined deeper"],
+    ids=[
+        "name twice",
+        "no QED",
+        "a constant",
+        "later theorem",
+        "a formula hidden",
+        "built in",
+        "a constant of the language",
+        "out of scope",
+        "defined deeper",
+    ],
 )
 def test_refused(proofs: Make, text: str) -> None:
     with pytest.raises(DiagnosticError) as error:
@@ -209,7 +246,11 @@ def test_refused(proofs: Make, text: str) -> None:
 @pytest.mark.parametrize(
     "step",
     [
-        "PICK n : n = A OBVIOUS", "USE A = A", "SUFFICES C OBVIOUS", "DEFINE D == A", "HIDE DEF D0",
+        "PICK n : n = A OBVIOUS",
+        "USE A = A",
+        "SUFFICES C OBVIOUS",
+        "DEFINE D == A",
+        "HIDE DEF D0",
         "CASE A = B OBVIOUS",
     ],
 )
@@ -250,17 +291,22 @@ def test_temporal_statements_are_not_split_by_the_present_state(
 
 
 def test_the_formula_of_have_is_a_part_of_its_step(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == A = B => C
   <1>1 HAVE A = B
   <1>2 <1>1!1 OBVIOUS
   <1> QED OBVIOUS
-""")
+"""
+    )
     assert show(p["T1!<1>2/goal"].goal) == "A = B"
 
 
 def test_use_only_forgets_what_was_usable(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 D == A
 ASSUME Ax == A = B
 THEOREM T1 == C
@@ -268,42 +314,52 @@ THEOREM T1 == C
   <1>1 A = C OBVIOUS
   <1> USE ONLY Ax DEF D
   <1> QED OBVIOUS
-""")
+"""
+    )
     o = p["T1!<1>QED/goal"]
     assert facts(o) == ["A = B"] and {s.name for s in o.visible} == {"D"}
 
 
 def test_hidden_facts_are_reported_for_hints(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 ASSUME Ax == A = B
 THEOREM T1 == C
   <1>1 P(A) OBVIOUS
   <1>2 QED OBVIOUS
-""")
+"""
+    )
     assert [h.name for h in p["T1!<1>QED/goal"].unused] == ["<1>1", "Ax"]
 
 
 def test_what_a_fact_of_the_proof_and_the_module_both_say_is_reported_once(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 ASSUME Ax == A = B
 THEOREM T1 == C
   <1>1 P(A) OBVIOUS
   <1>2 A = B OBVIOUS
   <1>3 P(B) OBVIOUS
   <1>4 QED BY Ax, <1>3
-""")
+"""
+    )
     assert [(h.name, h.is_assumption) for h in p["T1!<1>3/goal"].unused] == [("<1>1", False), ("Ax", True)]
     assert [h.name for h in p["T1!<1>QED/goal"].unused] == ["<1>1"]
 
 
 def test_obligations_share_what_is_the_same(proofs: Make) -> None:
     """There may be thousands of them."""
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 ASSUME Ax == A = B
 THEOREM T1 == C
   <1>1 P(A) OBVIOUS
   <1>2 QED OBVIOUS
-""")
+"""
+    )
     first, second = p["T1!<1>1/goal"], p["T1!<1>QED/goal"]
     assert [h.name for h in first.around] == ["Ax"]
     for shared in ("around", "visible", "backends", "definitions"):

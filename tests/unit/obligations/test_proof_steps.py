@@ -52,14 +52,17 @@ def names(o: Obligation) -> set[str]:
 
 
 def test_obvious_by_and_omitted(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 ASSUME Ax == A = B
 THEOREM T1 == A = B BY Ax
 THEOREM T2 == A = B OBVIOUS
 THEOREM T3 == A = B OMITTED
 THEOREM T4 == A = B
 THEOREM A = B BY T1, T2
-""")
+"""
+    )
     assert p.names == ["T1/goal", "T2/goal", "T3/goal", "T4/goal", "line 11/goal"]
     assert facts(p["T1/goal"]) == ["A = B"] and [c.name for c in p["T1/goal"].rests_on] == ["Ax"]
     assert facts(p["T2/goal"]) == []
@@ -68,7 +71,9 @@ THEOREM A = B BY T1, T2
 
 
 def test_definitions_are_hidden_unless_cited(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 D == A
 E == D
 THEOREM T1 == E = A OBVIOUS
@@ -79,7 +84,8 @@ THEOREM T3 == E = A
   <1>2 E = D OBVIOUS
   <1>3 HIDE DEF E
   <1>4 QED OBVIOUS
-""")
+"""
+    )
     assert names(p["T1/goal"]) == set()
     assert names(p["T2/goal"]) == {"E"}
     assert names(p["T3!<1>1/goal"]) == {"D", "E"}
@@ -88,7 +94,9 @@ THEOREM T3 == E = A
 
 
 def test_module_level_use_and_hide(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 D == A
 ASSUME Ax == A = B
 THEOREM T0 == TRUE OBVIOUS
@@ -96,7 +104,8 @@ USE Ax DEF D
 THEOREM T1 == TRUE OBVIOUS
 HIDE Ax DEF D
 THEOREM T2 == TRUE OBVIOUS
-""")
+"""
+    )
     assert facts(p["T0/goal"]) == [] and names(p["T0/goal"]) == set()
     assert facts(p["T1/goal"]) == ["A = B"] and names(p["T1/goal"]) == {"D"}
     assert facts(p["T2/goal"]) == [] and names(p["T2/goal"]) == set()
@@ -117,10 +126,13 @@ def test_unnamed_assumption_is_never_usable(proofs: Make) -> None:
 
 
 def test_raw_facts_are_obligations_that_see_what_is_before_them(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 ASSUME Ax == A = B
 THEOREM T1 == C = C BY A # B, Ax, B = A
-""")
+"""
+    )
     assert p.names == ["T1/fact1", "T1/fact3", "T1/goal"]
     assert facts(p["T1/fact1"]) == [] and p["T1/fact1"].kind == "fact"
     assert len(facts(p["T1/fact3"])) == 2
@@ -134,11 +146,14 @@ def test_raw_facts_of_a_module_level_use(proofs: Make) -> None:
 
 
 def test_by_only_forgets_all_but_domains(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == ASSUME NEW n \\in S, P(n), Q(n) PROVE P(n)
   <1>1 P(n) OBVIOUS
   <1>2 QED BY ONLY <1>1
-""")
+"""
+    )
     assert facts(p["T1!<1>1/goal"]) == ["n \\in S", "P(n)", "Q(n)"]
     assert facts(p["T1!<1>QED/goal"]) == ["n \\in S", "P(n)"]
 
@@ -153,7 +168,9 @@ def test_backends_are_no_facts(proofs: Make) -> None:
 
 
 def test_assumptions_of_a_named_step_need_citing(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == \\A n \\in S : P(n) => Q(n)
   <1>1 ASSUME NEW n \\in S, P(n) PROVE Q(n)
     <2>1 Q(n) OBVIOUS
@@ -161,7 +178,8 @@ THEOREM T1 == \\A n \\in S : P(n) => Q(n)
     <2>3 QED BY <2>1
   <1>2 Q(A) OBVIOUS
   <1>3 QED BY <1>1
-""")
+"""
+    )
     assert facts(p["T1!<1>1!<2>1/goal"]) == ["n \\in S"]
     assert facts(p["T1!<1>1!<2>2/goal"]) == ["n \\in S", "P(n)"]
     assert facts(p["T1!<1>1!<2>QED/goal"]) == ["n \\in S", "Q(n)"]
@@ -170,32 +188,41 @@ THEOREM T1 == \\A n \\in S : P(n) => Q(n)
 
 
 def test_assumptions_of_an_unnamed_step_are_usable(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == P(A) => Q(A)
   <1> ASSUME P(A) PROVE Q(A)
     OBVIOUS
   <1> QED OBVIOUS
-""")
+"""
+    )
     assert facts(p["T1!<1>#1/goal"]) == ["P(A)"]
     assert facts(p["T1!<1>QED/goal"]) == ["ASSUME P(A) PROVE Q(A)"]
 
 
 def test_nested_assume_prove(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == ASSUME ASSUME NEW n, P(n) PROVE Q(n) PROVE P(A) => Q(A) OBVIOUS
-""")
+"""
+    )
     assert facts(p["T1/goal"]) == ["ASSUME NEW n, P(n) PROVE Q(n)"]
 
 
 def test_case(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == Q(A)
   <1>1 CASE P(A)
     BY <1>1
   <1>2 CASE ~P(A) OBVIOUS
   <1> CASE C OBVIOUS
   <1> QED BY <1>1, <1>2
-""")
+"""
+    )
     assert facts(p["T1!<1>1/goal"]) == ["P(A)"] and goal(p["T1!<1>1/goal"]) == "Q(A)"
     assert facts(p["T1!<1>2/goal"]) == []
     assert facts(p["T1!<1>#3/goal"]) == ["C"]
@@ -203,7 +230,9 @@ THEOREM T1 == Q(A)
 
 
 def test_suffices(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == \\A n \\in S : P(n) => Q(n)
   <1>1 SUFFICES ASSUME NEW n \\in S, P(n) PROVE Q(n)
     OBVIOUS
@@ -213,7 +242,8 @@ THEOREM T2 == Q(A)
   <1> SUFFICES P(A) OBVIOUS
   <1> SUFFICES ASSUME C PROVE B OBVIOUS
   <1> QED OBVIOUS
-""")
+"""
+    )
     o = p["T1!<1>1/goal"]
     assert o.kind == "suffices" and facts(o) == ["ASSUME NEW n \\in S, P(n) PROVE Q(n)"]
     assert goal(o).startswith("\\A n")
@@ -225,7 +255,9 @@ THEOREM T2 == Q(A)
 
 
 def test_pick(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == C
   <1>1 PICK n \\in S, m \\in T : P(n) /\\ Q(m)
     OBVIOUS
@@ -233,7 +265,8 @@ THEOREM T1 == C
   <1>3 C BY <1>1
   <1> PICK k : P(k) OBVIOUS
   <1> QED OBVIOUS
-""")
+"""
+    )
     assert p["T1!<1>1/pick"].kind == "pick" and goal(p["T1!<1>1/pick"]).startswith("\\E n")
     assert facts(p["T1!<1>2/goal"]) == ["n \\in S", "m \\in T"]
     assert facts(p["T1!<1>3/goal"]) == ["n \\in S", "m \\in T", "P(n) /\\ Q(m)"]
@@ -242,13 +275,16 @@ THEOREM T1 == C
 
 
 def test_take(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 D == \\A n \\in S, m \\in S : P(n) => Q(m)
 THEOREM T1 == D
   <1>1 TAKE n \\in S, k \\in T
   <1>2 HAVE P(n)
   <1>3 QED BY <1>2
-""")
+"""
+    )
     assert p.names == ["T1!<1>1/domain", "T1!<1>2/have", "T1!<1>QED/goal"]
     assert goal(p["T1!<1>1/domain"]) == "S \\subseteq T"
     assert goal(p["T1!<1>QED/goal"]) == "Q(k)"
@@ -257,12 +293,15 @@ THEOREM T1 == D
 
 
 def test_witness(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == \\E n \\in S : \\E m : P(n) /\\ Q(m)
   <1>1 WITNESS A \\in T
   <1>2 WITNESS B
   <1>3 QED OBVIOUS
-""")
+"""
+    )
     assert p.names == ["T1!<1>1/domain", "T1!<1>1/domain2", "T1!<1>QED/goal"]
     assert goal(p["T1!<1>1/domain"]) == "A \\in T"
     assert goal(p["T1!<1>1/domain2"]) == "T \\subseteq S"
@@ -270,19 +309,20 @@ THEOREM T1 == \\E n \\in S : \\E m : P(n) /\\ Q(m)
 
 
 def test_witness_is_not_put_under_a_prime(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == \\E n : x' = n /\\ n' = n
   <1> WITNESS y
   <1> QED OBVIOUS
-""")
+"""
+    )
     o = p["T1!<1>QED/goal"]
     assert goal(o) != "x' = y /\\ y' = y"
     assert facts(o) == ["n = y"] and goal(o) == "x' = n /\\ n' = n"
 
 
-@pytest.mark.parametrize(
-    "step", ["HAVE P(A)", "TAKE n \\in S", "TAKE n", "WITNESS A", "WITNESS A \\in S"],
-)
+@pytest.mark.parametrize("step", ["HAVE P(A)", "TAKE n \\in S", "TAKE n", "WITNESS A", "WITNESS A \\in S"])
 def test_step_that_does_not_fit_its_goal(proofs: Make, step: str) -> None:
     with pytest.raises(DiagnosticError) as error:
         proofs(HEAD + f"THEOREM T1 == A = B\n  <1> {step}\n  <1> QED OBVIOUS")
@@ -293,7 +333,9 @@ def test_step_that_does_not_fit_its_goal(proofs: Make, step: str) -> None:
 
 
 def test_use_and_hide_steps(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == C
   <1>1 P(A) OBVIOUS
   <1>2 USE <1>1
@@ -301,46 +343,56 @@ THEOREM T1 == C
   <1>4 HIDE <1>1
   <1>5 C OBVIOUS
   <1> QED BY <1>5
-""")
+"""
+    )
     assert facts(p["T1!<1>3/goal"]) == ["P(A)"]
     assert facts(p["T1!<1>5/goal"]) == []
 
 
 def test_use_in_a_subproof_does_not_leak(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 D == A
 THEOREM T1 == C
   <1>1 P(A)
     <2> USE P(B) DEF D
     <2> QED OBVIOUS
   <1>2 QED OBVIOUS
-""")
+"""
+    )
     assert facts(p["T1!<1>1!<2>QED/goal"]) == ["P(B)"]
     assert facts(p["T1!<1>QED/goal"]) == [] and names(p["T1!<1>QED/goal"]) == set()
 
 
 def test_define_is_visible_until_hidden(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == C
   <1> DEFINE F(n) == P(n)
   <1>1 F(A) OBVIOUS
   <1> HIDE DEF F
   <1>2 F(A) BY <1>1
   <1> QED OBVIOUS
-""")
+"""
+    )
     assert names(p["T1!<1>1/goal"]) == {"F"}
     assert names(p["T1!<1>2/goal"]) == set()
 
 
 def test_step_names_of_another_branch_are_unknown(proofs: Make) -> None:
     with pytest.raises(DiagnosticError):
-        proofs(HEAD + """
+        proofs(
+            HEAD
+            + """
 THEOREM T1 == C
   <1>1 P(A)
     <2>1 P(A) OBVIOUS
     <2>2 QED BY <2>1
   <1>2 QED BY <2>1
-""")
+"""
+        )
 
 
 @pytest.mark.parametrize("cited", ["Nothing", "T1", "T2", "<1>1"])
@@ -357,14 +409,17 @@ def test_unknown_definition_and_all_errors_at_once(proofs: Make) -> None:
 
 
 def test_ids_of_nested_and_unnamed_steps(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == C
   <1>a C
     <2> C OBVIOUS
     <2> C OBVIOUS
     <2> QED OBVIOUS
   <1>b. QED BY <1>a
-""")
+"""
+    )
     assert p.names == ["T1!<1>a!<2>#1/goal", "T1!<1>a!<2>#2/goal", "T1!<1>a!<2>QED/goal", "T1!<1>QED/goal"]
 
 
@@ -374,31 +429,40 @@ def test_step_without_proof_is_omitted(proofs: Make) -> None:
 
 
 def test_subexpression_of_a_step_is_a_raw_fact(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == ASSUME P(A) /\\ Q(A) PROVE P(A)
   <1>1 P(A) /\\ Q(A) OBVIOUS
   <1>2 QED BY <1>1, <1>1!2
-""")
+"""
+    )
     assert goal(p["T1!<1>QED/fact2"]) == "Q(A)"
 
 
 def test_at_sign_is_the_right_side_of_the_step_before(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == A = C
   <1>1 A = B OBVIOUS
   <1>2 @ = C OBVIOUS
   <1>3 QED BY <1>1, <1>2
-""")
+"""
+    )
     assert goal(p["T1!<1>2/goal"]) == "B = C"
 
 
 def test_hidden_assumption_cited_word_by_word(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == C
   <1>1 ASSUME P(A) PROVE Q(A)
     <2>1 QED BY P(A)
   <1>2 QED OBVIOUS
-""")
+"""
+    )
     assert facts(p["T1!<1>1!<2>QED/fact1"]) == ["P(A)"]
     assert facts(p["T1!<1>1!<2>QED/goal"]) == ["P(A)"]
 
@@ -414,8 +478,7 @@ def test_theorem_of_an_instance_comes_under_its_assumptions(proofs: Make) -> Non
 
 def test_assumption_of_an_instance_is_no_fact(proofs: Make) -> None:
     p = proofs(
-        HEAD + "I == INSTANCE N WITH K <- A\nTHEOREM T1 == C BY I!KAx",
-        N="CONSTANT K\nASSUME KAx == K = 1",
+        HEAD + "I == INSTANCE N WITH K <- A\nTHEOREM T1 == C BY I!KAx", N="CONSTANT K\nASSUME KAx == K = 1"
     )
     assert facts(p["T1/fact1"]) == []
 
@@ -428,7 +491,9 @@ def necessitable(o: Obligation) -> dict[str, bool]:
 
 
 def test_what_may_be_boxed(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 Inv == x \\in S
 THEOREM Lem == Inv OBVIOUS
 THEOREM T1 == ASSUME [](x = A), B PROVE C
@@ -437,7 +502,8 @@ THEOREM T1 == ASSUME [](x = A), B PROVE C
     <2>1 y = C OBVIOUS
     <2>2 QED BY <1>2, <2>1, Lem, <1>1
   <1>3 QED BY <1>1, <1>2
-""")
+"""
+    )
     inner = necessitable(p["T1!<1>2!<2>QED/goal"])
     assert inner["y = A"] is False and inner["y = C"] is False
     assert inner["x = A"] is True and inner["B"] is True and inner["Inv"] is True
@@ -446,13 +512,16 @@ THEOREM T1 == ASSUME [](x = A), B PROVE C
 
 
 def test_state_assumption_stops_boxing(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == ASSUME x = A PROVE C
   <1>1 y = B OBVIOUS
   <1>2 A = B OBVIOUS
   <1> PICK n \\in {x} : TRUE OBVIOUS
   <1>3 QED BY <1>1, <1>2
-""")
+"""
+    )
     found = necessitable(p["T1!<1>QED/goal"])
     assert found["x = A"] is False and found["y = B"] is False and found["n \\in {x}"] is False
     assert found["A = B"] is True
@@ -465,10 +534,13 @@ def test_name_of_a_theorem_as_a_formula_is_expanded(proofs: Make) -> None:
 
 
 def test_witness_may_rest_on_a_step_word_by_word(proofs: Make) -> None:
-    p = proofs(HEAD + """
+    p = proofs(
+        HEAD
+        + """
 THEOREM T1 == \\E n \\in S : P(n)
   <1>1 A \\in S OBVIOUS
   <1>2 WITNESS A \\in S
   <1>3 QED OBVIOUS
-""")
+"""
+    )
     assert facts(p["T1!<1>2/domain"]) == ["A \\in S"] and facts(p["T1!<1>QED/goal"]) == []

@@ -40,9 +40,18 @@ def test_a_bad_citation_spoils_its_own_leaf(tmp_path: Path, citation: str) -> No
 @pytest.mark.parametrize(
     "step",
     [
-        "SUFFICES Nowhere = A OBVIOUS", "<1>4 HAVE Nowhere", "TAKE n \\in Nowhere", "WITNESS Nowhere",
-        "PICK n : Nowhere OBVIOUS", "<1>4 PICK n : Nowhere OBVIOUS", "DEFINE D == Nowhere", "USE Nowhere",
-        "HIDE Nowhere", "INSTANCE Nowhere", "A = Nowhere OBVIOUS", "CASE Nowhere OBVIOUS",
+        "SUFFICES Nowhere = A OBVIOUS",
+        "<1>4 HAVE Nowhere",
+        "TAKE n \\in Nowhere",
+        "WITNESS Nowhere",
+        "PICK n : Nowhere OBVIOUS",
+        "<1>4 PICK n : Nowhere OBVIOUS",
+        "DEFINE D == Nowhere",
+        "USE Nowhere",
+        "HIDE Nowhere",
+        "INSTANCE Nowhere",
+        "A = Nowhere OBVIOUS",
+        "CASE Nowhere OBVIOUS",
     ],
 )
 def test_what_comes_after_a_step_that_changes_the_context_is_not_checked(tmp_path: Path, step: str) -> None:

@@ -36,9 +36,13 @@ def functions(term: Term) -> list[Term]:
 
 
 def test_an_equation_of_a_fact_leads_to_the_conclusion(proofs: Make) -> None:
-    found = instances(proofs, """
+    found = instances(
+        proofs,
+        """
       ASSUME NEW c \\in Proc, q \\in Table(Nat), q' = [q EXCEPT ![c] = [j \\in Proc |-> q[j][c] + 1]]
-      PROVE q' \\in Table(Nat) BY Update""", "Update")
+      PROVE q' \\in Table(Nat) BY Update""",
+        "Update",
+    )
     # the schema's assumptions are the instance's
     assert found and all(is_builtin(h, "=>") or isinstance(h, Bind) for h in found)
     (body,) = functions(found[0])
@@ -47,8 +51,12 @@ def test_an_equation_of_a_fact_leads_to_the_conclusion(proofs: Make) -> None:
 
 def test_a_part_with_the_operator_is_enough(proofs: Make) -> None:
     """No equation for q[1] leads to the conclusion; S stays universally quantified."""
-    found = instances(proofs, """
-      ASSUME NEW c, q[c] = [j \\in Proc |-> j + c] PROVE q[c] \\in Table(Nat) BY Construct""", "Construct")
+    found = instances(
+        proofs,
+        """
+      ASSUME NEW c, q[c] = [j \\in Proc |-> j + c] PROVE q[c] \\in Table(Nat) BY Construct""",
+        "Construct",
+    )
     assert any(is_builtin(body, "+") for h in found for body in functions(h))
 
 
@@ -64,7 +72,11 @@ def test_instances_are_few(proofs: Make) -> None:
 
 def test_variables_bound_around_a_part_are_quantified(proofs: Make) -> None:
     """``k`` of the fact is not the schema's: the instance holds for every value of it."""
-    found = instances(proofs, """
+    found = instances(
+        proofs,
+        """
       ASSUME \\E k \\in Nat : q = [j \\in Proc |-> j + k] PROVE q \\in Table(Nat)
-      BY Construct""", "Construct")
+      BY Construct""",
+        "Construct",
+    )
     assert found and all(not h.free for h in found)

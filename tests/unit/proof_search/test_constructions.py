@@ -42,11 +42,16 @@ THEOREM NoLeast == \A T \in SUBSET Int : T # {} => \E m \in T : \A n \in T : m <
 @pytest.mark.parametrize(
     ("text", "name", "true"),
     [
-        (MAPS, "Inverse", True), (MAPS, "NoInverse", False),
-        (MAPS, "Cantor", True), (MAPS, "NotCantor", False),
-        (LISTS, "Rest", True), (LISTS, "NoRest", False),
-        (LISTS, "Neighbours", True), (LISTS, "NextButOne", False),
-        (LISTS, "Least", True), (LISTS, "NoLeast", False),
+        (MAPS, "Inverse", True),
+        (MAPS, "NoInverse", False),
+        (MAPS, "Cantor", True),
+        (MAPS, "NotCantor", False),
+        (LISTS, "Rest", True),
+        (LISTS, "NoRest", False),
+        (LISTS, "Neighbours", True),
+        (LISTS, "NextButOne", False),
+        (LISTS, "Least", True),
+        (LISTS, "NoLeast", False),
     ],
     ids=lambda value: value if isinstance(value, str) and "\n" not in value else "",
 )

@@ -62,8 +62,13 @@ THEOREM Alone == Spec => [](\A p, q \in Proc : pc[p] = "write" /\ pc[q] = "write
 @pytest.mark.parametrize(
     ("text", "name", "true"),
     [
-        (COUNTER, "Fine", True), (COUNTER, "Wrong", False), (LAMP, "Amber", True), (LAMP, "Blue", False),
-        (STAY, "Ended", True), (STAY, "Again", False), (LOCK, "Alone", True),
+        (COUNTER, "Fine", True),
+        (COUNTER, "Wrong", False),
+        (LAMP, "Amber", True),
+        (LAMP, "Blue", False),
+        (STAY, "Ended", True),
+        (STAY, "Again", False),
+        (LOCK, "Alone", True),
         (LOCK.replace(r"/\ owner = {} /\ owner'", r"/\ owner'"), "Alone", False),
     ],
     ids=lambda value: None if isinstance(value, str) and "\n" in value else value,

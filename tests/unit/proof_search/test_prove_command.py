@@ -136,9 +136,7 @@ THEOREM Long == \A s \in Seq(Int) : Len(Turned(s)) = Len(s)
 
 
 @pytest.mark.drill
-def test_rules_of_induction_are_added_to_extends(
-    loaded: str, tmp_path: Path, answers: SqliteCache
-) -> None:
+def test_rules_of_induction_are_added_to_extends(loaded: str, tmp_path: Path, answers: SqliteCache) -> None:
     path = tmp_path / "Counted.tla"
     path.write_text(COUNTED, encoding="utf-8")
     folder = str(answers.folder)

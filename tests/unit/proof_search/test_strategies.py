@@ -332,9 +332,7 @@ THEOREM Rests == ASSUME NEW s, NEW t, NEW u, s \o t = s \o u, NEW i \in Nat PROV
         ),
     ],
 )
-def test_equal_by_their_elements(
-    tmp_path: Path, name: str, strategy: Strategy, expected: list[str]
-) -> None:
+def test_equal_by_their_elements(tmp_path: Path, name: str, strategy: Strategy, expected: list[str]) -> None:
     path = tmp_path / "Equal.tla"
     path.write_text(EQUAL, encoding="utf-8")
     theorem = next(t for t in proof_contexts(load_module(path).main) if t.id == f"Equal!{name}")
@@ -510,7 +508,8 @@ def test_a_number_that_gets_smaller_ends(tmp_path: Path, name: str, true: bool, 
 
 def test_facts_that_conclude_the_relation_of_the_goal_are_nearer(tmp_path: Path) -> None:
     path = tmp_path / "Near.tla"
-    path.write_text(r"""---- MODULE Near ----
+    path.write_text(
+        r"""---- MODULE Near ----
 EXTENDS Integers
 CONSTANTS Size(_), Part(_)
 AXIOM Same == \A s : Part(s) = s => Size(Part(s)) = Size(s)
@@ -518,7 +517,9 @@ THEOREM Type == \A s : Size(Part(s)) \in Nat
 THEOREM Smaller == \A s : Part(s) # s => Size(Part(s)) < Size(s)
 THEOREM Goal == \A s : Part(Part(s)) # s => Size(Part(Part(s))) < Size(s)
 ====
-""", encoding="utf-8")
+""",
+        encoding="utf-8",
+    )
     module = load_module(path).main
     theorem = next(t for t in proof_contexts(module) if t.id == "Near!Goal")
     facts = citable_facts(theorem.context)

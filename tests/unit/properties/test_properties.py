@@ -92,10 +92,13 @@ def test_a_finite_set_is_assumed_and_listed_only_if_the_configuration_has_one(as
     assert ask("Copy.tla", "-p", "Done", "--assume", "IsFiniteSet(Files)")["exit"] == 0
 
 
-@pytest.mark.parametrize(("old", "new", "missing"), [
-    (" /\\ WF_vars(Toggle)", "", "needs fairness of Toggle"),
-    ("SF_vars(Send)", "WF_vars(Send)", "needs strong fairness of Send"),
-])
+@pytest.mark.parametrize(
+    ("old", "new", "missing"),
+    [
+        (" /\\ WF_vars(Toggle)", "", "needs fairness of Toggle"),
+        ("SF_vars(Send)", "WF_vars(Send)", "needs strong fairness of Send"),
+    ],
+)
 def test_without_enough_fairness_there_is_a_lasso(ask: Ask, old: str, new: str, missing: str) -> None:
     change("Copy.tla", old, new)
     answer = ask("Copy.tla")
@@ -120,7 +123,8 @@ def test_the_written_proof_is_ordinary_and_fails_for_each_false_twin() -> None:
     proof.write_text(attempt.proof, encoding="utf-8")
     assert api.check(proof, job=job).proved
     twins = [
-        ("Copy.tla", "SF_vars(Send)", "WF_vars(Send)"), ("Copy.tla", "WF_vars(Toggle)", "WF_up(Send)"),
+        ("Copy.tla", "SF_vars(Send)", "WF_vars(Send)"),
+        ("Copy.tla", "WF_vars(Toggle)", "WF_up(Send)"),
         (str(proof), "==\n  IsFiniteSet(Files)", "==\n  Files # {}"),
     ]
     for file, old, new in twins:
@@ -134,7 +138,10 @@ def test_the_written_proof_is_ordinary_and_fails_for_each_false_twin() -> None:
 CLASSICS = {
     "TicketLockLiveness": ("NoStarvation", " /\\ WF_vars(Leave(p))", "", "needs fairness of Leave(p)"),
     "AlternatingBitLiveness": (
-        "Delivery", "SF_vars(Receive)", "WF_vars(Receive)", "needs strong fairness of Receive",
+        "Delivery",
+        "SF_vars(Receive)",
+        "WF_vars(Receive)",
+        "needs strong fairness of Receive",
     ),
     "TerminationLiveness": ("Detection", "WF_vars(Probe)", "WF_vars(Start)", "needs fairness of Pass(n)"),
 }
@@ -160,17 +167,22 @@ def prove(module: str, name: str, folder: Path) -> FoundProof:
     return proof
 
 
-@pytest.mark.parametrize(("module", "name"), [
-    ("Ring", "Turn"), pytest.param("Ring", "EachTurn", marks=pytest.mark.drill),
-    pytest.param("Rounds", "EachEnds", marks=pytest.mark.drill),
-])
+@pytest.mark.parametrize(
+    ("module", "name"),
+    [
+        ("Ring", "Turn"),
+        pytest.param("Ring", "EachTurn", marks=pytest.mark.drill),
+        pytest.param("Rounds", "EachEnds", marks=pytest.mark.drill),
+    ],
+)
 def test_prove_finds_rankings_too(module: str, name: str, tmp_path: Path) -> None:
     assert prove(module, name, tmp_path).proved
 
 
-@pytest.mark.parametrize(("module", "name", "hint"), [
-    ("Rounds", "LazyEnds", "it needs fairness of Up"), ("Ring", "Stuck", "it needs fairness of Pass(p)"),
-])
+@pytest.mark.parametrize(
+    ("module", "name", "hint"),
+    [("Rounds", "LazyEnds", "it needs fairness of Up"), ("Ring", "Stuck", "it needs fairness of Pass(p)")],
+)
 def test_prove_shows_the_lasso_of_a_false_theorem(module: str, name: str, hint: str, tmp_path: Path) -> None:
     proof = prove(module, name, tmp_path)
     assert not proof.proved and "the theorem is false" in proof.text
@@ -234,11 +246,14 @@ def test_an_action_may_filter_a_queue(ask: Ask) -> None:
     assert ask("Waiters.tla", "-p", "NotWaiting")["NotWaiting"]["status"] == "violated"
 
 
-@pytest.mark.parametrize(("model", "component", "old", "new"), [
-    pytest.param("Turns", "advances: turn", "turn' = 1 - p", "turn' = turn", marks=pytest.mark.drill),
-    ("Spin", "holds throughout: \\E q \\in Proc", "lock' = FALSE", "lock' = TRUE"),
-    pytest.param("Pipeline", "m <= ", "![n + 1] =", "![1] =", marks=pytest.mark.drill),
-])
+@pytest.mark.parametrize(
+    ("model", "component", "old", "new"),
+    [
+        pytest.param("Turns", "advances: turn", "turn' = 1 - p", "turn' = turn", marks=pytest.mark.drill),
+        ("Spin", "holds throughout: \\E q \\in Proc", "lock' = FALSE", "lock' = TRUE"),
+        pytest.param("Pipeline", "m <= ", "![n + 1] =", "![1] =", marks=pytest.mark.drill),
+    ],
+)
 def test_rankings_for_listed_processes_for_some_process_and_along_a_line(
     ask: Ask, model: str, component: str, old: str, new: str
 ) -> None:
@@ -256,7 +271,8 @@ def test_the_named_cases_of_an_action_get_rows_of_their_own(ask: Ask) -> None:
     refines = ask("Minutes.tla", "-p", "Refines")["Refines"]
     assert refines["status"] == "proved"
     assert [tuple(row.values()) for row in refines["temporal"]["step_map"]] == [
-        ("Count", "stutters"), ("Carry", "implements Hours!Tick"),
+        ("Count", "stutters"),
+        ("Carry", "implements Hours!Tick"),
     ]
 
 

@@ -54,10 +54,13 @@ THEOREM Safety == Spec => []Mutex
 ====
 """
 JOB = api.Job(api.Options(jobs=1, budget=0.2))
-CANCEL = ("Next == \\E p \\in Proc : ", (
-    'Cancel(p) == pc[p] = "idle" /\\ pc\' = [pc EXCEPT ![p] = "gone"] /\\ UNCHANGED free\n'
-    "Next == \\E p \\in Proc : Cancel(p) \\/ "
-))
+CANCEL = (
+    "Next == \\E p \\in Proc : ",
+    (
+        'Cancel(p) == pc[p] = "idle" /\\ pc\' = [pc EXCEPT ![p] = "gone"] /\\ UNCHANGED free\n'
+        "Next == \\E p \\in Proc : Cancel(p) \\/ "
+    ),
+)
 """A harmless new action."""
 NO_GUARD = ("/\\ free /\\ ", "/\\ ")
 """A bug."""

@@ -59,7 +59,8 @@ def test_an_invariant_that_a_theorem_states_is_never_weakened(tmp_path: Path, st
 @pytest.mark.slow
 def test_an_invariant_that_a_configuration_checks_is_not_auxiliary(tmp_path: Path) -> None:
     proof = changed(
-        PROOF, ("Inv == Types", 'Known == \\A p \\in Proc : pc[p] # "gone"\nInv == Known /\\ Types'),
+        PROOF,
+        ("Inv == Types", 'Known == \\A p \\in Proc : pc[p] # "gone"\nInv == Known /\\ Types'),
         ("Inv, Types,", "Inv, Known, Types,"),
     )
     file = write_lock(tmp_path, CANCEL, proof=proof)

@@ -24,7 +24,12 @@ def verify(loaded: str, tmp_path: Path) -> Verify:
     def run(*words: str) -> subprocess.CompletedProcess[str]:
         environment = {**os.environ, "TLAVERIFY_JOBS": "1", "TLAVERIFY_BUDGET": "0.3"}
         return subprocess.run(
-            [loaded, *words], cwd=tmp_path, env=environment, capture_output=True, text=True, check=False,
+            [loaded, *words],
+            cwd=tmp_path,
+            env=environment,
+            capture_output=True,
+            text=True,
+            check=False,
             stdin=subprocess.DEVNULL,
         )
 

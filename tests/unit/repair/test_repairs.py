@@ -49,13 +49,16 @@ def test_the_step_of_a_removed_action_goes_and_its_comment_stays(tmp_path: Path)
 def test_renamings_are_followed_and_lists_stay_aligned(tmp_path: Path) -> None:
     result = repaired(write_lock(tmp_path, ("free", "available"), ("Leave", "Exit")))
     assert result.after == changed(
-        PROOF, ("free \\in", "available \\in"), ("== free =>", "== available =>"), ("Leave", "Exit"),
+        PROOF,
+        ("free \\in", "available \\in"),
+        ("== free =>", "== available =>"),
+        ("Leave", "Exit"),
         ("     /\\ TRUE", "          /\\ TRUE"),
     )
 
 
 def test_a_new_definition_is_expanded(tmp_path: Path) -> None:
-    edit = ("Enter(p) == pc[p] = \"idle\" /\\ free", "May == free\nEnter(p) == pc[p] = \"idle\" /\\ May")
+    edit = ('Enter(p) == pc[p] = "idle" /\\ free', 'May == free\nEnter(p) == pc[p] = "idle" /\\ May')
     assert difference(repaired(write_lock(tmp_path, edit)))[1:] == [
         "+    BY <2>1 DEF Enter, May  \\* the hard case"
     ]
@@ -74,7 +77,8 @@ def test_an_auxiliary_invariant_gets_the_missing_lemma(tmp_path: Path) -> None:
 
 def test_a_false_lemma_is_dropped_and_listed(tmp_path: Path) -> None:
     proof = changed(
-        PROOF, ("Inv == Types", 'Known == \\A p \\in Proc : pc[p] # "gone"\nInv == Known /\\ Types'),
+        PROOF,
+        ("Inv == Types", 'Known == \\A p \\in Proc : pc[p] # "gone"\nInv == Known /\\ Types'),
         ("Inv, Types,", "Inv, Known, Types,"),
     )
     result = repaired(write_lock(tmp_path, CANCEL, proof=proof))

@@ -53,7 +53,9 @@ def options(tmp_path: Path) -> Callable[..., Options]:
         path = tmp_path / "portfolio.toml"
         path.write_text(portfolio, encoding="utf-8")
         known: dict[str, object] = {
-            "jobs": 2, "portfolio": str(path), "encoder": "stub_encoder:encode",
+            "jobs": 2,
+            "portfolio": str(path),
+            "encoder": "stub_encoder:encode",
             "decider": "stub_encoder:decide",
         }
         return Options(**{**known, **settings})  # type: ignore[arg-type]
@@ -65,8 +67,15 @@ def options(tmp_path: Path) -> Callable[..., Options]:
 def obligation() -> Callable[..., Obligation]:
     def make(goal: str, name: str = "o", **fields: object) -> Obligation:
         values: dict[str, object] = {
-            "id": name, "step": name, "kind": "goal", "place": Place("M.tla", 1, 1, 1, 2), "declared": (),
-            "hypotheses": (), "goal": Str(goal), "definitions": {}, "visible": frozenset(),
+            "id": name,
+            "step": name,
+            "kind": "goal",
+            "place": Place("M.tla", 1, 1, 1, 2),
+            "declared": (),
+            "hypotheses": (),
+            "goal": Str(goal),
+            "definitions": {},
+            "visible": frozenset(),
         }
         return Obligation(**{**values, **fields})  # type: ignore[arg-type]
 

@@ -29,8 +29,14 @@ FAKE = Path(__file__).parents[1] / "solvers" / "fake_solver.py"
 
 def test_verdicts_in_the_order_given(obligation: Make, options: Settings, diverges: str) -> None:
     goals = [
-        diverges, "smt: (assert false)", "none", "smt: (assert true)", "raise",
-        "only beta: (assert false)", "empty", "smt: (assert (",
+        diverges,
+        "smt: (assert false)",
+        "none",
+        "smt: (assert true)",
+        "raise",
+        "only beta: (assert false)",
+        "empty",
+        "smt: (assert (",
     ]
     seen: list[str] = []
     outcome = run(
@@ -56,8 +62,16 @@ def test_no_verdict_depends_on_the_words_of_a_reason(
     obligation: Make, options: Settings, diverges: str
 ) -> None:
     goals = [
-        diverges, "smt: (assert false)", "none", "smt: (assert true)", "raise", "deep", "empty",
-        "only beta: (assert false)", "smt: (assert (", f"{diverges} || (assert (",
+        diverges,
+        "smt: (assert false)",
+        "none",
+        "smt: (assert true)",
+        "raise",
+        "deep",
+        "empty",
+        "only beta: (assert false)",
+        "smt: (assert (",
+        f"{diverges} || (assert (",
     ]
     todo = [obligation(goal, f"o{n}") for n, goal in enumerate(goals)]
     usual = run(todo, options()).results
@@ -75,7 +89,8 @@ def test_a_budget_holds_for_what_is_written_too(obligation: Make, options: Setti
     text = "smt: (declare-const x Int)(assert (< 0 x))"
     found = run([obligation(text, "o0"), obligation(text + " " * 1_500_000, "o1")], options()).results
     assert [[(a.encoding, a.note) for a in result.attempts if a.note] for result in found] == [
-        [], [("beta", "not applicable: the queries of other encodings are too long to try another")],
+        [],
+        [("beta", "not applicable: the queries of other encodings are too long to try another")],
     ]
 
 
@@ -173,7 +188,9 @@ def test_parts_may_be_proved_in_different_passes(obligation: Make, options: Sett
     goal = f"only alpha: (assert false) || {hard} || (assert false)"
     (result,) = run([obligation(goal)], options()).results
     assert [(a.name, a.part) for a in result.attempts if a.outcome is not None] == [
-        ("first", 0), ("first", 1), ("third", 1),
+        ("first", 0),
+        ("first", 1),
+        ("third", 1),
     ]
     assert isinstance(result.verdict, Unknown)
 
@@ -182,10 +199,17 @@ def test_the_same_text_is_not_asked_twice_alike(obligation: Make, options: Setti
     """Encodings may make the same text: more budget, another seed or solver are reasons to ask again."""
     passes = "".join(
         f"[[pass]]\nname = 'p{n}'\nencoding = 'e{n}'\nsolver = '{solver}'\nseed = {seed}\nbudget = {budget}\n"
-        for n, (solver, seed, budget) in enumerate([
-            ("z3", 0, 0.05), ("z3", 0, 0.05), ("z3", 0, 0.04), ("z3", 1, 0.05), ("z3", 0, 0.06),
-            ("cvc5", 0, 0.05), ("cvc5", 0, 0.05),
-        ])
+        for n, (solver, seed, budget) in enumerate(
+            [
+                ("z3", 0, 0.05),
+                ("z3", 0, 0.05),
+                ("z3", 0, 0.04),
+                ("z3", 1, 0.05),
+                ("z3", 0, 0.06),
+                ("cvc5", 0, 0.05),
+                ("cvc5", 0, 0.05),
+            ]
+        )
     )
     (result,) = run([obligation(diverges)], options(f"total = 9.0\n{passes}")).results
     assert [a.name for a in result.attempts if a.outcome is not None] == ["p0", "p3", "p4", "p5"]
@@ -234,21 +258,35 @@ def test_solvers_and_encodings_can_be_chosen(obligation: Make, options: Settings
     assert {a.encoding for a in result.attempts} == {"beta/1"}
 
 
-@pytest.mark.parametrize("settings", [
-    {"solvers": ("z4",)}, {"solvers": ()}, {"encodings": ("gamma",)}, {"jobs": 0}, {"budget": 0.0},
-    {"portfolio": "no-such-portfolio"}, {"portfolio": "no-such-file.toml"},
-])
+@pytest.mark.parametrize(
+    "settings",
+    [
+        {"solvers": ("z4",)},
+        {"solvers": ()},
+        {"encodings": ("gamma",)},
+        {"jobs": 0},
+        {"budget": 0.0},
+        {"portfolio": "no-such-portfolio"},
+        {"portfolio": "no-such-file.toml"},
+    ],
+)
 def test_options_that_make_no_sense(obligation: Make, options: Settings, settings: dict[str, object]) -> None:
     with pytest.raises(ValueError):
         run([obligation("smt: (assert false)")], options(**settings))
 
 
-@pytest.mark.parametrize("text", [
-    "total = 1", "total = 0\n[[pass]]\nname='a'\nencoding='e'\nsolver='z3'", "total = 1\n[[pass]]\nname='a'",
-    "total = 1\n[[pass]]\nname='a'\nencoding='e'\nsolver='z3'\ntypo=1",
-    "total = 1\n[[pass]]\nname='a'\nencoding='e'\nsolver='nobody'", "total = ",
-    "total = 1" + 2 * "\n[[pass]]\nname='a'\nencoding='e'\nsolver='z3'",
-])
+@pytest.mark.parametrize(
+    "text",
+    [
+        "total = 1",
+        "total = 0\n[[pass]]\nname='a'\nencoding='e'\nsolver='z3'",
+        "total = 1\n[[pass]]\nname='a'",
+        "total = 1\n[[pass]]\nname='a'\nencoding='e'\nsolver='z3'\ntypo=1",
+        "total = 1\n[[pass]]\nname='a'\nencoding='e'\nsolver='nobody'",
+        "total = ",
+        "total = 1" + 2 * "\n[[pass]]\nname='a'\nencoding='e'\nsolver='z3'",
+    ],
+)
 def test_bad_portfolios(obligation: Make, options: Settings, text: str) -> None:
     with pytest.raises(ValueError):
         run([obligation("smt: (assert false)")], options(text, solvers=("z3", "nobody")))
@@ -260,8 +298,12 @@ def test_bad_portfolios(obligation: Make, options: Settings, text: str) -> None:
 def test_temporal_obligations(obligation: Make, options: Settings) -> None:
     ptl = frozenset({"ptl"})
     goals = {
-        "valid": ptl, "invalid": ptl, "smt: (assert false)": ptl, "raise": ptl,
-        "only beta: (assert true)": ptl, "wrongly valid": ptl,
+        "valid": ptl,
+        "invalid": ptl,
+        "smt: (assert false)": ptl,
+        "raise": ptl,
+        "only beta: (assert true)": ptl,
+        "wrongly valid": ptl,
     }
     obligations = [obligation(g, f"o{n}", backends=b) for n, (g, b) in enumerate(goals.items())]
     results = run(obligations, options()).results
@@ -282,7 +324,8 @@ def portfolio_with(mode: str, tmp_path: Path) -> str:
     driver = tmp_path / f"{mode}.toml"
     driver.write_text(
         f"name = 'fake'\nengine = 'command'\nversion = '1'\n"
-        f"command = ['{{python}}', {str(FAKE)!r}, {mode!r}]\nunits_per_second = 10\n", encoding="utf-8",
+        f"command = ['{{python}}', {str(FAKE)!r}, {mode!r}]\nunits_per_second = 10\n",
+        encoding="utf-8",
     )
     return (
         f"total = 9.0\n[[pass]]\nname = 'fake'\nencoding = 'a'\nsolver = {str(driver)!r}\n"
@@ -351,9 +394,7 @@ def test_terms_too_deep_to_send(obligation: Make, options: Settings) -> None:
 
 def test_fail_fast(obligation: Make, options: Settings) -> None:
     goals = ["smt: (assert false)", "none", *["smt: (assert false)"] * 20]
-    outcome = run(
-        [obligation(g, f"o{n}") for n, g in enumerate(goals)], options(jobs=1, fail_fast=True)
-    )
+    outcome = run([obligation(g, f"o{n}") for n, g in enumerate(goals)], options(jobs=1, fail_fast=True))
     assert outcome.stopped
     assert outcome.results[0].proved
     last = outcome.results[-1].verdict
@@ -398,9 +439,7 @@ def test_definitions_arrive_whole(obligation: Make, options: Settings) -> None:
             scope = dict(reversed(scope.items()))
         visible = frozenset([*list(scope)[::2], *([other] if n % 2 else [])])
         text = f"{sorted(s.name for s in scope)} {sorted(s.name for s in visible)}"
-        obligations.append(
-            obligation(f"definitions: {text}", f"o{n}", definitions=scope, visible=visible)
-        )
+        obligations.append(obligation(f"definitions: {text}", f"o{n}", definitions=scope, visible=visible))
     for jobs in (1, 2):
         for result in run(obligations + obligations[:5], options(jobs=jobs)).results:
             assert result.proved, result.id

@@ -36,10 +36,20 @@ def test_round_trip(tmp_path: Path) -> None:
         assert again.warnings == []
 
 
-@given(st.builds(
-    Outcome, st.sampled_from(Answer), st.text(), st.text(), st.text(), st.integers(0, 2**60),
-    st.floats(0, 1e9), st.text(), st.lists(st.text()).map(tuple),
-), st.text(min_size=1))
+@given(
+    st.builds(
+        Outcome,
+        st.sampled_from(Answer),
+        st.text(),
+        st.text(),
+        st.text(),
+        st.integers(0, 2**60),
+        st.floats(0, 1e9),
+        st.text(),
+        st.lists(st.text()).map(tuple),
+    ),
+    st.text(min_size=1),
+)
 @settings(max_examples=40, deadline=None)
 def test_any_outcome(tmp_path_factory: pytest.TempPathFactory, outcome: Outcome, key: str) -> None:
     cache = SqliteCache(tmp_path_factory.getbasetemp() / "any")
@@ -195,7 +205,9 @@ while True:
 def writer(folder: Path, name: str, *count: str) -> subprocess.Popen[str]:
     environment = {**os.environ, "PYTHONPATH": os.pathsep.join(p for p in sys.path if p)}
     return subprocess.Popen(
-        [sys.executable, "-c", WRITER, str(folder), name, *count], stdout=subprocess.PIPE, text=True,
+        [sys.executable, "-c", WRITER, str(folder), name, *count],
+        stdout=subprocess.PIPE,
+        text=True,
         env=environment,
     )
 

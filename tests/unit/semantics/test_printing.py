@@ -59,8 +59,26 @@ NAMES = [Symbol(n, Kind.BOUND) for n in ("x", "y", "z", "c", "v")]
 STAR = Symbol("\\star", Kind.BOUND, 2)
 PASSED = Symbol("e$1", Kind.BOUND), Symbol("e$2", Kind.BOUND)
 INFIX = [
-    "/\\", "\\/", "=>", "<=>", "=", "\\in", "\\subseteq", "\\cup", "\\cap", "\\", "+", "-", "*", "\\div",
-    "%", "..", "<", "<=", "^", "\\o",
+    "/\\",
+    "\\/",
+    "=>",
+    "<=>",
+    "=",
+    "\\in",
+    "\\subseteq",
+    "\\cup",
+    "\\cap",
+    "\\",
+    "+",
+    "-",
+    "*",
+    "\\div",
+    "%",
+    "..",
+    "<",
+    "<=",
+    "^",
+    "\\o",
 ]
 FIELDS = [Str("f"), Str("IN"), Str("WF_x"), Str("1")]
 
@@ -69,8 +87,17 @@ FIELDS = [Str("f"), Str("IN"), Str("WF_x"), Str("1")]
 def terms(draw: st.DrawFn, depth: int = 4, scope: tuple[Symbol, ...] = (), level: int = 2) -> Term:
     """Expressions without sense; ``level`` is 0 under a prime, 2 where there may be primes."""
     leaves = [
-        Num(0), Num(12), Str("a b"), Str('a "b" \\ \n\t'), builtin("TRUE"), builtin("{}"), builtin("<<>>"),
-        builtin("Nat"), ref(C), ref(V), *map(ref, scope),
+        Num(0),
+        Num(12),
+        Str("a b"),
+        Str('a "b" \\ \n\t'),
+        builtin("TRUE"),
+        builtin("{}"),
+        builtin("<<>>"),
+        builtin("Nat"),
+        ref(C),
+        ref(V),
+        *map(ref, scope),
     ]
     if depth == 0:
         return draw(st.sampled_from(leaves))

@@ -22,8 +22,10 @@ from tlaverify.syntax.source import Source
 
 ROOT = Path(__file__).parents[3]
 MODULES = [
-    path for folder in ("specs", "tests/soundness/valid", "tests/soundness/invalid", "tests/data/shown")
-    for path in sorted((ROOT / folder).rglob("*.tla")) if "\nTHEOREM " in path.read_text(encoding="utf-8")
+    path
+    for folder in ("specs", "tests/soundness/valid", "tests/soundness/invalid", "tests/data/shown")
+    for path in sorted((ROOT / folder).rglob("*.tla"))
+    if "\nTHEOREM " in path.read_text(encoding="utf-8")
 ]
 STANDARD = {name: load_module(name).main for name in ("Naturals", "Integers", "Reals", "Sequences")}
 

@@ -23,7 +23,9 @@ def test_each_place_is_reported(tmp_path: Path) -> None:
     path.write_text(MODULE, encoding="utf-8")
     warnings = two_readings(load_module(path))
     assert [(d.severity, d.annotations[0].place.line, d.annotations[0].place.column) for d in warnings] == [
-        ("warning", 3, 6), ("warning", 6, 15), ("warning", 6, 31),
+        ("warning", 3, 6),
+        ("warning", 6, 15),
+        ("warning", 6, 31),
     ]
     assert "read as UNION (a .. b)" in warnings[2].message
     assert warnings[2].notes == ("SANY and TLC read (UNION a) .. b",)

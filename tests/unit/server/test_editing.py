@@ -18,8 +18,16 @@ Edit = Callable[[], Editor]
 
 STEPS = (13, 14, 16, 17, 19, 21, 23, 25, 28, 31)
 CHECKED = {
-    13: "failed", 14: "proved", 16: "failed", 17: "proved", 19: "failed", 21: "proved", 23: "proved",
-    25: "proved", 28: "proved", 31: "omitted",
+    13: "failed",
+    14: "proved",
+    16: "failed",
+    17: "proved",
+    19: "failed",
+    21: "proved",
+    23: "proved",
+    25: "proved",
+    28: "proved",
+    31: "omitted",
 }
 
 
@@ -68,9 +76,15 @@ def test_a_session_as_the_extension_of_vscode_holds_it(start: Edit, gauge: str, 
         if "check-step" in line:
             assert editor.marks(uri, settled) == CHECKED
     capabilities = answers[0]["capabilities"]
-    assert {f"tlaplus.tlaps.{name}.lsp" for name in (
-        "check-step", "currentProofStep.set", "proofStepMarkers.fetch", "moduleSearchPaths.updated"
-    )} <= set(capabilities["executeCommandProvider"]["commands"])
+    assert {
+        f"tlaplus.tlaps.{name}.lsp"
+        for name in (
+            "check-step",
+            "currentProofStep.set",
+            "proofStepMarkers.fetch",
+            "moduleSearchPaths.updated",
+        )
+    } <= set(capabilities["executeCommandProvider"]["commands"])
     (folder,) = capabilities["experimental"]["moduleSearchPaths"]
     assert answers[-1] is None and "documentSymbolProvider" not in capabilities
     assert folder
@@ -87,10 +101,16 @@ def test_the_view_of_a_step_says_what_is_to_be_proved_and_why_it_is_not(
     assert marks[17] == marks[28] == "pending"  # only the step was asked for
     at = {"line": 18, "character": 4}
     editor.notify("workspace/executeCommand", None)  # no request at all: it is passed over
-    editor.send({"id": 999, "method": "workspace/executeCommand", "params": {
-        "command": "tlaplus.tlaps.currentProofStep.set.lsp",
-        "arguments": [{"uri": uri}, {"start": at, "end": at}],
-    }})
+    editor.send(
+        {
+            "id": 999,
+            "method": "workspace/executeCommand",
+            "params": {
+                "command": "tlaplus.tlaps.currentProofStep.set.lsp",
+                "arguments": [{"uri": uri}, {"start": at, "end": at}],
+            },
+        }
+    )
     (step,) = editor.until(lambda m: m.get("method") == "tlaplus/tlaps/currentProofStep")["params"]
     assert (step["kind"], step["status"]) == ("leaf", "failed")
     (obligation,) = step["obligations"]
@@ -98,14 +118,13 @@ def test_the_view_of_a_step_says_what_is_to_be_proved_and_why_it_is_not(
     assert "a counterexample was found and checked" in [n["text"] for n in obligation["notes"]]
 
 
-def test_a_failed_step_leads_to_the_conjunct_that_it_violates(
-    edit: Edit, gauge: str, tmp_path: Path
-) -> None:
+def test_a_failed_step_leads_to_the_conjunct_that_it_violates(edit: Edit, gauge: str, tmp_path: Path) -> None:
     """Also where the invariant is defined in a module that this one extends."""
     inside = "Inv  ==\n  /\\ Small\n  /\\ mark \\in Int"
     (tmp_path / "Bounds.tla").write_text(
         "---- MODULE Bounds ----\nEXTENDS Integers\nCONSTANT Top\nVARIABLE mark\n"
-        "Small ==\n  /\\ mark <= Top\n  /\\ mark >= 0\n====\n", encoding="utf-8",
+        "Small ==\n  /\\ mark <= Top\n  /\\ mark >= 0\n====\n",
+        encoding="utf-8",
     )
     text = gauge.replace("Inv  == mark \\in 0 .. Top", inside).replace("DEF Inv", "DEF Inv, Small")
     text = text.replace("Integers,", "Bounds,").replace("CONSTANT Top", "").replace("VARIABLE mark", "")

@@ -112,9 +112,9 @@ def test_a_text_that_is_worked_out_is_sent_as_an_edit(
     editor.check(uri, 13)
     editor.marks(uri, lambda m: m[13] == "proved")
     command = actions(editor, uri, line)[title]
-    editor.request("workspace/executeCommand", {
-        "command": command["command"], "arguments": command["arguments"],
-    })
+    editor.request(
+        "workspace/executeCommand", {"command": command["command"], "arguments": command["arguments"]}
+    )
     asked = editor.until(lambda m: m.get("method") in ("workspace/applyEdit", "window/showMessage"))
     assert asked["method"] == "workspace/applyEdit", json.dumps(asked)
     assert edited(MODULE, asked["params"]["edit"]["changes"][uri]) == expected

@@ -52,9 +52,10 @@ def test_a_hover_says_what_became_of_a_step(edit: Edit, tmp_path: Path) -> None:
 def test_an_editor_that_shows_marks_is_not_told_twice(start: Edit, tmp_path: Path) -> None:
     editor = start()
     options = {"moduleSearchPaths": []}
-    editor.request("initialize", {
-        "processId": None, "rootUri": None, "capabilities": {}, "initializationOptions": options,
-    })
+    editor.request(
+        "initialize",
+        {"processId": None, "rootUri": None, "capabilities": {}, "initializationOptions": options},
+    )
     editor.notify("initialized", {})
     uri = editor.open(tmp_path / "Hints.tla", HINTS)
     editor.marks(uri, lambda m: True)
@@ -67,9 +68,9 @@ def test_the_proofs_of_an_edit_are_known_when_the_module_is_opened_again(edit: E
     uri = editor.open(path, MODULE)
     editor.marks(uri, lambda m: True)
     command = actions(editor, uri, 15)["Find a proof of this theorem"]
-    editor.request("workspace/executeCommand", {
-        "command": command["command"], "arguments": command["arguments"],
-    })
+    editor.request(
+        "workspace/executeCommand", {"command": command["command"], "arguments": command["arguments"]}
+    )
     asked = editor.until(lambda m: m.get("method") == "workspace/applyEdit")
     text = edited(MODULE, asked["params"]["edit"]["changes"][uri])
     editor.change(uri, text, 2)

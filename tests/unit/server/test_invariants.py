@@ -43,9 +43,9 @@ def command(installed: str) -> str:
 def begin(editor: Editor, uri: str, line: int, title: str) -> None:
     """Take what the light bulb offers."""
     offered = actions(editor, uri, line)[f"Find an inductive invariant that {title}"]
-    editor.request("workspace/executeCommand", {
-        "command": offered["command"], "arguments": offered["arguments"],
-    })
+    editor.request(
+        "workspace/executeCommand", {"command": offered["command"], "arguments": offered["arguments"]}
+    )
 
 
 def came_of_it(editor: Editor) -> dict[str, Any]:
@@ -81,9 +81,16 @@ def test_a_search_can_be_stopped_and_the_view_names_the_lemma_that_it_finds(
     begin(editor, uri, 13, "implies Safe")
     asked = came_of_it(editor)
     assert asked["method"] == "workspace/applyEdit", asked
-    editor.send({"id": 999, "method": "workspace/executeCommand", "params": {
-        "command": "tlaplus.tlaps.currentProofStep.set.lsp", "arguments": [{"uri": uri}, at(13)],
-    }})
+    editor.send(
+        {
+            "id": 999,
+            "method": "workspace/executeCommand",
+            "params": {
+                "command": "tlaplus.tlaps.currentProofStep.set.lsp",
+                "arguments": [{"uri": uri}, at(13)],
+            },
+        }
+    )
     (step,) = editor.until(lambda m: m.get("method") == "tlaplus/tlaps/currentProofStep")["params"]
     (obligation,) = step["obligations"]
     assert any("FreeNeedsIdle ==" in note["text"] for note in obligation["notes"])

@@ -25,9 +25,13 @@ def test_a_failing_step_is_mended_in_neovim(installed: str, tmp_path: Path) -> N
     file = tmp_path / "Forgot.tla"
     file.write_text(MODULE, encoding="utf-8")
     done = subprocess.run(
-        ["nvim", "--headless", "-u", "NONE", "-S", str(DATA / "neovim.lua")], cwd=tmp_path,
+        ["nvim", "--headless", "-u", "NONE", "-S", str(DATA / "neovim.lua")],
+        cwd=tmp_path,
         env=WITH_CACHE | {"VERIFY": installed, "MODULE_FILE": str(file), "LINE": "5", "HOME": str(tmp_path)},
-        capture_output=True, text=True, timeout=5 * PATIENCE, check=False,
+        capture_output=True,
+        text=True,
+        timeout=5 * PATIENCE,
+        check=False,
     )
     assert done.stdout.splitlines() == [
         "marks",

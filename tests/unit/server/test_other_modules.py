@@ -83,9 +83,10 @@ def test_no_proof_from_a_contradiction_is_written(edit: Callable[[], Editor], tm
     uri = editor.open(tmp_path / "Absurd.tla", ABSURD.replace("  BY Pos, Neg\n", ""))
     place = {"line": 5, "character": 0}
     for command in ("tlaverify.findProof", "tlaverify.splitStep"):
-        editor.request("workspace/executeCommand", {
-            "command": command, "arguments": [{"uri": uri}, {"start": place, "end": place}],
-        })
+        editor.request(
+            "workspace/executeCommand",
+            {"command": command, "arguments": [{"uri": uri}, {"start": place, "end": place}]},
+        )
         asked = editor.until(lambda m: m.get("method") in ("workspace/applyEdit", "window/showMessage"))
         assert asked["method"] == "window/showMessage", asked
         assert "Pos and Neg cannot both hold" in asked["params"]["message"]

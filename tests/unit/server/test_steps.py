@@ -90,10 +90,13 @@ def test_all_steps_of_a_selection_are_checked(edit: Edit, tmp_path: Path) -> Non
     editor = edit()
     uri = editor.open(tmp_path / "Parts.tla", MODULE)
     editor.marks(uri, lambda m: True)
-    editor.request("workspace/executeCommand", {
-        "command": "tlaplus.tlaps.check-step.lsp",
-        "arguments": [{"uri": uri, "version": 1}, {"start": at(19)["start"], "end": at(24)["start"]}],
-    })
+    editor.request(
+        "workspace/executeCommand",
+        {
+            "command": "tlaplus.tlaps.check-step.lsp",
+            "arguments": [{"uri": uri, "version": 1}, {"start": at(19)["start"], "end": at(24)["start"]}],
+        },
+    )
     marks = editor.marks(uri, lambda m: m[21] == m[23] == m[19] == "proved")
     assert marks[10] == "pending"
 
@@ -107,9 +110,16 @@ def test_the_view_of_a_step_has_lines_and_no_names_from_inside(edit: Edit, tmp_p
     editor.marks(uri, lambda m: m[23] == "failed")
 
     def view(line: int) -> dict[str, Any]:
-        editor.send({"id": 900 + line, "method": "workspace/executeCommand", "params": {
-            "command": "tlaplus.tlaps.currentProofStep.set.lsp", "arguments": [{"uri": uri}, at(line)],
-        }})
+        editor.send(
+            {
+                "id": 900 + line,
+                "method": "workspace/executeCommand",
+                "params": {
+                    "command": "tlaplus.tlaps.currentProofStep.set.lsp",
+                    "arguments": [{"uri": uri}, at(line)],
+                },
+            }
+        )
         (step,) = editor.until(lambda m: m.get("method") == "tlaplus/tlaps/currentProofStep")["params"]
         return dict(step)
 
@@ -120,7 +130,7 @@ def test_the_view_of_a_step_has_lines_and_no_names_from_inside(edit: Edit, tmp_p
 
 
 def test_definitions_are_renamed_in_all_modules(edit: Edit, tmp_path: Path) -> None:
-    text = MODULE.replace("High ==", "Row == [Low : {1}, b : S]\nSaid == \"Low\"\nHigh ==")
+    text = MODULE.replace("High ==", 'Row == [Low : {1}, b : S]\nSaid == "Low"\nHigh ==')
     head = "---- MODULE More ----\nEXTENDS Parts\nP == INSTANCE Parts\n"
     more = f"{head}LEMMA Low /\\ P!Low <=> P!Low /\\ Low\n====\n"
     (tmp_path / "More.tla").write_text(more, encoding="utf-8")
@@ -134,7 +144,11 @@ def test_definitions_are_renamed_in_all_modules(edit: Edit, tmp_path: Path) -> N
     for taken_name in ("High", "S", "8"):
         editor.send({"id": 800, "method": "textDocument/rename", "params": {**place, "newName": taken_name}})
         assert "means something here already" in str(editor.until(lambda m: m.get("id") == 800)["error"])
-    editor.send({"id": 801, "method": "textDocument/prepareRename", "params": {
-        "textDocument": {"uri": uri}, "position": {"line": 1, "character": 10},
-    }})
+    editor.send(
+        {
+            "id": 801,
+            "method": "textDocument/prepareRename",
+            "params": {"textDocument": {"uri": uri}, "position": {"line": 1, "character": 10}},
+        }
+    )
     assert "can be given another name" in str(editor.until(lambda m: m.get("id") == 801)["error"])

@@ -168,9 +168,7 @@ LEMMA Last == A = 1
 """
 
 
-TYPED = (
-    ("  OBVIOUS", "  BY DEF A"), ("A == 1", "A == 1 \\* one"), ("BY DEF A\n=", "BY DEF A\nB == 2\n="),
-)
+TYPED = (("  OBVIOUS", "  BY DEF A"), ("A == 1", "A == 1 \\* one"), ("BY DEF A\n=", "BY DEF A\nB == 2\n="))
 
 
 @pytest.mark.parametrize(

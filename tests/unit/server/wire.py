@@ -27,7 +27,11 @@ class Editor:
 
     def __init__(self, command: list[str], folder: Path, settings: Mapping[str, str] | None = None) -> None:
         self.process = subprocess.Popen(
-            command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, cwd=folder,
+            command,
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.DEVNULL,
+            cwd=folder,
             env=WITH_CACHE | dict(settings or {}),
         )
         self._messages: queue.Queue[dict[str, Any] | None] = queue.Queue()
@@ -93,6 +97,7 @@ class Editor:
 
     def marks(self, uri: str, wanted: Callable[[dict[int, str]], bool]) -> dict[int, str]:
         """The statuses by line (from 1), as soon as they are as wanted."""
+
         def fits(message: dict[str, Any]) -> bool:
             return message.get("method") == "tlaplus/tlaps/proofStepMarkers" and wanted(by_line(message))
 
@@ -105,6 +110,7 @@ class Editor:
 
     def diagnostics(self, uri: str, wanted: Callable[[list[dict[str, Any]]], bool]) -> list[dict[str, Any]]:
         """The diagnostics of a module, as soon as they are as wanted."""
+
         def fits(message: dict[str, Any]) -> bool:
             if message.get("method") != "textDocument/publishDiagnostics":
                 return False
@@ -116,10 +122,13 @@ class Editor:
 
     def check(self, uri: str, line: int) -> None:
         at = {"line": line - 1, "character": 0}
-        self.request("workspace/executeCommand", {
-            "command": "tlaplus.tlaps.check-step.lsp",
-            "arguments": [{"uri": uri, "version": 1}, {"start": at, "end": at}],
-        })
+        self.request(
+            "workspace/executeCommand",
+            {
+                "command": "tlaplus.tlaps.check-step.lsp",
+                "arguments": [{"uri": uri, "version": 1}, {"start": at, "end": at}],
+            },
+        )
 
     def leave(self) -> int:
         """Shut the server down; its exit code."""

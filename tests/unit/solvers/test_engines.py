@@ -48,24 +48,27 @@ def test_outcome_names_solver_and_version(engine: Engine) -> None:
     assert outcome.version[0].isdigit()
 
 
-@pytest.mark.parametrize("text", [
-    "(declare-const x Int)(assert (> y 0))(assert false)",
-    "(assert (> y 0))",
-    "(assert (",
-    "(assert false))",
-    "(foo)(assert false)",
-    "(assert false)(set-option :nonsense 3)",
-    '(declare-const x Int)(assert (= x "one"))(assert false)',
-    "(assert false)(check-sat)",
-    '(assert false)(echo "unsat")',
-    "(assert false)(exit)",
-    "(assert false)(reset-assertions)",
-    "(assert false)(push 1)(assert false)",
-    "(assert false) ( pop 1)",
-    "(assert false)(get-info :version)",
-    "(assert false)\0(assert (",
-    "(assert false)\ud800",
-])
+@pytest.mark.parametrize(
+    "text",
+    [
+        "(declare-const x Int)(assert (> y 0))(assert false)",
+        "(assert (> y 0))",
+        "(assert (",
+        "(assert false))",
+        "(foo)(assert false)",
+        "(assert false)(set-option :nonsense 3)",
+        '(declare-const x Int)(assert (= x "one"))(assert false)',
+        "(assert false)(check-sat)",
+        '(assert false)(echo "unsat")',
+        "(assert false)(exit)",
+        "(assert false)(reset-assertions)",
+        "(assert false)(push 1)(assert false)",
+        "(assert false) ( pop 1)",
+        "(assert false)(get-info :version)",
+        "(assert false)\0(assert (",
+        "(assert false)\ud800",
+    ],
+)
 def test_a_script_that_is_not_accepted_is_an_error(engine: Engine, text: str) -> None:
     outcome = engine.ask(Request(text))
     assert outcome.answer is Answer.ERROR
@@ -143,8 +146,12 @@ def test_no_prefix_turns_an_error_into_an_answer(junk: str) -> None:
 
 def fake(mode: str, *arguments: str) -> Driver:
     return Driver(
-        name="fake", engine="command", units_per_second=100, version="0.1",
-        command=("{python}", str(FAKE), mode, *arguments), reasons=(("resource limit", Cause.BUDGET),),
+        name="fake",
+        engine="command",
+        units_per_second=100,
+        version="0.1",
+        command=("{python}", str(FAKE), mode, *arguments),
+        reasons=(("resource limit", Cause.BUDGET),),
     )
 
 
@@ -206,17 +213,20 @@ def test_shipped_drivers_load() -> None:
         assert driver.units(2.0) == 2 * driver.units_per_second
 
 
-@pytest.mark.parametrize("text", [
-    "name = 'x'",
-    "name = 'x'\nengine = 'magic'",
-    "name = 'x'\nengine = 'command'",
-    "name = 'x'\nengine = 'z3'\ncommand = ['z3']",
-    "name = 'x'\nengine = 'z3'\nunits_per_second = 0",
-    "name = 'x'\nengine = 'z3'\ntypo = 1",
-    "name = 'x'\nengine = 'z3'\n[answers]\nmaybe = 'maybe'",
-    "name = 'x'\nengine = 'z3'\n[[reasons]]\nsays = 'a'\nmeans = 'b'",
-    "name = ",
-])
+@pytest.mark.parametrize(
+    "text",
+    [
+        "name = 'x'",
+        "name = 'x'\nengine = 'magic'",
+        "name = 'x'\nengine = 'command'",
+        "name = 'x'\nengine = 'z3'\ncommand = ['z3']",
+        "name = 'x'\nengine = 'z3'\nunits_per_second = 0",
+        "name = 'x'\nengine = 'z3'\ntypo = 1",
+        "name = 'x'\nengine = 'z3'\n[answers]\nmaybe = 'maybe'",
+        "name = 'x'\nengine = 'z3'\n[[reasons]]\nsays = 'a'\nmeans = 'b'",
+        "name = ",
+    ],
+)
 def test_bad_drivers_are_refused(tmp_path: Path, text: str) -> None:
     path = tmp_path / "bad.toml"
     path.write_text(text, encoding="utf-8")
@@ -233,7 +243,8 @@ def test_driver_from_a_file(tmp_path: Path) -> None:
     path = tmp_path / "mine.toml"
     path.write_text(
         "name = 'mine'\nengine = 'command'\ncommand = ['mine', '{budget}']\nunits_per_second = 10\n"
-        "[answers]\nunsat = 'VALID'\n", encoding="utf-8",
+        "[answers]\nunsat = 'VALID'\n",
+        encoding="utf-8",
     )
     driver = load_driver(str(path))
     assert driver.answer("VALID") is Answer.UNSAT

@@ -54,9 +54,10 @@ def test_values_are_those_of_tlc(tmp_path: Path, tlc: Callable[..., str]) -> Non
 def test_an_operator_by_cases(tmp_path: Path) -> None:
     cfg = 'CONSTANTS Cost("a") = 3 Cost("b") = 4 Near(1, Home) = {Home, "x"} INIT Init NEXT Next'
     (tmp_path / "M.tla").write_text(
-        "---- MODULE M ----\nCONSTANTS Cost(_), Near(_, _)\nVARIABLE x\nInit == x = Cost(\"b\")\n"
+        '---- MODULE M ----\nCONSTANTS Cost(_), Near(_, _)\nVARIABLE x\nInit == x = Cost("b")\n'
         "Next == x' = Near(1, CHOOSE h \\in Near(1, x) : TRUE)\n"
-        "Sum == <<Cost(\"a\"), Cost(\"b\")>>\n====\n", encoding="utf-8",
+        'Sum == <<Cost("a"), Cost("b")>>\n====\n',
+        encoding="utf-8",
     )
     module = load_module(tmp_path / "M.tla").main
     found = configured(module, read_configuration(cfg, "M.cfg"), Place("M.cfg", 1, 1, 1, 1)).instance

@@ -46,8 +46,10 @@ Chosen(v) == \\E Q \\in Quorum : \\A n \\in Q : vote[n] = v
 def test_quorums_are_the_largest_families_that_the_assumptions_allow(small: Small) -> None:
     majorities, centred = small(VOTES.replace("MEET", "\\A P, Q \\in Quorum : P \\cap Q # {}"), 3)
     assert shown(majorities) == {
-        "Node": "{n1, n2, n3}", "Quorum": "{{n1, n2}, {n1, n3}, {n2, n3}, {n1, n2, n3}}",
-        "Value": "{v1, v2, v3}", "None": "None",
+        "Node": "{n1, n2, n3}",
+        "Quorum": "{{n1, n2}, {n1, n3}, {n2, n3}, {n1, n2, n3}}",
+        "Value": "{v1, v2, v3}",
+        "None": "None",
     }
     assert shown(centred)["Quorum"] == "{{n1}, {n1, n2}, {n1, n3}, {n1, n2, n3}}"
     assert len(majorities.explore(1000).states) == 64
@@ -82,8 +84,11 @@ Next == \\E p \\in Proc : <<at, p>> \\in Edge /\\ Id[at] < Id[p] + T /\\ (Fast =
 
 @pytest.mark.parametrize(
     ("names", "domain"),
-    [("1 .. N", "Id \\in Seq(Nat) /\\ Len(Id) = N"), ("1 .. N", "Id \\in [Node -> Nat]"),
-     ("0 .. N - 1", "Id \\in [Node -> Nat]")],
+    [
+        ("1 .. N", "Id \\in Seq(Nat) /\\ Len(Id) = N"),
+        ("1 .. N", "Id \\in [Node -> Nat]"),
+        ("0 .. N - 1", "Id \\in [Node -> Nat]"),
+    ],
 )
 def test_one_number_for_each_of_n_processes(small: Small, names: str, domain: str) -> None:
     """As in every ring election."""
@@ -141,10 +146,15 @@ Next == x' = 1"""
 @pytest.mark.parametrize(
     ("assumed", "value"),
     [
-        ('C = "fast"', '"fast"'), ('C \\in {"slow", "fast"}', '"fast"'),
-        ("C \\in 10..20", "10"), ("C > 9", "10"), ("C = 100", "100"),
-        ('C = {"a", "b"}', '{"a", "b"}'), ('C \\subseteq {"a", "b"} /\\ C # {}', '{"a", "b"}'),
-        ("C = [a |-> 1]", "[a |-> 1]"), ("C \\in SUBSET (1..9) /\\ Cardinality(C) = 4", "{1, 2, 3, 4}"),
+        ('C = "fast"', '"fast"'),
+        ('C \\in {"slow", "fast"}', '"fast"'),
+        ("C \\in 10..20", "10"),
+        ("C > 9", "10"),
+        ("C = 100", "100"),
+        ('C = {"a", "b"}', '{"a", "b"}'),
+        ('C \\subseteq {"a", "b"} /\\ C # {}', '{"a", "b"}'),
+        ("C = [a |-> 1]", "[a |-> 1]"),
+        ("C \\in SUBSET (1..9) /\\ Cardinality(C) = 4", "{1, 2, 3, 4}"),
         ("IsFiniteSet(C) /\\ Cardinality(C) = 5", "{C_1, C_2, C_3, C_4, C_5}"),
     ],
 )
@@ -162,9 +172,7 @@ def test_elements_that_stand_beside_numbers_are_no_numbers(small: Small) -> None
     assert shown(instance) == {"Guest": "{g1, g2}", "Room": "{r1, r2}"}
 
 
-@pytest.mark.parametrize(
-    "step", ["\\in BOOLEAN", "= [now |-> 1, old |-> None]", "= {None}", "= <<None>>"]
-)
+@pytest.mark.parametrize("step", ["\\in BOOLEAN", "= [now |-> 1, old |-> None]", "= {None}", "= <<None>>"])
 def test_a_constant_that_is_only_compared_is_a_value_of_its_own(small: Small, step: str) -> None:
     (instance,) = small(
         f"CONSTANT None\nVARIABLE answer\nInit == answer = None\nNext == answer = None /\\ answer' {step}", 2

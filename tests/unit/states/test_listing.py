@@ -93,13 +93,15 @@ def test_many_disjunctions_in_turn(listed: Listed) -> None:
         ("x' = 1", "nothing gives y' a value", 6),
         ("x' = 1 /\\ y' \\in Nat", "infinite", 7),
         ("x' = 1\n  /\\ y' = <<1>>[x']\n  /\\ y' = Head(<<>>)", "Head(<<>>)", 9),
-        ("x' = 1 /\\ y' = x + \"a\"", "x + \"a\"", 7),
+        ("x' = 1 /\\ y' = x + \"a\"", 'x + "a"', 7),
         ("x' > 1 /\\ y' = 0", "`1 < x'`", 7),
         ("x' = JavaTime /\\ y' = 0", "depends on the run", 7),
         ("x' = <<1>> /\\ y' = (LET r == x' IN r.a)", "operator to values of a wrong kind", 7),
     ],
 )
-def test_what_cannot_be_listed_is_reported_with_its_line(listed: Listed, action: str, why: str, line: int) -> None:
+def test_what_cannot_be_listed_is_reported_with_its_line(
+    listed: Listed, action: str, why: str, line: int
+) -> None:
     module = f"{HEAD}Init == x = 0 /\\ y = 0\nNext ==\n  {action}\nSpec == Init /\\ [][Next]_vars"
     with pytest.raises(NotExplored) as refused:
         listed(module).instance.explore(10)
@@ -115,27 +117,35 @@ def test_a_step_that_never_happens_may_leave_a_variable_open(listed: Listed) -> 
 
 def test_actions_that_are_defined_by_recursion(listed: Listed) -> None:
     """Each call may take an element or leave it; the last one says what becomes of the variables."""
-    module = HEAD + """RECURSIVE Pick(_, _)
+    module = (
+        HEAD
+        + """RECURSIVE Pick(_, _)
 Pick(n, sum) == IF n = 0 THEN x' = sum /\\ y' = y + 1
                 ELSE Pick(n - 1, sum) \\/ Pick(n - 1, sum + n)
 Init == x = 0 /\\ y = 0
 Next == y = 0 /\\ Pick(3, 0)
 """.replace("\\\\", "\\")
+    )
     assert {s[0] for s in listed(module).instance.explore(100).states if s[1] == 1} == set(range(7))
 
 
 def test_case_takes_its_first_arm_that_applies(listed: Listed) -> None:
     """As in TLC: the test of the second arm has no value where the first one applies."""
-    module = HEAD + """Init == x = 0 /\\ y = <<3, 4>>
+    module = (
+        HEAD
+        + """Init == x = 0 /\\ y = <<3, 4>>
 Next == CASE x = Len(y) -> x' = 0 /\\ y' = <<>> [] y[x + 1] > 0 -> x' = x + 1 /\\ y' = y [] OTHER -> FALSE
 """
+    )
     reached = listed(module).instance.explore(100)
     assert reached.complete and set(reached.states) == {(0, (3, 4)), (1, (3, 4)), (2, (3, 4)), (0, ())}
 
 
 def test_a_violation_that_depends_on_the_order_of_arms_says_so(listed: Listed) -> None:
     """TLA+ does not say which of the two arms counts."""
-    module = f"{HEAD}Init == x = 0 /\\ y = 0\nNext == y' = y /\\ x' = CASE x < 2 -> 1 [] x < 3 -> 2\nP == x # 1\n"
+    module = (
+        f"{HEAD}Init == x = 0 /\\ y = 0\nNext == y' = y /\\ x' = CASE x < 2 -> 1 [] x < 3 -> 2\nP == x # 1\n"
+    )
     found = listed(module)
     goal = ref(found.instance.system.module.scope.names["P"].definition.symbol)
     search = search_instance(goal, found.instance, 100)
@@ -205,7 +215,10 @@ print([(s[0], sorted(map(repr, s[1]))) for s in reached.states], reached.parents
 """
     runs = {
         subprocess.run(
-            [sys.executable, "-c", program, str(tmp_path / "Q.tla")], capture_output=True, text=True, check=True,
+            [sys.executable, "-c", program, str(tmp_path / "Q.tla")],
+            capture_output=True,
+            text=True,
+            check=True,
             env={**os.environ, "PYTHONHASHSEED": str(seed)},
         ).stdout
         for seed in (1, 2, 3)

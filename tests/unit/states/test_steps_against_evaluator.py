@@ -37,7 +37,9 @@ def test_steps(system: str) -> None:
         others = [chance.choice(reached.states), *list(following)[:1]]
         for after in others:
             meaning = Interpretation(
-                instance.constants, named(instance, before), named(instance, after),
+                instance.constants,
+                named(instance, before),
+                named(instance, after),
                 instance.system.definitions,
             )
             found = truth(instance.system.next, meaning)

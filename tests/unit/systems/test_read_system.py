@@ -43,7 +43,8 @@ def test_parts_and_actions_with_their_names(load: Load) -> None:
     assert [s.name for s in system.variables] == ["holder", "count"]
     assert [f.hypothesis.name for f in system.assumptions] == ["Some"]
     assert [(a.name, show(a.closed), a.place.line) for a in system.actions[:2]] == [
-        ("Take", "\\E p \\in P : Take(p)", 8), ("Drop", "\\E p \\in P : Drop(p)", 9),
+        ("Take", "\\E p \\in P : Take(p)", 8),
+        ("Drop", "\\E p \\in P : Drop(p)", 9),
     ]
     assert (system.actions[2].name, system.actions[2].parameters) == ("Next", ())
     assert system.covers_all

@@ -62,7 +62,7 @@ def proofs(request: pytest.FixtureRequest, tmp_path: Path) -> dict[str, list[Obl
 
 
 def test_what_a_refinement_takes_for_the_fairness_of_the_instance(
-    proofs: dict[str, list[Obligation]]
+    proofs: dict[str, list[Obligation]],
 ) -> None:
     right, mistaken = run(proofs["Right"], Options(jobs=1)), run(proofs["Mistaken"], Options(jobs=1))
     assert all(result.proved for result in right.results)

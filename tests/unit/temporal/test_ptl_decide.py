@@ -72,12 +72,8 @@ VALID = {
     "fg of a conjunction": iff(
         eventually(always(conj((P, Q)))), conj((eventually(always(P)), eventually(always(Q))))
     ),
-    "chain": implies(
-        conj((leads_to(P, Q), leads_to(Q, R), leads_to(R, S))), leads_to(P, S)
-    ),
-    "leads to of a disjunction": iff(
-        leads_to(disj((P, Q)), R), conj((leads_to(P, R), leads_to(Q, R)))
-    ),
+    "chain": implies(conj((leads_to(P, Q), leads_to(Q, R), leads_to(R, S))), leads_to(P, S)),
+    "leads to of a disjunction": iff(leads_to(disj((P, Q)), R), conj((leads_to(P, R), leads_to(Q, R)))),
     "even": implies(conj((P, always(implies(P, next_(next_(P)))))), gf(P)),
 }
 
@@ -126,7 +122,7 @@ def test_weak_fairness_proves_progress() -> None:
     goal = leads_to(P, atom("goal"))
     assert is_valid(implies(conj((*premises, always(step), wf)), goal))
     for left_out in range(len(premises)):
-        rest = premises[:left_out] + premises[left_out + 1:]
+        rest = premises[:left_out] + premises[left_out + 1 :]
         assert not is_valid(implies(conj((*rest, always(step), wf)), goal))
     assert not is_valid(implies(conj((*premises, wf)), goal))
     assert not is_valid(implies(conj((*premises, always(step))), goal))
@@ -142,9 +138,9 @@ def test_long_chains_stay_small() -> None:
 def test_many_invariants_and_fairness_conditions() -> None:
     inv = [atom(f"inv{i}") for i in range(12)]
     step = disj((atom("next"), atom("stutter")))
-    facts = [
-        always(implies(conj((*inv[: i + 1], step)), next_(inv[i]))) for i in range(12)
-    ] + [implies(atom("init"), i) for i in inv]
+    facts = [always(implies(conj((*inv[: i + 1], step)), next_(inv[i]))) for i in range(12)] + [
+        implies(atom("init"), i) for i in inv
+    ]
     fair = [implies(eventually(always(atom(f"en{i}"))), gf(atom(f"act{i}"))) for i in range(12)]
     spec = conj((atom("init"), always(step), *fair))
     assert is_valid(implies(conj((*facts, spec)), always(conj(inv))))

@@ -125,7 +125,15 @@ def obligation(
 ) -> Obligation:
     facts = [*(proved_under(Level.TEMPORAL, t) for t in now), *map(assume_always, boxed)]
     return Obligation(
-        "M!T/goal", "M!T", "goal", PLACE, (), tuple(facts), goal, DEFINITIONS, frozenset(defs),
+        "M!T/goal",
+        "M!T",
+        "goal",
+        PLACE,
+        (),
+        tuple(facts),
+        goal,
+        DEFINITIONS,
+        frozenset(defs),
         backends=frozenset({"ptl"}),
     )
 
@@ -387,7 +395,7 @@ def test_fairness_rule(fairness: str, subscript: Term) -> None:
     steps, fair = box(step(ref(Next), subscript)), builtin(fairness, subscript, ref(A))
     assert proves(leads(P, Q), now=[steps, fair], boxed=facts)
     for i in range(3):
-        assert not proves(leads(P, Q), now=[steps, fair, facts[i]], boxed=facts[:i] + facts[i + 1:])
+        assert not proves(leads(P, Q), now=[steps, fair, facts[i]], boxed=facts[:i] + facts[i + 1 :])
     assert not proves(leads(P, Q), now=[steps], boxed=facts)
     other = builtin(fairness, subscript, land(ref(A), eq(y, num(0))))
     assert not proves(leads(P, Q), now=[steps, other], boxed=facts)

@@ -11,10 +11,13 @@ import pytest
 ROOTS = [Path(__file__).parents[3] / name for name in ("verifier", "encodings", "obligations")]
 WITH_EXAMPLES = [
     ".".join(file.relative_to(root).with_suffix("").parts).removesuffix(".__init__")
-    for root in ROOTS for file in sorted(root.rglob("*.py"))
-    if doctest.DocTestParser().get_examples("\n".join(
-        line for line in file.read_text(encoding="utf-8").splitlines() if line.lstrip().startswith(">>> ")
-    ))
+    for root in ROOTS
+    for file in sorted(root.rglob("*.py"))
+    if doctest.DocTestParser().get_examples(
+        "\n".join(
+            line for line in file.read_text(encoding="utf-8").splitlines() if line.lstrip().startswith(">>> ")
+        )
+    )
 ]
 
 

@@ -83,8 +83,12 @@ class InvariantSearch:
         self._file = Path(self.subject.program.main.path)
         roots = tuple(dict.fromkeys((self._file.parent, own.parent, *self.roots)))
         self.checker = ProofChecker(
-            self.proof_file or own.with_name(f"{own.stem}Inductive.tla"), roots, self.workspace, self.prover,
-            lambda _: self.status(f"obligations checked: {next(numbers)}"), self.complete,
+            path=self.proof_file or own.with_name(f"{own.stem}Inductive.tla"),
+            roots=roots,
+            workspace=self.workspace,
+            prover=self.prover,
+            on_result=lambda _: self.status(f"obligations checked: {next(numbers)}"),
+            complete=self.complete,
         )
         for module in self.subject.program.modules.values() if self.proof_file else ():
             nearby = [folder / f"{module.name}.tla" for folder in own_folders(self.checker.path)]
@@ -113,7 +117,11 @@ class InvariantSearch:
             return self._opened(())
 
     def attempt(
-        self, name: str, formula: Term, budget: float, true_in_model: Callable[[], bool],
+        self,
+        name: str,
+        formula: Term,
+        budget: float,
+        true_in_model: Callable[[], bool],
         progress: Callable[[str], None],
     ) -> Turns[ProofAttempt]:
         """Search for a proof that the state predicate is an invariant. Other searches may run in its pauses.
@@ -138,6 +146,7 @@ class InvariantSearch:
 
     def attempt_briefly(self, name: str, formula: Term, budget: float) -> ProofAttempt:
         """Like ``attempt``, but without messages, and only as long as a quick proof is possible."""
+
         def give_up(*_: object) -> bool:
             raise _NotQuick
 
@@ -160,7 +169,9 @@ class InvariantSearch:
             return ProofAttempt(problem, outcome, interrupted=outcome.interrupted)
         checked = outcome.checked
         attempt = ProofAttempt(
-            problem, outcome, assumptions=tuple(problem.assumptions(outcome.unused_assumptions)),
+            problem,
+            outcome,
+            assumptions=tuple(problem.assumptions(outcome.unused_assumptions)),
             interrupted=outcome.interrupted or checked.interrupted,
         )
         if checked.unproved:
@@ -187,7 +198,14 @@ class InvariantSearch:
         def search(problem: Problem, small: Problem | None = None) -> Turns[Inference]:
             shared = self._shared.setdefault(problem.system, SharedState())
             return infer_in_turns(
-                problem, self.checker, progress, self.status, budget, small, true_in_model, shared
+                problem,
+                self.checker,
+                on_stage=progress,
+                on_status=self.status,
+                budget=budget,
+                small=small,
+                on_slow=true_in_model,
+                shared=shared,
             )
 
         problem = self.problem(goal, (*self.assumptions, *assumed))
@@ -259,12 +277,18 @@ class InvariantSearch:
         if (key := (*from_model, *using)) not in self._systems:
             question, model = self.question, self.subject.model
             module, additions = open_module(
-                self.workspace, self._file, tuple(r for r in self.checker.roots if r != self._file.parent),
-                question.assumed, question.hints, key,
+                self.workspace,
+                self._file,
+                roots=tuple(r for r in self.checker.roots if r != self._file.parent),
+                assumed=question.assumed,
+                hints=question.hints,
+                using=key,
             )
             system = in_module(self.subject.system, module)
-            self._systems[key] = (system, additions) if model is None else with_assumptions(
-                model.examples(system), additions, from_model, model.name
+            self._systems[key] = (
+                (system, additions)
+                if model is None
+                else with_assumptions(model.examples(system), additions, from_model, model.name)
             )
         return self._systems[key]
 

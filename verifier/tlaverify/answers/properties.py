@@ -221,7 +221,12 @@ class PropertySearch:
         self.progress("deriving the property from its premises")
         plan, checked = check_property(
             PropertyPlan(
-                self._formula, parts, outcome.checked.plan, (*reducer.variables.names,), assumed, exact
+                self._formula,
+                parts,
+                premises=outcome.checked.plan,
+                variables=(*reducer.variables.names,),
+                assumed=assumed,
+                exact=exact,
             ),
             self.invariants.checker,
         )

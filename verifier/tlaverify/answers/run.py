@@ -108,7 +108,10 @@ class InferOptions:
 
 
 def answer_question(
-    question: Question, prover: Prover, options: InferOptions | None = None, listener: Listener | None = None,
+    question: Question,
+    prover: Prover,
+    options: InferOptions | None = None,
+    listener: Listener | None = None,
     workspace: Workspace | None = None,
 ) -> InferReport:
     """Answer every check of the question.  Prints nothing, and writes no file.
@@ -118,15 +121,19 @@ def answer_question(
     """
     options, workspace = options or InferOptions(), workspace or Workspace()
     subject = read_subject(question, workspace, options.roots)
-    return answer_subject(question, subject, workspace, prover, options, listener or Listener())
+    return answer_subject(question, subject, workspace, prover, options, listener=listener or Listener())
 
 
 def answer_subject(
-    question: Question, subject: Subject, workspace: Workspace, prover: Prover, options: InferOptions,
+    question: Question,
+    subject: Subject,
+    workspace: Workspace,
+    prover: Prover,
+    options: InferOptions,
     listener: Listener,
 ) -> InferReport:
     """Like ``answer_question``, for a subject that has been read. Its checks need not be the question's."""
-    return _Session(question, subject, workspace, prover, options, listener).report()
+    return _Session(question, subject, workspace, prover, options, listener=listener).report()
 
 
 class _Refuted(Exception):
@@ -135,8 +142,13 @@ class _Refuted(Exception):
 
 class _Session:
     def __init__(
-        self, question: Question, subject: Subject, workspace: Workspace, prover: Prover,
-        options: InferOptions, listener: Listener,
+        self,
+        question: Question,
+        subject: Subject,
+        workspace: Workspace,
+        prover: Prover,
+        options: InferOptions,
+        listener: Listener,
     ) -> None:
         self._question, self._subject, self._workspace = question, subject, workspace
         self._prover, self._options, self._listener = prover, options, listener
@@ -173,7 +185,12 @@ class _Session:
         self._warn([contradiction(answer.check) for answer in answers if answer.decision.contradictory])
         seconds = time.perf_counter() - started
         return InferReport(
-            self._question, self._subject, answers, tuple(self._warnings), interrupted, seconds
+            self._question,
+            self._subject,
+            answers,
+            warnings=tuple(self._warnings),
+            interrupted=interrupted,
+            seconds=seconds,
         )
 
     def _run(self) -> None:
@@ -200,7 +217,10 @@ class _Session:
             lambda check, finding: self._listener.violated(CheckAnswer(check, finding)), self._listener.status
         )
         opened = open_exploration(
-            self._question, replace(self._subject, checks=self._checks), self._workspace, self._options.roots,
+            self._question,
+            replace(self._subject, checks=self._checks),
+            self._workspace,
+            self._options.roots,
             listener,
         )
         self._exploration, self._unexplored = opened.exploration, opened.unexplored
@@ -240,7 +260,10 @@ class _Session:
 
     def _answer(self, check: Check) -> CheckAnswer:
         return CheckAnswer(
-            check, self._finding(check), self._attempts.get(check), proof=self._proofs.get(check),
+            check,
+            self._finding(check),
+            self._attempts.get(check),
+            proof=self._proofs.get(check),
             initial_only=is_about_initial_states(check, self._subject.system),
         )
 
@@ -250,8 +273,16 @@ class _Session:
 
         options, listener = self._options, self._listener
         return InvariantSearch(
-            self._question, self._subject, self._workspace, self._prover, options.roots, options.proof_file,
-            options.complete, listener.status, self._explored_states, options.partial,
+            self._question,
+            self._subject,
+            self._workspace,
+            self._prover,
+            options.roots,
+            proof_file=options.proof_file,
+            complete=options.complete,
+            status=listener.status,
+            explored=self._explored_states,
+            partial=options.partial,
         )
 
     def _explored_states(self) -> list[dict[Symbol, Value]] | None:

@@ -151,11 +151,13 @@ def _subject(question: Question, own: Program, model: TlcModel | None) -> Subjec
     program = own if system.variables == own.main.variables and known.issuperset(needed) else wider
     system = in_module(system, program.main)
     warnings = (
-        *_warnings(wider), *_other_specification(question, own.main, system, checks),
-        *question_warnings(model, system, checks), *_other_kind(checks, configured, model),
+        *_warnings(wider),
+        *_other_specification(question, own.main, system, checks),
+        *question_warnings(model, system, checks),
+        *_other_kind(checks, configured, model),
     )
     theorem = theorems[0][0] if theorems else ""
-    return Subject(program, system, model, checks, tuple(skipped), warnings, theorem)
+    return Subject(program, system, model, checks, skipped=tuple(skipped), warnings=warnings, theorem=theorem)
 
 
 def _unabridged(check: Check, module: ModuleInfo, model: TlcModel | None) -> Check:
@@ -212,7 +214,9 @@ def _other_kind(
     for check in configured:
         if model is not None and check.name in invariants and is_about_initial_states(check, model.system()):
             yield Diagnostic(
-                "other-question", f"{check.name} is checked as an invariant here", severity="warning",
+                "other-question",
+                f"{check.name} is checked as an invariant here",
+                severity="warning",
                 notes=(f"{model.name} has it under PROPERTY, where it is about the initial states only",),
             )
 

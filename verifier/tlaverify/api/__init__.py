@@ -28,9 +28,26 @@ if TYPE_CHECKING:
     from tlaverify.schedule.options import Options
 
 __all__ = [
-    "Cancellation", "CheckResult", "ExplainResult", "FoundProof", "InductiveResult", "InferResult", "Job",
-    "ModuleRepair", "ModuleText", "Options", "ProveResult", "TriedProof", "TryResult", "check", "explain",
-    "inductive", "infer", "prove", "repair", "try_proofs",
+    "Cancellation",
+    "CheckResult",
+    "ExplainResult",
+    "FoundProof",
+    "InductiveResult",
+    "InferResult",
+    "Job",
+    "ModuleRepair",
+    "ModuleText",
+    "Options",
+    "ProveResult",
+    "TriedProof",
+    "TryResult",
+    "check",
+    "explain",
+    "inductive",
+    "infer",
+    "prove",
+    "repair",
+    "try_proofs",
 ]
 
 _HOMES = {

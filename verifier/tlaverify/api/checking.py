@@ -59,8 +59,7 @@ class CheckResult:
 
 
 def check(
-    module: Module, selector: str = "", *, confirm: bool = False, advise: bool = False,
-    job: Job | None = None,
+    module: Module, selector: str = "", *, confirm: bool = False, advise: bool = False, job: Job | None = None
 ) -> CheckResult:
     """Check the selected proofs, and the theorems that they cite. No cache is used.
 
@@ -86,15 +85,22 @@ def check(
 
 
 def check_project(
-    project: Project, options: Options, pool: WorkerPool, observer: Observer, caches: Caches | None = None,
-    confirm: bool = False, started: float | None = None, known: Mapping[str, Result] | None = None,
-    *, test: bool = False,
+    project: Project,
+    options: Options,
+    pool: WorkerPool,
+    observer: Observer,
+    caches: Caches | None = None,
+    confirm: bool = False,
+    started: float | None = None,
+    known: Mapping[str, Result] | None = None,
+    *,
+    test: bool = False,
 ) -> CheckResult:
     """Like ``check``, for any number of modules; ``session.run.run_project`` explains the arguments.
 
     test  whether to test the statements of proved theorems even without ``confirm``.
     """
-    run = run_project(project, options, pool, caches, observer, started, known)
+    run = run_project(project, options, pool, caches, observer, started=started, known=known)
     if confirm and not run.interrupted:
         confirmed = confirmed_run(
             run, project.obligations, options, pool, caches.outcomes if caches else None

@@ -118,6 +118,10 @@ def explain_project(
     except KeyboardInterrupt:
         return ExplainResult(project, results, tuple(explanations), interrupted=True)
     return ExplainResult(
-        project, results, tuple(explanations), contradictory, tuple(conditions(run)) if run else (),
-        bool(run and run.contradictory),
+        project,
+        results,
+        explanations=tuple(explanations),
+        contradictory=contradictory,
+        conditions=tuple(conditions(run)) if run else (),
+        vacuous=bool(run and run.contradictory),
     )

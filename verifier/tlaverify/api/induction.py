@@ -83,7 +83,16 @@ def inductive(
     job = job or Job()
     path, workspace = job.workspace(module)
     names, formulas = ((given,) if isinstance(given, str) else tuple(given) for given in (invariants, lemmas))
-    question = Question(path, names, specification, "", tuple(assume), (), configuration, formulas)
+    question = Question(
+        file=path,
+        properties=names,
+        specification=specification,
+        typing="",
+        assumed=tuple(assume),
+        hints=(),
+        configuration=configuration,
+        lemmas=formulas,
+    )
     caches, problems = (None, ()) if cache is None else open_caches(cache, job.options)
     warnings = tuple(
         Diagnostic("cache", text.removeprefix("cache: "), severity="warning") for text in problems
@@ -94,7 +103,14 @@ def inductive(
 
         return complete_proof(checked, prover)
 
-    options = InductiveOptions(tuple(job.roots), max_states, proof_file, None, complete, job.report)
+    options = InductiveOptions(
+        roots=tuple(job.roots),
+        max_states=max_states,
+        proof_file=proof_file,
+        cache=None,
+        complete=complete,
+        status=job.report,
+    )
     if caches is not None:
         options = options if job.options.recheck else replace(options, cache=caches.modules)
         caches.outcomes.close()  # the workers open it again

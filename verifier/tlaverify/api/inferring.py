@@ -48,8 +48,14 @@ class InferResult:
 
 
 def infer(
-    module: Module, *properties: str, specification: str = "", types: str = "", assume: Sequence[str] = (),
-    hints: Sequence[str] = (), configuration: Path | None = None, max_states: int = MAX_STATES,
+    module: Module,
+    *properties: str,
+    specification: str = "",
+    types: str = "",
+    assume: Sequence[str] = (),
+    hints: Sequence[str] = (),
+    configuration: Path | None = None,
+    max_states: int = MAX_STATES,
     job: Job | None = None,
 ) -> InferResult:
     """Explore the TLC model, and search for proofs of the invariants. No file is written.
@@ -59,7 +65,15 @@ def infer(
     """
     job = job or Job()
     path, workspace = job.workspace(module)
-    question = Question(path, properties, specification, types, tuple(assume), tuple(hints), configuration)
+    question = Question(
+        file=path,
+        properties=properties,
+        specification=specification,
+        typing=types,
+        assumed=tuple(assume),
+        hints=tuple(hints),
+        configuration=configuration,
+    )
     settings = InferOptions(tuple(job.roots), job.options.budget, max_states)
     with CancellableProver(replace(job.options, refuter=REFUTER)) as prover:
         prover.pool.token = job.token

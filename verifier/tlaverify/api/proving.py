@@ -139,8 +139,13 @@ def collect_proofs(
 
 
 def prove_project(
-    project: Project, options: Options, pool: WorkerPool, depth: int, on_status: Callable[[str], None],
-    cache: Cache | None = None, write: bool = False,
+    project: Project,
+    options: Options,
+    pool: WorkerPool,
+    depth: int,
+    on_status: Callable[[str], None],
+    cache: Cache | None = None,
+    write: bool = False,
 ) -> Iterator[FoundProof]:
     """Like ``prove``, for any number of modules. Yields each proof at once; an interrupted one is the last.
 
@@ -154,13 +159,23 @@ def prove_project(
         for theorem, step in _failing_leaves(selected, options, pool) if write else selected:
             prover = BudgetedProver(options, pool, BUDGET_S * options.budget, cache)
             request = ProofRequest(
-                module, step, options, pool, standing, prover, partial(_status, on_status, prover)
+                module,
+                step,
+                options,
+                pool,
+                standing,
+                prover=prover,
+                on_step=partial(_status, on_status, prover),
             )
             found = request.with_rules(theorem, depth)
             if write and found.confirmed:
                 why = insert_proof(
-                    module, found.theorem, found.step, found.attempt.draft, found.extends,
-                    lambda made: all(r.proved for r in run_or_raise(made, options, pool=pool)),
+                    module,
+                    found.theorem,
+                    found.step,
+                    found.attempt.draft,
+                    found.extends,
+                    proved=lambda made: all(r.proved for r in run_or_raise(made, options, pool=pool)),
                 )
                 found = replace(found, written=not why, not_written=why)
             yield found
@@ -243,7 +258,10 @@ class ProofRequest:
         return replace(found, theorem=theorem, extends=cited_modules(found.attempt.draft, theorem, names))
 
     def run(
-        self, theorem: ProofContext, depth: int, original: ProofContext | None = None,
+        self,
+        theorem: ProofContext,
+        depth: int,
+        original: ProofContext | None = None,
         draft: Draft | None = None,
     ) -> FoundProof:
         """Search for a proof. ``original`` is the user's theorem, if ``theorem`` has more in its EXTENDS.
@@ -263,8 +281,10 @@ class ProofRequest:
         absurd: tuple[Diagnostic, ...] = ()
         conditional: FoundProof | None = None
         while True:
-            attempt = SearchResult(draft) if draft else find_proof(
-                theorem, self.prover, depth, refuted, step, self.on_step
+            attempt = (
+                SearchResult(draft)
+                if draft
+                else find_proof(theorem, self.prover, depth, without=refuted, step=step, watch=self.on_step)
             )
             whole = not attempt.interrupted and not attempt.open(step)
             made = obligations_of_draft(theorem, attempt.draft, step) if whole else ()
@@ -273,11 +293,21 @@ class ProofRequest:
                 left = () if whole else _open_obligations(theorem, attempt.draft, step)
                 return conditional or FoundProof(theorem, step, attempt, False, diagnostics=absurd, open=left)
             found, said = consistency_of_proof(
-                theorem.module, theorem.unit, made, results, self.options, self.pool
+                theorem.module,
+                theorem=theorem.unit,
+                obligations=made,
+                results=results,
+                options=self.options,
+                pool=self.pool,
             )
             diagnostics = () if said is None else (said,)
             certificate = certify(
-                asked_for, theorem.module, theorem.unit.statement, made, self.standing, self.module
+                asked_for,
+                module=theorem.module,
+                statement=theorem.unit.statement,
+                obligations=made,
+                standing=self.standing,
+                selected=self.module,
             )
             if certificate.mismatch is not None:
                 why = Diagnostic("other-question", certificate.mismatch, (Annotation(theorem.unit.place),))
@@ -317,7 +347,10 @@ def _explained(found: FoundProof, attempt: ProofAttempt) -> FoundProof:
     if attempt.violation is not None and attempt.violation.certain:
         behaviour = "\n".join(trace_lines(attempt.violation.trace))
         said = Diagnostic(
-            "refuted", "this behaviour violates the theorem", (Annotation(place),), notes=(behaviour,),
+            "refuted",
+            "this behaviour violates the theorem",
+            (Annotation(place),),
+            notes=(behaviour,),
             hints=(f"it {missing}",) if missing.startswith("needs") else (),
         )
         sketch = SearchResult(OpenLeaf("the theorem is false"))

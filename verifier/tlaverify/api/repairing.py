@@ -17,9 +17,15 @@ from tlaverify.syntax.source import read_source, source_of
 
 
 def repair(
-    module: Module, *, rename: Mapping[str, str] | None = None, assume: Sequence[str] = (),
-    max_states: int = MAX_STATES, ledgers: Path | None = None, others: Sequence[Path] = (),
-    skip_models: Sequence[Path] = (), job: Job | None = None,
+    module: Module,
+    *,
+    rename: Mapping[str, str] | None = None,
+    assume: Sequence[str] = (),
+    max_states: int = MAX_STATES,
+    ledgers: Path | None = None,
+    others: Sequence[Path] = (),
+    skip_models: Sequence[Path] = (),
+    job: Job | None = None,
 ) -> ModuleRepair:
     """Mend the proofs of the module, and check the new text. No file is written.
 
@@ -38,11 +44,19 @@ def repair(
     digests = {} if ledgers is None else definition_digests(ledgers)
     texts = {Path(other.path): other.text for other in job.texts}
     users = (*others, *(file for file in texts if file.is_file()))
-    options = RepairOptions(rename or {}, tuple(assume), digests, users, max_states, {}, tuple(skip_models))
+    options = RepairOptions(
+        renamed=rename or {},
+        assumed=tuple(assume),
+        digests=digests,
+        others=users,
+        max_states=max_states,
+        proofs={},
+        skipped=tuple(skip_models),
+    )
     with CancellableProver(replace(job.options, refuter=REFUTER)) as prover:
         prover.pool.token = job.token
         try:
-            return Repairer(workspace, prover, options, None, job.report, texts).repair(
+            return Repairer(workspace, prover, options, stored=None, status=job.report, texts=texts).repair(
                 path, source.text, job.roots
             )
         except KeyboardInterrupt:

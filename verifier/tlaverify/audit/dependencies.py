@@ -171,7 +171,10 @@ class DependencyGraph:
         order = list(KINDS)
         found = sorted(by_key.values(), key=lambda s: (order.index(s.kind), s.name))
         dependencies = Dependencies(
-            tuple(dict.fromkeys(trusted)), tuple(open_.values()), tuple(found), tuple(sorted(solvers)),
+            tuple(dict.fromkeys(trusted)),
+            tuple(open_.values()),
+            tuple(found),
+            tuple(sorted(solvers)),
             tuple(dict.fromkeys(assumed)),
         )
         local = tuple(OpenFact(f.name, f.fact, "contradictory", f.place) for f in absurd if f.fact == own)

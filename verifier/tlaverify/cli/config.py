@@ -109,7 +109,9 @@ def find_configuration(folder: Path, confined: bool = False) -> tuple[Path, Mapp
 
 
 def read_settings(
-    given: Mapping[str, Any], environment: Mapping[str, str] | None = None, folder: Path | None = None,
+    given: Mapping[str, Any],
+    environment: Mapping[str, str] | None = None,
+    folder: Path | None = None,
     confined: bool = False,
 ) -> Settings:
     """The settings of one run.

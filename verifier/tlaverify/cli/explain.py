@@ -29,7 +29,8 @@ class ExplainFlags(ProofFlags):
     tla: Annotated[
         Path | None,
         typer.Option(
-            "--tla", metavar="FILE",
+            "--tla",
+            metavar="FILE",
             help="Write the first counterexample as a module for TLC, and its .cfg beside it.",
         ),
     ] = None

@@ -52,7 +52,9 @@ def verify_find(selectors: Sequence[str], flags: FindFlags) -> int:
         console.diagnostics(one.diagnostics)
 
     with WorkerPool(options) as pool, console.during(""):
-        search = prove_project(project, options, pool, flags.depth, console.status, outcomes, flags.write)
+        search = prove_project(
+            project, options, pool, flags.depth, on_status=console.status, cache=outcomes, write=flags.write
+        )
         result = collect_proofs(project, search, show)
     if outcomes is not None:
         outcomes.checkpoint()

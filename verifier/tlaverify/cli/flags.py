@@ -88,12 +88,9 @@ class ProofFlags(Flags):
         str | None,
         typer.Option(metavar="DIR", help="Keep the cache here (default: the user's cache folder)."),
     ] = None
-    no_cache: Annotated[
-        bool, typer.Option("--no-cache", help="Neither use nor fill the cache.")
-    ] = False
+    no_cache: Annotated[bool, typer.Option("--no-cache", help="Neither use nor fill the cache.")] = False
     no_hints: Annotated[
-        bool,
-        typer.Option("--no-hints", help="Ignore the hints from earlier proofs: slower, same verdicts."),
+        bool, typer.Option("--no-hints", help="Ignore the hints from earlier proofs: slower, same verdicts.")
     ] = False
     recheck: Annotated[
         str | None,
@@ -101,7 +98,9 @@ class ProofFlags(Flags):
     ] = None
     cluster: Annotated[
         str | None,
-        typer.Option(metavar="ADDRESS", help="Prove on the workers of the Dask scheduler at tcp://HOST:PORT."),
+        typer.Option(
+            metavar="ADDRESS", help="Prove on the workers of the Dask scheduler at tcp://HOST:PORT."
+        ),
     ] = None
     output_format: Annotated[
         str | None,

@@ -65,7 +65,8 @@ class InductiveFlags(ProofFlags):
     max_states: Annotated[
         int | None,
         typer.Option(
-            "--max-states", metavar="N",
+            "--max-states",
+            metavar="N",
             help="Explore this many states (default: 5,000, or a million once all cells are proved).",
         ),
     ] = None

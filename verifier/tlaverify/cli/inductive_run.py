@@ -99,7 +99,8 @@ def _print_and_write(
 ) -> str | None:
     """Print the table and write the proof. Returns the file that was written."""
     if (table := result.table) is None:
-        console.lines(["interrupted before there was a result"] * result.interrupted)
+        if result.interrupted:
+            console.lines(["interrupted before there was a result"])
         return None
     width = console.width or _WIDTH
     console.lines(table_text(table, width, flags.verbose, console.quiet))

@@ -40,8 +40,7 @@ class InferFlags(ProofFlags):
     assume: Annotated[
         list[str] | None,
         typer.Option(
-            "--assume", metavar="FORMULA",
-            help="An additional assumption; may be given several times.",
+            "--assume", metavar="FORMULA", help="An additional assumption; may be given several times."
         ),
     ] = None
     hint: Annotated[
@@ -53,7 +52,8 @@ class InferFlags(ProofFlags):
     write: Annotated[
         Path | None,
         typer.Option(
-            "--write", metavar="[FILE]",
+            "--write",
+            metavar="[FILE]",
             help="Write one module with a theorem for each proved check (default: one beside each model).",
         ),
     ] = None

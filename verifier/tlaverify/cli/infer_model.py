@@ -56,8 +56,13 @@ class ModelResult:
 
 def question_of(file: Path, flags: InferFlags) -> Question:
     return Question(
-        file, tuple(flags.property or ()), flags.spec or "", flags.types or "", tuple(flags.assume or ()),
-        tuple(flags.hint or ()), flags.config,
+        file,
+        properties=tuple(flags.property or ()),
+        specification=flags.spec or "",
+        typing=flags.types or "",
+        assumed=tuple(flags.assume or ()),
+        hints=tuple(flags.hint or ()),
+        configuration=flags.config,
     )
 
 
@@ -102,7 +107,15 @@ def answer_model(file: Path, flags: InferFlags, settings: Settings, console: Con
     if flags.reports:
         from tlaverify.cli.infer_report import write_reports
 
-        write_reports(flags.reports, report, check_table(report), settings, code, console, printer.command())
+        write_reports(
+            flags.reports,
+            report=report,
+            table=check_table(report),
+            settings=settings,
+            code=code,
+            console=console,
+            command=printer.command(),
+        )
     if settings.output_format != "json":
         return ModelResult(code, check_table(report))
     return ModelResult(code, check_table(report), replace(infer_document(result, written), exit=code))
@@ -122,14 +135,19 @@ def check_table(report: InferReport) -> CheckTable:
         formula, violation = answer.check.formula, answer.violation
         defined = system.definitions.get(formula.op) if isinstance(formula, Apply) else None
         places = (
-            violation.place if violation else None, answer.finding.place, defined.place if defined else None
+            violation.place if violation else None,
+            answer.finding.place,
+            defined.place if defined else None,
         )
         effect: Literal["holds", "violated", "open", "skipped"] = "holds" if answer.holds else "open"
         effect = "violated" if answer.status is Status.VIOLATED else effect
         return CheckRow(
-            answer.check.name, answer.status.value, summary(answer), effect if answer.selected else "skipped",
-            next((p for p in places if p is not None), system.place),
-            "" if violation is None else "\n".join(trace_lines(violation.trace)),
+            answer.check.name,
+            status=answer.status.value,
+            summary=summary(answer),
+            effect=effect if answer.selected else "skipped",
+            place=next((p for p in places if p is not None), system.place),
+            trace="" if violation is None else "\n".join(trace_lines(violation.trace)),
         )
 
     return CheckTable(title(report), tuple(map(row, report.answers)), report.warnings)
@@ -147,8 +165,11 @@ class _Printer:
     def listener(self) -> Listener:
         console = self._console
         return Listener(
-            console.progress, console.status, lambda warning: console.diagnostics([warning]),
-            lambda answer: self.section(violation_lines(answer, self.width)), self._attempt,
+            console.progress,
+            console.status,
+            lambda warning: console.diagnostics([warning]),
+            lambda answer: self.section(violation_lines(answer, self.width)),
+            self._attempt,
         )
 
     def _attempt(self, answer: CheckAnswer) -> None:

@@ -38,8 +38,13 @@ from tlaverify.systems.unfold import unfold_head
 
 
 def write_reports(
-    files: Sequence[Path], report: InferReport, table: CheckTable, settings: Settings, code: Exit,
-    console: Console, command: str,
+    files: Sequence[Path],
+    report: InferReport,
+    table: CheckTable,
+    settings: Settings,
+    code: Exit,
+    console: Console,
+    command: str,
 ) -> None:
     """Write reports of the first violation, or else of the proofs; ``command`` repeats the question.
 
@@ -56,9 +61,20 @@ def write_reports(
             proofs.append((replace(a.problem, title=answer.check.name), whole))
     problems = all_diagnostics([table])
     if (violation := report.first_violation) is not None:
-        write_behaviour_reports(every, violation.trace, report.seconds, settings, code, console, command)
+        write_behaviour_reports(
+            every,
+            trace=violation.trace,
+            seconds=report.seconds,
+            settings=settings,
+            code=code,
+            console=console,
+            command=command,
+        )
     elif wanted and proofs:
-        write_infer_reports(wanted, *proofs[0], report.seconds, settings, code, console, problems)
+        problem, found = proofs[0]
+        write_infer_reports(
+            wanted, problem, found, report.seconds, settings, code=code, console=console, odd=problems
+        )
         if len(proofs) > 1:
             console.text(
                 f"the reports show the proof of {goal_name(proofs[0][0])}; --property selects another"
@@ -81,9 +97,14 @@ def checks_document(name: str, tables: Sequence[CheckTable], settings: Settings,
 
 
 def write_infer_reports(
-    wanted: Sequence[tuple[str, Path]], problem: Problem, found: Synthesised, seconds: float,
+    wanted: Sequence[tuple[str, Path]],
+    problem: Problem,
+    found: Synthesised,
+    seconds: float,
     settings: Settings,
-    code: Exit, console: Console, odd: Sequence[Diagnostic] = (),
+    code: Exit,
+    console: Console,
+    odd: Sequence[Diagnostic] = (),
 ) -> None:
     """Write the reports.
 
@@ -107,12 +128,24 @@ def write_infer_reports(
         run, circumstances(seconds, settings, code), lambda name: show(obligations[name].goal), texts
     )
     for name, file in wanted:
-        write_report(name, file, transcript, lambda: obligations, console.document, graph_of(problem, found))
+        write_report(
+            name,
+            file,
+            run=transcript,
+            sequents=lambda: obligations,
+            write=console.document,
+            graph=graph_of(problem, found),
+        )
 
 
 def write_behaviour_reports(
-    wanted: Sequence[tuple[str, Path]], trace: Trace, seconds: float, settings: Settings, code: Exit,
-    console: Console, command: str,
+    wanted: Sequence[tuple[str, Path]],
+    trace: Trace,
+    seconds: float,
+    settings: Settings,
+    code: Exit,
+    console: Console,
+    command: str,
 ) -> None:
     """Write reports of a behaviour that violates the property; ``command`` is the command that finds it.
 

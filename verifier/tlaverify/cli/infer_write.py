@@ -68,9 +68,9 @@ def write_proofs(
     except UsageProblem:
         if not is_generated_file(file):
             raise
-        return _update(report, file, roots, prover, settings, console)
+        return _update(report, file, roots, prover, settings, console=console)
     if report.question.properties and _has_other_theorems(file, proofs):
-        return _update(report, file, roots, prover, settings, console)
+        return _update(report, file, roots, prover, settings, console=console)
     bench = Workbench(file, roots, Workspace(), prover, status=console.status)
     for answer in report.answers:
         if (checked := getattr(answer.attempt and answer.attempt.outcome, "checked", None)) is not None:
@@ -110,7 +110,11 @@ def _has_other_theorems(file: Path, proofs: Mapping[str, str]) -> bool:
 
 
 def _update(
-    report: InferReport, file: Path, roots: tuple[Path, ...], prover: Prover, settings: Settings,
+    report: InferReport,
+    file: Path,
+    roots: tuple[Path, ...],
+    prover: Prover,
+    settings: Settings,
     console: Console,
 ) -> str | None:
     from tlaverify.ledger.files import definition_digests
@@ -118,8 +122,11 @@ def _update(
 
     before = file.read_bytes()
     options = RepairOptions(
-        assumed=report.question.assumed, digests=definition_digests(settings.ledger_folder),
-        proofs=proofs_of(report), max_states=0, skipped=settings.skip_models,
+        assumed=report.question.assumed,
+        digests=definition_digests(settings.ledger_folder),
+        proofs=proofs_of(report),
+        max_states=0,
+        skipped=settings.skip_models,
     )
     result = Repairer(Workspace(), prover, options, status=console.status).repair(
         file, read_source(file).text, roots

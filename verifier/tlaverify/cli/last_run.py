@@ -35,13 +35,13 @@ def circumstances(seconds: float, settings: Settings, code: Exit) -> Circumstanc
     """The circumstances of this run, which took this many seconds and has the exit code ``code``."""
     began = datetime.now(UTC) - timedelta(seconds=seconds)
     return Circumstances(
-        version(),
-        shlex.join(["verify", *sys.argv[1:]]),
-        began.isoformat(timespec="seconds"),
-        settings.seed,
-        settings.budget,
-        settings.solver,
-        int(code),
+        version=version(),
+        command=shlex.join(["verify", *sys.argv[1:]]),
+        began=began.isoformat(timespec="seconds"),
+        seed=settings.seed,
+        budget=settings.budget,
+        solvers=settings.solver,
+        exit=int(code),
     )
 
 

@@ -104,7 +104,9 @@ def _outcome(
         return "needs repair"
     if any(c.regression for c in found):
         return "regressed"
-    return "unfinished" if unfinished else "restated" if any(c.restated for c in found) else "passed"
+    if unfinished:
+        return "unfinished"
+    return "restated" if any(c.restated for c in found) else "passed"
 
 
 def _verdict_lines(work: LedgerRun, found: Sequence[Change], outcome: str) -> Iterator[str]:

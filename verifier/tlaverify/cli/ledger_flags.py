@@ -43,8 +43,7 @@ class CheckFlags(LedgerFlags):
     """The flags of ``check``, which does not use the cache by default."""
 
     trust_cache: Annotated[
-        bool,
-        typer.Option("--trust-cache", help="Use cached results (default: prove everything again)."),
+        bool, typer.Option("--trust-cache", help="Use cached results (default: prove everything again).")
     ] = False
 
     strict: Annotated[
@@ -92,6 +91,7 @@ def gate_settings(flags: LedgerFlags) -> Settings:
         if found is not None and re.search(r"[./\\]", str(found[1].get(key, ""))):
             raise UsageProblem(
                 f"{found[0].name}: {key}: the gate does not take a prover from the repository that it checks",
-                f"set TLAVERIFY_{key.upper()} instead", code="configuration",
+                f"set TLAVERIFY_{key.upper()} instead",
+                code="configuration",
             )
     return settings

@@ -87,7 +87,7 @@ class ModelSelection:
         """One line that counts the checks by their verdicts; none without models."""
         counts = Counter(o.verdict for model in self.recorded.values() for o in model.outcomes)
         verdicts = (v for v in ("proved", "tested", "violated", "unfinished") if counts[v])
-        parts = ", ".join(f"{counts[v]} {v}{' in all states' * (v == 'tested')}" for v in verdicts)
+        parts = ", ".join(f"{counts[v]} {v}{' in all states' if v == 'tested' else ''}" for v in verdicts)
         head = f"{plural(len(self.recorded), 'model')}, {plural(counts.total(), 'check')}"
         return [f"{head}: {parts}"] if counts else []
 
@@ -99,7 +99,8 @@ class ModelSelection:
         violated = {model.name for model, _ in self.with_verdict("violated")}
         return [
             unfinished_diagnostic(model.name, outcomes, Annotation(model.model.model.place))
-            for model, outcomes in self.with_verdict("unfinished") if model.name not in violated
+            for model, outcomes in self.with_verdict("unfinished")
+            if model.name not in violated
         ]
 
 

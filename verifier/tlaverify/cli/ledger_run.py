@@ -118,7 +118,7 @@ def ledger_run(
         run = replace(run, interrupted=True)
     readable = {m.path.resolve() for m in project.modules if m.info is not None}
     missing = [one for one in listed if one.module is not None and one.module not in readable]
-    return LedgerRun(folder, listed, project, run, missing, models)
+    return LedgerRun(folder, listed, project, run, missing, models=models)
 
 
 def _first_errors(diagnostics: Sequence[Diagnostic]) -> list[Diagnostic]:
@@ -188,8 +188,10 @@ def regressions(work: LedgerRun) -> list[Change]:
     confirmed = any(o.confirmed for one in work.listed if one.ledger for o in one.ledger.obligations)
     lost = (c for c in work.models.changes() if c.code == "ledger-missing")
     return [
-        c for c in (*_against_ledgers(work, list(recorded(work))), *lost)
-        if c.regression and c.name.partition("!")[0] not in kept
+        c
+        for c in (*_against_ledgers(work, list(recorded(work))), *lost)
+        if c.regression
+        and c.name.partition("!")[0] not in kept
         and (confirmed or c.code != "ledger-unconfirmed")
     ]
 
@@ -314,7 +316,7 @@ def violations(work: LedgerRun, found: Sequence[Change]) -> tuple[list[Diagnosti
         changed = [] if old is None else changed_definitions(old[1], now.ledger)
         places = {n.partition("!")[2]: now.places[n] for n in changed if n in now.places}
         held = set() if old is None else {c.check for c in old[1].checks if c.verdict != "violated"}
-        hints = (show_behaviour(now.name), *[SKIP] * (old is None))
+        hints = (show_behaviour(now.name), SKIP) if old is None else (show_behaviour(now.name),)
         shown += (violation_diagnostic(o, places, hints, o.check.name in held) for o in outcomes)
         shown += (contradiction(o.check) for o in outcomes if o.decision.contradictory)
         files |= now.model.files
@@ -341,7 +343,10 @@ def repair_commands(work: LedgerRun) -> dict[str, str]:
 
 
 def ledger_document(
-    schema: str, work: LedgerRun, transcript: Transcript, failing: Sequence[Diagnostic],
+    schema: str,
+    work: LedgerRun,
+    transcript: Transcript,
+    failing: Sequence[Diagnostic],
     own: Mapping[str, Any],
 ) -> Document:
     """The document of the run, with the models and the keys ``own``.  ``failing`` give the next steps."""
@@ -350,14 +355,18 @@ def ledger_document(
     checks = {m.name: [asdict(c) for c in m.ledger.checks] for m in models.recorded.values()}
     left = [
         (shown_path(str(real)), models.unreadable[real].message if real in models.unreadable else INTERRUPTED)
-        for real in models.files if real not in models.recorded
+        for real in models.files
+        if real not in models.recorded
     ]
     left += [
         (f"{model.name}:{outcome.check.name}", "the test is unfinished")
-        for model, outcomes in models.with_verdict("unfinished") for outcome in outcomes
+        for model, outcomes in models.with_verdict("unfinished")
+        for outcome in outcomes
     ]
     return replace(
-        checked, schema=schema, body={**checked.body, "models": checks, **own},
+        checked,
+        schema=schema,
+        body={**checked.body, "models": checks, **own},
         diagnostics=(*checked.diagnostics, *models.warnings()),
         next=(*next_steps(hint for d in failing for hint in d.hints), *checked.next),
         not_checked=(*checked.not_checked, *left),

@@ -16,7 +16,10 @@ if TYPE_CHECKING:
     from tlaverify.kernel.diagnostic import Diagnostic
 
 _VERBS: Final = {
-    "written": "wrote", "unchanged": "unchanged:", "not written": "not written:", "removed": "removed",
+    "written": "wrote",
+    "unchanged": "unchanged:",
+    "not written": "not written:",
+    "removed": "removed",
 }
 _Tell = Callable[[Path, str, str], None]
 """Reports a ledger's file, what was done to it (a key of ``_VERBS``), and the rest of the line."""

@@ -83,7 +83,14 @@ def _document(project: Project) -> Document:
         "modules": [_module(m) for m in modules],
     }
     code = exit_for(project, nothing=not project.obligations)
-    return Document("list", code, body, project.diagnostics, (), unread(project))
+    return Document(
+        schema="list",
+        exit=code,
+        body=body,
+        diagnostics=project.diagnostics,
+        next=(),
+        not_checked=unread(project),
+    )
 
 
 def _module(module: SelectedModule) -> dict[str, Any]:

@@ -52,32 +52,52 @@ app = typer.Typer(
 )
 app.command("new")(new.command)
 app.command("init")(init.command)
-app.command("all")(with_flags(
-    RunFlags, verify_all, "PATH",
-    "Modules and folders; without any, the configured paths, else the working directory.",
-))  # fmt: skip
-app.command("check")(with_flags(
-    RunFlags, verify_check, "SELECTOR",
-    "MODULE!THEOREM, MODULE!THEOREM!<1>2, FILE:LINE, FILE, or a pattern with *.",
-))  # fmt: skip
+app.command("all")(
+    with_flags(
+        RunFlags,
+        verify_all,
+        "PATH",
+        "Modules and folders; without any, the configured paths, else the working directory.",
+    )
+)
+app.command("check")(
+    with_flags(
+        RunFlags,
+        verify_check,
+        "SELECTOR",
+        "MODULE!THEOREM, MODULE!THEOREM!<1>2, FILE:LINE, FILE, or a pattern with *.",
+    )
+)
 app.command("list")(list.command)
 app.command("show")(show.command)
 app.command("explain")(explain.command)
-app.command("prove")(with_flags(
-    find_proof.FindFlags, find_proof.verify_find, "THEOREM",
-    "MODULE!THEOREM, FILE:LINE, a module for all its theorems ...",
-))  # fmt: skip
-app.command("infer")(with_flags(
-    infer_flags.InferFlags, infer.verify_infer, "MODULE.tla", "The module with the specification."
-))  # fmt: skip
-app.command("inductive")(with_flags(
-    inductive_flags.InductiveFlags, inductive.verify_inductive, "MODULE.tla",
-    "The module with the specification.",
-))  # fmt: skip
-app.command("repair")(with_flags(
-    repair_flags.RepairFlags, repair.verify_repair, "PATH",
-    "Modules and folders; without any, the configured paths, else the working directory.",
-))  # fmt: skip
+app.command("prove")(
+    with_flags(
+        find_proof.FindFlags,
+        find_proof.verify_find,
+        "THEOREM",
+        "MODULE!THEOREM, FILE:LINE, a module for all its theorems ...",
+    )
+)
+app.command("infer")(
+    with_flags(infer_flags.InferFlags, infer.verify_infer, "MODULE.tla", "The module with the specification.")
+)
+app.command("inductive")(
+    with_flags(
+        inductive_flags.InductiveFlags,
+        inductive.verify_inductive,
+        "MODULE.tla",
+        "The module with the specification.",
+    )
+)
+app.command("repair")(
+    with_flags(
+        repair_flags.RepairFlags,
+        repair.verify_repair,
+        "PATH",
+        "Modules and folders; without any, the configured paths, else the working directory.",
+    )
+)
 app.command("minimise")(minimise.command)
 app.command("audit")(audit.command)
 app.command("stability")(stability.command)

@@ -16,7 +16,8 @@ def command(
     folders: Annotated[
         list[Path] | None,
         typer.Argument(
-            metavar="[FOLDER]...", show_default=False,
+            metavar="[FOLDER]...",
+            show_default=False,
             help="The folders that the tools may read; without any, the working directory.",
         ),
     ] = None,
@@ -46,6 +47,12 @@ def _served(folder: Path) -> ServedFolder:
         raise UsageProblem(f"{folder} is not a folder", "name the folders with the specifications")
     found = read_settings({}, folder=folder, confined=True)
     return ServedFolder(
-        folder.resolve(), found.roots, found.paths, found.ledger_folder, found.budget, found.seed,
-        found.max_states, found.skip_models,
+        path=folder.resolve(),
+        roots=found.roots,
+        paths=found.paths,
+        ledgers=found.ledger_folder,
+        budget=found.budget,
+        seed=found.seed,
+        max_states=found.max_states,
+        skip_models=found.skip_models,
     )

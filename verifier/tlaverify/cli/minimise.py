@@ -95,15 +95,23 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
     if console.machine:
         body = {
             "summary": {"citations": total, "not_needed": unused, "written": flags.write},
-            "not_proved": failed, "contradictory": list(absurd), "proofs": documents,
+            "not_proved": failed,
+            "contradictory": list(absurd),
+            "proofs": documents,
         }
         hints = [explain_failure(name) for name in failed]
         if unused and not flags.write:
             hints.append(f"{shlex.join(['verify', 'minimise', *selectors])} --write makes these changes")
-        reply(Document(
-            "minimise", code, body, (*project.diagnostics, *absurd.values()), next_steps(hints),
-            unfinished(project, (name for m in left for t in m.theorems for name in t.ids)),
-        ))  # fmt: skip
+        reply(
+            Document(
+                schema="minimise",
+                exit=code,
+                body=body,
+                diagnostics=(*project.diagnostics, *absurd.values()),
+                next=next_steps(hints),
+                not_checked=unfinished(project, (name for m in left for t in m.theorems for name in t.ids)),
+            )
+        )
     return code
 
 
@@ -131,12 +139,18 @@ def _object(module: SelectedModule, needed: NeededCitations) -> dict[str, object
 def _lines(about: dict[str, Any]) -> list[str]:
     facts, definitions = ", ".join(about["facts"]), ", ".join(about["definitions"])
     short = " ".join(
-        ["BY", *(["ONLY"] if about["only"] else []), *([facts] if facts else []),
-         *([f"DEF {definitions}"] if definitions else [])]
+        [
+            "BY",
+            *(["ONLY"] if about["only"] else []),
+            *([facts] if facts else []),
+            *([f"DEF {definitions}"] if definitions else []),
+        ]
     )
     unused = ", ".join(
-        [*about["spare_facts"], *(["DEF " + ", ".join(about["spare_definitions"])]
-                                  if about["spare_definitions"] else [])]
+        [
+            *about["spare_facts"],
+            *(["DEF " + ", ".join(about["spare_definitions"])] if about["spare_definitions"] else []),
+        ]
     )
     return [
         f"{about['step']}  {about['path']}:{about['line']}",

@@ -46,7 +46,10 @@ from tlaverify.session.results import ModuleRun, Run, TheoremRun
 
 
 def prove(
-    texts: Sequence[str], flags: Flags, settings: Settings, reports: Sequence[Path] = (),
+    texts: Sequence[str],
+    flags: Flags,
+    settings: Settings,
+    reports: Sequence[Path] = (),
     with_cited: bool = False,
 ) -> int:
     """Verify the selected steps and report the results; returns the exit code.
@@ -74,7 +77,7 @@ def prove(
         project = unchanged or opened(_finding(None if settings.confirm else caches, pool))
         project = replace(project, diagnostics=(*project.diagnostics, *_nothing(project, flags.keywords)))
         console.diagnostics(project.diagnostics)
-        run = run_project(project, settings, console, started, caches, pool)
+        run = run_project(project, settings, console, started, caches, pool=pool)
         project = replace(project, diagnostics=run.diagnostics)
         code = exit_code(run, project, settings.strict)
         transcript = transcript_of(run, project, settings, code)
@@ -146,9 +149,16 @@ def _nothing(project: Project, keywords: str | None) -> Iterator[Diagnostic]:
 
 
 def run_project(
-    project: Project, settings: Settings, console: Console, started: float, caches: Caches | None = None,
-    pool: WorkerPool | None = None, silent: bool = False, known: Mapping[str, Result] | None = None,
-    *, test: bool = False,
+    project: Project,
+    settings: Settings,
+    console: Console,
+    started: float,
+    caches: Caches | None = None,
+    pool: WorkerPool | None = None,
+    silent: bool = False,
+    known: Mapping[str, Result] | None = None,
+    *,
+    test: bool = False,
 ) -> Run:
     """Prove the selected steps and show the progress; see ``api.checking.check_project``.
 
@@ -163,12 +173,24 @@ def run_project(
     caches = caches or caches_of(settings, options, console)
     if pool is None:
         with WorkerPool(options, None if caches is None else caches.outcomes) as own:
-            run = run_project(project, settings, console, started, caches, own, silent, known, test=test)
+            run = run_project(
+                project, settings, console, started, caches, pool=own, silent=silent, known=known, test=test
+            )
         if caches is not None:
             caches.outcomes.checkpoint()
         return run
     shown = _Warnings(console) if silent else _Shown(settings, console, should_fold(project.modules))
-    result = check_project(project, options, pool, shown, caches, settings.confirm, started, known, test=test)
+    result = check_project(
+        project,
+        options,
+        pool,
+        observer=shown,
+        caches=caches,
+        confirm=settings.confirm,
+        started=started,
+        known=known,
+        test=test,
+    )
     return result.run
 
 
@@ -195,7 +217,11 @@ def options_of(settings: Settings, parts: bool = False) -> Options:
     encodings = settings.encoding or None
     shared["hints"] = settings.hints and not settings.confirm and not settings.recheck
     options = Options(
-        **shared, solvers=settings.solver, encodings=encodings, refuter=REFUTER, parts=parts,
+        **shared,
+        solvers=settings.solver,
+        encodings=encodings,
+        refuter=REFUTER,
+        parts=parts,
         hint_files=(str(settings.ledger_folder),),
     )
     usual = Options()
@@ -229,14 +255,14 @@ class _Shown(_Warnings):
 
 
 def _progress(
-    batch: Sequence[SelectedModule], settings: Settings, console: Console, dependency_graph: DependencyGraph,
+    batch: Sequence[SelectedModule],
+    settings: Settings,
+    console: Console,
+    dependency_graph: DependencyGraph,
     folded: bool,
 ) -> Progress:
     plan: Plan = [
-        (
-            ModuleRun(m.name, str(m.path)),
-            [(TheoremRun(t.outline, (), t.left_out), t.ids) for t in m.known],
-        )
+        (ModuleRun(m.name, str(m.path)), [(TheoremRun(t.outline, (), t.left_out), t.ids) for t in m.known])
         for m in batch
     ]
     goal = goals(batch)
@@ -259,7 +285,13 @@ def _progress(
 
     live = console.live and any(t.obligations for m in batch for t in m.known)
     view = View(
-        console.width, console.colour, settings.quiet and not live, folded, details, stream, judged
+        console.width,
+        console.colour,
+        failing_only=settings.quiet and not live,
+        folded=folded,
+        details=details,
+        stream=stream,
+        judged=judged,
     )
     return LiveProgress(plan, view, console.machine) if live else PlainProgress(plan, console.text, view)
 

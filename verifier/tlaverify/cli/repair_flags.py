@@ -15,9 +15,7 @@ if TYPE_CHECKING:
 class RepairFlags(ProofFlags):
     """The flags of ``verify repair``."""
 
-    write: Annotated[
-        bool, typer.Option("--write", help="Change the files (default: print a diff).")
-    ] = False
+    write: Annotated[bool, typer.Option("--write", help="Change the files (default: print a diff).")] = False
     rename: Annotated[
         list[str] | None,
         typer.Option("--rename", metavar="OLD=NEW", help="A renaming to follow; may be given several times."),

@@ -20,9 +20,7 @@ def _file(help: str) -> Any:
 
 
 def command(
-    html: Annotated[
-        Path | None, _file("A page to read in a browser: one self-contained file.")
-    ] = None,
+    html: Annotated[Path | None, _file("A page to read in a browser: one self-contained file.")] = None,
     junit: Annotated[Path | None, _file("JUnit XML, a case for each step.")] = None,
     sarif: Annotated[Path | None, _file("SARIF 2.1.0, for code scanning.")] = None,
     json: Annotated[Path | None, _file("The object that --json of the run printed.")] = None,
@@ -73,9 +71,14 @@ def command(
         return {} if changed else _sequents(run, settings)
 
     asked = {
-        "html": html, "junit": junit, "sarif": sarif, "json": json, "jsonl": jsonl, "github": github,
+        "html": html,
+        "junit": junit,
+        "sarif": sarif,
+        "json": json,
+        "jsonl": jsonl,
+        "github": github,
         "markdown": markdown,
-    }  # fmt: skip
+    }
     for name, file in asked.items():
         if file is not None:
             write_report(name, file, run, sequents, console.document)

@@ -83,7 +83,7 @@ def verify_stability(selectors: Sequence[str], flags: StabilityFlags) -> int:
     if interrupted:
         console.text("interrupted: what was not tried to its end counts as neither stable nor unstable")
     if machine:
-        reply(_document(project, tried, asked, every, settings, code))
+        reply(_document(project, tried, asked, variants=every, settings=settings, code=code))
     return code
 
 
@@ -167,7 +167,14 @@ def _document(
     whole = {t.obligation.id for t in tried if t.whole}
     left = unfinished(project, (o.id for o in project.obligations if o.id not in whole))
     left += tuple((t.obligation.id, "the step cannot be read") for t in tried if t.unreadable)
-    return Document("stability", code, body, project.diagnostics, tuple(steps), left)
+    return Document(
+        schema="stability",
+        exit=code,
+        body=body,
+        diagnostics=project.diagnostics,
+        next=tuple(steps),
+        not_checked=left,
+    )
 
 
 @contextlib.contextmanager

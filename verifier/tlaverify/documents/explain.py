@@ -42,7 +42,8 @@ def explain_document(found: ExplainResult) -> Document:
         "verdicts": {name: word(result.verdict) for name, result in results.items()},
         "open_steps": [
             open_step_object(checked(outline, results[o.id], goal), o)
-            for outline, o in selected if o.id in results and not results[o.id].proved
+            for outline, o in selected
+            if o.id in results and not results[o.id].proved
         ],
         "explanations": [_object(e) for e in found.explanations],
         "contradictory": list(found.contradictory),
@@ -52,8 +53,12 @@ def explain_document(found: ExplainResult) -> Document:
         left = [t.outline.id for m in project.modules for t in m.theorems]
     errors = ((r.id, r.verdict.reason) for r in found.results if isinstance(r.verdict, Error))
     return Document(
-        "explain", explain_exit(found), body, (*project.diagnostics, *found.conditions),
-        next_steps(_hints(found)), (*unfinished(project, left), *errors),
+        schema="explain",
+        exit=explain_exit(found),
+        body=body,
+        diagnostics=(*project.diagnostics, *found.conditions),
+        next=next_steps(_hints(found)),
+        not_checked=(*unfinished(project, left), *errors),
     )
 
 
@@ -80,8 +85,11 @@ def _object(e: Explanation) -> dict[str, Any]:
         "condition": e.condition and condition_object(e.condition),
         "claim": e.claim and e.claim.as_object(),
         "parts": [{"holds": p.holds, "open": p.open, "uncited": p.uncited} for p in e.result.parts],
-        "missing": None if e.missing is None else {
-            "facts": list(e.missing.facts), "definitions": list(e.missing.definitions),
+        "missing": None
+        if e.missing is None
+        else {
+            "facts": list(e.missing.facts),
+            "definitions": list(e.missing.definitions),
             "unproved": dict(e.missing.unproved),
         },
         "text": "\n".join([*found_lines(e, WIDTH), *advice_lines(e, WIDTH)]),

@@ -34,4 +34,11 @@ def inductive_document(result: InductiveResult, asked: Sequence[str], written: s
     left += ((MODEL.name, table.in_model.failure),) if table.in_model.failure else ()
     left += table.left_out
     body = table_object(table)
-    return Document("inductive", code, {**body, "written": written}, result.diagnostics, (suggestion,), left)
+    return Document(
+        schema="inductive",
+        exit=code,
+        body={**body, "written": written},
+        diagnostics=result.diagnostics,
+        next=(suggestion,),
+        not_checked=left,
+    )

@@ -20,8 +20,11 @@ from tlaverify.report.document import INTERRUPTED, Document, Suggestion, unanswe
 from tlaverify.session.exits import Exit, first_of, refusal_exit
 
 _EXITS: Final = {
-    Conclusion.HOLDS: Exit.PROVED, Conclusion.OPEN: Exit.INCOMPLETE, Conclusion.VIOLATED: Exit.FAILED,
-    Conclusion.CONTRADICTORY: Exit.INTERNAL, Conclusion.INTERRUPTED: Exit.INTERRUPTED,
+    Conclusion.HOLDS: Exit.PROVED,
+    Conclusion.OPEN: Exit.INCOMPLETE,
+    Conclusion.VIOLATED: Exit.FAILED,
+    Conclusion.CONTRADICTORY: Exit.INTERNAL,
+    Conclusion.INTERRUPTED: Exit.INTERRUPTED,
 }
 _ONE_LINE: Final = 10_000
 
@@ -39,7 +42,14 @@ def infer_document(result: InferResult, written: str | None = None) -> Document:
 
     body = {**report_object(report), "written": written, "models": []}
     steps = tuple(_next(report, written is not None))
-    return Document("infer", infer_exit(result), body, report.warnings, steps, tuple(_not_checked(report)))
+    return Document(
+        schema="infer",
+        exit=infer_exit(result),
+        body=body,
+        diagnostics=report.warnings,
+        next=steps,
+        not_checked=tuple(_not_checked(report)),
+    )
 
 
 def unanswered_model(question: Question, code: Exit, diagnostics: Sequence[Diagnostic]) -> Document:
@@ -55,12 +65,16 @@ def models_document(models: Sequence[Document]) -> Document:
     """The answers about several models.  An unanswered check has the id ``CONFIGURATION:CHECK``."""
     left = (
         (f"{m.body['configuration'] or m.body['file']}:{name}", why)
-        for m in models for name, why in m.not_checked
+        for m in models
+        for name, why in m.not_checked
     )
     return Document(
-        "infer", first_of(m.exit for m in models) if models else Exit.NOTHING,
-        {"checks": [], "models": [m.as_object() for m in models]}, (),
-        tuple(step for m in models for step in m.next), tuple(left),
+        schema="infer",
+        exit=first_of(m.exit for m in models) if models else Exit.NOTHING,
+        body={"checks": [], "models": [m.as_object() for m in models]},
+        diagnostics=(),
+        next=tuple(step for m in models for step in m.next),
+        not_checked=tuple(left),
     )
 
 
@@ -68,8 +82,11 @@ def infer_command(question: Question, name: str = "") -> str:
     """The command line that repeats the question, for the property ``name`` if it was one of several."""
     names = (name,) if name and len(question.properties) != 1 else question.properties
     given = (
-        *(("property", n) for n in names), ("spec", question.specification), ("types", question.typing),
-        ("config", question.configuration), *(("assume", f) for f in question.assumed),
+        *(("property", n) for n in names),
+        ("spec", question.specification),
+        ("types", question.typing),
+        ("config", question.configuration),
+        *(("assume", f) for f in question.assumed),
         *(("hint", f) for f in question.hints),
     )
     words = (word for flag, value in given if value for word in (f"--{flag}", str(value)))

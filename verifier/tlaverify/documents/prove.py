@@ -28,10 +28,12 @@ def prove_exit(result: ProveResult) -> Exit:
 def prove_document(result: ProveResult) -> Document:
     why = INTERRUPTED if result.interrupted else "an error has ended the search"
     return Document(
-        "prove", prove_exit(result), {"proofs": [_object(proof) for proof in result.proofs]},
-        (*result.diagnostics, *(d for proof in result.proofs for d in proof.diagnostics)),
-        tuple(step for proof in result.proofs for step in _next(proof)),
-        (*unread(result.project), *((step, why) for step in result.unsought)),
+        schema="prove",
+        exit=prove_exit(result),
+        body={"proofs": [_object(proof) for proof in result.proofs]},
+        diagnostics=(*result.diagnostics, *(d for proof in result.proofs for d in proof.diagnostics)),
+        next=tuple(step for proof in result.proofs for step in _next(proof)),
+        not_checked=(*unread(result.project), *((step, why) for step in result.unsought)),
     )
 
 

@@ -23,12 +23,16 @@ def repair_document(results: Sequence[ModuleRepair], written: Sequence[ModuleRep
     saved = {result.path for result in written}
     left = (
         (shown_path(str(r.path)), INTERRUPTED if r.interrupted else "the module has errors")
-        for r in results if r.interrupted or (r.run is None and not r.violations)
+        for r in results
+        if r.interrupted or (r.run is None and not r.violations)
     )
     return Document(
-        "repair", code, {"modules": [_object(r, r.path in saved) for r in results]},
-        tuple(d for r in results for d in r.errors),
-        tuple(step for r in results for step in _next(r, r.path in saved)), tuple(left),
+        schema="repair",
+        exit=code,
+        body={"modules": [_object(r, r.path in saved) for r in results]},
+        diagnostics=tuple(d for r in results for d in r.errors),
+        next=tuple(step for r in results for step in _next(r, r.path in saved)),
+        not_checked=tuple(left),
     )
 
 
@@ -40,7 +44,9 @@ def repair_exit(result: ModuleRepair) -> Exit:
     if result.violations or (result.run is not None and result.run.contradictory):
         return Exit.FAILED
     done = result.proved and not result.unfinished
-    return Exit.UNREADABLE if result.unreadable else Exit.PROVED if done else Exit.INCOMPLETE
+    if result.unreadable:
+        return Exit.UNREADABLE
+    return Exit.PROVED if done else Exit.INCOMPLETE
 
 
 def _next(result: ModuleRepair, written: bool) -> Iterator[Suggestion]:
@@ -67,12 +73,17 @@ def _object(result: ModuleRepair, written: bool) -> dict[str, Any]:
         return show(stated[name].goal, names=stated[name].names) if name in stated else ""
 
     return {
-        "path": shown_path(str(result.path)), "proved": result.proved, "changes": list(result.changes),
+        "path": shown_path(str(result.path)),
+        "proved": result.proved,
+        "changes": list(result.changes),
         "diff": "\n".join(diff_lines(result.path, result.before, result.after)),
-        "written": written, "open": _open(result),
+        "written": written,
+        "open": _open(result),
         "open_steps": [
             open_step_object(checked(t.outline, r, goal), stated.get(r.id))
-            for t in theorems for r in t.results if not r.proved
+            for t in theorems
+            for r in t.results
+            if not r.proved
         ],
         "violations": [{"check": name, "trace": v and trace_object(v.trace)} for name, v in found],
         "notes": list(result.notes),

@@ -18,7 +18,14 @@ def show_document(project: Project, smt2: bool = False, encodings: Sequence[str]
     """The selected obligations as TLA+; with ``smt2``, their ``text`` is that of ``script_lines``."""
     body = {"obligations": [_object(o, smt2, encodings) for o in project.obligations]}
     code = exit_for(project, nothing=not project.obligations)
-    return Document("show", code, body, project.diagnostics, (), unread(project))
+    return Document(
+        schema="show",
+        exit=code,
+        body=body,
+        diagnostics=project.diagnostics,
+        next=(),
+        not_checked=unread(project),
+    )
 
 
 def script_lines(obligation: Obligation, encodings: Sequence[str]) -> Iterator[str]:

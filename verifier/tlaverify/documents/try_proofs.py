@@ -24,7 +24,14 @@ def try_document(result: TryResult) -> Document:
         steps.append(Suggestion("read the open steps, and split the goal into smaller steps"))
     left = ((f"candidate {n}", c.reason) for n, c in numbered if c.verdict == NOT_CHECKED)
     body = {"step": result.step, "candidates": [_object(result, c) for c in result.candidates]}
-    return Document("try-proofs", code, body, project.diagnostics, tuple(steps), (*unread(project), *left))
+    return Document(
+        schema="try-proofs",
+        exit=code,
+        body=body,
+        diagnostics=project.diagnostics,
+        next=tuple(steps),
+        not_checked=(*unread(project), *left),
+    )
 
 
 def _without_repaired_errors(result: TryResult) -> Project:

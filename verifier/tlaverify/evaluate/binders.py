@@ -39,9 +39,7 @@ def bind(machine: Machine, term: Bind, env: Env, frame: Frame) -> Result:
     return Undefined("a temporal quantifier")
 
 
-def _forall(
-    machine: Machine, term: Bind, env: Env, frame: Frame, sense: Callable[[Truth], Truth]
-) -> Truth:
+def _forall(machine: Machine, term: Bind, env: Env, frame: Frame, sense: Callable[[Truth], Truth]) -> Truth:
     r"""Evaluate ``\A bounds : sense(body)``. \E is its negation with ``sense = negate``."""
     bounds = term.bounds
     domains: list[Value | None] = []
@@ -126,9 +124,7 @@ def _filter(machine: Machine, term: Bind, env: Env, frame: Frame) -> Result:
     return lazy if isinstance(listed, Undefined) else frozenset(listed)
 
 
-def _arguments(
-    machine: Machine, term: Bind, env: Env, frame: Frame
-) -> tuple[Result, Callable[[Value], Env]]:
+def _arguments(machine: Machine, term: Bind, env: Env, frame: Frame) -> tuple[Result, Callable[[Value], Env]]:
     """The domain, and a function that binds the variables to an element of it.
 
     With several variables, the elements are tuples.
@@ -188,5 +184,3 @@ def _function(machine: Machine, term: Bind, env: Env, frame: Frame) -> Result:
             return LazyFunction(domain, call)
         items[x] = item
     return function(items)
-
-

@@ -142,12 +142,10 @@ def _recursive_function(machine: Machine, term: Bind, env: Env, frame: Frame) ->
         if isinstance(domain, Undefined):
             return domain
         domains.append(domain)
-    return _tabulate(machine, f, right, domains, env, frame)
+    return _tabulate(machine, f, fn=right, domains=domains, env=env, frame=frame)
 
 
-def _tabulate(
-    machine: Machine, f: Symbol, fn: Bind, domains: list[Value], env: Env, frame: Frame
-) -> Result:
+def _tabulate(machine: Machine, f: Symbol, fn: Bind, domains: list[Value], env: Env, frame: Frame) -> Result:
     symbols = [b.symbol for b in fn.bounds]
     domain = domains[0] if len(domains) == 1 else Product(tuple(domains))
     known: dict[Value, Result] = {}

@@ -224,8 +224,10 @@ def included(a: Value, b: Value, work: Work) -> bool:
     ``[S -> T]`` is a subset of ``[S -> U]`` if T is a subset of U, for example.
     """
     work.spend()
-    return a == b or (isinstance(a, LazySet) and a.inside(b, work)) or (
-        isinstance(b, LazySet) and b.includes(a, work)
+    return (
+        a == b
+        or (isinstance(a, LazySet) and a.inside(b, work))
+        or (isinstance(b, LazySet) and b.includes(a, work))
     )
 
 

@@ -41,9 +41,7 @@ def enabled(machine: Machine, action: Term, env: Env, frame: Frame) -> Truth:
     return any_of(_search(machine, [(action, env)], [], Frame(frame.state, Frame({}, None))))
 
 
-def _search(
-    machine: Machine, todo: list[Task], later: list[Task], frame: Frame
-) -> Iterator[Truth]:
+def _search(machine: Machine, todo: list[Task], later: list[Task], frame: Frame) -> Iterator[Truth]:
     machine.work.spend()
     while todo:
         (term, env), todo = todo[0], todo[1:]
@@ -87,7 +85,9 @@ def _some_value(machine: Machine, later: Sequence[Task], frame: Frame) -> bool:
     """Whether some known value of the single unassigned variable makes all formulas TRUE."""
     assert frame.following is not None
     primed = {
-        t.args[0].op for term, _ in later for t in subterms(term)
+        t.args[0].op
+        for term, _ in later
+        for t in subterms(term)
         if is_builtin(t, "'") and isinstance(t.args[0], Apply) and t.args[0].op.kind is Kind.VARIABLE
     }
     left = [s for s in primed if s not in frame.following.state]

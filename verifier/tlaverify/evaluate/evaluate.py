@@ -68,8 +68,12 @@ def evaluate(term: Term, interpretation: Interpretation) -> Value | Undefined:
     values = candidate_values(interpretation)
     ints = _integers(term, values)
     work = Work(
-        steps=interpretation.steps, ints=ints, models=values, witnesses=interpretation.witnesses,
-        apart=interpretation.apart, order=interpretation.order,
+        steps=interpretation.steps,
+        ints=ints,
+        models=values,
+        witnesses=interpretation.witnesses,
+        apart=interpretation.apart,
+        order=interpretation.order,
     )
     following = None if interpretation.next_state is None else Frame(dict(interpretation.next_state), None)
     frame = Frame(dict(interpretation.state), following)
@@ -124,5 +128,3 @@ def _integers(term: Term, values: Iterable[Value]) -> tuple[int, ...]:
         if isinstance(v, int):
             found |= {v - 1, v, v + 1}
     return tuple(sorted(found, key=lambda n: (abs(n), n < 0))[:60])
-
-

@@ -101,6 +101,10 @@ class LassoMachine(Machine):
 
 
 _RULES: Final[dict[str, Callable[[LassoMachine, tuple[Term, ...], Env, Frame], Truth]]] = {
-    "[]": LassoMachine._always, "<>": LassoMachine._eventually, "~>": LassoMachine._leads_to,
-    "WF_": LassoMachine._weakly_fair, "SF_": LassoMachine._strongly_fair, "ENABLED": LassoMachine._possible,
+    "[]": LassoMachine._always,
+    "<>": LassoMachine._eventually,
+    "~>": LassoMachine._leads_to,
+    "WF_": LassoMachine._weakly_fair,
+    "SF_": LassoMachine._strongly_fair,
+    "ENABLED": LassoMachine._possible,
 }

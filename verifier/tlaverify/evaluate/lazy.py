@@ -198,7 +198,8 @@ class FunctionSet(LazySet):
 
     def inside(self, other: Value, work: Work) -> bool:
         return (
-            isinstance(other, FunctionSet) and compare.equal(self.domain, other.domain, work) is True
+            isinstance(other, FunctionSet)
+            and compare.equal(self.domain, other.domain, work) is True
             and compare.subset(self.codomain, other.codomain, work) is True
         )
 

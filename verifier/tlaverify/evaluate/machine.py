@@ -115,7 +115,7 @@ class Machine:
         if isinstance(found, Thunk):
             return self.force(found, frame)
         if isinstance(found, Closure):
-            return self._call(found.params, found.body, found.env, term.args, env, frame)
+            return self._call(found.params, found.body, home=found.env, args=term.args, env=env, frame=frame)
         return Undefined(f"{term.op.name} is not bound") if found is None else found
 
     def force(self, thunk: Thunk, frame: Frame) -> Result:
@@ -126,8 +126,13 @@ class Machine:
         return known
 
     def _call(
-        self, params: tuple[Symbol, ...], body: Term, home: Env, args: tuple[Term, ...],
-        env: Env, frame: Frame,
+        self,
+        params: tuple[Symbol, ...],
+        body: Term,
+        home: Env,
+        args: tuple[Term, ...],
+        env: Env,
+        frame: Frame,
     ) -> Result:
         if len(params) != len(args):
             return Undefined("an operator with the wrong number of arguments")
@@ -162,7 +167,9 @@ class Machine:
         if definition is None:
             return Undefined(f"{op.name} has no definition here")
         if definition.params:
-            return self._call(definition.params, definition.body, {}, term.args, env, frame)
+            return self._call(
+                definition.params, definition.body, home={}, args=term.args, env=env, frame=frame
+            )
         known = frame.memo.get(op)
         if known is None:
             known = frame.memo[op] = self.value(definition.body, {}, frame)
@@ -173,7 +180,7 @@ class Machine:
         if isinstance(meaning, Value):
             return meaning if not term.args else Undefined(f"{term.op.name} is not an operator")
         if isinstance(meaning, Lambda):
-            return self._call(meaning.params, meaning.body, {}, term.args, env, frame)
+            return self._call(meaning.params, meaning.body, home={}, args=term.args, env=env, frame=frame)
         if meaning is None and term.op in self.definitions:
             return self._defined(term, env, frame)
         if meaning is None:
@@ -319,9 +326,18 @@ class Machine:
 
 
 _LAZY: Final[dict[str, Callable[[Machine, tuple[Term, ...], Env, Frame], Result]]] = {
-    "/\\": Machine._and, "\\/": Machine._or, "~": Machine._not, "=>": Machine._implies, "<=>": Machine._iff,
-    "IF": Machine._if, "CASE": Machine._case, "EXCEPT": Machine._except, "'": Machine._prime,
-    "UNCHANGED": Machine._unchanged, "[]_": Machine._box, "<<>>_": Machine._angle,
+    "/\\": Machine._and,
+    "\\/": Machine._or,
+    "~": Machine._not,
+    "=>": Machine._implies,
+    "<=>": Machine._iff,
+    "IF": Machine._if,
+    "CASE": Machine._case,
+    "EXCEPT": Machine._except,
+    "'": Machine._prime,
+    "UNCHANGED": Machine._unchanged,
+    "[]_": Machine._box,
+    "<<>>_": Machine._angle,
     "ENABLED": Machine._enabled,
 }
 

@@ -181,9 +181,7 @@ class BigUnion(LazySet):
     def contains(self, value: Value, work: Work) -> Truth:
         if isinstance(self.family, Powerset):
             return compare.member(value, self.family.base, work)
-        return negate(
-            compare.for_all(self.family, lambda s: negate(compare.member(value, s, work)), work)
-        )
+        return negate(compare.for_all(self.family, lambda s: negate(compare.member(value, s, work)), work))
 
     def size(self) -> int | None:
         sizes = [size_of(s) for s in self.family] if isinstance(self.family, frozenset) else [None]

@@ -24,7 +24,9 @@ class Reach:
     __slots__ = ("cut", "longest", "numbers", "strings")
 
     def __init__(
-        self, numbers: Iterable[int] | None = None, longest: int | None = None,
+        self,
+        numbers: Iterable[int] | None = None,
+        longest: int | None = None,
         strings: Iterable[str] | None = None,
     ) -> None:
         self.numbers = None if numbers is None else frozenset[Value](numbers)

@@ -44,7 +44,8 @@ class StepFunction(LazyFunction):
 
     def __eq__(self, other: object) -> bool:
         return (
-            isinstance(other, StepFunction) and self.domain == other.domain
+            isinstance(other, StepFunction)
+            and self.domain == other.domain
             and [*self.table.items()][1:] == [*other.table.items()][1:]
             and self.table[min(self.table)] == other.table[min(other.table)]
         )

@@ -91,7 +91,10 @@ def theorem_id(step: str) -> str:
 
 
 def search_claim(
-    module: ModuleInfo, theorem: TheoremUnit, found: Counterexample | None = None, limit: int = LIMIT,
+    module: ModuleInfo,
+    theorem: TheoremUnit,
+    found: Counterexample | None = None,
+    limit: int = LIMIT,
     sizes: Sequence[int] = SIZES,
 ) -> ClaimSearch | None:
     """Explore small instances and evaluate the theorem's invariant in every state.

@@ -15,8 +15,12 @@ from tlaverify.semantics.printing import show
 def wrapped(text: str, width: int, indent: int = 4, further: int = 0) -> list[str]:
     """The text in lines of at most ``width`` columns; further lines are indented more."""
     return textwrap.wrap(
-        text, width, initial_indent=" " * indent, subsequent_indent=" " * (indent + further),
-        break_long_words=False, break_on_hyphens=False,
+        text,
+        width,
+        initial_indent=" " * indent,
+        subsequent_indent=" " * (indent + further),
+        break_long_words=False,
+        break_on_hyphens=False,
     )
 
 

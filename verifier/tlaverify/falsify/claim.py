@@ -90,7 +90,12 @@ def split_theorem(theorem: StatedTheorem) -> TheoremClaim:
         for part in all_conjuncts(premise, executable):
             (fairness if _mentions_fairness(part, executable) else plain).append(part)
     return TheoremClaim(
-        (*symbols, *opened.symbols), tuple(plain), tuple(fairness), tuple(rules), opened.goal, executable
+        symbols=(*symbols, *opened.symbols),
+        premises=tuple(plain),
+        fairness=tuple(fairness),
+        rules=tuple(rules),
+        conclusion=opened.goal,
+        definitions=executable,
     )
 
 

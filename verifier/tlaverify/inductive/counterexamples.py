@@ -114,8 +114,10 @@ class CounterexampleSearch:
         """
         examples = self._system.examples if isinstance(self._system, SystemWithExamples) else {}
         pairs = [
-            (one, other) for one, other in permutations(examples, 2)
-            if isinstance(examples[one], Model) and isinstance(examples[other], Model | frozenset)
+            (one, other)
+            for one, other in permutations(examples, 2)
+            if isinstance(examples[one], Model)
+            and isinstance(examples[other], Model | frozenset)
             and not _coincide(examples, one, other)
         ]
         if any(_coincide(found.constants, *pair) for pair in pairs):

@@ -15,7 +15,9 @@ from tlaverify.modelcheck.results import Check, CheckKind, Status
 
 
 def check_in_model(
-    search: InvariantSearch, given: Sequence[tuple[str, Term]], assumptions: Sequence[Term] | None,
+    search: InvariantSearch,
+    given: Sequence[tuple[str, Term]],
+    assumptions: Sequence[Term] | None,
     max_states: int,
 ) -> ModelOutcome:
     """Explore the subject's model for the named state predicates. Raises KeyboardInterrupt.

@@ -90,7 +90,7 @@ def _grid(table: InductionTable) -> Html:
         "table",
         tag("thead", tag("tr", tag("td"), *heads)),
         tag("tbody", *(_row(number, row) for number, row in enumerate(table.rows))),
-        class_="induction" + " many" * (len(table.columns) > _MAX_UPRIGHT_COLUMNS),
+        class_="induction many" if len(table.columns) > _MAX_UPRIGHT_COLUMNS else "induction",
     )
 
 

@@ -75,7 +75,7 @@ def _explore(
         )
         options = InferOptions(search.roots, max_states=max_states, prove=False)
         if answer_subject(
-            search.question, subject, search.workspace, search.prover, options, listener
+            search.question, subject, search.workspace, search.prover, options, listener=listener
         ).interrupted:
             raise KeyboardInterrupt
     for size in _SIZES:

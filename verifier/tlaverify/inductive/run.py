@@ -163,14 +163,14 @@ class _Run:
         split = enumerate(map(split_lemma, question.lemmas), 1)
         lemmas = [(name or f"Lemma{number}", formula) for number, (name, formula) in split]
         self._search = InvariantSearch(
-            replace(question, hints=tuple(formula for _, formula in lemmas)),
-            subject,
-            workspace,
-            prover,
-            options.roots,
-            options.proof_file,
-            options.complete,
-            options.status,
+            question=replace(question, hints=tuple(formula for _, formula in lemmas)),
+            subject=subject,
+            workspace=workspace,
+            prover=prover,
+            roots=options.roots,
+            proof_file=options.proof_file,
+            complete=options.complete,
+            status=options.status,
         )
         self._system, additions = self._search.assuming()
         require_new_names(question.lemmas, self._system.module, workspace)
@@ -187,7 +187,7 @@ class _Run:
         self._types = self._missing_types()
         families = self._search_unless_failed("quorums", self._conjectures) or {}
         self._checker = CellChecker(
-            self._problem, candidate, families, self._search.checker, self._memory, self._on_ask
+            self._problem, candidate, families, self._search.checker, self._memory, on_ask=self._on_ask
         )
         counterexamples = CounterexampleSearch(
             self._system, candidate, self._memory, prover.pool.open_context, self._on_ask
@@ -228,22 +228,22 @@ class _Run:
         return InductionTable(
             self._question,
             self._subject,
-            " /\\ ".join(name for name, _ in self._given),
-            tuple(name for name, _ in self._invariants),
-            self._columns,
-            tuple(self._rows(builder)),
-            tuple((name, self._show(formula)) for name, formula in assumptions),
-            tuple(v.name for v in self._untyped),
-            self._flag_for_types(),
-            tuple(map(self._show, unsaid)),
-            None if in_model.violated else proof,
-            objection,
-            vacuous,
-            warnings,
-            interrupted,
-            self._asked,
-            in_model,
-            tuple(_left_out(self._question, self._subject)),
+            title=" /\\ ".join(name for name, _ in self._given),
+            invariants=tuple(name for name, _ in self._invariants),
+            columns=self._columns,
+            rows=tuple(self._rows(builder)),
+            assumptions=tuple((name, self._show(formula)) for name, formula in assumptions),
+            untyped=tuple(v.name for v in self._untyped),
+            types=self._flag_for_types(),
+            unsaid=tuple(map(self._show, unsaid)),
+            proof=None if in_model.violated else proof,
+            objection=objection,
+            vacuous=vacuous,
+            warnings=warnings,
+            interrupted=interrupted,
+            asked=self._asked,
+            in_model=in_model,
+            left_out=tuple(_left_out(self._question, self._subject)),
         )
 
     def _on_ask(self) -> None:

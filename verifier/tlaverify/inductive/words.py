@@ -36,7 +36,10 @@ def summary(table: InductionTable) -> str:
     """The conclusion in one sentence, with the numbers of cells."""
     proved, refuted, unknown = (len([*table.cells(status)]) for status in CellStatus)
     parts = [f"{proved} of {proved + refuted + unknown} cells proved"]
-    parts += [f"{refuted} with a counterexample"] * bool(refuted) + [f"{unknown} unknown"] * bool(unknown)
+    if refuted:
+        parts.append(f"{refuted} with a counterexample")
+    if unknown:
+        parts.append(f"{unknown} unknown")
     conclusion = {
         Inductiveness.INDUCTIVE: "the invariant is inductive for constants of every size",
         Inductiveness.VACUOUS: "the invariant is inductive, but no small instance has an initial state",

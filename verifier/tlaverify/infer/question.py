@@ -37,7 +37,15 @@ def problem_of(
 ) -> Problem:
     plain = without_counting(goal.term, system.definitions)
     additions = additions or Additions(system.module.name)
-    problem = Problem(system, goal.term, goal.name, typing, additions, plain, goal.steps)
+    problem = Problem(
+        system,
+        goal=goal.term,
+        name=goal.name,
+        typing=typing,
+        additions=additions,
+        plain=plain,
+        steps=goal.steps,
+    )
     return replace(problem, conjectures=goal.conjectures)
 
 

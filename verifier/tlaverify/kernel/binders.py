@@ -32,9 +32,27 @@ from tlaverify.kernel.term import (
 )
 
 __all__ = [
-    "ScopeError", "abstract_subterms", "bind", "eta", "exists", "forall", "free_variables", "fresh",
-    "fresh_like", "inline_first", "instantiate", "lambda_", "let", "map_body", "open_bind", "open_first",
-    "open_lambda", "open_let", "placeholder", "release", "with_level",
+    "ScopeError",
+    "abstract_subterms",
+    "bind",
+    "eta",
+    "exists",
+    "forall",
+    "free_variables",
+    "fresh",
+    "fresh_like",
+    "inline_first",
+    "instantiate",
+    "lambda_",
+    "let",
+    "map_body",
+    "open_bind",
+    "open_first",
+    "open_lambda",
+    "open_let",
+    "placeholder",
+    "release",
+    "with_level",
 ]
 
 
@@ -57,7 +75,14 @@ def placeholder(name: str) -> Symbol:
 def with_level(variable: Symbol, level: Level) -> Symbol:
     """The same fresh variable with another level."""
     require_fresh((variable,))
-    return Symbol(variable.name, Kind.BOUND, variable.arity, level, variable.scope, variable.rigid)
+    return Symbol(
+        variable.name,
+        kind=Kind.BOUND,
+        arity=variable.arity,
+        level=level,
+        scope=variable.scope,
+        rigid=variable.rigid,
+    )
 
 
 def bind(binder: Binder, bounds: Iterable[Bound], body: Term) -> Bind:

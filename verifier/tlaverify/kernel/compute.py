@@ -29,12 +29,16 @@ from tlaverify.kernel.term import (
 )
 
 _ARITHMETIC: Final[dict[str, Callable[[int, int], int]]] = {
-    "+": int.__add__, "-": int.__sub__, "*": int.__mul__,
+    "+": int.__add__,
+    "-": int.__sub__,
+    "*": int.__mul__,
 }
 _MAX_ELEMENTS: Final = 4
 """A quantifier over an explicit set with more elements than this is not expanded."""
 _COMPARISONS: Final[dict[str, Callable[[int, int], bool]]] = {
-    "=": int.__eq__, "<": int.__lt__, "<=": int.__le__,
+    "=": int.__eq__,
+    "<": int.__lt__,
+    "<=": int.__le__,
 }
 
 

@@ -39,7 +39,7 @@ def _fast(cls: type, eq: bool) -> type:
         raise TypeError(f"{cls.__name__} needs the standard dataclass")
     methods = _methods(
         [f.name for f in fields], [f.name for f in fields if f.compare], [f.name for f in fields if f.repr]
-    ) | {"__init__": _first_init(made, fields)}  # fmt: skip
+    ) | {"__init__": _first_init(made, fields)}
     if any(f.kw_only for f in fields):
         del methods["__reduce__"]  # these are pickled in the default way
     for name, method in methods.items():

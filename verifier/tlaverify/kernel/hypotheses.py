@@ -111,8 +111,13 @@ class Antecedent:
 
 
 def _make(
-    statement: Statement, name: str, place: Place | None, assumptions: frozenset[OpenAssumption], *,
-    assumed: bool = False, stable: bool = False,
+    statement: Statement,
+    name: str,
+    place: Place | None,
+    assumptions: frozenset[OpenAssumption],
+    *,
+    assumed: bool = False,
+    stable: bool = False,
 ) -> Hypothesis:
     """stable: whether the statement stays true by its own form, whatever it depends on."""
     return _new(

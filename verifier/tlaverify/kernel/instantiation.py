@@ -64,8 +64,13 @@ class Instantiation:
     """
 
     def __init__(
-        self, values: Mapping[Symbol, Term], definitions: Definitions, *, variables: Collection[Symbol] = (),
-        parameters: Sequence[Symbol] = (), copy: Callable[[Symbol], Symbol | None] = lambda _: None,
+        self,
+        values: Mapping[Symbol, Term],
+        definitions: Definitions,
+        *,
+        variables: Collection[Symbol] = (),
+        parameters: Sequence[Symbol] = (),
+        copy: Callable[[Symbol], Symbol | None] = lambda _: None,
     ) -> None:
         self._values, self._definitions, self._copy = values, definitions, copy
         self._parameters = tuple(map(eta, parameters))

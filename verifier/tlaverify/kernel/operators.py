@@ -46,14 +46,30 @@ class Operator:
 
 
 def _row(
-    name: str, signature: str, meaning: str, level: Level | None = None, *, partial: bool = False,
-    infinite: bool = False, module: str = "",
+    name: str,
+    signature: str,
+    meaning: str,
+    level: Level | None = None,
+    *,
+    partial: bool = False,
+    infinite: bool = False,
+    module: str = "",
 ) -> Operator:
     """signature: ``set set -> set``; ``any * -> set`` for any number of arguments."""
     takes, _, gives = signature.partition("-> ")
     kinds = takes.split()
     own = tuple(k for k in kinds if k != "*")
-    return Operator(name, own, "*" in kinds, gives, meaning, level, partial, infinite, module)
+    return Operator(
+        name,
+        takes=own,
+        repeated="*" in kinds,
+        gives=gives,
+        meaning=meaning,
+        level=level,
+        partial=partial,
+        infinite=infinite,
+        module=module,
+    )
 
 
 _ACTION, _TEMPORAL = Level.ACTION, Level.TEMPORAL

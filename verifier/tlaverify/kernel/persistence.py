@@ -66,9 +66,7 @@ class _Observer:
         return self._builtin(term) if term.op.kind is Kind.BUILTIN else _NEITHER
 
     def _quantifier(self, term: Bind) -> Persistence:
-        constant = all(
-            b.domain is None or self._levels.of(b.domain) is Level.CONSTANT for b in term.bounds
-        )
+        constant = all(b.domain is None or self._levels.of(b.domain) is Level.CONSTANT for b in term.bounds)
         rigid = constant and term.binder in (Binder.FORALL, Binder.EXISTS)
         return self.stays(term.body) if rigid else _NEITHER
 

@@ -11,13 +11,13 @@ from tlaverify.kernel.sequent import Definition, Hypothesis, New, Obligation, Se
 from tlaverify.kernel.term import Bound, Kind, LetDef, Symbol, Term
 
 _FIELDS: Final = {
-    kind: tuple(f.name for f in fields(kind) if f.compare)
-    for kind in (Definition, Hypothesis, New, Sequent)
+    kind: tuple(f.name for f in fields(kind) if f.compare) for kind in (Definition, Hypothesis, New, Sequent)
 }
 """The fields that distinguish two values of a class."""
 
 _OWN: Final = tuple(
-    f.name for f in fields(Obligation)
+    f.name
+    for f in fields(Obligation)
     if f.compare and f.name not in ("place", "hidden", "around", "definitions", "visible", "rests_on")
 )
 """The fields of an obligation that are part of the digest."""

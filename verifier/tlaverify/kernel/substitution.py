@@ -59,7 +59,7 @@ def fresh(name: str, arity: int = 0, *, level: Level = Level.CONSTANT, rigid: bo
     name   only a hint: the name that the variable gets in its binder, if that name captures nothing.
     rigid  whether the variable has the same value in all states.
     """
-    return Symbol(name, Kind.BOUND, arity, level, next(_supply), rigid)
+    return Symbol(name, kind=Kind.BOUND, arity=arity, level=level, scope=next(_supply), rigid=rigid)
 
 
 def require_fresh(variables: Iterable[Symbol]) -> None:
@@ -71,13 +71,13 @@ def require_fresh(variables: Iterable[Symbol]) -> None:
 
 def unused(like: Symbol, avoid: Set[Symbol], rigid: bool) -> Symbol:
     """Make a bound variable named like ``like``.  Append a number if the variable would be in ``avoid``."""
-    symbol = Symbol(like.name, Kind.BOUND, like.arity, like.level, "", rigid)
+    symbol = Symbol(like.name, kind=Kind.BOUND, arity=like.arity, level=like.level, scope="", rigid=rigid)
     if symbol not in avoid:
         return symbol
     taken = {s.name for s in avoid if not s.is_fresh}
     base = like.name.split("$")[0]
     name = free_name(base, lambda n: n == base or n in taken, "$")
-    return Symbol(name, Kind.BOUND, like.arity, like.level, "", rigid)
+    return Symbol(name, kind=Kind.BOUND, arity=like.arity, level=like.level, scope="", rigid=rigid)
 
 
 def replaced(term: Term, values: Mapping[Symbol, Term]) -> Term:

@@ -58,7 +58,12 @@ class Symbol:
     __slots__ = ("_hash", "arity", "kind", "level", "name", "rigid", "scope")
 
     def __init__(
-        self, name: str, kind: Kind, arity: int = 0, level: Level = Level.CONSTANT, scope: str = "",
+        self,
+        name: str,
+        kind: Kind,
+        arity: int = 0,
+        level: Level = Level.CONSTANT,
+        scope: str = "",
         rigid: bool = True,
     ) -> None:
         self.name: Final = name
@@ -102,7 +107,7 @@ class Symbol:
 @lru_cache(1024)
 def _symbol(name: str, kind: str, arity: int, level: int, scope: str, rigid: bool) -> Symbol:
     """Restore a pickled symbol: the same object for all messages that contain it."""
-    return Symbol(name, Kind(kind), arity, Level(level), scope, rigid)
+    return Symbol(name, kind=Kind(kind), arity=arity, level=Level(level), scope=scope, rigid=rigid)
 
 
 _NONE: Final[frozenset[Symbol]] = frozenset()
@@ -233,8 +238,10 @@ class Apply(Term):
 
     def __eq__(self, other: object) -> bool:  # most terms are applications, so this is worth its own code
         return self is other or (
-            type(other) is Apply and self._hash == other._hash
-            and (self.op is other.op or self.op == other.op) and self.args == other.args
+            type(other) is Apply
+            and self._hash == other._hash
+            and (self.op is other.op or self.op == other.op)
+            and self.args == other.args
         )
 
     def _parts(self) -> tuple[object, ...]:

@@ -178,13 +178,28 @@ def _proves(proved: Proved, obligation: Obligation) -> bool:
 
 
 def _proved(
-    obligation: Obligation, solver: str, version: str, encoding: str, budget: str = "",
-    resources: int = 0, seconds: float = 0.0,
+    obligation: Obligation,
+    solver: str,
+    version: str,
+    encoding: str,
+    budget: str = "",
+    resources: int = 0,
+    seconds: float = 0.0,
 ) -> Proved | None:
     if obligation.omitted or obligation.refused:
         return None
     digest = obligation_digest(obligation)
-    return Proved(_KEY, obligation.id, digest, solver, version, encoding, budget, resources, seconds)
+    return Proved(
+        key=_KEY,
+        obligation=obligation.id,
+        digest=digest,
+        solver=solver,
+        version=version,
+        encoding=encoding,
+        budget=budget,
+        resources=resources,
+        seconds=seconds,
+    )
 
 
 def prove(answered: Sequence[tuple[Query, Outcome]], budget: str) -> Proved | None:
@@ -209,8 +224,13 @@ def prove(answered: Sequence[tuple[Query, Outcome]], budget: str) -> Proved | No
     solvers = sorted({outcome.solver for _, outcome in answered})
     versions = sorted({outcome.version for _, outcome in answered})
     return _proved(
-        first.obligation, "+".join(solvers), "+".join(versions), first.encoding, budget,
-        sum(o.resources for _, o in answered), sum(o.seconds for _, o in answered),
+        first.obligation,
+        solver="+".join(solvers),
+        version="+".join(versions),
+        encoding=first.encoding,
+        budget=budget,
+        resources=sum(o.resources for _, o in answered),
+        seconds=sum(o.seconds for _, o in answered),
     )
 
 
@@ -238,7 +258,12 @@ def seal(proved: Proved, key: str) -> Sealed:
     if type(proved) is not Proved:
         raise TypeError("only what is proved can be sealed")
     fields: Sealed = [
-        proved.digest, proved.solver, proved.version, proved.encoding, proved.budget, int(proved.resources),
+        proved.digest,
+        proved.solver,
+        proved.version,
+        proved.encoding,
+        proved.budget,
+        int(proved.resources),
         float(proved.seconds),
     ]
     return [*fields, _seal(fields, proved.obligation, key)]

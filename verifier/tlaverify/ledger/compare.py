@@ -159,9 +159,11 @@ class _Comparison:
                     known = kind == "trusted-library" or what in {a.assumption for a in self.old.assumptions}
                     repaired = known and listed.statement != line.statement  # a person must accept it anyway
                     yield self._bad(
-                        "ledger-statement" if repaired else "ledger-assumption", name,
-                        f"theorem {name} now rests on {what} ({kind})", (f"by way of {through}",),
-                    )  # fmt: skip
+                        "ledger-statement" if repaired else "ledger-assumption",
+                        name,
+                        f"theorem {name} now rests on {what} ({kind})",
+                        (f"by way of {through}",),
+                    )
             dependencies = {_without_state(rest) for rest in line.rests_on}
             for rest in listed.rests_on:
                 if _without_state(rest) not in dependencies:
@@ -204,9 +206,11 @@ class _Comparison:
         for line in self.new.obligations:
             if line.step not in listed and not _proved(line):
                 yield self._bad(
-                    "ledger-new", line.step, f"{line.step} is {line.verdict}, and no ledger lists it",
+                    "ledger-new",
+                    line.step,
+                    f"{line.step} is {line.verdict}, and no ledger lists it",
                     self._why(line.step),
-                )  # fmt: skip
+                )
 
     def unconfirmed(self) -> Iterator[Change]:
         """Proofs without the requested confirmation, unless the ledger lists them as unconfirmed."""
@@ -256,7 +260,7 @@ class _Comparison:
         changed = [n for n in self._changed if n in self._reached(name)]
         cause = next((self.now.places[n] for n in changed if n in self.now.places), None)
         hints = (ACCEPT,) if code == "ledger-statement" else ()
-        return Change(code, name, message, notes, self.now.places.get(name), cause, hints)
+        return Change(code, name, message, notes, place=self.now.places.get(name), cause=cause, hints=hints)
 
     def _reached(self, name: str) -> tuple[str, ...]:
         """The definitions that the statement of a theorem uses; for a step, those of its theorem."""

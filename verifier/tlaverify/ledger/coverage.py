@@ -142,7 +142,8 @@ class ConfiguredModel:
         wanted, bare = _vocabulary(formula, self.model.module), replace(module, assumes=())
         return any(
             mismatch(Conjecture(self.model.module, builtin("=>", given, formula)), bare, stated) is None
-            for stated, vocabulary in _consequences(module, theorem) if vocabulary == wanted
+            for stated, vocabulary in _consequences(module, theorem)
+            if vocabulary == wanted
             for given in self._premises(module, theorem)
         )
 
@@ -192,7 +193,9 @@ class ConfiguredModel:
         return self._translated(expand_call(definition, term.args), module)
 
     def outcomes(
-        self, theorems: Iterable[SpecTheorem], max_states: int = MAX_STATES,
+        self,
+        theorems: Iterable[SpecTheorem],
+        max_states: int = MAX_STATES,
         status: Callable[[str], None] = lambda _: None,
     ) -> list[CheckOutcome]:
         """Explore the model until soon after a violation.  Problems of the model come after the checks.

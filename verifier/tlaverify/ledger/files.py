@@ -146,20 +146,23 @@ def _require_keys(data: Mapping[str, Any], kind: type[Ledger | ModelLedger]) -> 
 def _model_ledger(data: Mapping[str, Any]) -> ModelLedger:
     _require_keys(data, ModelLedger)
     return ModelLedger(
-        _text(data["module"]), _text(data["path"]), _lines(SettingLine, data["settings"]),
-        _lines(DefinitionRecord, data["definitions"]), _lines(CheckLine, data["checks"]),
+        _text(data["module"]),
+        _text(data["path"]),
+        _lines(SettingLine, data["settings"]),
+        _lines(DefinitionRecord, data["definitions"]),
+        _lines(CheckLine, data["checks"]),
     )
 
 
 def _ledger(data: Mapping[str, Any]) -> Ledger:
     _require_keys(data, Ledger)
     ledger = Ledger(
-        _text(data["module"]),
-        _text(data["path"]),
-        _lines(AssumptionRecord, data["assumptions"]),
-        _lines(DefinitionRecord, data["definitions"]),
-        _lines(TheoremLine, data["theorems"]),
-        _lines(ObligationLine, data["obligations"]),
+        module=_text(data["module"]),
+        path=_text(data["path"]),
+        assumptions=_lines(AssumptionRecord, data["assumptions"]),
+        definitions=_lines(DefinitionRecord, data["definitions"]),
+        theorems=_lines(TheoremLine, data["theorems"]),
+        obligations=_lines(ObligationLine, data["obligations"]),
     )
     if not ledger.module or not ledger.path:
         raise ValueError("no module, or no path")
@@ -205,10 +208,13 @@ def render_ledger(ledger: Ledger | ModelLedger) -> str:
     sections = []
     for name in (f.name for f in fields(ledger)[2:]):
         lines = [
-            "  {" + ", ".join(
+            "  {"
+            + ", ".join(
                 f"{_json(f.name)}: {_json(getattr(line, f.name))}"
-                for f in fields(line) if f.default != "" or getattr(line, f.name)
-            ) + "}"
+                for f in fields(line)
+                if f.default != "" or getattr(line, f.name)
+            )
+            + "}"
             for line in getattr(ledger, name)
         ]
         sections.append(f'"{name}": [\n' + ",\n".join(lines) + "\n]" if lines else f'"{name}": []')

@@ -147,4 +147,12 @@ def compare_models(old: ModelLedger | None, now: RecordedModel) -> Iterator[Chan
         notes = (*lines, *([f"changed definitions: {', '.join(changed[:MAX_NAMED])}"] if changed else ()))
         cause = next((now.places[n] for n in changed if n in now.places), None)
         message = f"the model {name} differs from its entry in the ledger"
-        yield Change("ledger-model", name, message, notes, None if cause else place, cause, (ACCEPT,))
+        yield Change(
+            code="ledger-model",
+            name=name,
+            message=message,
+            notes=notes,
+            place=None if cause else place,
+            cause=cause,
+            hints=(ACCEPT,),
+        )

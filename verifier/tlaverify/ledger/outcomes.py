@@ -65,7 +65,8 @@ def condensed(
         elif _only_conditional(group) and any(root.partition("!")[0] == module for root in broken):
             continue  # a generated lemma, whose assumptions the ledger does not list
         elif any(c.regression for c in group):
-            yield from [_joined(group, clean)] * (name not in unreadable or module not in false)
+            if name not in unreadable or module not in false:
+                yield _joined(group, clean)
         elif not (broken or false or unreadable):  # a new meaning matters once the proofs hold
             cause = group[0].cause if group[0].code == "ledger-statement" else None
             restated.setdefault((module, cause) if cause else name, []).extend(group)

@@ -36,11 +36,7 @@ decision procedure is recorded with the obligations."""
 
 
 def record(
-    run: ModuleRun,
-    info: ModuleInfo,
-    program: Program,
-    obligations: Mapping[str, Obligation],
-    folder: Path,
+    run: ModuleRun, info: ModuleInfo, program: Program, obligations: Mapping[str, Obligation], folder: Path
 ) -> Recorded:
     """The ledger of one module of a run.
 
@@ -94,12 +90,12 @@ def record(
     definitions = definition_records(info, program)
     places.update((name, unit.place) for name, (_, unit) in definitions.items())
     ledger = Ledger(
-        run.name,
-        relative_path(Path(run.path), folder),
-        tuple(sorted(assumptions, key=lambda a: natural(a.assumption))),
-        tuple(sorted((d for d, _ in definitions.values()), key=lambda d: natural(d.definition))),
-        tuple(sorted(theorems, key=lambda t: natural(t.theorem))),
-        tuple(sorted(lines, key=lambda o: natural(o.step))),
+        module=run.name,
+        path=relative_path(Path(run.path), folder),
+        assumptions=tuple(sorted(assumptions, key=lambda a: natural(a.assumption))),
+        definitions=tuple(sorted((d for d, _ in definitions.values()), key=lambda d: natural(d.definition))),
+        theorems=tuple(sorted(theorems, key=lambda t: natural(t.theorem))),
+        obligations=tuple(sorted(lines, key=lambda o: natural(o.step))),
     )
     return Recorded(ledger, places, reasons, reaches, chains)
 
@@ -126,7 +122,15 @@ def _line(name: str, digest: str, result: Result) -> ObligationLine:
     verdict = word(result.verdict)
     solver, version, encoding, _ = provenance(result) if verdict == "proved" else (None, None, None, None)
     second = "" if result.confirmation is None else _confirmed(result.confirmation)
-    return ObligationLine(name, digest, verdict, encoding or "", solver or "", version or "", second)
+    return ObligationLine(
+        step=name,
+        statement=digest,
+        verdict=verdict,
+        encoding=encoding or "",
+        solver=solver or "",
+        version=version or "",
+        confirmed=second,
+    )
 
 
 def _confirmed(confirmation: Confirmation) -> str:
@@ -211,9 +215,7 @@ def assumption_records(info: ModuleInfo, program: Program) -> dict[AssumptionRec
     return found
 
 
-def definition_records(
-    info: ModuleInfo, program: Program
-) -> dict[str, tuple[DefinitionRecord, DefinedUnit]]:
+def definition_records(info: ModuleInfo, program: Program) -> dict[str, tuple[DefinitionRecord, DefinedUnit]]:
     """The definitions of a module and of those that it extends, by their names in the ledger."""
     definitions: dict[str, tuple[DefinitionRecord, DefinedUnit]] = {}
     for module in _own_and_extended(info, program):

@@ -16,6 +16,7 @@ from tlaverify.explain.traces.trace import Trace
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.words import plural
 from tlaverify.ledger.coverage import CheckOutcome, ConfiguredModel
 from tlaverify.modelcheck.exploration import Exploration
 from tlaverify.modelcheck.instances import check_small_instances
@@ -77,7 +78,10 @@ def _findings(
 
 
 def models_of(
-    program: Program, workspace: Workspace, roots: Sequence[Path], skipped: Sequence[Path] = (),
+    program: Program,
+    workspace: Workspace,
+    roots: Sequence[Path],
+    skipped: Sequence[Path] = (),
     dependents: Iterable[Path] = (),
 ) -> tuple[dict[Path, ConfiguredModel], dict[Path, Diagnostic]]:
     """The TLC models of the main module and of those that it extends, and the errors of unreadable ones.
@@ -100,8 +104,12 @@ def models_of(
 
 
 def find_violations(
-    models: Collection[ConfiguredModel], module: ModuleInfo, doubtful: Sequence[TheoremUnit], states: int,
-    thorough: bool, status: Callable[[str], None],
+    models: Collection[ConfiguredModel],
+    module: ModuleInfo,
+    doubtful: Sequence[TheoremUnit],
+    states: int,
+    thorough: bool,
+    status: Callable[[str], None],
 ) -> list[CheckOutcome]:
     """Violations of the models' checks, or else of one of the module's unproved theorems ``doubtful``.
 
@@ -129,12 +137,12 @@ def violation_diagnostic(
     known    whether the check held before.
     """
     check, finding = outcome.check, outcome.finding
-    now = "now " * known
+    now = "now " if known else ""
     if (violation := finding.violation) is None:
         places = () if finding.place is None else (Annotation(finding.place),)
         return Diagnostic("violated", f"{finding.reason} in {finding.coverage.model}", places, hints=hints)
     trace, steps = violation.trace, len(violation.trace.actions)
-    when = f"after {steps} step{'s' * (steps != 1)}" if steps else "in an initial state"
+    when = f"after {plural(steps, 'step')}" if steps else "in an initial state"
     when = when if trace.loop is None else f"in a behaviour that {loop_phrase(trace)}"
     what = f"the property {check.name} is {now}false" if check.formula else f"there is {now}{trace.fault}"
     if check.formula is None and check.kind is not CheckKind.DEADLOCK:

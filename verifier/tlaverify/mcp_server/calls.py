@@ -172,14 +172,30 @@ def _repair(module: Module, job: api.Job, folder: ServedFolder, **rest: Any) -> 
     from tlaverify.session.folders import Folders
 
     others = [file.path for file in find_modules([], Folders(folder.paths or (folder.path,), ())).files]
-    return repair_document([api.repair(
-        module, max_states=folder.max_states, ledgers=folder.ledgers, others=others,
-        skip_models=folder.skip_models, job=job, **rest,
-    )])  # fmt: skip
+    return repair_document(
+        [
+            api.repair(
+                module,
+                max_states=folder.max_states,
+                ledgers=folder.ledgers,
+                others=others,
+                skip_models=folder.skip_models,
+                job=job,
+                **rest,
+            )
+        ]
+    )
 
 
 _TOOLS: Final[dict[str, Callable[..., Document]]] = {
-    "check": _check, "show": _show, "explain": _explain, "audit": _audit, "try-proofs": _try, "prove": _prove,
-    "inductive": _inductive, "infer": _infer, "repair": _repair,
+    "check": _check,
+    "show": _show,
+    "explain": _explain,
+    "audit": _audit,
+    "try-proofs": _try,
+    "prove": _prove,
+    "inductive": _inductive,
+    "infer": _infer,
+    "repair": _repair,
 }
 """The function of each tool, by the name of its schema."""

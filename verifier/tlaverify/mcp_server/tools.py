@@ -50,7 +50,11 @@ class _Tools:
         self._running = anyio.Semaphore(_MAX_CALLS)
 
     async def check(
-        self, context: Context, path: ModulePath, selector: Selector = "", text: Text = None,
+        self,
+        context: Context,
+        path: ModulePath,
+        selector: Selector = "",
+        text: Text = None,
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """Check the proofs of a module, or only the selected ones, and the theorems that they cite.
@@ -60,24 +64,35 @@ class _Tools:
         return await self._call("check", context, time_limit, path=path, text=text, selector=selector)
 
     async def show_obligation(
-        self, context: Context, path: ModulePath, selector: Selector, text: Text = None,
+        self,
+        context: Context,
+        path: ModulePath,
+        selector: Selector,
+        text: Text = None,
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """Show what a step must prove: its usable facts, its expanded definitions, and its goal."""
         return await self._call("show", context, time_limit, path=path, text=text, selector=selector)
 
     async def explain(
-        self, context: Context, path: ModulePath, selector: Selector, text: Text = None,
+        self,
+        context: Context,
+        path: ModulePath,
+        selector: Selector,
+        text: Text = None,
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """Explain why steps fail: a counterexample, missing citations, or a trace to a violation."""
         return await self._call("explain", context, time_limit, path=path, text=text, selector=selector)
 
     async def try_proofs(
-        self, context: Context, path: ModulePath,
+        self,
+        context: Context,
+        path: ModulePath,
         step: Annotated[str, Field(description="One theorem (Safety) or step (Safety!<1>2).")],
         proofs: Annotated[list[str], Field(min_length=1, description="Proofs, without the statement.")],
-        text: Text = None, time_limit: Limit = _SECONDS,
+        text: Text = None,
+        time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """Check several candidate proofs of one theorem or step, each in place of the present proof.
 
@@ -90,9 +105,13 @@ class _Tools:
         )
 
     async def prove(
-        self, context: Context, path: ModulePath, selector: Selector,
+        self,
+        context: Context,
+        path: ModulePath,
+        selector: Selector,
         depth: Annotated[int, Field(ge=0, description="How deep steps may nest; 1 splits the goal.")] = 4,
-        text: Text = None, time_limit: Limit = _SECONDS,
+        text: Text = None,
+        time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """Search for a proof of a theorem or step. If none is found, return a skeleton with open steps."""
         return await self._call(
@@ -100,11 +119,16 @@ class _Tools:
         )
 
     async def try_invariant(
-        self, context: Context, path: ModulePath,
+        self,
+        context: Context,
+        path: ModulePath,
         invariants: Annotated[Sequence[str], Field(description="Names; by default, those of the .cfg.")] = (),
         lemmas: Annotated[Sequence[str], Field(description="More conjuncts: F, or Name == F.")] = (),
-        assume: Assumed = (), specification: Named = "", configuration: Configuration = None,
-        text: Text = None, time_limit: Limit = _SECONDS,
+        assume: Assumed = (),
+        specification: Named = "",
+        configuration: Configuration = None,
+        text: Text = None,
+        time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """Check whether the conjunction of the invariants and the lemmas is inductive. No proof is needed.
 
@@ -112,30 +136,57 @@ class _Tools:
         counterexample's first state, and call again. If the result is inductive, it has the proof's text.
         """
         return await self._call(
-            "inductive", context, time_limit, path=path, text=text, invariants=invariants, lemmas=lemmas,
-            assume=assume, specification=specification, configuration=configuration,
+            "inductive",
+            context,
+            time_limit,
+            path=path,
+            text=text,
+            invariants=invariants,
+            lemmas=lemmas,
+            assume=assume,
+            specification=specification,
+            configuration=configuration,
         )
 
     async def infer(
-        self, context: Context, path: ModulePath,
+        self,
+        context: Context,
+        path: ModulePath,
         properties: Annotated[Sequence[str], Field(description="Names; by default, all of the .cfg.")] = (),
         hints: Annotated[Sequence[str], Field(description="Predicates that lemmas may use.")] = (),
-        assume: Assumed = (), specification: Named = "", types: Named = "",
-        configuration: Configuration = None, text: Text = None, time_limit: Limit = _SECONDS,
+        assume: Assumed = (),
+        specification: Named = "",
+        types: Named = "",
+        configuration: Configuration = None,
+        text: Text = None,
+        time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """Model-check a specification, and search for inductive invariants that prove its properties.
 
         Each check gets a shortest violating trace, or a proof for constants of every size, or stays open.
         """
         return await self._call(
-            "infer", context, time_limit, path=path, text=text, properties=properties, hints=hints,
-            assume=assume, specification=specification, types=types, configuration=configuration,
+            "infer",
+            context,
+            time_limit,
+            path=path,
+            text=text,
+            properties=properties,
+            hints=hints,
+            assume=assume,
+            specification=specification,
+            types=types,
+            configuration=configuration,
         )
 
     async def repair(
-        self, context: Context, path: ModulePath,
+        self,
+        context: Context,
+        path: ModulePath,
         rename: Annotated[dict[str, str] | None, Field(description="Renamings, from old to new.")] = None,
-        assume: Assumed = (), text: Text = None, time_limit: Limit = _SECONDS,
+        assume: Assumed = (),
+        text: Text = None,
+        time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """Mend a module's proofs after a change of the specification. Returns a diff, or a violation."""
         return await self._call(
@@ -143,7 +194,11 @@ class _Tools:
         )
 
     async def audit(
-        self, context: Context, path: ModulePath, selector: Selector = "", text: Text = None,
+        self,
+        context: Context,
+        path: ModulePath,
+        selector: Selector = "",
+        text: Text = None,
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """List what each theorem rests on: assumptions, axioms, library facts and unproved theorems."""
@@ -170,8 +225,15 @@ class _Tools:
 
 
 SCHEMAS: Final = {
-    "check": "check", "show_obligation": "show", "explain": "explain", "try_proofs": "try-proofs",
-    "prove": "prove", "try_invariant": "inductive", "infer": "infer", "repair": "repair", "audit": "audit",
+    "check": "check",
+    "show_obligation": "show",
+    "explain": "explain",
+    "try_proofs": "try-proofs",
+    "prove": "prove",
+    "try_invariant": "inductive",
+    "infer": "infer",
+    "repair": "repair",
+    "audit": "audit",
 }
 """The name of the schema of each tool's result."""
 

@@ -75,7 +75,10 @@ class ModelChecker:
     """
 
     def __init__(
-        self, model: FiniteModel, checks: Sequence[Check], undecided: Sequence[str] = (),
+        self,
+        model: FiniteModel,
+        checks: Sequence[Check],
+        undecided: Sequence[str] = (),
         violated: Callable[[Check, Finding], None] = lambda *_: None,
         progress: Callable[[int], None] = lambda _: None,
     ) -> None:
@@ -179,8 +182,14 @@ class ModelChecker:
         if not stopped and SAMPLED in self.model.instance.departures:
             stopped = "only some random choices were tried"
         return Coverage(
-            self.model.name, len(self._parents), self._exhausted and not stopped, self._replaced,
-            tuple(self._rejected), self._reductions, self._walked, stopped,
+            model=self.model.name,
+            states=len(self._parents),
+            complete=self._exhausted and not stopped,
+            replaced=self._replaced,
+            constraints=tuple(self._rejected),
+            reductions=self._reductions,
+            walked=self._walked,
+            stopped=stopped,
         )
 
     @property
@@ -415,7 +424,7 @@ class ModelChecker:
     def _violation(
         self, keys: Sequence[int], goal: Term, false: StepAtom | None = None, loop: int | None = None
     ) -> Violation:
-        violation = violation_of(self.model, self._space, keys, goal, self._undecided, false, loop)
+        violation = violation_of(self.model, self._space, keys, goal, self._undecided, false=false, loop=loop)
         return replace(violation, shortest=False) if self._walk else violation
 
     def _violate(self, check: Check, violation: Violation) -> None:
@@ -525,4 +534,12 @@ def _check_of(error: NotExplored) -> Check:
 
 
 def _not_checked(coverage: Coverage, error: NotExplored) -> Finding:
-    return Finding(Status.NOT_CHECKED, coverage, None, error.reason, error.place, error.hints, failed=True)
+    return Finding(
+        status=Status.NOT_CHECKED,
+        coverage=coverage,
+        violation=None,
+        reason=error.reason,
+        place=error.place,
+        hints=error.hints,
+        failed=True,
+    )

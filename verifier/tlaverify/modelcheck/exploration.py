@@ -82,8 +82,12 @@ class Exploration:
     """
 
     def __init__(
-        self, model: TlcModel, system: TransitionSystem, checks: Sequence[Check],
-        listener: ExplorationListener | None = None, assumed: Iterable[Hypothesis] = (),
+        self,
+        model: TlcModel,
+        system: TransitionSystem,
+        checks: Sequence[Check],
+        listener: ExplorationListener | None = None,
+        assumed: Iterable[Hypothesis] = (),
     ) -> None:
         self.model: Final = model
         self.listener = listener or ExplorationListener()
@@ -161,7 +165,15 @@ class Exploration:
 
     def _add_problem(self, check: Check, reason: str, hints: tuple[str, ...] = ()) -> None:
         self._problems.setdefault(
-            check, Finding(Status.NOT_CHECKED, self.coverage, None, reason, None, hints)
+            check,
+            Finding(
+                status=Status.NOT_CHECKED,
+                coverage=self.coverage,
+                violation=None,
+                reason=reason,
+                place=None,
+                hints=hints,
+            ),
         )
 
     def _warn(self, message: str, note: str, severity: Severity = "warning") -> None:

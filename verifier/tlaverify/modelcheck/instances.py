@@ -57,8 +57,11 @@ def evaluate_assumptions(instance: Instance, assumptions: Iterable[Hypothesis]) 
             if holds:
                 continue
             used, known = symbols_under([statement], instance.definitions), instance.constants
-            values = [f"{c.name} = {show_value(known[c])}" for c in instance.system.constants
-                      if c in used and c in known]
+            values = [
+                f"{c.name} = {show_value(known[c])}"
+                for c in instance.system.constants
+                if c in used and c in known
+            ]
             about = f" for {', '.join(values)}" if values else ""
             name = f"ASSUME {assumption.name or show(statement, 1_000)}"
             asks_tlc = any((s.scope, s.name) == ("TLC", "TLCGet") for s in used)

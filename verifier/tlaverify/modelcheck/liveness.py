@@ -82,7 +82,10 @@ class _Product:
     """The reachable part of the product.  Its nodes are numbered in breadth-first order."""
 
     def __init__(
-        self, automaton: Automaton, initial: Sequence[int], graph: Mapping[int, Sequence[int]],
+        self,
+        automaton: Automaton,
+        initial: Sequence[int],
+        graph: Mapping[int, Sequence[int]],
         tests: StepTests,
     ) -> None:
         self._pairs = [

@@ -239,7 +239,8 @@ class TlcModel:
         given, lookup = self.configuration, self.module.scope.lookup
         replaced = {n.rpartition("!")[2] for n in (*given.replaced, *given.values)}
         by_temporal = {
-            n.rpartition("!")[2] for n, other in given.replaced.items()
+            n.rpartition("!")[2]
+            for n, other in given.replaced.items()
             if isinstance(entry := lookup(other), Defined) and entry.info.level is Level.TEMPORAL
         }
         definitions = self.module.definitions
@@ -255,11 +256,13 @@ class TlcModel:
         given, lookup = self.configuration, self.module.scope.lookup
         names = (*given.replaced, *given.cases, *(n for n in given.values if not _is_unspecified(lookup(n))))
         varying = {
-            n for n, other in given.replaced.items()
+            n
+            for n, other in given.replaced.items()
             if isinstance(entry := lookup(other), Defined) and entry.info.level is not Level.CONSTANT
         }
         used = {
-            s.name.rpartition("!")[2] for s in symbols_under(terms, self.module.definitions)
+            s.name.rpartition("!")[2]
+            for s in symbols_under(terms, self.module.definitions)
             if s.kind is not Kind.CONSTANT or s.name in varying
         }
         return tuple(n for n in dict.fromkeys(names) if n.rpartition("!")[2] in used)
@@ -289,11 +292,14 @@ class TlcModel:
             actions = disjuncts(system.next, instance.definitions, system.place)  # those of the replacements
             instance = instance_of(replace(system, actions=actions), configuration, self.place)
         return FiniteModel(
-            instance, self.name,
-            dict(self._formulas("constraints", Level.STATE)),
-            dict(self._formulas("action_constraints", Level.ACTION)),
-            next(iter(symmetry.values()), None), next(iter(view.values()), None),
-            (system.init, system.next, system.fairness) != (written.init, written.next, written.fairness),
+            instance,
+            self.name,
+            constraints=dict(self._formulas("constraints", Level.STATE)),
+            action_constraints=dict(self._formulas("action_constraints", Level.ACTION)),
+            symmetry=next(iter(symmetry.values()), None),
+            view=next(iter(view.values()), None),
+            other_behaviours=(system.init, system.next, system.fairness)
+            != (written.init, written.next, written.fairness),
         )
 
     def _identifiers(self) -> Iterator[str]:

@@ -9,6 +9,7 @@ from tlaverify.evaluate.values import Value
 from tlaverify.explain.traces.trace import Trace
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import Term
+from tlaverify.kernel.words import plural
 
 
 class CheckKind(Enum):
@@ -111,7 +112,7 @@ class Coverage:
     @property
     def count(self) -> str:
         """``12 states``."""
-        return f"{self.states} state{'s' * (self.states != 1)}"
+        return plural(self.states, "state")
 
     @property
     def extent(self) -> str:
@@ -130,9 +131,11 @@ class Coverage:
             return "a small instance"
         but = []
         if self.replaced:
-            but.append(f"{' and '.join(self.replaced)} mean{'s' * (len(self.replaced) == 1)} something else")
+            mean = "means" if len(self.replaced) == 1 else "mean"
+            but.append(f"{' and '.join(self.replaced)} {mean} something else")
         if self.constraints:
-            but.append(f"{' and '.join(self.constraints)} hold{'s' * (len(self.constraints) == 1)}")
+            hold = "holds" if len(self.constraints) == 1 else "hold"
+            but.append(f"{' and '.join(self.constraints)} {hold}")
         return f"the model in {self.model}" + (f", where {' and '.join(but)}" if but else "")
 
 

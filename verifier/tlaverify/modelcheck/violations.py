@@ -38,8 +38,13 @@ from tlaverify.systems.unfold import unfold_head
 
 
 def violation_of(
-    model: FiniteModel, space: StateSpace, keys: Sequence[int], goal: Term, undecided: Sequence[str],
-    false: StepAtom | None = None, loop: int | None = None,
+    model: FiniteModel,
+    space: StateSpace,
+    keys: Sequence[int],
+    goal: Term,
+    undecided: Sequence[str],
+    false: StepAtom | None = None,
+    loop: int | None = None,
 ) -> Violation:
     """The violation of ``goal`` by the behaviour with these keys.
 
@@ -53,7 +58,11 @@ def violation_of(
     doubts = (*undecided, *(continuations(instance.system) if loop is None else ()))
     given = (*doubts, *_readings(model, states, goal, false))
     values = tuple(dict(zip(instance.system.variables, state, strict=True)) for state in states)
-    violation = Violation(Trace(instance, goal, values, actions, given, loop), loop is None, not doubts)
+    violation = Violation(
+        Trace(instance, goal, states=values, actions=actions, given=given, loop=loop),
+        loop is None,
+        not doubts,
+    )
     if false is None:
         return violation
     term = false.term if false.positive else negation(false.term)
@@ -165,11 +174,13 @@ def unconfirmed(space: StateSpace, lasso: StateLasso, formula: Ltl) -> str | Non
     kind = {True: Kind.DEFINED, False: Kind.CONSTANT}
     new = {
         s: declared_symbol(f"{s.name}!replaced", kind[s in meaning.definitions], s.arity, Level.CONSTANT)
-        for s in given if needs_new_symbol(s)
+        for s in given
+        if needs_new_symbol(s)
     }
     if new:
         meaning = replace(
-            meaning, constants={new.get(s, s): v for s, v in meaning.constants.items()},
+            meaning,
+            constants={new.get(s, s): v for s, v in meaning.constants.items()},
             definitions={
                 new.get(s, s): replace(d, symbol=new.get(s, s), body=with_symbols(d.body, new))
                 for s, d in meaning.definitions.items()
@@ -191,6 +202,6 @@ def unconfirmed(space: StateSpace, lasso: StateLasso, formula: Ltl) -> str | Non
 
     steps = always(StepAtom(builtin("[]_", system.next, system.subscript), ()))
     holds = truth_on_lasso(both([StepAtom(system.init, ()), steps, formula]), len(keys) - 1, lasso.loop, atom)
-    return (
-        None if holds else reasons[0] if holds is None else "it finds that the behaviour is not a violation"
-    )
+    if holds is None:
+        return reasons[0]
+    return None if holds else "it finds that the behaviour is not a violation"

@@ -104,6 +104,8 @@ def _old_copies(model: TlcModel) -> Iterator[Diagnostic]:
         copy = folder / used.name
         if copy.is_file() and used.is_file() and copy.read_bytes().split() != used.read_bytes().split():
             yield Diagnostic(
-                "configuration", f"{copy} differs from {used}, and is not used", severity="warning",
+                "configuration",
+                f"{copy} differs from {used}, and is not used",
+                severity="warning",
                 notes=("the Toolbox replaces this copy each time that it runs the model",),
             )

@@ -95,9 +95,13 @@ class SufficientPremises:
 
 
 def cite(
-    obligation: Obligation, facts: Sequence[Citable], prover: BudgetedProver,
+    obligation: Obligation,
+    facts: Sequence[Citable],
+    prover: BudgetedProver,
     offered: Sequence[Hypothesis] = (),
-    share: float = 1.0, part: float = 1.0, thorough: bool = False,
+    share: float = 1.0,
+    part: float = 1.0,
+    thorough: bool = False,
 ) -> SufficientPremises | Refutation | None:
     """Search for premises that prove the obligation of an open leaf.
 
@@ -141,7 +145,8 @@ def cite(
     if any(f.rule for f in facts) and needs_induction(obligation):
         goal_share = min(goal_share, _PRE_INDUCTION_SHARE)
     passes = (
-        [(QUICK, distinct(temporal_selections(obligation, facts, own)))] if temporal
+        [(QUICK, distinct(temporal_selections(obligation, facts, own)))]
+        if temporal
         else _passes(obligation, facts, own, share, goal_share)
     )
     refutable = not temporal and share == 1 and goal_share > _REFINEMENT_SHARE
@@ -180,7 +185,10 @@ def _try_own_steps(
 
 
 def _try_likeliest(
-    obligation: Obligation, facts: Sequence[Citable], own: Sequence[Hypothesis], prover: BudgetedProver,
+    obligation: Obligation,
+    facts: Sequence[Citable],
+    own: Sequence[Hypothesis],
+    prover: BudgetedProver,
     nothing: SufficientPremises,
 ) -> SufficientPremises | Refutation | None:
     """Try the likeliest selections for a divisible goal. Stop early if the queries are expensive."""
@@ -213,11 +221,7 @@ def _passes(
     every = list(selections(obligation, facts, own, likely))
     tries = distinct(every)
     # with no assumptions, the first selection is already complete, so it also gets a large budget
-    alone = (
-        [every[0]]
-        if goal_share == 1 and frozenset(every[0]) == frozenset(every[_COMPLETE_INDEX])
-        else []
-    )
+    alone = [every[0]] if goal_share == 1 and frozenset(every[0]) == frozenset(every[_COMPLETE_INDEX]) else []
     if share < 1:
         return [(TYPED, distinct(likely)), (QUICK, tries)]
     promising = distinct(

@@ -124,18 +124,17 @@ def building_blocks(obligation: Obligation) -> BuildingBlocks:
         return BuildingBlocks((), (), ())
     terms = (whole.goal, *whole.hypotheses)
     parts = [t for term in terms for t in subterms(term)]
-    applied = (
-        t.args[0] for t in parts
-        if is_builtin(t, "APPLY") and not isinstance(t.args[1], Str)
-    )
+    applied = (t.args[0] for t in parts if is_builtin(t, "APPLY") and not isinstance(t.args[1], Str))
     mapped = (
-        t.args[0] for t in parts if is_builtin(t, "\\in")
-        and _has_functions(t.args[1], obligation.definitions)
+        t.args[0]
+        for t in parts
+        if is_builtin(t, "\\in") and _has_functions(t.args[1], obligation.definitions)
     )
     every = dict.fromkeys((*applied, *mapped))
     named = [f for f in every if isinstance(f, Apply) and not f.args and not f.free]
     sequences = (
-        t.args[0] for t in parts
+        t.args[0]
+        for t in parts
         if is_builtin(t, "Len") or (is_builtin(t, "\\in") and is_builtin(t.args[1], "Seq"))
     )
     closed = [t for t in dict.fromkeys(parts) if isinstance(t, Bind) and not t.free]
@@ -162,7 +161,7 @@ def _states_existence(t: Bind) -> bool:
 def space_of(domain: Term | None, definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:
     """The powerset or function space that ``domain`` is a subset of, after expanding definitions.
 
-        {f \\in [S -> T] : P(f)}   gives   SearchSpace(S, T)
+    {f \\in [S -> T] : P(f)}   gives   SearchSpace(S, T)
     """
     if domain is None:
         return None

@@ -77,7 +77,16 @@ def _citable(name: str, fact: Hypothesis, assumed: bool, context: Context) -> Ci
     level = max(level_of(t, context.definitions) for t in terms_of((fact.statement,)))
     rule = isinstance(fact.statement, Sequent) and _proves_operator(fact.statement)
     heads = heads_of(fact.statement if isinstance(fact.statement, Term) else fact.statement.goal)
-    return Citable(name, fact, symbols_in((fact.statement,)), level, schema, assumed, rule, heads)
+    return Citable(
+        name,
+        hypothesis=fact,
+        symbols=symbols_in((fact.statement,)),
+        level=level,
+        schema=schema,
+        assumed=assumed,
+        rule=rule,
+        heads=heads,
+    )
 
 
 def heads_of(goal: Term) -> frozenset[str]:
@@ -110,7 +119,9 @@ def _entries(entries: Iterable[Entry]) -> Iterator[FactEntry]:
 def symbols_in(statements: Iterable[Term | Sequent]) -> frozenset[Symbol]:
     """The operators, constants and variables in the statements, without the common built-in operators."""
     return frozenset(
-        s for term in terms_of(statements) for s in mentions.symbols_in(term)
+        s
+        for term in terms_of(statements)
+        for s in mentions.symbols_in(term)
         if s.kind is not Kind.BOUND and not (s.kind is Kind.BUILTIN and s.name in _COMMON_OPERATORS)
     )
 

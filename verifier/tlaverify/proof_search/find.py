@@ -138,8 +138,12 @@ class SearchResult:
 
 
 def find_proof(
-    theorem: ProofContext, prover: BudgetedProver, depth: int = 4, without: Set[Place] = frozenset(),
-    step: str = "", watch: Callable[[str], None] = lambda _: None,
+    theorem: ProofContext,
+    prover: BudgetedProver,
+    depth: int = 4,
+    without: Set[Place] = frozenset(),
+    step: str = "",
+    watch: Callable[[str], None] = lambda _: None,
 ) -> SearchResult:
     """Search for a proof of the theorem. Its present proof is ignored, unless ``step`` is given.
 
@@ -151,7 +155,15 @@ def find_proof(
     facts = [f for f in citable_facts(theorem.context) if f.hypothesis.place not in without]
     at = step or theorem.id
     inferred = InferredInvariants(theorem)
-    search = _ProofSearch(theorem, prover, depth + level_below(at) - 1, facts, at, watch, inferred)
+    search = _ProofSearch(
+        theorem,
+        prover,
+        depth=depth + level_below(at) - 1,
+        facts=facts,
+        root=at,
+        watch=watch,
+        inferred=inferred,
+    )
     obligation = next(o for o in obligations_of_draft(theorem, OpenLeaf(), at) if o.omitted)
     prover.kept = _MINIMISATION_SHARE * prover.budget
     try:
@@ -276,7 +288,9 @@ class _ProofSearch:
         if isinstance(leaf, OpenLeaf) and leaf.tried:
             return None
         try:
-            found = cite(obligation, self.facts, self.prover, (), share, part, thorough)
+            found = cite(
+                obligation, self.facts, self.prover, offered=(), share=share, part=part, thorough=thorough
+            )
         except OutOfBudget:
             return self._mark_open(obligation, "the budget was used up")
         if isinstance(found, Refutation):
@@ -298,7 +312,7 @@ class _ProofSearch:
         start, best = self.draft, self.draft
         fewest: int | None = None
         tried: list[StepsProof] = []
-        problem = Subgoal(self.theorem, obligation, self.facts, self.prover, level, self.inferred)
+        problem = Subgoal(self.theorem, obligation, self.facts, self.prover, level, inferred=self.inferred)
         for strategy in STRATEGIES if level <= self.depth else _FACT_ADDING:
             try:
                 for steps in strategy(problem):

@@ -22,7 +22,11 @@ from tlaverify.syntax.source import source_of
 
 
 def insert_proof(
-    module: SelectedModule, theorem: ProofContext, step: str, draft: Draft, extends: Sequence[str],
+    module: SelectedModule,
+    theorem: ProofContext,
+    step: str,
+    draft: Draft,
+    extends: Sequence[str],
     proved: Callable[[Sequence[Obligation]], bool],
 ) -> str:
     """Insert the proof of the theorem, or of the step with the given id, into the module's file.

@@ -60,11 +60,15 @@ def helpful_steps(obligation: Obligation) -> list[Hypothesis]:
     """
     level, _, label = obligation.step.rpartition("!")[2].partition(">")
     return [
-        h for h in obligation.hidden
-        if h.name and (
+        h
+        for h in obligation.hidden
+        if h.name
+        and (
             (label == "QED" and (h.name.startswith(f"{level}>") or not h.name.startswith("<")))
-            or (h.name.startswith("<")
-                and not (_is_about_another_case(h, obligation) or _has_unrelated_premise(h, obligation)))
+            or (
+                h.name.startswith("<")
+                and not (_is_about_another_case(h, obligation) or _has_unrelated_premise(h, obligation))
+            )
         )
     ]
 
@@ -125,7 +129,8 @@ def temporal_selections(
     bodies = [obligation.definitions[d].body for d in (*near, *far) if d.level is Level.TEMPORAL]
     mentioned = symbols_in([obligation.goal, *bodies])
     same = tuple(  # temporal facts whose temporal symbols all occur in the goal or the nearby definitions
-        f.hypothesis for f in facts
+        f.hypothesis
+        for f in facts
         if f.level is Level.TEMPORAL and all(s in mentioned for s in f.symbols if s.level is Level.TEMPORAL)
     )
     lemmas = tuple(f.hypothesis for f in relevant(others, mentioned, _LARGE_SELECTION))
@@ -210,7 +215,8 @@ def facts_without_next(obligation: Obligation, own: Sequence[Hypothesis]) -> tup
     if not any(level_of(t, obligation.definitions) is Level.ACTION for t in terms):
         return obligation.hypotheses
     return tuple(
-        h for h in obligation.hypotheses
+        h
+        for h in obligation.hypotheses
         if isinstance(h.statement, Sequent) or not is_builtin(h.statement, "[]_")
     )
 
@@ -218,7 +224,7 @@ def facts_without_next(obligation: Obligation, own: Sequence[Hypothesis]) -> tup
 def _is_about_another_case(fact: Hypothesis, obligation: Obligation) -> bool:
     """Whether the fact is an earlier step about another action, or about the initial state.
 
-        Examples for the goal ``Inv'`` under the action Receive: ``Init => Inv``, ``ASSUME Send PROVE Inv'``.
+    Examples for the goal ``Inv'`` under the action Receive: ``Init => Inv``, ``ASSUME Send PROVE Inv'``.
     """
     statement = fact.statement
     if isinstance(statement, Sequent):
@@ -232,7 +238,7 @@ def _is_about_another_case(fact: Hypothesis, obligation: Obligation) -> bool:
 def _has_unrelated_premise(fact: Hypothesis, obligation: Obligation) -> bool:
     """Whether the fact has a premise that occurs neither in the goal nor in any other fact.
 
-        Example for the goal ``High!Next`` under the action Send: ``Init => High!Init``.
+    Example for the goal ``High!Next`` under the action Send: ``Init => High!Init``.
     """
     statement = fact.statement
     if not is_builtin(statement, "=>"):
@@ -251,9 +257,13 @@ def _domains(obligation: Obligation) -> frozenset[Symbol]:
     stated = [h.statement for h in obligation.hypotheses]
     members = (t.args for t in stated if is_builtin(t, "\\in"))
     return frozenset(
-        s.op for x, s in members
-        if isinstance(x, Apply) and x.op.kind is Kind.CONSTANT and isinstance(s, Apply)
-        and s.op.kind is Kind.DEFINED and not s.args
+        s.op
+        for x, s in members
+        if isinstance(x, Apply)
+        and x.op.kind is Kind.CONSTANT
+        and isinstance(s, Apply)
+        and s.op.kind is Kind.DEFINED
+        and not s.args
     )
 
 

@@ -97,8 +97,12 @@ class Subgoal:
         obligation = self.obligation
         known = (*(f.hypothesis for f in self.facts if f.assumed), *obligation.hypotheses)
         query = replace(
-            obligation, omitted=False, hypotheses=(*helpful_steps(obligation), *known),
-            visible=frozenset(worth_expanding(obligation.definitions)), hidden=(), around=(),
+            obligation,
+            omitted=False,
+            hypotheses=(*helpful_steps(obligation), *known),
+            visible=frozenset(worth_expanding(obligation.definitions)),
+            hidden=(),
+            around=(),
         )
         return (self.prover([replace(query, goal=goal)], effort)[0] for goal in goals)
 
@@ -110,7 +114,9 @@ class Subgoal:
         assumed = tuple(f.hypothesis for f in self.facts if f.assumed)
         queries = [
             replace(
-                o, omitted=False, hypotheses=(*assumed, *o.hypotheses),
+                o,
+                omitted=False,
+                hypotheses=(*assumed, *o.hypotheses),
                 visible=frozenset(worth_expanding(o.definitions)),
             )
             for o in (self._query(given, goal) for goal in goals)
@@ -133,7 +139,7 @@ class Subgoal:
         rigid = tuple(h for h in obligation.hypotheses if h.necessitable)
         facts = tuple(assume(t, obligation.definitions) for t in given)
         return replace(
-            obligation, goal=goal, hypotheses=(*rigid, *facts), level=Level.ACTION, hidden=(), around=(),
+            obligation, goal=goal, hypotheses=(*rigid, *facts), level=Level.ACTION, hidden=(), around=()
         )
 
     def by(self, found: Premises) -> ByProof:

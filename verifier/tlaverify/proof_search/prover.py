@@ -69,9 +69,7 @@ class BudgetedProver:
     kept    the part of the budget that is reserved for later.
     """
 
-    def __init__(
-        self, options: Options, pool: WorkerPool, budget: float, cache: Cache | None = None
-    ) -> None:
+    def __init__(self, options: Options, pool: WorkerPool, budget: float, cache: Cache | None = None) -> None:
         self._options: Final = replace(probing(options), timeout=options.timeout or _TIMEOUT_SECONDS)
         self._pool: Final = pool
         self._cache: Final = cache
@@ -120,8 +118,11 @@ class BudgetedProver:
         if self.spent >= self.budget - self.kept:
             raise OutOfBudget
         options = replace(
-            self._options, portfolio=effort.portfolio, budget=self._options.budget * effort.factor,
-            encodings=effort.encodings or self._options.encodings, refuter=refuter,
+            self._options,
+            portfolio=effort.portfolio,
+            budget=self._options.budget * effort.factor,
+            encodings=effort.encodings or self._options.encodings,
+            refuter=refuter,
         )
         keys = [(obligation_digest(o), effort, refuter) for o in obligations]
         new = {key: o for key, o in zip(keys, obligations, strict=True) if key not in self._asked}

@@ -45,7 +45,8 @@ def missing_rules(theorem: ProofContext) -> tuple[str, ...]:
             return ()
         mentioned = {"Nat"}  # for induction over ballots, or over the values of a ranking function
     return tuple(
-        module for module, (rule, operators) in _RULES.items()
+        module
+        for module, (rule, operators) in _RULES.items()
         if theorem.context.scope.lookup(rule) is None and not mentioned.isdisjoint(operators)
     )
 

@@ -100,7 +100,7 @@ def _unfold_if_temporal(term: Term, definitions: Definitions) -> Term:
 def head_unfolded(term: Term, definitions: Definitions) -> Term:
     """Expand the definitions at the top of a term, and push a prime there inwards by one operator.
 
-        Inv'   becomes   TypeOK' /\\ Safe'
+    Inv'   becomes   TypeOK' /\\ Safe'
     """
     if not is_builtin(term, "'"):
         return unfold_head(term, definitions)

@@ -49,14 +49,14 @@ def prove_property(
         if system is None or check.kind is not CheckKind.PROPERTY:
             return None
         invariants = InvariantSearch(
-            Question(path),
-            Subject(program, system, None, (check,)),
-            workspace,
-            prover,
-            tuple(roots),
-            None,
-            lambda checked: complete_proof(checked, prover),
-            on_status,
+            question=Question(path),
+            subject=Subject(program, system, None, (check,)),
+            workspace=workspace,
+            prover=prover,
+            roots=tuple(roots),
+            proof_file=None,
+            complete=lambda checked: complete_proof(checked, prover),
+            status=on_status,
         )
         search = PropertySearch(
             invariants, check, Finding(Status.NOT_CHECKED), prover.options.budget, on_status

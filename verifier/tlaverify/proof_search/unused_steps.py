@@ -28,9 +28,12 @@ def without_unused_steps(draft: Draft, level: int) -> Draft:
         return kept[0].proof
     labels = {s.label: str(n) for n, s in enumerate((s for s in kept if s.label), 1)}
     names = {f"<{level}>{old}": f"<{level}>{new}" for old, new in labels.items()}
-    return StepsProof(tuple(
-        replace(s, label=labels.get(s.label, ""), proof=s.proof and _renamed(s.proof, names)) for s in kept
-    ))
+    return StepsProof(
+        tuple(
+            replace(s, label=labels.get(s.label, ""), proof=s.proof and _renamed(s.proof, names))
+            for s in kept
+        )
+    )
 
 
 def _changes_context(step: DraftStep) -> bool:

@@ -149,7 +149,8 @@ def steps_at(draft: Draft, step: str, at: str) -> tuple[DraftStep, ...]:
     if step == at:
         return draft.steps
     inside = (
-        steps_at(part.proof, name, at) for name, part in _named(draft, step)
+        steps_at(part.proof, name, at)
+        for name, part in _named(draft, step)
         if part.proof is not None and f"{at}!".startswith(f"{name}!")
     )
     return next(inside, ())

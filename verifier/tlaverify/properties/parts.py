@@ -64,7 +64,14 @@ class FairAction:
             enabled, taken, formula = (
                 substitute(t, values) for t in (self.enabled, self.taken, self.formula)
             )
-            yield FairAction((), enabled, taken, self.strong, formula, self.source)
+            yield FairAction(
+                bounds=(),
+                enabled=enabled,
+                taken=taken,
+                strong=self.strong,
+                formula=formula,
+                source=self.source,
+            )
 
 
 @dataclass(frozen=True, slots=True)

@@ -38,8 +38,11 @@ def add_cases(bench: Workbench, version: Version) -> Version:
     actions, done = _actions(version), set[tuple[str, str]]()
     while True:
         missing = (
-            (qed, action) for qed in bench.suspects(version) if qed.step.endswith("QED") and not qed.refused
-            for action in _uncovered(version, qed, actions) if (qed.step, action.name) not in done
+            (qed, action)
+            for qed in bench.suspects(version)
+            if qed.step.endswith("QED") and not qed.refused
+            for action in _uncovered(version, qed, actions)
+            if (qed.step, action.name) not in done
         )
         if (found := next(missing, None)) is None:
             return version

@@ -201,7 +201,8 @@ class _InvariantRepair:
         else:
             at, words = editor.start(statement), f"ASSUME {stronger.name} PROVE "
         edits = [
-            editor.before(home, donor.text_of(donor.needed(lemmas)) + "\n"), Edit(at, at, words),
+            editor.before(home, donor.text_of(donor.needed(lemmas)) + "\n"),
+            Edit(at, at, words),
             *editor.cite(last, lemmas, []),
         ]
         change = (

@@ -44,8 +44,13 @@ class Donor:
     """
 
     def __init__(
-        self, version: Version, text: str, into: Induction | None = None, result: str = "",
-        protected: Container[str] = (), retyped: bool = False,
+        self,
+        version: Version,
+        text: str,
+        into: Induction | None = None,
+        result: str = "",
+        protected: Container[str] = (),
+        retyped: bool = False,
     ) -> None:
         self._version: Final = version
         found, own = ModuleEditor(text), named_units(version.editor.tree)
@@ -173,9 +178,13 @@ def strengthened(
     if units := donor.needed(used):
         edits += _inserted(version, donor, units, into.definition)
     if donor.types is not None and donor.types.name in wanted:
-        edits.append(editor.replace(
-            editor.start(donor.types), editor.end(donor.types), donor.text_of([donor.units[donor.types.name]])
-        ))
+        edits.append(
+            editor.replace(
+                editor.start(donor.types),
+                editor.end(donor.types),
+                donor.text_of([donor.units[donor.types.name]]),
+            )
+        )
     body, end = into.definition.body, editor.end(into.conjuncts[-1])
     if added and isinstance(body, ast.Junction):
         line = editor.after(into.conjuncts[-1], "").start

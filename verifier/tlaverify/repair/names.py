@@ -149,8 +149,12 @@ class _Follower:
         entries: Mapping[str, Entry] = {n: e for n in scope.names if (e := scope.lookup(n)) is not None}
         listed = (entries.get(n) for n in usage.listed)
         exposed = {s.name for e in listed if isinstance(e, Defined) for s in symbols_in(e.definition.body)}
-        used = {s.name for n in exposed if isinstance(e := entries.get(n), Defined)
-                for s in symbols_in(e.definition.body, before.module.definitions)} | exposed
+        used = {
+            s.name
+            for n in exposed
+            if isinstance(e := entries.get(n), Defined)
+            for s in symbols_in(e.definition.body, before.module.definitions)
+        } | exposed
         if isinstance(instance := entries.get(usage.qualifier), InstanceEntry):
             entries, exposed = instance.members, set(instance.members)
         found: dict[str, Entry] = {}

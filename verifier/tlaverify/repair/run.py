@@ -120,8 +120,13 @@ class Repairer:
     """
 
     def __init__(
-        self, workspace: Workspace, prover: Prover, options: RepairOptions, stored: ModuleCache | None = None,
-        status: Callable[[str], None] = lambda _: None, texts: Mapping[Path, str] | None = None,
+        self,
+        workspace: Workspace,
+        prover: Prover,
+        options: RepairOptions,
+        stored: ModuleCache | None = None,
+        status: Callable[[str], None] = lambda _: None,
+        texts: Mapping[Path, str] | None = None,
     ) -> None:
         self.workspace, self.prover, self.options = workspace, prover, options
         self.stored, self.status = stored, status
@@ -131,7 +136,7 @@ class Repairer:
 
     def repair(self, path: Path, text: str, roots: Sequence[Path] = ()) -> ModuleRepair:
         """Repair the module with this text.  Raises KeyboardInterrupt."""
-        bench = Workbench(path, roots, self.workspace, self.prover, self.stored, self.status)
+        bench = Workbench(path, roots, self.workspace, self.prover, self.stored, status=self.status)
         try:
             result = _ModuleRepairer(self, bench).run(bench.read(text))
         except _False as false:
@@ -174,8 +179,13 @@ class _ModuleRepairer:
         self._repairer.theorems.extend(theorems)
         errors = tuple(d for d in run.diagnostics if d.severity == "error")
         return replace(
-            unchanged, after=version.text, changes=version.changes, run=run, errors=errors,
-            notes=(*self._notes,), unfinished=self._untested or not finished,
+            unchanged,
+            after=version.text,
+            changes=version.changes,
+            run=run,
+            errors=errors,
+            notes=(*self._notes,),
+            unfinished=self._untested or not finished,
         )
 
     def _repaired(self, original: Version, remove: bool) -> Version | None:
@@ -278,7 +288,12 @@ class _ModuleRepairer:
         module, thorough, names = version.module, states > _FIRST_STATES, doubtful_theorems(version, failing)
         doubtful = [t for t in module.theorems if t.id in names]
         if false := find_violations(
-            self._models.values(), module, doubtful, states, thorough, self._bench.status
+            self._models.values(),
+            module=module,
+            doubtful=doubtful,
+            states=states,
+            thorough=thorough,
+            status=self._bench.status,
         ):
             raise _False(false)
 
@@ -352,11 +367,11 @@ class _ModuleRepairer:
         file = next(
             (f for f, m in self._models.items() if m.model.module.name in own and f.suffix == ".cfg"), None
         )
-        question = Question(
-            bench.path, (name,), hints=(*hints,), configuration=file
-        )
+        question = Question(bench.path, (name,), hints=(*hints,), configuration=file)
         options = InferOptions(
-            bench.roots, bench.prover.options.budget, 10 * _FIRST_STATES,
+            bench.roots,
+            bench.prover.options.budget,
+            10 * _FIRST_STATES,
             complete=lambda checked: complete_proof(checked, bench.prover),
         )
         for asked in dict.fromkeys((replace(question, hints=(*hints, *recipe.values("--hint"))), question)):
@@ -393,10 +408,20 @@ class _ModuleRepairer:
         self._notes[text] = None
 
 
-_SYNTAX: Final = frozenset((
-    "syntax", "reserved-word", "precedence", "proof-structure", "nesting", "unreadable-file", "not-utf8",
-    "missing-module", "cyclic-module", "module-name",
-))
+_SYNTAX: Final = frozenset(
+    (
+        "syntax",
+        "reserved-word",
+        "precedence",
+        "proof-structure",
+        "nesting",
+        "unreadable-file",
+        "not-utf8",
+        "missing-module",
+        "cyclic-module",
+        "module-name",
+    )
+)
 """The codes of errors that no change of a specification's definitions can cause."""
 
 

@@ -112,7 +112,7 @@ def relabelled(text: str, level: int, labels: Mapping[str, str], deeper: int = 0
     def moved(found: re.Match[str]) -> str:
         own = int(found[1])
         label = labels.get(found[2], found[2]) if own == level else found[2]
-        return f"<{own + deeper * (own >= level)}>{label}"
+        return f"<{own + deeper if own >= level else own}>{label}"
 
     return re.sub(r"(?<!<)<(\d+)>(\w*)", moved, text)
 
@@ -164,7 +164,8 @@ def inductions(module: ast.Module) -> list[Induction]:
         name, given, goal = predicate_of(node), premises(node), goal_of(node)
         if goal and operands(goal, "'") and any(isinstance(p, ast.Box) for p in given):
             initial = (
-                n for n in stated
+                n
+                for n in stated
                 if name_of(goal_of(n)) == name and any("Init" in x for x in names_in(*premises(n)))
             )
             other = (n for n in stated if name_of(goal_of(n)) == name and len(premises(n)) == 1)

@@ -51,8 +51,12 @@ def prove_open_steps(bench: Workbench, version: Version) -> Version:
         )
         with suppress(DiagnosticError, StopIteration):  # the step's statement cannot be read
             found = find_proof(
-                theorem, searcher, _DEPTH, set(_doubtful(bench, version, theorem)), name,
-                lambda step: bench.status(f"looking for a proof of {step}"),
+                theorem,
+                prover=searcher,
+                depth=_DEPTH,
+                without=set(_doubtful(bench, version, theorem)),
+                step=name,
+                watch=lambda step: bench.status(f"looking for a proof of {step}"),
             )
             if found.interrupted:
                 raise KeyboardInterrupt

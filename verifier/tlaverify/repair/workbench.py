@@ -99,8 +99,13 @@ class Workbench:
     """
 
     def __init__(
-        self, path: Path, roots: Sequence[Path], workspace: Workspace, prover: Prover,
-        stored: ModuleCache | None = None, status: Callable[[str], None] = lambda _: None,
+        self,
+        path: Path,
+        roots: Sequence[Path],
+        workspace: Workspace,
+        prover: Prover,
+        stored: ModuleCache | None = None,
+        status: Callable[[str], None] = lambda _: None,
     ) -> None:
         self.path: Final = path
         self.roots: Final = tuple(roots)

@@ -48,11 +48,14 @@ def all_diagnostics(tables: Sequence[CheckTable]) -> list[Diagnostic]:
         out += table.diagnostics
         out += [
             Diagnostic(
-                "refuted" if row.effect == "violated" else "unproved", f"{row.name}: {row.summary}",
-                (Annotation(row.place),), "error" if row.effect == "violated" else "warning",
+                "refuted" if row.effect == "violated" else "unproved",
+                f"{row.name}: {row.summary}",
+                (Annotation(row.place),),
+                "error" if row.effect == "violated" else "warning",
                 notes=tuple(filter(None, (table.title, row.trace))),
             )
-            for row in table.rows if row.effect in ("violated", "open")
+            for row in table.rows
+            if row.effect in ("violated", "open")
         ]
     return list(dict.fromkeys(out))
 

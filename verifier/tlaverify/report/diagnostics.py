@@ -57,7 +57,9 @@ def render_diagnostic(
         where = f"{shown_path(place.path)}:{place.line}:{place.column}"
         if previous != (place.path, place.line, place.column):
             out.append(f"  {_paint('-->' if number == 0 else ':::', '1;34', colour)} {where}")
-        out.extend(_excerpt(annotation, lines, gutter, width, code if number == 0 else "34", colour))
+        out.extend(
+            _excerpt(annotation, lines, gutter, width, code=code if number == 0 else "34", colour=colour)
+        )
         previous = (place.path, place.line, place.column)
     for text in diagnostic.notes:
         out.extend(_attached(_wrapped(text, width, gutter), gutter))

@@ -89,7 +89,14 @@ def unanswered(schema: str, code: Exit, diagnostics: Iterable[Diagnostic], asked
 
     problems = tuple(diagnostics)
     why = INTERRUPTED if code is Exit.INTERRUPTED else next((d.message for d in problems), "an error")
-    return Document(schema, code, empty_body(schema), problems, (), tuple((name, why) for name in asked))
+    return Document(
+        schema,
+        exit=code,
+        body=empty_body(schema),
+        diagnostics=problems,
+        next=(),
+        not_checked=tuple((name, why) for name in asked),
+    )
 
 
 def next_steps(sentences: Iterable[str]) -> tuple[Suggestion, ...]:

@@ -84,7 +84,8 @@ def failure(obligation: CheckedObligation) -> Diagnostic | None:
                 f"{_goal(obligation)} does not follow",
                 places,
                 notes=(
-                    "a counterexample was found and checked", *(["\n".join(text)] if text else []),
+                    "a counterexample was found and checked",
+                    *(["\n".join(text)] if text else []),
                     *map(str, obligation.parts),
                 ),
                 hints=(explain_in_full(obligation.id),) if text else (),

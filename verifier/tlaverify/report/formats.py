@@ -13,8 +13,11 @@ if TYPE_CHECKING:
 
 
 def document(
-    name: str, run: Transcript, sequents: Sequents = dict,
-    graph: LemmaDiagram | None = None, picture: Picture | None = None,
+    name: str,
+    run: Transcript,
+    sequents: Sequents = dict,
+    graph: LemmaDiagram | None = None,
+    picture: Picture | None = None,
 ) -> str:
     """The run as one document, without a final newline.
 

@@ -11,13 +11,7 @@ from tlaverify.report.confirmed import confirmation_object, tested_object
 from tlaverify.report.diagnostics import shown_path
 from tlaverify.report.document import INTERRUPTED, Document, next_steps
 from tlaverify.report.failures import failures
-from tlaverify.report.transcript import (
-    CheckedModule,
-    CheckedObligation,
-    CheckedTheorem,
-    Sequents,
-    Transcript,
-)
+from tlaverify.report.transcript import CheckedModule, CheckedObligation, CheckedTheorem, Sequents, Transcript
 from tlaverify.session.exits import Exit
 from tlaverify.session.run import STOPPED
 from tlaverify.session.suggestions import find_proof
@@ -63,7 +57,14 @@ def run_document(run: Transcript, sequents: Sequents = dict) -> Document:
     omitted = (find_proof(o.step) for o in left if o.verdict == "omitted")
     gaps = (find_proof(f.id) for t in run.theorems for f in t.open if f.state == "omitted")
     steps = next_steps((*run.advice, *hints, *omitted, *gaps))
-    return Document("check", Exit(run.made.exit), body, run.diagnostics, steps, tuple(_not_checked(run)))
+    return Document(
+        schema="check",
+        exit=Exit(run.made.exit),
+        body=body,
+        diagnostics=run.diagnostics,
+        next=steps,
+        not_checked=tuple(_not_checked(run)),
+    )
 
 
 def _not_checked(run: Transcript) -> Iterator[tuple[str, str]]:

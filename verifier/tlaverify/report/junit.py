@@ -26,8 +26,10 @@ def to_junit(run: Transcript) -> str:
     """
     failed = {
         (shown_path(m.path), t.root.id)
-        for m in run.modules for t in m.theorems if any(o.verdict in FAILED for o in t.obligations)
-    }  # fmt: skip
+        for m in run.modules
+        for t in m.theorems
+        if any(o.verdict in FAILED for o in t.obligations)
+    }
     root = ET.Element("testsuites", name="verify", time=f"{run.summary.wall_s:.3f}")
     for module in run.modules:
         _suite(root, run, module, [d for d in run.diagnostics if _belongs_to(d, module)], failed)
@@ -61,7 +63,10 @@ def _begin(root: ET.Element, run: Transcript, name: str) -> ET.Element:
 
 
 def _suite(
-    root: ET.Element, run: Transcript, module: CheckedModule, diagnostics: Sequence[Diagnostic],
+    root: ET.Element,
+    run: Transcript,
+    module: CheckedModule,
+    diagnostics: Sequence[Diagnostic],
     failed: Collection[tuple[str, str]],
 ) -> None:
     suite = _begin(root, run, module.name)
@@ -75,7 +80,7 @@ def _suite(
         for obligation in theorem.obligations:
             by_step.setdefault(obligation.step, []).append(obligation)
         for step, obligations in by_step.items():
-            _case(suite, module, theorem, step, obligations, causes.get(step, ()))
+            _case(suite, module, theorem, step, obligations, causes=causes.get(step, ()))
         _conditional(suite, module, theorem, failed)
     _end(suite, diagnostics)
 

@@ -26,7 +26,8 @@ def not_proved(transcript: Transcript) -> list[Line]:
     """
     omitted = [
         Line("omitted", 0, place, find_proof(_first_omitted(module)))
-        for module in transcript.modules if (place := omitted_at(module))
+        for module in transcript.modules
+        if (place := omitted_at(module))
     ]
     lines = [line for theorem in transcript.theorems for line in _failed(theorem)]
     failed = sorted(lines, key=lambda line: line.verdict != "conditional")

@@ -150,9 +150,13 @@ class LiveProgress:
         from rich.live import Live
 
         self._console: RichConsole = RichConsole(
-            stderr=stderr, color_system="auto" if view.colour else None, highlight=False, markup=False,
-            emoji=False, width=view.width,
-        )  # fmt: skip
+            stderr=stderr,
+            color_system="auto" if view.colour else None,
+            highlight=False,
+            markup=False,
+            emoji=False,
+            width=view.width,
+        )
         self._plain = PlainProgress(plan, self._above, view)
         self._left = {theorem.outline.id: len(ids) for _, theorems in plan for theorem, ids in theorems}
         self._sizes = dict(self._left)

@@ -60,14 +60,16 @@ def transcribe(
     """
     texts = texts or {}
     return Transcript(
-        tuple(_module(m, goal, texts) for m in run.modules),
-        run.summary(),
-        run.diagnostics,
-        run.partial,
-        run.interrupted,
-        run.stopped,
-        made or Circumstances(),
-        tuple(SourceDigest(str(Path(p).absolute()), digest_of(text)) for p, text in sorted(texts.items())),
+        modules=tuple(_module(m, goal, texts) for m in run.modules),
+        summary=run.summary(),
+        diagnostics=run.diagnostics,
+        partial=run.partial,
+        interrupted=run.interrupted,
+        stopped=run.stopped,
+        made=made or Circumstances(),
+        sources=tuple(
+            SourceDigest(str(Path(p).absolute()), digest_of(text)) for p, text in sorted(texts.items())
+        ),
         tested=run.tested,
     )
 
@@ -92,11 +94,11 @@ def checked_theorem(
         outline.name,
         outline.keyword,
         theorem.verdict,
-        _step(outline, theorem.steps, 0),
-        theorem.dependencies.trusted,
-        theorem.total,
-        tuple(checked(outline, r, goal, width) for r in theorem.results),
-        theorem.open,
+        root=_step(outline, theorem.steps, 0),
+        rests_on=theorem.dependencies.trusted,
+        total=theorem.total,
+        obligations=tuple(checked(outline, r, goal, width) for r in theorem.results),
+        open=theorem.open,
     )
 
 
@@ -104,13 +106,13 @@ def _step(outline: StepOutline, figures: Mapping[str, StepFigures], depth: int) 
     own = figures.get(outline.id) or StepFigures("", 0, 0.0)
     return CheckedStep(
         outline.id,
-        step_title(outline, depth),
-        outline.head,
-        outline.place,
-        own.verdict,
-        own.obligations,
-        own.solver_s,
-        tuple(_step(child, figures, depth + 1) for child in outline.children),
+        title=step_title(outline, depth),
+        head=outline.head,
+        place=outline.place,
+        verdict=own.verdict,
+        obligations=own.obligations,
+        seconds=own.solver_s,
+        children=tuple(_step(child, figures, depth + 1) for child in outline.children),
     )
 
 
@@ -132,25 +134,25 @@ def checked(
         result.step,
         result.kind,
         result.place,
-        _where(theorem, result),
-        word(result.verdict),
-        reason(result.verdict),
-        solver,
-        version,
-        encoding,
-        budget,
-        result.solver_seconds,
-        "" if result.proved else goal(result.id),
-        explained.code if explained is not None else _code(result.verdict),
-        tuple(explained.lines((width or _WIDTH) - _GUTTER)) if explained is not None else (),
-        span.worker if span is not None else "",
-        span.began if span is not None else 0.0,
-        span.ended if span is not None else 0.0,
-        tuple(_tried(a) for a in result.attempts),
-        result.confirmation,
-        explained.breaks if explained is not None else "",
-        result.parts,
-        json.dumps(explained.as_object()) if explained is not None else "",
+        where=_where(theorem, result),
+        verdict=word(result.verdict),
+        reason=reason(result.verdict),
+        solver=solver,
+        version=version,
+        encoding=encoding,
+        budget=budget,
+        seconds=result.solver_seconds,
+        goal="" if result.proved else goal(result.id),
+        code=explained.code if explained is not None else _code(result.verdict),
+        counterexample=tuple(explained.lines((width or _WIDTH) - _GUTTER)) if explained is not None else (),
+        worker=span.worker if span is not None else "",
+        began=span.began if span is not None else 0.0,
+        ended=span.ended if span is not None else 0.0,
+        tried=tuple(_tried(a) for a in result.attempts),
+        confirmation=result.confirmation,
+        breaks=explained.breaks if explained is not None else "",
+        parts=result.parts,
+        values=json.dumps(explained.as_object()) if explained is not None else "",
     )
 
 
@@ -181,12 +183,12 @@ def _tried(attempt: Attempt) -> Tried:
         attempt.name,
         attempt.encoding,
         attempt.solver,
-        outcome.version if outcome is not None else "",
-        outcome.answer.value if outcome is not None else "",
-        attempt.note or (outcome.reason if outcome is not None else ""),
-        outcome.resources if outcome is not None else 0,
-        outcome.seconds if outcome is not None else 0.0,
-        attempt.cached,
+        version=outcome.version if outcome is not None else "",
+        answer=outcome.answer.value if outcome is not None else "",
+        note=attempt.note or (outcome.reason if outcome is not None else ""),
+        resources=outcome.resources if outcome is not None else 0,
+        seconds=outcome.seconds if outcome is not None else 0.0,
+        cached=attempt.cached,
     )
 
 

@@ -124,7 +124,12 @@ class ClusterPool:
             job.failed(f"{type(problem).__name__}: {problem}", "")
             return False
         future = self._client.submit(
-            prove_here, self._settings, message, versions(), pure=False, workers=only,
+            prove_here,
+            self._settings,
+            message,
+            versions(),
+            pure=False,
+            workers=only,
             allow_other_workers=False,
         )
         self._flights[future.key] = _Flight(job, future, refusals)

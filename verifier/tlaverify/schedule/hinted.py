@@ -156,18 +156,33 @@ class Hinting:
         for query in queries:
             self._on_query(seconds)
             request = Request(
-                query.text, units, plan.seed + step.seed, step.options, plan.timeout, plan.memory,
-                core=core, shared=not core,
+                query.text,
+                budget=units,
+                seed=plan.seed + step.seed,
+                options=step.options,
+                timeout=plan.timeout,
+                memory=plan.memory,
+                core=core,
+                shared=not core,
             )
             outcome, cached = self._outcome(step, request)
             if outcome.answer is not Answer.UNSAT and request.shared:
                 outcome, cached = self._outcome(step, replace(request, shared=False))
             if outcome.answer is not Answer.UNSAT:
                 return None
-            attempts.append(Attempt(
-                HINT, query.encoding, step.solver, query.part, query.parts, units, text_digest(query.text),
-                outcome, cached=cached,
-            ))
+            attempts.append(
+                Attempt(
+                    name=HINT,
+                    encoding=query.encoding,
+                    solver=step.solver,
+                    part=query.part,
+                    parts=query.parts,
+                    budget=units,
+                    digest=text_digest(query.text),
+                    outcome=outcome,
+                    cached=cached,
+                )
+            )
             answered.append((query, outcome))
         proved = self._tools.conclude(answered, f"{units} {step.solver} units a query")
         return HintedProof(proved, tuple(attempts), encode_seconds) if isinstance(proved, Proved) else None

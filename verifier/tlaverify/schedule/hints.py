@@ -151,7 +151,8 @@ def parse_hints(text: str) -> dict[str, Hint]:
     known = frozenset[str]().union(*common) if common else None
     return {
         m[1]: Hint(tuple(map(_digests, m[2].split(","))), known if m[3] is None else _digests(m[3]))
-        for m in map(_LINE.fullmatch, lines) if m is not None
+        for m in map(_LINE.fullmatch, lines)
+        if m is not None
     }
 
 

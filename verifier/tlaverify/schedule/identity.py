@@ -24,7 +24,11 @@ from tlaverify.schedule.portfolio import Portfolio, drivers_of, load_portfolio, 
 from tlaverify.solvers.driver import Driver
 
 PACKAGES: Final = {
-    "z3": "z3_solver", "cvc5": "cvc5", "sympy": "sympy", "mpmath": "mpmath", "tree_sitter": "tree_sitter",
+    "z3": "z3_solver",
+    "cvc5": "cvc5",
+    "sympy": "sympy",
+    "mpmath": "mpmath",
+    "tree_sitter": "tree_sitter",
     "tree_sitter_tlaplus": "tree_sitter_tlaplus",
 }
 """The packages on which verdicts depend: import name -> distribution name."""

@@ -42,7 +42,9 @@ def run_one(
     obligation: Obligation, prior: tuple[Attempt, ...], plan: Plan | None, workers: Workers
 ) -> Report:
     """Try to prove one obligation with existing workers.  ``prior`` are the attempts made already."""
-    job = ObligationJob(0, Goal(obligation), Sender(), lambda: 0.0, plan, prior)
+    job = ObligationJob(
+        index=0, goal=Goal(obligation), sender=Sender(), clock=lambda: 0.0, plan=plan, prior=prior
+    )
     for _ in workers.run([job]):
         pass
     return job.report()
@@ -52,8 +54,13 @@ class ObligationJob:
     """The pool's job for one obligation.  It keeps the attempts of workers that have died."""
 
     def __init__(
-        self, index: int, goal: Goal, sender: Sender, clock: Callable[[], float],
-        plan: Plan | None, prior: tuple[Attempt, ...] = (),
+        self,
+        index: int,
+        goal: Goal,
+        sender: Sender,
+        clock: Callable[[], float],
+        plan: Plan | None,
+        prior: tuple[Attempt, ...] = (),
     ) -> None:
         self.index: Final = index
         self._plan: Final = plan
@@ -75,8 +82,15 @@ class ObligationJob:
         worker = f"worker {self._worker}" if self._worker else "cluster"
         span = WorkerSpan(worker, self._began, self._clock())
         return result_for(
-            self._obligation, report.verdict, report.attempts, report.encode_seconds, solver, span,
-            report.parts, report.work, report.hint,
+            self._obligation,
+            report.verdict,
+            report.attempts,
+            report.encode_seconds,
+            solver_seconds=solver,
+            span=span,
+            parts=report.parts,
+            work=report.work,
+            hint=report.hint,
         )
 
     def report(self) -> Report:

@@ -165,7 +165,10 @@ class ModuleCache:
         return {name: verdict for name, verdict in verdicts.items() if verdict is not None}
 
     def keep_whole(
-        self, path: Path, states: Mapping[Path, str], obligations: Iterable[Obligation],
+        self,
+        path: Path,
+        states: Mapping[Path, str],
+        obligations: Iterable[Obligation],
         results: Mapping[str, Result],
     ) -> None:
         """Store the outcome of all obligations of the module in ``path``, for ``whole``.
@@ -298,7 +301,10 @@ def _plain_verdict(obligation: Obligation, result: Result, key: str) -> object:
             return {"refuted": _statement(obligation)}
         case Unknown() as unknown if is_reproducible(result):
             details = [
-                unknown.reason, unknown.budget, unknown.seconds, pack_attempts(result.attempts),
+                unknown.reason,
+                unknown.budget,
+                unknown.seconds,
+                pack_attempts(result.attempts),
                 pack_parts(result.parts),
             ]
             return {"unknown": _statement(obligation), "told": details}

@@ -1,7 +1,7 @@
 """Localise a failure to actions of the next-state relation and to conjuncts of the goal.
 
-    Inv /\\ Next => Inv'   with Next == Pick \\/ Drop
-    gives   Inv /\\ Pick => Inv'   and   Inv /\\ Drop => Inv'
+Inv /\\ Next => Inv'   with Next == Pick \\/ Drop
+gives   Inv /\\ Pick => Inv'   and   Inv /\\ Drop => Inv'
 """
 
 from __future__ import annotations
@@ -137,8 +137,7 @@ def _with_case(obligation: Obligation, assumed: Term, case: Term) -> Obligation:
         return term
 
     facts = tuple(
-        restate(h, put(h.statement)) if isinstance(h.statement, Term) else h
-        for h in obligation.hypotheses
+        restate(h, put(h.statement)) if isinstance(h.statement, Term) else h for h in obligation.hypotheses
     )
     return replace(obligation, hypotheses=facts, goal=put_in_goal(obligation.goal))
 

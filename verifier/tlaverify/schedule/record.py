@@ -81,9 +81,12 @@ def pack(record: ModuleRecord, key: str) -> str:
     """Serialise ``record``, sealed with ``key``. Raises ValueError if it is not reproducible."""
     if not all(is_reproducible(r) for results in record.results.values() for r in results):
         raise ValueError("another run might give other results")
-    cited = {c: n for n, c in enumerate(
-        dict.fromkeys(c for results in record.results.values() for r in results for c in r.rests_on)
-    )}  # fmt: skip
+    cited = {
+        c: n
+        for n, c in enumerate(
+            dict.fromkeys(c for results in record.results.values() for r in results for c in r.rests_on)
+        )
+    }
 
     def plain(value: object) -> list[Any]:
         """Convert a value that JSON cannot represent. Called for one part at a time, to save memory."""
@@ -94,16 +97,19 @@ def pack(record: ModuleRecord, key: str) -> str:
                 return _outline(value)
         raise TypeError(f"{type(value).__name__} is not for a record")
 
-    body = json.dumps({
-        "format": FORMAT,
-        "name": record.name,
-        "outlines": record.outlines,
-        "cited": [[c.name, c.kind, c.fact, _place(c.place)] for c in cited],
-        "results": record.results,
-        "diagnostics": [_diagnostic(d) for d in record.diagnostics],
-        "goals": record.goals,
-        "files": record.files,
-    }, default=plain)
+    body = json.dumps(
+        {
+            "format": FORMAT,
+            "name": record.name,
+            "outlines": record.outlines,
+            "cited": [[c.name, c.kind, c.fact, _place(c.place)] for c in cited],
+            "results": record.results,
+            "diagnostics": [_diagnostic(d) for d in record.diagnostics],
+            "goals": record.goals,
+            "files": record.files,
+        },
+        default=plain,
+    )
     return f"{_digest(body, key)}\n{body}"
 
 
@@ -120,12 +126,14 @@ def unpack(text: str, key: str) -> ModuleRecord:
             Cited(str(name), str(kind), str(fact), _to_place(at)) for name, kind, fact, at in data["cited"]
         ]
         return ModuleRecord(
-            str(data["name"]),
-            tuple(_to_outline(o) for o in data["outlines"]),
-            {str(i): tuple(_to_result(r, cited, key) for r in rs) for i, rs in data["results"].items()},
-            tuple(_to_diagnostic(d) for d in data["diagnostics"]),
-            {str(name): str(goal) for name, goal in data["goals"].items()},
-            tuple(str(path) for path in data["files"]),
+            name=str(data["name"]),
+            outlines=tuple(_to_outline(o) for o in data["outlines"]),
+            results={
+                str(i): tuple(_to_result(r, cited, key) for r in rs) for i, rs in data["results"].items()
+            },
+            diagnostics=tuple(_to_diagnostic(d) for d in data["diagnostics"]),
+            goals={str(name): str(goal) for name, goal in data["goals"].items()},
+            files=tuple(str(path) for path in data["files"]),
         )
     except (KeyError, TypeError, AttributeError, IndexError) as problem:
         raise ValueError(f"not a record: {problem}") from problem
@@ -139,8 +147,14 @@ def _result(result: Result, cited: Mapping[Cited, int], key: str) -> list[Any]:
     """Serialise a result. ``cited`` numbers all facts that the results use."""
     attempts = pack_attempts(result.attempts)
     return [
-        result.id, result.step, result.kind, _place(result.place), _verdict(result, key), attempts,
-        [cited[fact] for fact in result.rests_on], pack_parts(result.parts),
+        result.id,
+        result.step,
+        result.kind,
+        _place(result.place),
+        _verdict(result, key),
+        attempts,
+        [cited[fact] for fact in result.rests_on],
+        pack_parts(result.parts),
     ]
 
 
@@ -148,8 +162,14 @@ def _to_result(values: Any, cited: Sequence[Cited], key: str) -> Result:
     name, step, kind, place, verdict, attempts, rests_on, parts = values
     ran = unpack_attempts(attempts)
     return Result(
-        str(name), str(step), str(kind), _to_place(place), _to_verdict(verdict, str(name), ran, key), ran,
-        tuple(cited[number] for number in rests_on), parts=unpack_parts(parts),
+        id=str(name),
+        step=str(step),
+        kind=str(kind),
+        place=_to_place(place),
+        verdict=_to_verdict(verdict, str(name), ran, key),
+        attempts=ran,
+        rests_on=tuple(cited[number] for number in rests_on),
+        parts=unpack_parts(parts),
     )
 
 
@@ -159,8 +179,10 @@ def pack_parts(parts: Sequence[Parts]) -> list[Any]:
 
 def unpack_parts(values: Any) -> tuple[Parts, ...]:
     """The inverse of ``pack_parts``.  Raises ValueError or TypeError for other values."""
-    return tuple(Parts(*(tuple(map(str, names)) for names in (holds, rest, uncited)))
-                 for holds, rest, uncited in values)
+    return tuple(
+        Parts(*(tuple(map(str, names)) for names in (holds, rest, uncited)))
+        for holds, rest, uncited in values
+    )
 
 
 def _verdict(result: Result, key: str) -> list[Any]:
@@ -204,8 +226,16 @@ def unpack_attempts(values: Any) -> tuple[Attempt, ...]:
 def _attempt(attempt: Attempt) -> list[Any]:
     plain = None if attempt.outcome is None else pack_outcome(attempt.outcome)
     return [
-        attempt.name, attempt.encoding, attempt.solver, attempt.part, attempt.parts, attempt.budget,
-        attempt.digest, plain, attempt.note, attempt.cause.value,
+        attempt.name,
+        attempt.encoding,
+        attempt.solver,
+        attempt.part,
+        attempt.parts,
+        attempt.budget,
+        attempt.digest,
+        plain,
+        attempt.note,
+        attempt.cause.value,
     ]
 
 
@@ -213,7 +243,17 @@ def _to_attempt(values: Any) -> Attempt:
     name, encoding, solver, part, parts, budget, digest, result, note, cause = values
     outcome = None if result is None else unpack_outcome(result)
     return Attempt(
-        name, encoding, solver, part, parts, budget, digest, outcome, note, cached=True, cause=Cause(cause)
+        name,
+        encoding,
+        solver,
+        part,
+        parts,
+        budget=budget,
+        digest=digest,
+        outcome=outcome,
+        note=note,
+        cached=True,
+        cause=Cause(cause),
     )
 
 
@@ -228,15 +268,26 @@ def _to_place(values: Any) -> Place:
 
 def _outline(step: StepOutline) -> list[Any]:
     return [
-        step.id, step.name, step.keyword, _place(step.head), _place(step.place), step.alias, step.children,
+        step.id,
+        step.name,
+        step.keyword,
+        _place(step.head),
+        _place(step.place),
+        step.alias,
+        step.children,
     ]
 
 
 def _to_outline(values: Any) -> StepOutline:
     name, own, keyword, head, place, alias, children = values
     return StepOutline(
-        name, own, keyword, _to_place(head), _to_place(place), alias,
-        tuple(_to_outline(child) for child in children),
+        id=name,
+        name=own,
+        keyword=keyword,
+        head=_to_place(head),
+        place=_to_place(place),
+        alias=alias,
+        children=tuple(_to_outline(child) for child in children),
     )
 
 
@@ -248,4 +299,6 @@ def _diagnostic(d: Diagnostic) -> list[Any]:
 def _to_diagnostic(values: Any) -> Diagnostic:
     code, message, places, severity, notes, hints = values
     annotations = tuple(Annotation(_to_place(place), label) for place, label in places)
-    return Diagnostic(code, message, annotations, cast(Any, severity), tuple(notes), tuple(hints))
+    return Diagnostic(
+        code, message, annotations, severity=cast(Any, severity), notes=tuple(notes), hints=tuple(hints)
+    )

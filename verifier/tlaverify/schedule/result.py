@@ -127,14 +127,30 @@ class Result:
 
 
 def result_for(
-    obligation: Obligation, verdict: Verdict, attempts: tuple[Attempt, ...] = (),
-    encode_seconds: float = 0.0, solver_seconds: float = 0.0, span: WorkerSpan | None = None,
-    parts: tuple[Parts, ...] = (), work: float = 0.0, hint: str = "",
+    obligation: Obligation,
+    verdict: Verdict,
+    attempts: tuple[Attempt, ...] = (),
+    encode_seconds: float = 0.0,
+    solver_seconds: float = 0.0,
+    span: WorkerSpan | None = None,
+    parts: tuple[Parts, ...] = (),
+    work: float = 0.0,
+    hint: str = "",
 ) -> Result:
     """The result of ``obligation``; an Error if the verdict proves another obligation."""
     return Result(
-        obligation.id, obligation.step, obligation.kind, obligation.place, verdict_on(obligation, verdict),
-        attempts, obligation.rests_on, encode_seconds, solver_seconds, span, parts=parts, work=work,
+        obligation.id,
+        obligation.step,
+        obligation.kind,
+        obligation.place,
+        verdict=verdict_on(obligation, verdict),
+        attempts=attempts,
+        rests_on=obligation.rests_on,
+        encode_seconds=encode_seconds,
+        solver_seconds=solver_seconds,
+        span=span,
+        parts=parts,
+        work=work,
         hint=hint,
     )
 

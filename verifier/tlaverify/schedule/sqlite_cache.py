@@ -181,7 +181,7 @@ class SqliteCache:
         return self.folder / f"outcomes-{generation}.sqlite"
 
     def _generations(self) -> list[int]:
-        numbers = (p.name[len("outcomes-"):-len(".sqlite")] for p in self.folder.glob("outcomes-*.sqlite"))
+        numbers = (p.name[len("outcomes-") : -len(".sqlite")] for p in self.folder.glob("outcomes-*.sqlite"))
         return sorted(int(n) for n in numbers if n.isdecimal() and n.isascii())
 
     def _prune(self) -> None:
@@ -200,8 +200,16 @@ class SqliteCache:
 
 def pack_outcome(outcome: Outcome) -> list[Any]:
     return [
-        outcome.answer.value, outcome.solver, outcome.version, outcome.reason, outcome.resources,
-        outcome.seconds, outcome.model, outcome.core, outcome.asked, outcome.cause.value,
+        outcome.answer.value,
+        outcome.solver,
+        outcome.version,
+        outcome.reason,
+        outcome.resources,
+        outcome.seconds,
+        outcome.model,
+        outcome.core,
+        outcome.asked,
+        outcome.cause.value,
     ]
 
 
@@ -209,8 +217,16 @@ def unpack_outcome(values: Any) -> Outcome:
     """The inverse of ``pack_outcome``.  Raises ValueError or TypeError for other values."""
     answer, solver, version, reason, resources, seconds, model, core, asked, cause = values
     return Outcome(
-        Answer(answer), str(solver), str(version), str(reason), int(resources), float(seconds), str(model),
-        tuple(str(name) for name in core), str(asked), Cause(cause),
+        answer=Answer(answer),
+        solver=str(solver),
+        version=str(version),
+        reason=str(reason),
+        resources=int(resources),
+        seconds=float(seconds),
+        model=str(model),
+        core=tuple(str(name) for name in core),
+        asked=str(asked),
+        cause=Cause(cause),
     )
 
 

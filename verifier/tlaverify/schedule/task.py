@@ -192,7 +192,14 @@ class PortfolioRun:
         parts = self._parts() if isinstance(verdict, Unknown | Refuted) else ()
         work = self.spent + self.written + self.wasted
         hint = self.hinting.line(verdict)
-        return Report(verdict, tuple(self.attempts), self.encode_seconds, parts, work, hint)
+        return Report(
+            verdict,
+            attempts=tuple(self.attempts),
+            encode_seconds=self.encode_seconds,
+            parts=parts,
+            work=work,
+            hint=hint,
+        )
 
     def _pass(self, step: Pass) -> Verdict | None:
         if step.after_budget and not any(self.asked.values()):
@@ -273,7 +280,9 @@ class PortfolioRun:
             answer = Answer.UNSAT
         else:
             answer = Answer.ERROR if cause is Cause.DEFECT else Answer.UNKNOWN
-        outcome = Outcome(answer, "ptl", "1", note, 0, seconds, cause=cause)
+        outcome = Outcome(
+            answer, solver="ptl", version="1", reason=note, resources=0, seconds=seconds, cause=cause
+        )
         self._finish(replace(attempt, outcome=outcome))
         if queries:
             return self._check_certificates(step, queries)
@@ -327,7 +336,9 @@ class PortfolioRun:
         before = self.asked.get((mark, step.solver, step.options, step.seed))
         if before is not None and (before == 0 or before >= units):
             return None
-        attempt = Attempt(step.name, query.encoding, step.solver, query.part, query.parts, units, mark)
+        attempt = Attempt(
+            step.name, query.encoding, step.solver, query.part, query.parts, budget=units, digest=mark
+        )
         self.progress(Started(attempt), hang_timeout(seconds, self.tools.plan.timeout))
         outcome, kept = self._outcome(step, query, units)
         note = disagreement(kept, outcome) if kept is not None and kept is not outcome else ""
@@ -345,7 +356,12 @@ class PortfolioRun:
         except Exception as problem:
             return Outcome(Answer.ERROR, step.solver, "unknown", f"cannot be loaded: {problem}"), None
         request = Request(
-            query.text, units, plan.seed + step.seed, step.options, plan.timeout, plan.memory
+            query.text,
+            budget=units,
+            seed=plan.seed + step.seed,
+            options=step.options,
+            timeout=plan.timeout,
+            memory=plan.memory,
         )
         key, kept = "", None
         if plan.cache is not None:
@@ -407,7 +423,8 @@ class PortfolioRun:
         """Whether an earlier worker tried this query without an answer (answered ones are in ``settled``)."""
         return any(
             (a.name, a.part, a.encoding, a.digest) == (step.name, query.part, query.encoding, mark)
-            for a in self.prior if a.outcome is not None
+            for a in self.prior
+            if a.outcome is not None
         )
 
     def _died(self, step: Pass, encoding: str) -> bool:

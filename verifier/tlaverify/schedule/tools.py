@@ -54,9 +54,20 @@ def plan_of(options: Options, cache: Cache | None = None) -> Plan:
         parts = select(load_portfolio(probe.portfolio), probe)
         drivers |= drivers_of(parts)
     return Plan(
-        portfolio, drivers, options.encoder, options.decider, options.seed, options.timeout,
-        options.memory, cache, options.recheck, options.refuter, parts, options.hints,
-        options.hint_files, options.learn,
+        portfolio,
+        drivers,
+        options.encoder,
+        options.decider,
+        options.seed,
+        timeout=options.timeout,
+        memory=options.memory,
+        cache=cache,
+        recheck=options.recheck,
+        refuter=options.refuter,
+        parts=parts,
+        hints=options.hints,
+        hint_files=options.hint_files,
+        learn=options.learn,
     )
 
 

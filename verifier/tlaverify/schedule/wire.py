@@ -109,7 +109,7 @@ class Sender:
         dropped = -1
         if scope not in sent.scopes:
             # Include the definitions sent to other workers in the meantime, because the numbering must agree.
-            fresh = tuple(self._entries[sent.entries:])
+            fresh = tuple(self._entries[sent.entries :])
             sent.entries = len(self._entries)
             has = frozenset[int]().union(*sent.scopes.values())
             layers = tuple((x.number, None if x.number in has else x.members) for x in entry.layers)
@@ -117,7 +117,16 @@ class Sender:
             if len(sent.scopes) > MAX_SCOPES:
                 dropped = sent.scopes.popitem(last=False)[0]
         bare, visible, others = _split(obligation, entry.layers)
-        return PackedObligation(bare, restart, fresh, scope, layers, dropped, visible, others)
+        return PackedObligation(
+            obligation=bare,
+            restart=restart,
+            fresh=fresh,
+            scope=scope,
+            layers=layers,
+            dropped=dropped,
+            visible=visible,
+            others=others,
+        )
 
     def pack_alone(self, obligation: Obligation) -> PackedObligation:
         """``obligation`` as a message for an unknown worker: it contains all definitions."""
@@ -125,7 +134,16 @@ class Sender:
         whole = _Layer(0, definitions, tuple(range(len(definitions))), _places(definitions))
         bare, visible, others = _split(obligation, (whole,))
         entries = tuple(definitions.items())
-        return PackedObligation(bare, True, entries, 0, ((0, whole.members),), -1, visible, others)
+        return PackedObligation(
+            obligation=bare,
+            restart=True,
+            fresh=entries,
+            scope=0,
+            layers=((0, whole.members),),
+            dropped=-1,
+            visible=visible,
+            others=others,
+        )
 
     def forget(self, worker: int) -> None:
         """Forget what worker number ``worker`` has: it has died, or did not receive the last message."""
@@ -180,7 +198,12 @@ def _split(
             visible.append(where)
     assumed = (*obligation.unused_assumptions, *(h for h in obligation.unused if h.is_assumption))
     bare = replace(
-        obligation, definitions=_EMPTY, visible=frozenset(), hidden=assumed, around=(), rests_on=(),
+        obligation,
+        definitions=_EMPTY,
+        visible=frozenset(),
+        hidden=assumed,
+        around=(),
+        rests_on=(),
         names=None,
     )
     return bare, tuple(sorted(visible)), frozenset(others)
@@ -223,8 +246,7 @@ class Receiver:
     def _received(self, sent: _Layers) -> _Received:
         has = {number: layer for scope in self._scopes.values() for number, layer in scope.layers.items()}
         layers = {
-            number: has[number] if members is None else self._members(members)
-            for number, members in sent
+            number: has[number] if members is None else self._members(members) for number, members in sent
         }
         definitions: dict[Symbol, Definition] = {}
         for _, layer in layers.values():

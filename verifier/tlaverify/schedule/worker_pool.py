@@ -19,7 +19,9 @@ if TYPE_CHECKING:  # not imported at run time: not needed if the cache has all r
     from tlaverify.solvers.remote import Remote
 
 _SHARED: Final = (
-    "tlaverify.schedule.task", "tlaverify.encodings.encode", "tlaverify.obligations.generate",
+    "tlaverify.schedule.task",
+    "tlaverify.encodings.encode",
+    "tlaverify.obligations.generate",
     "tlaverify.semantics.load",
 )
 

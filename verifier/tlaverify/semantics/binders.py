@@ -48,10 +48,7 @@ class Group:
         """Equivalent bounds without tuple patterns; None for a pattern over a set that is not a product."""
         if not self.tupled:
             return tuple(Bound(s, self.domain) for s in self.symbols)
-        if (
-            is_builtin(self.domain, "\\X")
-            and len(self.domain.args) == len(self.symbols)
-        ):
+        if is_builtin(self.domain, "\\X") and len(self.domain.args) == len(self.symbols):
             return tuple(Bound(s, d) for s, d in zip(self.symbols, self.domain.args, strict=True))
         return None
 

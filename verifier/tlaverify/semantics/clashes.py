@@ -29,8 +29,10 @@ def _clashes(module: ModuleInfo) -> Iterator[Diagnostic]:
                 place = entry.definition.place if isinstance(entry, Defined) else None
                 other = () if place is None else (Annotation(place, "not this one"),)
                 yield Diagnostic(
-                    "clash", f"`{key}` is that of module {where} here; module {name} defines it differently",
-                    (Annotation(module.source.place(span)), *other), severity="warning",
+                    "clash",
+                    f"`{key}` is that of module {where} here; module {name} defines it differently",
+                    (Annotation(module.source.place(span)), *other),
+                    severity="warning",
                     hints=("rename one of them, or instantiate one module under a name",),
                 )
 

@@ -50,7 +50,7 @@ def define_operator(
     symbol = Symbol(unit.name, Kind.DEFINED, len(params), info.level, scope.origin)
     closed = lambda_(params, body)
     recursive, place = forward is not None, scope.place(unit.span)
-    definition = Definition(symbol, closed.params, closed.body, info.leibniz, recursive, place)
+    definition = Definition(symbol, closed.params, closed.body, info.leibniz, recursive, place=place)
     backend = None
     if isinstance(unit, ast.OpDef):
         provers = prover_names(unit.pragma)
@@ -136,9 +136,7 @@ def run_units(
                 if not isinstance(u, ast.RecursiveDecl):
                     inner, result = step(u, inner)
                     results.append(result)
-            found = {
-                op.name: assumed[op.name].joined(_found(inner, op.name, assumed[op.name])) for op in ops
-            }
+            found = {op.name: assumed[op.name].joined(_found(inner, op.name, assumed[op.name])) for op in ops}
             if found == assumed:
                 break
             assumed = found

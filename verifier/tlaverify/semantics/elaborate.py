@@ -253,7 +253,7 @@ def resolve_fact(node: ast.Expr, scope: Scope) -> ResolvedFact:
         )
     entry, used, args = elab.resolve(bare, scope)
     if used < len(bare.path):
-        found = select(elab, bare, entry, used, args, scope)
+        found = select(elab, node=bare, entry=entry, used=used, arg_nodes=args, scope=scope)
         if isinstance(found, Lambda):
             raise refuse("not-a-formula", "this names an operator; give it its arguments", scope, bare.span)
         return FormulaFact(found)

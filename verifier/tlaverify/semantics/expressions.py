@@ -53,7 +53,7 @@ class Elaborator(Names):
     def select(
         self, node: ast.OpApp, entry: Entry, used: int, args: Sequence[ast.Expr], scope: Scope
     ) -> Term | Sequent:
-        return paths.select(self, node, entry, used, args, scope)
+        return paths.select(self, node=node, entry=entry, used=used, arg_nodes=args, scope=scope)
 
     def groups(
         self, binds: Sequence[ast.BindGroup], scope: Scope, *, flexible: bool = False

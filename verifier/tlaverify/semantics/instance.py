@@ -170,7 +170,14 @@ class _Instance(ModuleInstance):
                 message = f"a subexpression cannot be used: {self.reason(error)}"
                 raise refuse("unsupported", message, self.scope, self.node.span) from None
 
-        return Text(text.body, text.scope, text.params, work, (*self.params, *text.prefix), text.inner)
+        return Text(
+            text.body,
+            text.scope,
+            text.params,
+            transform=work,
+            prefix=(*self.params, *text.prefix),
+            inner=text.inner,
+        )
 
     def _fact(self, entry: FactEntry) -> FactEntry:
         statement = entry.statement
@@ -182,15 +189,15 @@ class _Instance(ModuleInstance):
             entry.keyword,
             entry.module,
             entry.path,
-            map_terms(statement, self.term),
-            symbol,
-            entry.place,
-            (*self.params, *entry.params),
-            self.limits + entry.limits,
-            False,
-            entry.theorem,
-            entry.library,
-            self._text(entry.text),
+            statement=map_terms(statement, self.term),
+            symbol=symbol,
+            place=entry.place,
+            params=(*self.params, *entry.params),
+            limits=self.limits + entry.limits,
+            assumed=False,
+            theorem=entry.theorem,
+            library=entry.library,
+            text=self._text(entry.text),
             in_proof="<" in self.scope.origin,
         )
 

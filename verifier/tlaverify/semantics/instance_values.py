@@ -66,7 +66,7 @@ def substituted_values(
                 span,
                 hints=(f"move module {module.name} to a file of its own",),
             )
-        _check_level(elab, module, symbol, term, span, scope)
+        _check_level(elab, module, symbol, value=term, span=span, scope=scope)
         term = elab.require_strict_limits(term, span, scope)
         if any(not v.rigid for _, arg, _ in elab.limited_arguments(term) for v in arg.free):
             message = f"the value of `{name}` passes a parameter under the ENABLED of an instance"

@@ -173,7 +173,7 @@ class ModuleInstance:
             self.infos[self._copies[old]] = replace(info, limits=limits, strict=strict)
         symbol, closed = self._copies[old], lambda_(params, body)
         self.definitions[symbol] = Definition(
-            symbol, closed.params, closed.body, self.infos[symbol].leibniz, d.recursive, d.place
+            symbol, closed.params, closed.body, self.infos[symbol].leibniz, d.recursive, place=d.place
         )
 
 

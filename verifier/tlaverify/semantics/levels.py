@@ -23,7 +23,8 @@ _GREATEST: Final = {"state": Level.STATE, "action": Level.ACTION}
 
 ARGUMENT_LIMITS: Final[dict[str, tuple[Level, ...]]] = {
     o.name: tuple(_GREATEST[kind] for kind in o.takes)
-    for o in OPERATORS.values() if not _GREATEST.keys().isdisjoint(o.takes)
+    for o in OPERATORS.values()
+    if not _GREATEST.keys().isdisjoint(o.takes)
 }
 """The maximal levels of the arguments of action and fairness operators."""
 

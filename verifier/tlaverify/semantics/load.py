@@ -65,8 +65,12 @@ class KnownModules:
 
 
 def load_module(
-    path_or_name: str | Path, roots: Sequence[Path] = (), known: KnownModules | None = None,
-    files: Files = DISK, *, refused: bool = False,
+    path_or_name: str | Path,
+    roots: Sequence[Path] = (),
+    known: KnownModules | None = None,
+    files: Files = DISK,
+    *,
+    refused: bool = False,
 ) -> Program:
     """Read and elaborate a module.
 
@@ -90,8 +94,10 @@ def load_module(
         # these theorems are checked when their own module is read, which may then see the other module
         used, other = loader.hidden[0]
         raise error_at(
-            "module-name", f"two different modules are called {used.name}: this one, and one in {other}",
-            used.source.place(used.node.span), hints=_RENAME,
+            "module-name",
+            f"two different modules are called {used.name}: this one, and one in {other}",
+            used.source.place(used.node.span),
+            hints=_RENAME,
         )
     if program.refused and not refused:
         raise DiagnosticError(program.refused)
@@ -223,7 +229,16 @@ class _Loader:
             message = f"the theorems of module {name} are not checked: it cannot be read"
             notes = tuple(d.message for d in error.diagnostics[:1])
             severity: Severity = "warning" if name == known[0].name else "error"  # an old copy of the module
-            self.unread.append(Diagnostic("unread-module", message, (place,), severity, notes, _UNREAD))
+            self.unread.append(
+                Diagnostic(
+                    code="unread-module",
+                    message=message,
+                    annotations=(place,),
+                    severity=severity,
+                    notes=notes,
+                    hints=_UNREAD,
+                )
+            )
 
     def by_name(self) -> dict[str, ModuleInfo]:
         """All modules by name; a library module hidden by a file of the same name is ``library:M``."""
@@ -346,10 +361,12 @@ class _Loader:
         wanted = name if name is not None else path.stem
         if node.name != wanted:
             raise error_at(
-                "module-name", f"the file {path.name} holds module {node.name}, not {wanted}",
-                source.place(node.span), "this module",
+                "module-name",
+                f"the file {path.name} holds module {node.name}, not {wanted}",
+                source.place(node.span),
+                "this module",
                 (f"rename the file to {node.name}.tla or the module to {wanted}",),
-            )  # fmt: skip
+            )
         # A file may hide a library module.  Its symbols must differ from those of the library.
         origin = f"{node.name} (file)" if node.name in self._library else node.name
         info, reading = self._elaborate(node, source, origin, False)

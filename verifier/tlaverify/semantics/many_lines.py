@@ -19,9 +19,7 @@ _INSIDE: Final = frozenset({Binder.FILTER, Binder.MAP, Binder.FUNCTION})
 class ManyLines(OneLine):
     """Writes terms in lines of up to ``width`` columns (longer if a term cannot be broken)."""
 
-    def __init__(
-        self, path: Callable[[Symbol], Path], taken: Callable[[str], bool], width: int
-    ) -> None:
+    def __init__(self, path: Callable[[Symbol], Path], taken: Callable[[str], bool], width: int) -> None:
         super().__init__(path, taken)
         self._width = width
 

@@ -70,7 +70,16 @@ def elaborate_module(
     errors, it raises DiagnosticError with all of them.
     """
     if outer is None:
-        scope = Scope(node.name, source, origin, Table(), Table(), Table(), (), library)
+        scope = Scope(
+            module=node.name,
+            source=source,
+            origin=origin,
+            names=Table(),
+            definitions=Table(),
+            operators=Table(),
+            declared=(),
+            library=library,
+        )
     else:
         scope = replace(outer, module=node.name, source=source, origin=origin, library=library)
     work = _Module(node, scope, find, outer, {node.name} if around is None else around)
@@ -167,18 +176,18 @@ class _Module:
             scope.source.path,
             scope.source,
             self.node,
-            tuple(units),
-            tuple(n for n, _ in self.node.extends),
-            tuple(self.all_extends),
-            scope,
-            exports,
-            tuple(self.constants),
-            tuple(self.variables),
-            tuple(self.assumes),
-            scope.library,
-            self.outer.module if self.outer is not None else None,
-            self.outer.declared if self.outer is not None else (),
-            tuple(dict.fromkeys(self.refused)),
+            units=tuple(units),
+            extends=tuple(n for n, _ in self.node.extends),
+            all_extends=tuple(self.all_extends),
+            scope=scope,
+            exports=exports,
+            constants=tuple(self.constants),
+            variables=tuple(self.variables),
+            assumes=tuple(self.assumes),
+            library=scope.library,
+            outer=self.outer.module if self.outer is not None else None,
+            enclosing=self.outer.declared if self.outer is not None else (),
+            refused=tuple(dict.fromkeys(self.refused)),
         )
 
     def _known(self, name: str, span: ast.Span, scope: Scope) -> ModuleInfo:
@@ -243,9 +252,7 @@ class _Module:
         optional = origin in ("FiniteSetsExt", "Folds", "Functions", "Bags") and origin != info.name
         return optional and any(key in _names_of(unit) for unit in self.node.units)
 
-    def _forward(
-        self, op: ast.Arity, arities: tuple[int, ...], info: OperatorInfo, scope: Scope
-    ) -> Forward:
+    def _forward(self, op: ast.Arity, arities: tuple[int, ...], info: OperatorInfo, scope: Scope) -> Forward:
         symbol = Symbol(op.name, Kind.DEFINED, op.arity, info.level, scope.origin)
         return Forward(symbol, info, arities, scope.place(op.span))
 
@@ -336,13 +343,13 @@ class _Module:
         after, symbol = self._formula_symbol(unit.name, stated, scope)
         place = scope.place(unit.span)
         entry = FactEntry(
-            ident,
-            unit.keyword,
-            scope.module,
-            scope.source.path,
-            stated,
-            symbol,
-            place,
+            name=ident,
+            keyword=unit.keyword,
+            module=scope.module,
+            path=scope.source.path,
+            statement=stated,
+            symbol=symbol,
+            place=place,
             theorem=True,
             library=scope.library,
             text=text,
@@ -352,7 +359,18 @@ class _Module:
             own = replace(entry, theorem=False)
             inner = (inner if symbol is None else after).bind(unit.name, own)
             after = after.bind(unit.name, entry)
-        made = TheoremUnit(ident, unit.name, unit.keyword, stated, entry, unit, before, inner, place, opened)
+        made = TheoremUnit(
+            id=ident,
+            name=unit.name,
+            keyword=unit.keyword,
+            statement=stated,
+            entry=entry,
+            node=unit,
+            before=before,
+            inner=inner,
+            place=place,
+            opened=opened,
+        )
         return after, made
 
     def _refused(
@@ -371,13 +389,13 @@ class _Module:
         after, symbol = self._formula_symbol(unit.name, term, scope)
         place = scope.place(unit.span)
         entry = FactEntry(
-            unit.name or self._line_id(unit.span, assumed=True),
-            unit.keyword,
-            scope.module,
-            scope.source.path,
-            term,
-            symbol,
-            place,
+            name=unit.name or self._line_id(unit.span, assumed=True),
+            keyword=unit.keyword,
+            module=scope.module,
+            path=scope.source.path,
+            statement=term,
+            symbol=symbol,
+            place=place,
             assumed=True,
             theorem=False,
             library=scope.library,
@@ -412,6 +430,14 @@ class _Module:
             )
         self.around.add(unit.name)
         origin = f"{scope.origin}!{key}"  # differs from that of a theorem with the module's name
-        info = elaborate_module(unit, scope.source, self.find, origin, scope.library, scope, self.around)
+        info = elaborate_module(
+            unit,
+            source=scope.source,
+            find=self.find,
+            origin=origin,
+            library=scope.library,
+            outer=scope,
+            around=self.around,
+        )
         self.refused.extend(info.refused)
         return scope.bind(key, ModuleEntry(info)), NestedUnit(info, scope.place(unit.span))

@@ -23,11 +23,11 @@ def unknown_name(name: str, scope: Scope, span: ast.Span) -> DiagnosticError:
     visible = [n for n in scope.names if not n.startswith(("<", "MODULE "))]
     return refuse(
         "unknown-identifier",
-        f"`{name}` is not declared or defined",
-        scope,
-        span,
-        "unknown here",
-        did_you_mean(name, visible),
+        message=f"`{name}` is not declared or defined",
+        scope=scope,
+        span=span,
+        label="unknown here",
+        hints=did_you_mean(name, visible),
     )
 
 

@@ -38,7 +38,8 @@ from tlaverify.syntax.operators import OPERATORS as SIGNS
 BUILTIN_ARITY: Final[dict[str, int]] = {
     **{
         o.name: 2 if o.repeated else len(o.takes)
-        for o in OPERATORS.values() if not o.module and (o.name in SIGNS or not o.takes)
+        for o in OPERATORS.values()
+        if not o.module and (o.name in SIGNS or not o.takes)
     },
     "#": 2,
     "\\notin": 2,
@@ -259,10 +260,7 @@ class Names(LevelChecks):
             if (
                 isinstance(entry, Defined)
                 and any(isinstance(a, Lambda) and self.levels.limited(a) for a in args)
-                and self.levels.exceeds(
-                    expand_call(entry.definition, args),
-                    self._definitions.definitions,
-                )
+                and self.levels.exceeds(expand_call(entry.definition, args), self._definitions.definitions)
             ):
                 raise refuse(
                     "level",

@@ -41,15 +41,24 @@ Names = Mapping[Symbol, str]
 
 ATOM: Final = 18
 SEVERAL: Final = frozenset(name for name, o in OPERATORS.items() if o.left and o.fix is Fix.INFIX) - {
-    "/\\", "\\/", "\\X",
+    "/\\",
+    "\\/",
+    "\\X",
 }
 """Left-associative operators: ``a op b op c`` is ``(a op b) op c``.  For others, such as \\X, it is one
 operator with three arguments."""
 
 PREFIX: Final[dict[str, tuple[int, int]]] = {
-    "~": (4, 4), "ENABLED": (4, 15), "UNCHANGED": (4, 15), "[]": (4, 15), "<>": (4, 15),
+    "~": (4, 4),
+    "ENABLED": (4, 15),
+    "UNCHANGED": (4, 15),
+    "[]": (4, 15),
+    "<>": (4, 15),
     # a lower precedence than SANY's, because the book differs
-    "SUBSET": (8, 13), "UNION": (8, 13), "DOMAIN": (9, 14), "-.": (12, 12),
+    "SUBSET": (8, 13),
+    "UNION": (8, 13),
+    "DOMAIN": (9, 14),
+    "-.": (12, 12),
 }
 _POSTFIX: Final = frozenset(n for n, o in OPERATORS.items() if o.fix is Fix.POSTFIX and n not in "[.")
 _WORD: Final = re.compile(r"[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*\Z")

@@ -186,10 +186,7 @@ class _Walker:
         return self._refuse(f"`{shown}` names nothing in the expression reached{has}", part.span)
 
     def _binder(
-        self,
-        at: _Position,
-        node: Binding | ast.LambdaExpr,
-        part: ast.Select | ast.Args,
+        self, at: _Position, node: Binding | ast.LambdaExpr, part: ast.Select | ast.Args
     ) -> _Position:
         if isinstance(part, ast.Select) and part.what != "@":
             if isinstance(node, ast.LambdaExpr):
@@ -224,11 +221,7 @@ class _Walker:
                 "arguments are given for inner bound variables but not for outer ones", at.node.span
             )
 
-    def _enter_binder(
-        self,
-        at: _Position,
-        node: Binding | ast.LambdaExpr,
-    ) -> tuple[Symbol, ...]:
+    def _enter_binder(self, at: _Position, node: Binding | ast.LambdaExpr) -> tuple[Symbol, ...]:
         if isinstance(node, ast.LambdaExpr):
             at.scope, symbols = self.elab.parameters(node.params, at.scope)
         else:

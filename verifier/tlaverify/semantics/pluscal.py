@@ -106,7 +106,10 @@ def _warning(source: Source, line: int, message: str, *notes: str) -> Diagnostic
     shown = source.line(line)
     place = Place(source.path, line, len(shown) - len(shown.lstrip()) + 1, line, len(shown) + 1)
     return Diagnostic(
-        "stale-translation", message, (Annotation(place),), severity="warning",
+        "stale-translation",
+        message,
+        (Annotation(place),),
+        severity="warning",
         notes=(*notes, "theorems are about the translation as it stands"),
         hints=("translate the algorithm again",),
-    )  # fmt: skip
+    )

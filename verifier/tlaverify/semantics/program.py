@@ -113,7 +113,13 @@ class NestedUnit:
 
 
 Unit = (
-    DeclaredUnit | DefinedUnit | InstanceUnit | AssumedUnit | TheoremUnit | RefusedUnit | UseHideUnit
+    DeclaredUnit
+    | DefinedUnit
+    | InstanceUnit
+    | AssumedUnit
+    | TheoremUnit
+    | RefusedUnit
+    | UseHideUnit
     | NestedUnit
 )
 

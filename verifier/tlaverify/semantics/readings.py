@@ -25,14 +25,18 @@ def two_readings(program: Program) -> tuple[Diagnostic, ...]:
         for n in nodes(program.main.node)
         if isinstance(n, ast.OpApp) and isinstance(n.path[0], ast.Name) and len(n.path[0].args) == 1
         for operand in n.path[0].args
-        if isinstance(operand, ast.OpApp) and isinstance(operand.path[0], ast.Name)
+        if isinstance(operand, ast.OpApp)
+        and isinstance(operand.path[0], ast.Name)
         and (n.path[0].name, operand.path[0].name) in BY_THE_BOOK
     ]
     return tuple(
         Diagnostic(
-            "two-readings", f"{prefix} a {infix} b is read as {prefix} (a {infix} b), as TLAPS does",
-            (Annotation(source.place(span)),), severity="warning",
-            notes=(f"SANY and TLC read ({prefix} a) {infix} b",), hints=("add parentheses",),
+            "two-readings",
+            f"{prefix} a {infix} b is read as {prefix} (a {infix} b), as TLAPS does",
+            (Annotation(source.place(span)),),
+            severity="warning",
+            notes=(f"SANY and TLC read ({prefix} a) {infix} b",),
+            hints=("add parentheses",),
         )
         for span, prefix, infix in sorted(found, key=lambda f: (f[0].line, f[0].column))
     )
@@ -47,34 +51,48 @@ def guesses(module: ModuleInfo, scopes: Container[str]) -> tuple[Diagnostic, ...
     """Like ``guessed_values``, for the definitions that come from the modules named in ``scopes``."""
     return tuple(
         Diagnostic(
-            "two-readings", f"{s.name} is one fixed value here; Apalache chooses another one each time",
-            (Annotation(d.place),), severity="warning", notes=("what is proved holds for one choice",),
+            "two-readings",
+            f"{s.name} is one fixed value here; Apalache chooses another one each time",
+            (Annotation(d.place),),
+            severity="warning",
+            notes=("what is proved holds for one choice",),
             hints=(_FREE_CHOICE,),
         )
-        for d in module.definitions.values() if d.symbol.scope in scopes and d.place is not None
-        for s in symbols_in(d.body) if (s.scope, s.name) in _GUESSES
+        for d in module.definitions.values()
+        if d.symbol.scope in scopes and d.place is not None
+        for s in symbols_in(d.body)
+        if (s.scope, s.name) in _GUESSES
     )
 
 
 def tlc_differences(program: Program) -> tuple[Diagnostic, ...]:
     """Warn where the main module uses an operator that TLC evaluates differently from its definition."""
-    return differences(program.main, [d for d in program.main.definitions.values()
-                                      if d.symbol.scope == program.main.name])
+    return differences(
+        program.main, [d for d in program.main.definitions.values() if d.symbol.scope == program.main.name]
+    )
 
 
 def differences(module: ModuleInfo, definitions: Iterable[Definition]) -> tuple[Diagnostic, ...]:
     """Like ``tlc_differences``, for the given definitions.  ``docs/from-tlc.md`` has the sources."""
     uses = [
-        (term, d, how) for d in definitions if d.place is not None
-        for term in dict.fromkeys(subterms(d.body)) if isinstance(term, Apply) and (how := _difference(term))
+        (term, d, how)
+        for d in definitions
+        if d.place is not None
+        for term in dict.fromkeys(subterms(d.body))
+        if isinstance(term, Apply) and (how := _difference(term))
     ]
     places = Places(module.scope) if uses else None
     return tuple(
         Diagnostic(
-            "two-readings", f"{term.op.name} {how[0]}", (Annotation(place),), severity="warning",
-            notes=("the states of a TLC model follow TLC; proofs follow the text",), hints=(how[1],),
+            "two-readings",
+            f"{term.op.name} {how[0]}",
+            (Annotation(place),),
+            severity="warning",
+            notes=("the states of a TLC model follow TLC; proofs follow the text",),
+            hints=(how[1],),
         )
-        for term, d, how in uses if places and (place := places.of(term, d.symbol) or d.place)
+        for term, d, how in uses
+        if places and (place := places.of(term, d.symbol) or d.place)
     )
 
 
@@ -135,7 +153,10 @@ _FREE_CHOICE: Final = "write \\E x \\in S : ... x ... for a free choice"
 _COMMUTATIVE: Final = ("+", "*", "\\cup", "\\cap", "/\\", "\\/")
 _NEUTRAL: Final = (("+", Num(0)), ("*", Num(1)))
 _FOLDS: Final = (
-    ("FiniteSetsExt", "FoldSet"), ("FiniteSetsExt", "ReduceSet"), ("Functions", "FoldFunction"),
-    ("Functions", "FoldFunctionOnSet"), ("SequencesExt", "FoldSeq"),
+    ("FiniteSetsExt", "FoldSet"),
+    ("FiniteSetsExt", "ReduceSet"),
+    ("Functions", "FoldFunction"),
+    ("Functions", "FoldFunctionOnSet"),
+    ("SequencesExt", "FoldSeq"),
 )
 _GUESSES: Final = (("Apalache", "Guess"), ("Apalache", "Gen"), ("Option", "OptionGuess"))

@@ -48,10 +48,12 @@ def edits_of(
     capability = None if workspace is None else workspace.workspace_edit
     if capability is None or not capability.document_changes:
         return types.WorkspaceEdit({uri: own for uri, (_, own) in edits.items()})
-    return types.WorkspaceEdit(document_changes=[
-        types.TextDocumentEdit(types.OptionalVersionedTextDocumentIdentifier(uri, version), own)
-        for uri, (version, own) in edits.items()
-    ])
+    return types.WorkspaceEdit(
+        document_changes=[
+            types.TextDocumentEdit(types.OptionalVersionedTextDocumentIdentifier(uri, version), own)
+            for uri, (version, own) in edits.items()
+        ]
+    )
 
 
 async def apply_change(ls: Server, uri: str, change: TextChange) -> None:

@@ -64,8 +64,12 @@ class Checker:
     """
 
     def __init__(
-        self, publish: Callable[[Path], None], options: Options, cache: Path | None,
-        roots: Sequence[Path] = (), ledgers: Path = Path("ledgers"),
+        self,
+        publish: Callable[[Path], None],
+        options: Options,
+        cache: Path | None,
+        roots: Sequence[Path] = (),
+        ledgers: Path = Path("ledgers"),
     ) -> None:
         """Start the threads.
 
@@ -215,7 +219,12 @@ class Checker:
         results = self._known
         known = Known(results.results, running, results.missing, results.lemmas, results.absurd)
         return states.state(
-            reading.snapshot, reading.text, reading.version, known, reading.cited, reading.renamed
+            reading.snapshot,
+            reading.text,
+            reading.version,
+            known,
+            cited=reading.cited,
+            renamed=reading.renamed,
         )
 
     def _read(self) -> None:
@@ -257,7 +266,10 @@ class Checker:
         return any(d.due for d in self._documents.values())
 
     def _take(
-        self, reader: ModuleReader, texts: Mapping[Path, tuple[str, int]], first: Sequence[Path],
+        self,
+        reader: ModuleReader,
+        texts: Mapping[Path, tuple[str, int]],
+        first: Sequence[Path],
         roots: tuple[Path, ...],
     ) -> list[Path]:
         """Read the open modules; return those whose state has changed.
@@ -303,7 +315,10 @@ class Checker:
         self._end(prover, path, token, [])
 
     def _place(
-        self, path: Path, text: tuple[str, int], theorems: Sequence[StepOutline],
+        self,
+        path: Path,
+        text: tuple[str, int],
+        theorems: Sequence[StepOutline],
         known: Mapping[str, LastVerdict],
     ) -> None:
         """Keep the places of a module's steps until there is a better state."""

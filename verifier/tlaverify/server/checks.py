@@ -55,10 +55,14 @@ def hints_for(
     hints = first_hints([o for _, o in failed], lambda tries: prover.proved(tries, quick), standing)
     found = {digest: hints[o.id] for digest, o in failed if o.id in hints}
     contexts = {theorem.id: theorem.context for theorem in reading.snapshot.theorems.values()}
-    prover.proved([
-        other for digest, obligation in failed if digest in found
-        for other in _cited(contexts, obligation, found[digest])
-    ])
+    prover.proved(
+        [
+            other
+            for digest, obligation in failed
+            if digest in found
+            for other in _cited(contexts, obligation, found[digest])
+        ]
+    )
     return found
 
 

@@ -31,7 +31,8 @@ def find_contradictions(
     snapshot = module.snapshot
     assert snapshot is not None
     proved = {
-        t.id for t in snapshot.theorems.values()
+        t.id
+        for t in snapshot.theorems.values()
         if all((result := known.get(digest)) is not None and result.proved for digest in t.digests)
     }
     module = replace(module, theorems=tuple(t for t in module.theorems if t.outline.id in proved))

@@ -81,7 +81,9 @@ def register_lookup(server: Server) -> None:
         fits = ((n, m, p) for n, m, p, said in _library_theorems() if all(w in said for w in words))
         return [
             types.SymbolInformation(
-                types.Location(Path(place.path).as_uri(), range_of(place)), name, types.SymbolKind.Property,
+                types.Location(Path(place.path).as_uri(), range_of(place)),
+                name,
+                types.SymbolKind.Property,
                 container_name=module,
             )
             for name, module, place in [*fits][:_MAX_SYMBOLS]
@@ -147,8 +149,12 @@ def _symbols(state: ModuleState) -> Iterator[types.DocumentSymbol]:
 
 def _step_symbol(text: TextLines, step: StepOutline) -> types.DocumentSymbol:
     return types.DocumentSymbol(
-        step.name, types.SymbolKind.Property, text.range(step.place), text.range(step.head),
-        detail=step.keyword, children=[_step_symbol(text, child) for child in step.children],
+        step.name,
+        types.SymbolKind.Property,
+        text.range(step.place),
+        text.range(step.head),
+        detail=step.keyword,
+        children=[_step_symbol(text, child) for child in step.children],
     )
 
 
@@ -165,7 +171,8 @@ def _completions(state: ModuleState, line: int) -> Iterator[types.CompletionItem
                 yield types.CompletionItem(step.name, kind=types.CompletionItemKind.Reference)
         level = around.children if around is not None else ()
     kinds = {
-        Defined: types.CompletionItemKind.Function, FactEntry: types.CompletionItemKind.Property,
+        Defined: types.CompletionItemKind.Function,
+        FactEntry: types.CompletionItemKind.Property,
         Declared: types.CompletionItemKind.Variable,
     }
     for name, entry in snapshot.program.main.scope.names.items():

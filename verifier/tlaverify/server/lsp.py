@@ -152,6 +152,7 @@ class Server(LanguageServer):
 
     async def newer_text(self, path: Path, version: int) -> None:
         """Wait until the open module has a newer version, or is closed."""
+
         def current() -> int:
             return self.workspace.get_text_document(self.uris[path]).version or 0
 

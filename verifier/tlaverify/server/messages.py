@@ -128,8 +128,10 @@ def _problems(state: ModuleState, text: TextLines) -> Iterator[types.Diagnostic]
 def _failures(state: ModuleState, step: StepState, text: TextLines, uri: str) -> Iterator[types.Diagnostic]:
     if step.open:
         yield types.Diagnostic(
-            text.range(step.outline.head), conditional_message(step.outline.name, step.open),
-            _SEVERITY["error" if step.status is EditorStatus.FAILED else "warning"], code="conditional",
+            text.range(step.outline.head),
+            conditional_message(step.outline.name, step.open),
+            _SEVERITY["error" if step.status is EditorStatus.FAILED else "warning"],
+            code="conditional",
             source="verify",
         )
     for one in step.obligations:
@@ -137,8 +139,11 @@ def _failures(state: ModuleState, step: StepState, text: TextLines, uri: str) ->
             continue
         finding = said(one)
         yield types.Diagnostic(
-            text.range(one.obligation.place), "\n".join((_with_hints(finding), *_advice(one))),
-            _SEVERITY[finding.severity], code=finding.code, source="verify",
+            text.range(one.obligation.place),
+            "\n".join((_with_hints(finding), *_advice(one))),
+            _SEVERITY[finding.severity],
+            code=finding.code,
+            source="verify",
             related_information=[*_violated(state, one, text, uri)] or None,
         )
 
@@ -178,23 +183,39 @@ def details(state: ModuleState, uri: str, line: int) -> dict[str, Any] | None:
         if not state.theorems:
             return None
         start = types.Position(0, 0)
-        return _details("module", state.status, uri, types.Range(start, start), [], state.theorems)
+        return _details(
+            "module",
+            status=state.status,
+            uri=uri,
+            where=types.Range(start, start),
+            obligations=[],
+            below=state.theorems,
+        )
     kind = "struct" if step.children else "leaf"
     bare = all(one.obligation.omitted for one in step.obligations)
     if step.status in (EditorStatus.OMITTED, EditorStatus.MISSING) and bare and not step.children:
         kind = "omitted"
     own = [_obligation(one, text, number == 0) for number, one in enumerate(step.obligations)]
-    return _details(kind, step.status, uri, text.range(step.outline.head), own, step.children)
+    return _details(
+        kind, step.status, uri, where=text.range(step.outline.head), obligations=own, below=step.children
+    )
 
 
 def _details(
-    kind: str, status: EditorStatus, uri: str, where: types.Range, obligations: list[dict[str, Any]],
+    kind: str,
+    status: EditorStatus,
+    uri: str,
+    where: types.Range,
+    obligations: list[dict[str, Any]],
     below: tuple[StepState, ...],
 ) -> dict[str, Any]:
     counts = Counter(step.status for step in below)
     return {
-        "kind": kind, "status": str(status), "location": {"uri": uri, "range": where},
-        "obligations": obligations, "sub_count": {str(s): counts[s] for s in EditorStatus},
+        "kind": kind,
+        "status": str(status),
+        "location": {"uri": uri, "range": where},
+        "obligations": obligations,
+        "sub_count": {str(s): counts[s] for s in EditorStatus},
     }
 
 
@@ -210,12 +231,20 @@ def _obligation(one: ObligationState, text: TextLines, main: bool) -> dict[str, 
     notes += [{"level": "info", "text": advice} for advice in _advice(one)]
     if one.result is not None:
         last = next((a for a in reversed(one.result.attempts) if a.solver), None)
-        results.append({
-            "prover": last.solver if last is not None else "verify", "meth": None,
-            "status": str(one.status), "reason": None, "obligation": None,
-        })
+        results.append(
+            {
+                "prover": last.solver if last is not None else "verify",
+                "meth": None,
+                "status": str(one.status),
+                "reason": None,
+                "obligation": None,
+            }
+        )
     return {
-        "role": "main" if main else "aux", "range": text.range(one.obligation.place),
-        "status": str(one.status), "normalized": "\n".join(sequent_lines(one.obligation)),
-        "results": results, "notes": notes,
+        "role": "main" if main else "aux",
+        "range": text.range(one.obligation.place),
+        "status": str(one.status),
+        "normalized": "\n".join(sequent_lines(one.obligation)),
+        "results": results,
+        "notes": notes,
     }

@@ -70,11 +70,17 @@ def found_proof(state: ModuleState, theorem: ProofContext, step: str, depth: int
         snapshot = state.snapshot
         assert snapshot is not None
         module = SelectedModule(
-            state.path, theorem.module.name, (), theorem.module, snapshot.program, outlines=snapshot.outline,
-            snapshot=snapshot, roots=snapshot.roots,
+            state.path,
+            theorem.module.name,
+            (),
+            theorem.module,
+            snapshot.program,
+            outlines=snapshot.outline,
+            snapshot=snapshot,
+            roots=snapshot.roots,
         )
         standing = FactChecker(Project((module,)), prover.options, prover.pool)
-        request = ProofRequest(module, step, prover.options, prover.pool, standing, _searcher(prover))
+        request = ProofRequest(module, step, prover.options, prover.pool, standing, prover=_searcher(prover))
         try:
             found = request.run(theorem, depth)
         except DiagnosticError as error:
@@ -133,7 +139,14 @@ def _prove_leaves(prover: Prover, theorem: ProofContext, step: str, draft: Draft
     if not all(result.proved for result in results):
         return False
     assert isinstance(theorem.unit, TheoremUnit)
-    grounds, _ = consistency_of_proof(theorem.module, theorem.unit, own, results, prover.options, prover.pool)
+    grounds, _ = consistency_of_proof(
+        theorem.module,
+        theorem=theorem.unit,
+        obligations=own,
+        results=results,
+        options=prover.options,
+        pool=prover.pool,
+    )
     if grounds.contradictory:
         names = " and ".join(dict.fromkeys(h.name or "an assumption" for h in grounds.contradictory))
         raise NothingFound(f"only a proof from a contradiction was found: {names} cannot hold together")

@@ -26,8 +26,15 @@ from tlaverify.session.snapshot import Snapshot
 from tlaverify.session.workspace import Workspace
 
 _OFTEN: Final = (
-    "Integers", "TLAPS", "FiniteSets", "Sequences", "FunctionTheorems", "FiniteSetTheorems",
-    "NaturalsInduction", "SequenceTheorems", "WellFoundedInduction",
+    "Integers",
+    "TLAPS",
+    "FiniteSets",
+    "Sequences",
+    "FunctionTheorems",
+    "FiniteSetTheorems",
+    "NaturalsInduction",
+    "SequenceTheorems",
+    "WellFoundedInduction",
 )
 """Modules of the package library that most proofs use."""
 
@@ -172,7 +179,8 @@ def keep_whole(cache: ModuleCache, snapshot: Snapshot, results: Mapping[str, Res
     if snapshot.program is None:
         return
     every = [
-        (o, results.get(digest)) for t in snapshot.theorems.values()
+        (o, results.get(digest))
+        for t in snapshot.theorems.values()
         for o, digest in zip(t.obligations, t.digests, strict=True)
     ]
     known = {o.id: result for o, result in every if result is not None}
@@ -186,6 +194,12 @@ def whole_module(snapshot: Snapshot, roots: Sequence[Path]) -> SelectedModule:
     info = None if program is None else program.main
     name = snapshot.path.stem if info is None else info.name
     return SelectedModule(
-        snapshot.path, name, theorems, info, program, roots=tuple(roots), outlines=snapshot.outline,
+        snapshot.path,
+        name,
+        theorems,
+        info,
+        program,
+        roots=tuple(roots),
+        outlines=snapshot.outline,
         snapshot=snapshot,
-    )  # fmt: skip
+    )

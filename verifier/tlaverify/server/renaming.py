@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -49,13 +50,13 @@ def register_renaming(server: Server) -> None:
             edits = edits_of_names(text_of(state.text), dict.fromkeys(uses, new))
             return edit_of(ls, uri, state.version, edits)
         texts = {**_beside(state.path), **ls.checker.texts}
-        found = await asyncio.get_running_loop().run_in_executor(
-            None, _changed, state, word.text, params.new_name, texts, ls.checker.roots
-        )
+        rename = partial(_changed, state, word.text, params.new_name, texts=texts, roots=ls.checker.roots)
+        found = await asyncio.get_running_loop().run_in_executor(None, rename)
         versions = {path: ls.workspace.get_text_document(own).version for path, own in ls.uris.items()}
-        return edits_of(ls, {
-            ls.uris.get(path, path.as_uri()): (versions.get(path), edits) for path, edits in found.items()
-        })
+        return edits_of(
+            ls,
+            {ls.uris.get(path, path.as_uri()): (versions.get(path), edits) for path, edits in found.items()},
+        )
 
 
 def _refused(why: str) -> JsonRpcInvalidParams:
@@ -132,7 +133,9 @@ def _extending(texts: Mapping[Path, str], module: str) -> set[str]:
     found = {module}
     for _ in texts:
         more = {
-            path.stem for path, said in texts.items() if path.stem not in found
+            path.stem
+            for path, said in texts.items()
+            if path.stem not in found
             and any(set(re.findall(r"\w+", " ".join(m))) & found for m in _EXTENDS.findall(said))
         }
         if not more:

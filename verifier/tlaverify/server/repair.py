@@ -94,7 +94,14 @@ def outcomes_of(
     before = definition_digests(ledgers)
     records = definition_records(module, program).items()
     changed = {n.partition("!")[2]: unit.place for n, (d, unit) in records if before.get(n) != d.statement}
-    false = find_violations(models.values(), module, doubtful, _STATES, True, stop_if_cancelled)
+    false = find_violations(
+        models.values(),
+        module=module,
+        doubtful=doubtful,
+        states=_STATES,
+        thorough=True,
+        status=stop_if_cancelled,
+    )
     for outcome in false:
         found = violation_diagnostic(outcome, changed)
         where = tuple(

@@ -59,7 +59,8 @@ class Results:
         if not self._unsaved:
             return []
         found = [
-            (digest, obligation) for theorem in snapshot.theorems.values()
+            (digest, obligation)
+            for theorem in snapshot.theorems.values()
             for digest, obligation in zip(theorem.digests, theorem.obligations, strict=True)
             if digest in self._unsaved
         ]
@@ -77,9 +78,7 @@ class RememberingProver(Prover):
         super().__init__(options, cache)
         self._keep: Final = keep
 
-    def results(
-        self, goals: Iterable[Goal], options: Options | None = None
-    ) -> Iterator[tuple[int, Result]]:
+    def results(self, goals: Iterable[Goal], options: Options | None = None) -> Iterator[tuple[int, Result]]:
         for number, result in super().results(goals, options):
             if isinstance(result.verdict, Proved):
                 self._keep(result.verdict.digest, result)

@@ -12,8 +12,18 @@ from urllib.parse import unquote
 from tlaverify.semantics.load import library_modules
 
 OWN_MODULES: Final = (
-    "Apalache", "BagsTheorems", "FiniteSetTheorems", "NaturalsInduction", "Option", "Quorum",
-    "QuorumTheorems", "SequenceTheorems", "Sets", "TLAPS", "Variants", "WellFoundedInduction",
+    "Apalache",
+    "BagsTheorems",
+    "FiniteSetTheorems",
+    "NaturalsInduction",
+    "Option",
+    "Quorum",
+    "QuorumTheorems",
+    "SequenceTheorems",
+    "Sets",
+    "TLAPS",
+    "Variants",
+    "WellFoundedInduction",
 )
 """Modules of the package library that neither TLC nor the community modules contain."""
 

@@ -156,8 +156,13 @@ class States:
         self._proofs: dict[str, _Proof] = {}
 
     def state(
-        self, snapshot: Snapshot, text: str, version: int, known: Known,
-        cited: Sequence[SelectedModule] = (), renamed: Renamed | None = None,
+        self,
+        snapshot: Snapshot,
+        text: str,
+        version: int,
+        known: Known,
+        cited: Sequence[SelectedModule] = (),
+        renamed: Renamed | None = None,
     ) -> ModuleState:
         """The present state.
 
@@ -177,7 +182,9 @@ class States:
                 open_ = dependency_graph.add(made.selected, absurd).open
                 theorems.append(_conditional(made.steps[name], open_))
         self._proofs = proofs
-        return ModuleState(snapshot.path, text, version, snapshot, snapshot.diagnostics, tuple(theorems))
+        return ModuleState(
+            snapshot.path, text, version, snapshot, problems=snapshot.diagnostics, theorems=tuple(theorems)
+        )
 
 
 def _proof(proof: TheoremSnapshot, known: Known, renamed: Renamed, before: _Proof | None) -> _Proof:
@@ -189,7 +196,16 @@ def _proof(proof: TheoremSnapshot, known: Known, renamed: Renamed, before: _Proo
         step = obligation.step
         if digest in renamed and digest not in known.results and digest not in known.running:
             digest, obligation = renamed[digest]
-        states.append(_state(proof.outline, step, obligation, digest, known, old.get(digest)))
+        states.append(
+            _state(
+                proof.outline,
+                step=step,
+                obligation=obligation,
+                digest=digest,
+                known=known,
+                before=old.get(digest),
+            )
+        )
         own.setdefault(step, []).append(states[-1])
     if before is not None and before.selected.outline is proof.outline and _same(before.states, states):
         return before
@@ -201,7 +217,9 @@ def _proof(proof: TheoremSnapshot, known: Known, renamed: Renamed, before: _Proo
 
 
 def _add_step(
-    steps: dict[str, StepState], outline: StepOutline, own: Mapping[str, list[ObligationState]],
+    steps: dict[str, StepState],
+    outline: StepOutline,
+    own: Mapping[str, list[ObligationState]],
     before: Mapping[str, StepState],
 ) -> StepState | None:
     """Add the state of a step and of all steps below it, unless there are no obligations."""
@@ -211,8 +229,10 @@ def _add_step(
     if not children and not obligations:
         return None
     old = before.get(outline.id)
-    if old is None or old.outline is not outline or not _same(
-        (*old.obligations, *old.children), (*obligations, *children)
+    if (
+        old is None
+        or old.outline is not outline
+        or not _same((*old.obligations, *old.children), (*obligations, *children))
     ):
         every = [*(o.status for o in obligations), *(c.status for c in children)]
         old = StepState(outline, max(every, key=_ORDER.index), obligations, children)
@@ -226,18 +246,26 @@ def _same(old: Sequence[object], new: Sequence[object]) -> bool:
 
 
 def _state(
-    theorem: StepOutline, step: str, obligation: Obligation, digest: str, known: Known,
+    theorem: StepOutline,
+    step: str,
+    obligation: Obligation,
+    digest: str,
+    known: Known,
     before: ObligationState | None,
 ) -> ObligationState:
     """The state of an obligation; the object ``before`` if nothing has changed."""
     found, running = known.results.get(digest), digest in known.running
     hints = known.missing.get(digest), known.lemmas.get(digest, ())
-    if before is not None and _same((before.obligation, before.result), (obligation, found)) and (
-        (before.status is EditorStatus.PROGRESS) == running and (before.missing, before.lemmas) == hints
+    if (
+        before is not None
+        and _same((before.obligation, before.result), (obligation, found))
+        and ((before.status is EditorStatus.PROGRESS) == running and (before.missing, before.lemmas) == hints)
     ):
         return before
     status = EditorStatus.PROGRESS if running else _status(theorem, step, obligation, found)
-    return ObligationState(obligation, status, digest, found, *hints, _judged(obligation, digest, found))
+    return ObligationState(
+        obligation, status, digest, found, *hints, judged=_judged(obligation, digest, found)
+    )
 
 
 def _judged(obligation: Obligation, digest: str, found: Result | None) -> Result | None:

@@ -56,9 +56,7 @@ class Caches:
         open_ = any(isinstance(r.verdict, Unknown) for rs in record.results.values() for r in rs)
         return None if open_ else record
 
-    def keep(
-        self, modules: Sequence[SelectedModule], results: Mapping[str, Result], finished: bool
-    ) -> None:
+    def keep(self, modules: Sequence[SelectedModule], results: Mapping[str, Result], finished: bool) -> None:
         """Store the results of a run: the time of each obligation, and the results of whole modules.
 
         finished  the run was not interrupted; only then were the modules checked for contradictory
@@ -101,9 +99,18 @@ def _record(module: SelectedModule, results: Mapping[str, Result]) -> ModuleReco
     groups = {t.outline.id: tuple(results[o.id] for o in t.obligations) for t in module.theorems}
     goals = {
         o.id: show(o.goal, names=o.names)
-        for t in module.theorems for o in t.obligations if not results[o.id].proved
+        for t in module.theorems
+        for o in t.obligations
+        if not results[o.id].proved
     }
-    return ModuleRecord(module.name, module.outlines, groups, module.warnings, goals, module.files)
+    return ModuleRecord(
+        module.name,
+        module.outlines,
+        results=groups,
+        diagnostics=module.warnings,
+        goals=goals,
+        files=module.files,
+    )
 
 
 def open_caches(folder: Path | None, options: Options) -> tuple[Caches | None, tuple[str, ...]]:
@@ -121,9 +128,7 @@ def open_caches(folder: Path | None, options: Options) -> tuple[Caches | None, t
     return Caches(cache, ModuleCache(cache, options)), tuple(cache.warnings)
 
 
-def recheck_modules(
-    modules: Sequence[SelectedModule], options: Options, caches: Caches
-) -> list[Diagnostic]:
+def recheck_modules(modules: Sequence[SelectedModule], options: Options, caches: Caches) -> list[Diagnostic]:
     """Prove a random share of the results in module records again (``--recheck``).
 
     The solvers are called for all of that share, so that both levels of the cache are checked.

@@ -69,8 +69,12 @@ class Certificate:
 
 
 def certify(
-    asked: Conjecture, module: ModuleInfo, statement: Term | Sequent, obligations: Sequence[Obligation],
-    standing: Standing, selected: SelectedModule,
+    asked: Conjecture,
+    module: ModuleInfo,
+    statement: Term | Sequent,
+    obligations: Sequence[Obligation],
+    standing: Standing,
+    selected: SelectedModule,
 ) -> Certificate:
     """Check a theorem of ``module`` whose ``obligations`` are all proved.
 
@@ -95,13 +99,19 @@ def certify_module(
         return Certificate("a step of the proof is not proved")
     module = proof.program.main
     selected = SelectedModule(
-        proof.path, module.name, (), module, proof.program, outlines=proof.outline, snapshot=proof,
+        proof.path,
+        module.name,
+        (),
+        module,
+        proof.program,
+        outlines=proof.outline,
+        snapshot=proof,
         roots=proof.roots,
     )
     standing = Standing(Project((selected,)), prover.options, prover.pool)
     for theorem in proof.theorems.values():  # ``obligations`` already includes all their citations
         standing.learn(selected, theorem.id, "" if theorem.obligations else "omitted")
-    return certify(asked, module, module.theorems[-1].statement, obligations, standing, selected)
+    return certify(asked, module, module.theorems[-1].statement, obligations, standing, selected=selected)
 
 
 class _Comparison:

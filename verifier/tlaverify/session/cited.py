@@ -84,7 +84,9 @@ class _Citations:
         others = (m for path, m in self._modules.items() if path not in selected and m.cited)
         clashes = (d for (_, path), user in used.items() for d in self._clashes(user, path))
         return replace(
-            self._project, modules=modules, cited=(*self._project.cited, *others),
+            self._project,
+            modules=modules,
+            cited=(*self._project.cited, *others),
             diagnostics=(*self._project.diagnostics, *clashes),
         )
 
@@ -122,7 +124,13 @@ class _Citations:
         if program is None:
             return None
         return SelectedModule(
-            path, program.main.name, (), program.main, program, roots=roots, outlines=snapshot.outline,
+            path,
+            program.main.name,
+            (),
+            program.main,
+            program,
+            roots=roots,
+            outlines=snapshot.outline,
             snapshot=snapshot,
         )
 

@@ -25,7 +25,13 @@ if TYPE_CHECKING:
 DISAGREE: Final = "solvers-disagree"
 
 _ENCODINGS: Final = (
-    "untyped", "typed-def", "typed-inl", "typed-inst", "untyped-split", "typed-split", "typed-sizes",
+    "untyped",
+    "typed-def",
+    "typed-inl",
+    "typed-inst",
+    "untyped-split",
+    "typed-split",
+    "typed-sizes",
 )
 """The encodings, starting with the one that differs most from the others."""
 
@@ -72,7 +78,9 @@ class _Proof:
 
 
 def confirm(
-    proved: Sequence[tuple[Obligation, Result]], options: Options, pool: WorkerPool | None = None,
+    proved: Sequence[tuple[Obligation, Result]],
+    options: Options,
+    pool: WorkerPool | None = None,
     cache: Cache | None = None,
 ) -> list[Confirmation]:
     """Try to confirm each of these proofs.  Returns one Confirmation for each, in the same order.
@@ -92,7 +100,12 @@ def confirm(
         if not chosen:
             return
         under = replace(
-            options, portfolio="confirm", refuter="", parts=False, fail_fast=False, encodings=None,
+            options,
+            portfolio="confirm",
+            refuter="",
+            parts=False,
+            fail_fast=False,
+            encodings=None,
             hints=False,
         )
         try:

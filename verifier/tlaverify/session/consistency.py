@@ -46,7 +46,10 @@ class Consistency:
 
 
 def check_consistency(
-    contexts: Sequence[Obligation], options: Options, pool: WorkerPool | None, work: Mapping[str, float],
+    contexts: Sequence[Obligation],
+    options: Options,
+    pool: WorkerPool | None,
+    work: Mapping[str, float],
     alone: Callable[[Obligation], Obligation | None] | None = None,
 ) -> dict[str, Consistency]:
     """Check each context (an obligation ``facts |- FALSE``) for consistency. Returns the results by id.
@@ -74,9 +77,10 @@ def check_consistency(
                 share.get(own.id, _MIN_SHARE), contradiction_budget_share(work.get(context.id, 0.0), options)
             )
     own_results = _full_search({o.id: o for o in assumed.values()}, share, options, pool)
-    cores = {name: contradictory_core(o, options, pool, share[name]) for name, o in {
-        o.id: o for o in assumed.values() if own_results[o.id].proved
-    }.items()}  # fmt: skip
+    cores = {
+        name: contradictory_core(o, options, pool, share[name])
+        for name, o in {o.id: o for o in assumed.values() if own_results[o.id].proved}.items()
+    }
     for name, own in assumed.items():
         if own.id in cores:
             out[name] = Consistency(cores[own.id])
@@ -92,8 +96,10 @@ def contradiction(what: str, place: Annotation, facts: Sequence[Hypothesis]) -> 
     marks = [Annotation(h.place, "assumed here") for h in facts if h.place not in (None, place.place)]
     names = " and ".join(dict.fromkeys(map(fact_label, facts)))
     return Diagnostic(
-        CONTRADICTORY, f"the assumptions of {what} contradict one another, so they prove anything",
-        (place, *marks), notes=(f"{names} {_cannot(len(facts))}",),
+        CONTRADICTORY,
+        f"the assumptions of {what} contradict one another, so they prove anything",
+        (place, *marks),
+        notes=(f"{names} {_cannot(len(facts))}",),
         hints=("such a proof is worth nothing: make the assumptions satisfiable",),
     )
 
@@ -104,8 +110,10 @@ def possibly_vacuous(place: Annotation | None, facts: Sequence[Hypothesis]) -> D
     names = " and ".join(dict.fromkeys(map(fact_label, facts)))
     hold = "holds" if len(facts) == 1 else "hold"
     return Diagnostic(
-        UNDECIDED, f"no constants were found for which {names} {hold}",
-        tuple(marks) or (() if place is None else (place,)), severity="warning",
+        UNDECIDED,
+        f"no constants were found for which {names} {hold}",
+        tuple(marks) or (() if place is None else (place,)),
+        severity="warning",
         notes=("no contradiction was found either; if no such constants exist, the proof is worthless",),
     )
 

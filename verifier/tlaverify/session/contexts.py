@@ -37,7 +37,10 @@ _CACHE_KIND: Final = "grounds"
 
 
 def with_consistency(
-    batch: Sequence[SelectedModule], results: Sequence[Result], options: Options, pool: WorkerPool | None,
+    batch: Sequence[SelectedModule],
+    results: Sequence[Result],
+    options: Options,
+    pool: WorkerPool | None,
     caches: Caches | None = None,
 ) -> list[SelectedModule]:
     """The modules, with the contradictory assumptions of their theorems, and diagnostics about them.
@@ -56,7 +59,8 @@ def with_consistency(
             continue
         hardest = {
             contexts[t.outline.id].id: max((work.get(name, 0.0) for name in t.ids), default=0.0)
-            for t in module.known if t.outline.id in contexts
+            for t in module.known
+            if t.outline.id in contexts
         }
         depths = {name: contradiction_budget_share(most, options) for name, most in hardest.items()}
         consistency = _cached_results(module, [*contexts.values()], memory, depths)
@@ -83,14 +87,19 @@ def known_contradictions(module: SelectedModule, memory: ModuleCache) -> dict[st
     contexts = dict(_contexts(module))
     consistency = _cached_results(module, [*contexts.values()], memory, {})
     return {
-        name: _cited(c, consistency[c.id]) for name, c in contexts.items()
+        name: _cited(c, consistency[c.id])
+        for name, c in contexts.items()
         if c.id in consistency and consistency[c.id].contradictory
     }
 
 
 def consistency_of_proof(
-    info: ModuleInfo, theorem: TheoremUnit, obligations: Sequence[Obligation], results: Sequence[Result],
-    options: Options, pool: WorkerPool | None,
+    info: ModuleInfo,
+    theorem: TheoremUnit,
+    obligations: Sequence[Obligation],
+    results: Sequence[Result],
+    options: Options,
+    pool: WorkerPool | None,
 ) -> tuple[Consistency, Diagnostic | None]:
     """Check the assumptions of one completely proved proof; the diagnostic reports a problem.
 
@@ -107,7 +116,9 @@ def consistency_of_proof(
 
 
 def _cached_results(
-    module: SelectedModule, contexts: Sequence[Obligation], memory: ModuleCache | None,
+    module: SelectedModule,
+    contexts: Sequence[Obligation],
+    memory: ModuleCache | None,
     depths: Mapping[str, float],
 ) -> dict[str, Consistency]:
     """Look up the cached results for these contexts, by id.
@@ -167,7 +178,8 @@ def contradictory_steps(
     results = ask_quickly(list(contexts.values()), options, pool)
     return {
         name: contradiction(name, Annotation(context.place), contradictory_core(context, options, pool))
-        for name, context in contexts.items() if results[context.id].proved
+        for name, context in contexts.items()
+        if results[context.id].proved
     }
 
 
@@ -233,7 +245,10 @@ def _diagnostic(context: Obligation, consistency: Consistency) -> Diagnostic | N
         return replace(possibly_vacuous(place, consistency.undecided), severity="note")
     if consistency.cut_short:
         return Diagnostic(
-            UNDECIDED, f"it is not known whether the assumptions of {name} contradict one another",
-            (place,), severity="note", notes=(f"the search was cut short: {consistency.cut_short}",),
+            UNDECIDED,
+            f"it is not known whether the assumptions of {name} contradict one another",
+            (place,),
+            severity="note",
+            notes=(f"the search was cut short: {consistency.cut_short}",),
         )
     return None

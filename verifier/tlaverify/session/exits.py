@@ -47,8 +47,13 @@ def first_of(codes: Iterable[Exit]) -> Exit:
 
 
 def exit_for(
-    project: Project, *, nothing: bool, failed: bool = False, incomplete: bool = False,
-    internal: bool = False, interrupted: bool = False,
+    project: Project,
+    *,
+    nothing: bool,
+    failed: bool = False,
+    incomplete: bool = False,
+    internal: bool = False,
+    interrupted: bool = False,
 ) -> Exit:
     """The exit code for the results of the selected steps; it is never 0 if nothing was checked.
 

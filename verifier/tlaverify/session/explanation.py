@@ -123,7 +123,8 @@ class Explainer:
         from tlaverify.session.contexts import contradictory_steps
 
         return [
-            name for m in self._project.modules
+            name
+            for m in self._project.modules
             for name in contradictory_steps(
                 m, [o for t in m.theorems for o in t.obligations], self._options, self._pool
             )
@@ -136,11 +137,15 @@ class Explainer:
 
         by_id = {r.id: r for r in results}
         modules = tuple(
-            replace(m, theorems=tuple(
-                replace(t, obligations=(), results=tuple(by_id[name] for name in t.ids)) for t in m.theorems
-            ))
+            replace(
+                m,
+                theorems=tuple(
+                    replace(t, obligations=(), results=tuple(by_id[name] for name in t.ids))
+                    for t in m.theorems
+                ),
+            )
             for m in self._project.modules
-        )  # fmt: skip
+        )
         project = add_cited(replace(self._project, modules=modules))
         return run_project(project, replace(self._options, refuter=REFUTER), self._pool)
 

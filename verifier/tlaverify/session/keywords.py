@@ -63,4 +63,3 @@ def _one(tokens: list[str]) -> tuple[Test, list[str]]:
         raise ValueError(f"unexpected {head!r}")
     word = head.lower()
     return (lambda name: word in name.lower()), rest
-

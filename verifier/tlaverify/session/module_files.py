@@ -34,9 +34,10 @@ def edited(before: bytes, text: str) -> bytes:
     matcher = SequenceMatcher(None, [line for line, _ in old], [line for line, _ in new], False)
     for kind, first, last, start, stop in matcher.get_opcodes():
         if kind == "equal":
-            out += (line + (end if following else "") for (line, end), (_, following) in zip(
-                old[first:last], new[start:stop], strict=True
-            ))  # fmt: skip
+            out += (
+                line + (end if following else "")
+                for (line, end), (_, following) in zip(old[first:last], new[start:stop], strict=True)
+            )
         else:
             out += (line + (usual if end else "") for line, end in new[start:stop])
     return mark + "".join(out).encode("utf-8")

@@ -182,7 +182,9 @@ def open_project(
 
 
 def open_files(
-    files: ModuleFiles, test: Callable[[str], bool] | None = None, find: Find | None = None,
+    files: ModuleFiles,
+    test: Callable[[str], bool] | None = None,
+    find: Find | None = None,
     workspace: Workspace | None = None,
 ) -> Project:
     """Read the selected parts of the files.
@@ -248,9 +250,14 @@ class _Opener:
                 left_out = tuple(r.step for r in results if r.id not in chosen)
                 theorems.append(SelectedTheorem(outline, (), left_out, kept))
         return SelectedModule(
-            file.path, record.name, tuple(theorems), record=record, roots=tuple(file.roots),
-            outlines=record.outlines, whole=len(chosen) == len(names),
-        )  # fmt: skip
+            file.path,
+            record.name,
+            tuple(theorems),
+            record=record,
+            roots=tuple(file.roots),
+            outlines=record.outlines,
+            whole=len(chosen) == len(names),
+        )
 
     def _report(self, diagnostics: Iterable[Diagnostic]) -> None:
         """Add new diagnostics. Skip duplicates, which arise when modules extend one another."""
@@ -277,10 +284,17 @@ class _Opener:
                 left_out = tuple(o.step for o in obligations if o.id not in chosen)
                 theorems.append(SelectedTheorem(snapshot.theorems[name].outline, kept, left_out))
         return SelectedModule(
-            file.path, program.main.name, tuple(theorems), program.main, program, roots=tuple(file.roots),
-            outlines=snapshot.outline, warnings=snapshot.warnings, whole=len(chosen) == len(names),
+            file.path,
+            program.main.name,
+            tuple(theorems),
+            program.main,
+            program,
+            roots=tuple(file.roots),
+            outlines=snapshot.outline,
+            warnings=snapshot.warnings,
+            whole=len(chosen) == len(names),
             snapshot=snapshot,
-        )  # fmt: skip
+        )
 
     def _chosen(
         self, file: ModuleFile, outlines: Sequence[StepOutline], names: Sequence[str]

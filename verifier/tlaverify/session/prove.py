@@ -48,9 +48,7 @@ class Prover:
         if self._own:
             self.pool.close()
 
-    def results(
-        self, goals: Iterable[Goal], options: Options | None = None
-    ) -> Iterator[tuple[int, Result]]:
+    def results(self, goals: Iterable[Goal], options: Options | None = None) -> Iterator[tuple[int, Result]]:
         """Yield each goal's index (from 0) and result as soon as it is known.
 
         ``goals`` is read only when a worker is free.  The result of a cancelled goal is ``Unknown``.

@@ -53,8 +53,13 @@ def usage_problems() -> Iterator[None]:
 
 
 def run_project(
-    project: Project, options: Options, pool: WorkerPool, caches: Caches | None = None,
-    observer: Observer | None = None, started: float | None = None, known: Mapping[str, Result] | None = None,
+    project: Project,
+    options: Options,
+    pool: WorkerPool,
+    caches: Caches | None = None,
+    observer: Observer | None = None,
+    started: float | None = None,
+    known: Mapping[str, Result] | None = None,
 ) -> Run:
     """Prove the selected obligations, and those of the theorems that they depend on.
 
@@ -79,7 +84,7 @@ def run_project(
             if options.fail_fast and not halted and not all(r.proved for r in results):
                 halted = STOPPED
             before = time.perf_counter() - started
-            found, halted = _run(batch, options, show, caches, pool, halted, known or {})
+            found, halted = _run(batch, options, show, caches, pool, halted=halted, known=known or {})
         results += (_shifted(r, before) for r in found)
         cache_errors: list[Diagnostic] = []
         if caches is not None:
@@ -144,7 +149,9 @@ def _run(
         caches.outcomes.close()  # the workers open it again
     with usage_problems():
         asked = [o for o in obligations if o.id not in cached]
-        outcome = run_obligations(asked, options, show, outcomes, expected, pool)
+        outcome = run_obligations(
+            asked, options=options, on_result=show, cache=outcomes, expected=expected, pool=pool
+        )
     halted = STOPPED if outcome.stopped else ""
     if outcome.interrupted:
         halted = INTERRUPTED

@@ -108,7 +108,12 @@ class Snapshot:
 def warnings_of(program: Program) -> tuple[Diagnostic, ...]:
     """The warnings about the text of the program's main module."""
     checks = (
-        two_readings, guessed_values, tlc_differences, odd_fields, clashing_definitions, stale_translations
+        two_readings,
+        guessed_values,
+        tlc_differences,
+        odd_fields,
+        clashing_definitions,
+        stale_translations,
     )
     return deeply(lambda: (*program.unread, *(d for check in checks for d in check(program))))
 

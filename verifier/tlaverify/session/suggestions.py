@@ -8,8 +8,17 @@ from __future__ import annotations
 import shlex
 
 __all__ = [
-    "check_fact", "explain_failure", "explain_in_full", "find_proof", "find_smaller_steps", "infer_lemmas",
-    "infer_property", "new_module", "repair_proofs", "show_behaviour", "write_ledgers",
+    "check_fact",
+    "explain_failure",
+    "explain_in_full",
+    "find_proof",
+    "find_smaller_steps",
+    "infer_lemmas",
+    "infer_property",
+    "new_module",
+    "repair_proofs",
+    "show_behaviour",
+    "write_ledgers",
 ]
 
 

@@ -40,7 +40,10 @@ class CommandEngine:
             return self._driver.version or "unknown"
         try:
             done = subprocess.run(
-                self._driver.version_command, stdin=subprocess.DEVNULL, capture_output=True, timeout=20,
+                self._driver.version_command,
+                stdin=subprocess.DEVNULL,
+                capture_output=True,
+                timeout=20,
                 check=True,
             )
         except (OSError, subprocess.SubprocessError):
@@ -126,4 +129,6 @@ class CommandEngine:
         if code != 0:
             return error(self._driver, version, f"answered {output} but ended with code {code}", seconds)
         reason = "no reason given" if answer is Answer.UNKNOWN else ""
-        return Outcome(answer, self._driver.name, version, reason, 0, seconds)
+        return Outcome(
+            answer, solver=self._driver.name, version=version, reason=reason, resources=0, seconds=seconds
+        )

@@ -17,11 +17,24 @@ from tlaverify.solvers.request import (
     why_invalid,
 )
 
-_ALLOWED = frozenset({
-    "set-logic", "set-option", "set-info", "assert", "declare-const", "declare-fun", "declare-sort",
-    "declare-datatype", "declare-datatypes", "define-const", "define-fun", "define-fun-rec",
-    "define-funs-rec", "define-sort",
-})
+_ALLOWED = frozenset(
+    {
+        "set-logic",
+        "set-option",
+        "set-info",
+        "assert",
+        "declare-const",
+        "declare-fun",
+        "declare-sort",
+        "declare-datatype",
+        "declare-datatypes",
+        "define-const",
+        "define-fun",
+        "define-fun-rec",
+        "define-funs-rec",
+        "define-sort",
+    }
+)
 
 
 class Cvc5Engine:
@@ -84,8 +97,16 @@ class Cvc5Engine:
         elif answer is Answer.UNSAT and request.core:
             core = names_of(self._execute(solver, parser, "(get-unsat-core)"))
         return Outcome(
-            answer, self._driver.name, self.version, reason, resources, seconds, model, core,
-            text_digest(request.text), cause,
+            answer,
+            solver=self._driver.name,
+            version=self.version,
+            reason=reason,
+            resources=resources,
+            seconds=seconds,
+            model=model,
+            core=core,
+            asked=text_digest(request.text),
+            cause=cause,
         )
 
     def _execute(self, solver: object, parser: Any, command: str) -> str:

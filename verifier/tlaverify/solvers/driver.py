@@ -40,10 +40,20 @@ Engine = Literal["z3", "cvc5", "command"]
 _DRIVERS = Path(__file__).with_name("drivers")
 _ENGINES = ("z3", "cvc5", "command")
 _MEANINGS = (Cause.BUDGET, Cause.MEMORY, Cause.TIMEOUT, Cause.INCOMPLETE)
-_KEYS = frozenset({
-    "name", "engine", "units_per_second", "command", "version_command", "version", "options", "seed",
-    "answers", "reasons",
-})
+_KEYS = frozenset(
+    {
+        "name",
+        "engine",
+        "units_per_second",
+        "command",
+        "version_command",
+        "version",
+        "options",
+        "seed",
+        "answers",
+        "reasons",
+    }
+)
 
 
 class DriverError(ValueError):
@@ -67,7 +77,9 @@ class Driver:
     options: tuple[tuple[str, OptionValue], ...] = ()
     seed_options: tuple[str, ...] = ()
     answers: tuple[tuple[str, Answer], ...] = (
-        ("unsat", Answer.UNSAT), ("sat", Answer.SAT), ("unknown", Answer.UNKNOWN),
+        ("unsat", Answer.UNSAT),
+        ("sat", Answer.SAT),
+        ("unknown", Answer.UNKNOWN),
     )
     reasons: tuple[tuple[str, Cause], ...] = field(default=())
     library: str = ""
@@ -134,7 +146,7 @@ def _build(data: Mapping[str, Any]) -> Driver:
         raise ValueError("units_per_second must be a positive integer")
     command = _strings(data.get("command", []))
     if (engine == "command") != bool(command):
-        raise ValueError("engine \"command\" needs a command, and no other engine has one")
+        raise ValueError('engine "command" needs a command, and no other engine has one')
     answers = data.get("answers", {"unsat": "unsat", "sat": "sat", "unknown": "unknown"})
     reasons = data.get("reasons", [])
     for reason in reasons:

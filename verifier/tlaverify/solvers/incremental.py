@@ -68,7 +68,10 @@ class IncrementalSolver:
     """
 
     def __init__(
-        self, budget: int, logic: str = "ALL", options: Mapping[str, OptionValue] | None = None,
+        self,
+        budget: int,
+        logic: str = "ALL",
+        options: Mapping[str, OptionValue] | None = None,
         where: Open = LocalContext,
     ) -> None:
         self._context: Final = where()

@@ -92,8 +92,10 @@ class _Worker:
         self.number: Final = number
         self.connection: Final[Connection] = ours
         self.process: Final = context.Process(
-            target=serve, args=(theirs, factory, settings, memory, None if forked else dict(os.environ)),
-            name=f"tlaverify-{number}", daemon=True,
+            target=serve,
+            args=(theirs, factory, settings, memory, None if forked else dict(os.environ)),
+            name=f"tlaverify-{number}",
+            daemon=True,
         )
         with _without_main_module(), _interrupts_blocked(tracked=not forked):
             self.process.start()

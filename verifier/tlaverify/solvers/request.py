@@ -47,8 +47,19 @@ def request_key(request: Request, driver: Driver, version: str) -> str:
     what a text means for the obligation is decided again each time, from the query (``kernel.exact``).
     """
     parts = [
-        2, text_digest(request.text), driver.name, driver.engine, version, driver.command, driver.options,
-        driver.seed_options, request.options, request.seed, request.budget, request.memory, request.model,
+        2,
+        text_digest(request.text),
+        driver.name,
+        driver.engine,
+        version,
+        driver.command,
+        driver.options,
+        driver.seed_options,
+        request.options,
+        request.seed,
+        request.budget,
+        request.memory,
+        request.model,
         request.core,
     ]
     return hashlib.sha256(json.dumps(parts, ensure_ascii=True).encode()).hexdigest()
@@ -109,7 +120,13 @@ def reason_text(cause: Cause, detail: str = "") -> str:
 def unknown(driver: Driver, version: str, cause: Cause, detail: str = "", seconds: float = 0.0) -> Outcome:
     """The Outcome of a query that was interrupted."""
     return Outcome(
-        Answer.UNKNOWN, driver.name, version, reason_text(cause, detail), 0, seconds, cause=cause
+        answer=Answer.UNKNOWN,
+        solver=driver.name,
+        version=version,
+        reason=reason_text(cause, detail),
+        resources=0,
+        seconds=seconds,
+        cause=cause,
     )
 
 
@@ -118,7 +135,15 @@ def error(
 ) -> Outcome:
     """The Outcome after an error.  It keeps the first line of ``reason``, up to 300 characters."""
     first = reason.strip().splitlines()[0] if reason.strip() else "no output"
-    return Outcome(Answer.ERROR, driver.name, version, first[:300], 0, seconds, cause=cause)
+    return Outcome(
+        answer=Answer.ERROR,
+        solver=driver.name,
+        version=version,
+        reason=first[:300],
+        resources=0,
+        seconds=seconds,
+        cause=cause,
+    )
 
 
 def refused(driver: Driver, version: str, output: str, seconds: float = 0.0) -> Outcome:

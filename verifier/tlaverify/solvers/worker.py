@@ -77,7 +77,10 @@ def resolve(name: str) -> Callable[..., object]:
 
 
 def serve(
-    connection: Connection, factory: str, settings: bytes, memory: int,
+    connection: Connection,
+    factory: str,
+    settings: bytes,
+    memory: int,
     environment: Mapping[str, str] | None = None,
 ) -> None:
     """Handle messages from ``connection`` until it is closed.  Runs in the child process.

@@ -125,8 +125,16 @@ class Z3Engine:
         elif answer is Answer.UNSAT and request.core:
             core = names_of(context.execute("(get-unsat-core)"))
         return Outcome(
-            answer, self._driver.name, self.version, reason, resources, seconds, model, core,
-            text_digest(request.text), cause,
+            answer,
+            solver=self._driver.name,
+            version=self.version,
+            reason=reason,
+            resources=resources,
+            seconds=seconds,
+            model=model,
+            core=core,
+            asked=text_digest(request.text),
+            cause=cause,
         )
 
     def _prefix(self, request: Request) -> str:

@@ -64,11 +64,11 @@ def figures(tried: ObligationTrials, solver: str) -> Figures:
     ]
     return Figures(
         tried,
-        counted(len(trials) - len(tried.failed), len(trials)) if tried.whole else _part(tried),
-        inferred(counts),
-        tuple(Counter(t.by for t in own if t.solved).most_common()),
-        Spread(min(units), round(median(units)), max(units)),
-        max((t.share for t in own), default=0.0),
+        category=counted(len(trials) - len(tried.failed), len(trials)) if tried.whole else _part(tried),
+        inferred=inferred(counts),
+        passes=tuple(Counter(t.by for t in own if t.solved).most_common()),
+        spread=Spread(min(units), round(median(units)), max(units)),
+        share=max((t.share for t in own), default=0.0),
     )
 
 
@@ -196,5 +196,3 @@ def _short(units: int) -> str:
         if units >= size:
             return f"{units / size:.3g}{name}" if units < 1000 * size else f"{units // size}{name}"
     return str(units)
-
-

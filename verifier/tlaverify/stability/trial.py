@@ -127,7 +127,7 @@ def trial_of(variant: Variant, report: Report) -> Trial:
     solved = report.verdict == _SOLVED or isinstance(report.verdict, Proved)
     by = report.attempts[-1].name if solved and report.attempts else ""
     error = report.verdict.reason if isinstance(report.verdict, Error) else ""
-    return Trial(variant, solved, by, tuple(sorted(units.items())), share, error)
+    return Trial(variant, solved, by, units=tuple(sorted(units.items())), share=share, error=error)
 
 
 class _Queries:

@@ -77,8 +77,14 @@ def _install(wanted: str, home: Path) -> None:
     except subprocess.CalledProcessError as problem:
         raise VersionProblem(f"cannot make a virtual environment with pip: {problem}") from None
     words = [
-        _python(home), "-m", "pip", "install", "--quiet", "--disable-pip-version-check",
-        "--only-binary=:all:", f"z3-solver=={wanted}.*" if wanted.count(".") < 3 else f"z3-solver=={wanted}",
+        _python(home),
+        "-m",
+        "pip",
+        "install",
+        "--quiet",
+        "--disable-pip-version-check",
+        "--only-binary=:all:",
+        f"z3-solver=={wanted}.*" if wanted.count(".") < 3 else f"z3-solver=={wanted}",
     ]
     done = _run(words)
     if done.returncode:

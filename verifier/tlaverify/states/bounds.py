@@ -28,8 +28,12 @@ class StateBounds:
 
     @staticmethod
     def of(
-        count: int, constants: Mapping[Symbol, Value], least: int = 0, written: Iterable[int] = (),
-        longest: int = 0, width: int = _UNLIMITED_WIDTH,
+        count: int,
+        constants: Mapping[Symbol, Value],
+        least: int = 0,
+        written: Iterable[int] = (),
+        longest: int = 0,
+        width: int = _UNLIMITED_WIDTH,
     ) -> StateBounds:
         """Bounds with ``count`` natural numbers, or more if the constants contain larger ones.
 

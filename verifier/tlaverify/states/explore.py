@@ -45,8 +45,11 @@ class Reached:
 
 
 def explore(
-    instance: Instance, limit: int, keep: Callable[[State], bool] | None = None,
-    until: Callable[[State], bool] | None = None, allow: Callable[[State, State], bool] | None = None,
+    instance: Instance,
+    limit: int,
+    keep: Callable[[State], bool] | None = None,
+    until: Callable[[State], bool] | None = None,
+    allow: Callable[[State, State], bool] | None = None,
 ) -> Reached:
     """The reachable states, at most ``limit``.
 

@@ -31,8 +31,16 @@ from tlaverify.states.problems import MIXED, AssertionFailed, Fault, NotExplored
 from tlaverify.systems.system import Action, TransitionSystem
 
 FAILURES = (
-    Unlisted, KeyError, IndexError, TypeError, ValueError, AttributeError, ArithmeticError, RecursionError,
-    MemoryError, NameError,
+    Unlisted,
+    KeyError,
+    IndexError,
+    TypeError,
+    ValueError,
+    AttributeError,
+    ArithmeticError,
+    RecursionError,
+    MemoryError,
+    NameError,
 )
 """Exceptions that generated code raises for an undefined value or an untranslatable definition."""
 _TLC_ERRORS = (NoValue, KeyError)
@@ -56,9 +64,15 @@ class Instance:
     """
 
     def __init__(
-        self, system: TransitionSystem, constants: Mapping[Symbol, Value],
-        replaced: Mapping[Symbol, Definition] | None = None, reach: Reach | None = None,
-        names: Iterable[str] = (), in_order: bool = False, *, like_tlc: bool = False,
+        self,
+        system: TransitionSystem,
+        constants: Mapping[Symbol, Value],
+        replaced: Mapping[Symbol, Definition] | None = None,
+        reach: Reach | None = None,
+        names: Iterable[str] = (),
+        in_order: bool = False,
+        *,
+        like_tlc: bool = False,
     ) -> None:
         self.system = system
         self.in_order = in_order
@@ -88,7 +102,7 @@ class Instance:
         replaced = {s: d for s, d in self.replaced.items() if s.kind is Kind.CONSTANT}
         if len(constants) == len(self.constants) and len(replaced) == len(self.replaced):
             return self
-        return Instance(self.system, constants, replaced, self.reach, self.names, self.in_order)
+        return Instance(self.system, constants, replaced, self.reach, self.names, in_order=self.in_order)
 
     @property
     def relied(self) -> tuple[str, ...]:
@@ -225,8 +239,11 @@ class Instance:
         )
 
     def explore(
-        self, limit: int, keep: Callable[[State], bool] | None = None,
-        until: Callable[[State], bool] | None = None, allow: Callable[[State, State], bool] | None = None,
+        self,
+        limit: int,
+        keep: Callable[[State], bool] | None = None,
+        until: Callable[[State], bool] | None = None,
+        allow: Callable[[State, State], bool] | None = None,
     ) -> Reached:
         """The reachable states, at most ``limit``; see ``explore.explore``."""
         return explore(self, limit, keep, until, allow)
@@ -280,6 +297,7 @@ class Instance:
 
     def members(self, term: Term, params: Sequence[Symbol] = ()) -> Callable[..., Sequence[Value]]:
         """Like ``function``, but return a set's elements in order. ``reach`` bounds an infinite set."""
+
         def write(term: Term, here: CodeScope) -> str:
             return f"reached({self._writer.raw(term, here)})"
 

@@ -60,8 +60,10 @@ def representatives(
         if isinstance(values, frozenset):
             left.remove(bound)
             rows = [
-                ({**given, bound.symbol: value}, finer) for given, free in rows
-                for value in ORDER.sorted(values) if (finer := _stabiliser(value, free)) is not None
+                ({**given, bound.symbol: value}, finer)
+                for given, free in rows
+                for value in ORDER.sorted(values)
+                if (finer := _stabiliser(value, free)) is not None
             ]
     rest = replace(action, parameters=tuple(left)).closed
     return [(rest, given) for given, _ in rows]

@@ -93,10 +93,10 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
         raise _error(
             source,
             view,
-            0,
-            0,
-            "this file has no module",
-            "a module starts with a line such as ---- MODULE Name ---- and ends with ====",
+            start=0,
+            end=0,
+            message="this file has no module",
+            hint="a module starts with a line such as ---- MODULE Name ---- and ends with ====",
         )
     pieces = [_NOT_NEWLINE.sub(" ", text[: header.start()])]
     pragmas: list[Pragma] = []
@@ -109,10 +109,10 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
             raise _error(
                 source,
                 view,
-                last - 1,
-                last,
-                "the module does not end",
-                "a module ends with a line ====",
+                start=last - 1,
+                end=last,
+                message="the module does not end",
+                hint="a module ends with a line ====",
             )
         start, end = match.span()
         kind = match.lastgroup
@@ -125,8 +125,8 @@ def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -
                 view,
                 start,
                 end,
-                "this string does not end on its line",
-                'a string is written "..." on one line; a quote inside it is \\"',
+                message="this string does not end on its line",
+                hint='a string is written "..." on one line; a quote inside it is \\"',
             )
             if unended is None:
                 raise problem
@@ -192,9 +192,9 @@ def _block_end(source: Source, view: Blanked, text: str, start: int) -> int:
         source,
         view,
         start,
-        start + 2,
-        "this comment does not end",
-        "comments (* ... *) nest: each (* needs its own *)",
+        end=start + 2,
+        message="this comment does not end",
+        hint="comments (* ... *) nest: each (* needs its own *)",
     )
 
 

@@ -68,7 +68,7 @@ class Moved(Blanked):
         """The text ``whole`` with insertions."""
         text = inserted.apply(whole.text)
         starts = (0, *(match.end() for match in re.finditer(r"\n", text)))
-        return cls(text, whole.pragmas, starts, whole.tabs, inserted, whole)
+        return cls(text, whole.pragmas, starts, whole.tabs, inserted, whole=whole)
 
     def position(self, offset: int) -> tuple[int, int]:
         """Line and column, from 1, in the source."""

@@ -85,7 +85,10 @@ def _check_proofs(source: Source, blanked: Blanked) -> None:
 
 
 def _error(
-    source: Source, blanked: Blanked, at: int, message: str,
+    source: Source,
+    blanked: Blanked,
+    at: int,
+    message: str,
     hint: str = "give parts of it a name of their own with a definition or a lemma",
 ) -> DiagnosticError:
     return error_at("nesting", message, source.place(blanked.span(at, at + 1)), hints=(hint,))

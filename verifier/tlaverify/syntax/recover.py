@@ -121,8 +121,13 @@ def _marked(module: ast.Module, broken: Sequence[tuple[_Broken, ast.Span]]) -> a
         elif isinstance(unit, ast.Theorem) and inside:
             span = inside[0][1]
             proof = ast.Unreadable(
-                span=replace(unit.span, line=unit.span.end_line, column=unit.span.end_column,
-                             end_line=span.end_line, end_column=span.end_column)
+                span=replace(
+                    unit.span,
+                    line=unit.span.end_line,
+                    column=unit.span.end_column,
+                    end_line=span.end_line,
+                    end_column=span.end_column,
+                )
             )
             unit = replace(unit, proof=proof, span=span)
         units.append(unit)

@@ -36,8 +36,13 @@ _UNITS: Final = _THEOREMS | {"AXIOM", "ASSUMPTION", "CONSTANTS", "VARIABLES", "L
 _ASSUMING: Final = _THEOREMS | {"==", "≜", "SUFFICES", "ASSUME", "PROVE", "NEW", "BY", ",", "(", ":", "]"}
 _DEFINING: Final = frozenset({"==", "≜", "DEFINE", "LET"})
 _IN_PROOFS: Final = {
-    "ASSUME": _ASSUMING, "CONSTANT": _ASSUMING, "VARIABLE": _ASSUMING, "USE": frozenset({"PROOF"}),
-    "HIDE": frozenset({"PROOF"}), "INSTANCE": _DEFINING, "RECURSIVE": _DEFINING,
+    "ASSUME": _ASSUMING,
+    "CONSTANT": _ASSUMING,
+    "VARIABLE": _ASSUMING,
+    "USE": frozenset({"PROOF"}),
+    "HIDE": frozenset({"PROOF"}),
+    "INSTANCE": _DEFINING,
+    "RECURSIVE": _DEFINING,
 }
 """Words that begin a unit of a module, but may also follow a step name or each other in a proof."""
 

@@ -59,10 +59,12 @@ def read_source(path: str | Path) -> Source:
         line = before.count("\n") + 1
         column = len(before) - (before.rfind("\n") + 1) + 1
         raise error_at(
-            "not-utf8", f"{shown} is not UTF-8: byte 0x{data[error.start]:02x}",
-            Place(shown, line, column, line, column + 1), "this byte",
+            "not-utf8",
+            f"{shown} is not UTF-8: byte 0x{data[error.start]:02x}",
+            Place(shown, line, column, line, column + 1),
+            "this byte",
             ("save the module as UTF-8 (plain ASCII is UTF-8 too)",),
-        ) from None  # fmt: skip
+        ) from None
     return source_of(path, text, digest)
 
 

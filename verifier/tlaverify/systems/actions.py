@@ -40,7 +40,9 @@ def actions_of(module: ModuleInfo, relation: Term, place: Place) -> tuple[Action
 
 
 def disjuncts(
-    relation: Term, definitions: Mapping[Symbol, Definition], place: Place,
+    relation: Term,
+    definitions: Mapping[Symbol, Definition],
+    place: Place,
     place_of: Callable[[Term, Symbol], Place | None] = lambda term, inside: None,
 ) -> tuple[Action, ...]:
     """Like ``actions_of``, but only ``definitions`` may be expanded.
@@ -76,7 +78,9 @@ def is_about_one_action(formula: Term, system: TransitionSystem) -> bool:
 
 class _Splitter:
     def __init__(
-        self, definitions: Mapping[Symbol, Definition], place: Place,
+        self,
+        definitions: Mapping[Symbol, Definition],
+        place: Place,
         place_of: Callable[[Term, Symbol], Place | None],
     ) -> None:
         self._definitions = definitions

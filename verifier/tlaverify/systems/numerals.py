@@ -14,8 +14,11 @@ def numerals_in(system: TransitionSystem, texts: Iterable[Term]) -> list[Num]:
     """Collect the numerals in the texts, except those used only as summands or tuple indices."""
     found: dict[Num, None] = {}
     for text in texts:
-        bodies = [system.definitions[s].body for s in symbols_in(text, system.definitions) if s in
-        system.definitions]
+        bodies = [
+            system.definitions[s].body
+            for s in symbols_in(text, system.definitions)
+            if s in system.definitions
+        ]
         for term in (t for whole in (text, *bodies) for t in subterms(whole)):
             if isinstance(term, Apply) and term.op.name not in ("+", "-", "APPLY"):
                 found.update(dict.fromkeys(a for a in term.args if isinstance(a, Num)))

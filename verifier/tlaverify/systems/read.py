@@ -99,7 +99,11 @@ def with_replacements(system: TransitionSystem, replaced: Mapping[Symbol, Defini
     scope = replace(system.module.scope, definitions=Table(({**system.definitions, **replaced},)))
     split = _read(replace(system.module, scope=scope), system.name, system.specification, system.place)
     return replace(
-        system, init=split.init, next=split.next, subscript=split.subscript, fairness=split.fairness,
+        system,
+        init=split.init,
+        next=split.next,
+        subscript=split.subscript,
+        fairness=split.fairness,
         actions=split.actions,
     )
 
@@ -288,6 +292,14 @@ def _system(module: ModuleInfo, name: str, whole: Term, parts: _Parts, place: Pl
     init = parts.init[0] if len(parts.init) == 1 else builtin("/\\", *parts.init)
     actions = actions_of(module, relation, place)
     return TransitionSystem(
-        name, module, init, relation, subscript, tuple(parts.fairness), actions, _assumptions(module), place,
-        whole,
+        name,
+        module,
+        init,
+        next=relation,
+        subscript=subscript,
+        fairness=tuple(parts.fairness),
+        actions=actions,
+        assumptions=_assumptions(module),
+        place=place,
+        specification=whole,
     )

@@ -13,7 +13,7 @@ from tlaverify.semantics.unfold import CannotUnfold, without_let
 def unfold_head(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
     """Expand definitions and LETs at the top of the term until a built-in operator is reached.
 
-        Spec   becomes   Init /\\ [][Next]_vars
+    Spec   becomes   Init /\\ [][Next]_vars
     """
     while True:
         if isinstance(term, Let):

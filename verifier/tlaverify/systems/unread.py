@@ -68,11 +68,16 @@ class _Eraser:
                 self._definitions[symbol] = replace(known, body=self._in_action(known.body))
         init = self._in_init(system.init)
         module = replace(
-            system.module, scope=replace(system.module.scope, definitions=Table((self._definitions,))),
+            system.module,
+            scope=replace(system.module.scope, definitions=Table((self._definitions,))),
             variables=tuple(v for v in system.variables if ref(v) not in self._variables),
         )
         return replace(
-            system, module=module, init=init, next=self._in_action(system.next), fairness=(),
+            system,
+            module=module,
+            init=init,
+            next=self._in_action(system.next),
+            fairness=(),
             subscript=self._in_tuple(system.subscript),
             actions=tuple(replace(a, formula=self._in_action(a.formula)) for a in system.actions),
         )

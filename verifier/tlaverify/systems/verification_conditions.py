@@ -31,20 +31,31 @@ def induction(
     return _with_unique_ids((initiation(system, invariant, visible), *steps, stutter))
 
 
-def initiation(
-    system: TransitionSystem, invariant: Term, visible: Set[Symbol] | None = None
-) -> Obligation:
+def initiation(system: TransitionSystem, invariant: Term, visible: Set[Symbol] | None = None) -> Obligation:
     """``Init => I``."""
-    return _obligation(system, "Init", system.place, (), (system.init,), invariant, visible)
+    return _obligation(
+        system, step="Init", place=system.place, new=(), facts=(system.init,), goal=invariant, visible=visible
+    )
 
 
 def implication(system: TransitionSystem, premise: Term, conclusion: Term) -> Obligation:
     """``P => Q`` for two state predicates."""
-    return _obligation(system, "implication", system.place, (), (premise,), conclusion, None)
+    return _obligation(
+        system,
+        step="implication",
+        place=system.place,
+        new=(),
+        facts=(premise,),
+        goal=conclusion,
+        visible=None,
+    )
 
 
 def consecution(
-    system: TransitionSystem, action: Action, invariant: Term, given: Sequence[Term] = (),
+    system: TransitionSystem,
+    action: Action,
+    invariant: Term,
+    given: Sequence[Term] = (),
     visible: Set[Symbol] | None = None,
 ) -> Obligation:
     """``I /\\ A(b) => I'`` for a new constant b: the action's parameters are declared, with their domains."""
@@ -60,7 +71,9 @@ def consecution(
     new = tuple(Symbol(b.symbol.name, Kind.CONSTANT, scope=scope) for b in action.parameters)
     facts = (*domains, invariant, *given, formula)
     goal = builtin("'", invariant)
-    return _obligation(system, action.name, action.place, new, facts, goal, visible)
+    return _obligation(
+        system, step=action.name, place=action.place, new=new, facts=facts, goal=goal, visible=visible
+    )
 
 
 def stuttering_consecution(
@@ -69,12 +82,19 @@ def stuttering_consecution(
     """``I /\\ UNCHANGED v => I'``.  It fails if the subscript v lacks a variable that I mentions."""
     facts = (invariant, *given, builtin("UNCHANGED", system.subscript))
     goal = builtin("'", invariant)
-    return _obligation(system, "stuttering", system.place, (), facts, goal, visible)
+    return _obligation(
+        system, step="stuttering", place=system.place, new=(), facts=facts, goal=goal, visible=visible
+    )
 
 
 def _obligation(
-    system: TransitionSystem, step: str, place: Place, new: tuple[Symbol, ...], facts: Iterable[Term],
-    goal: Term, visible: Set[Symbol] | None,
+    system: TransitionSystem,
+    step: str,
+    place: Place,
+    new: tuple[Symbol, ...],
+    facts: Iterable[Term],
+    goal: Term,
+    visible: Set[Symbol] | None,
 ) -> Obligation:
     definitions = system.definitions
     own = tuple(dict.fromkeys(facts))
@@ -82,11 +102,18 @@ def _obligation(
     hypotheses = (*assumptions, *(assume(f, definitions, "", place) for f in own))
     name = f"{system.module.name}!{system.name}!{step}"
     return Obligation(
-        f"{name}/goal", name, "goal", place, (*system.module.scope.declared, *new), hypotheses, goal,
-        definitions, frozenset(definitions if visible is None else visible),
+        id=f"{name}/goal",
+        step=name,
+        kind="goal",
+        place=place,
+        declared=(*system.module.scope.declared, *new),
+        hypotheses=hypotheses,
+        goal=goal,
+        definitions=definitions,
+        visible=frozenset(definitions if visible is None else visible),
         rests_on=tuple(dict.fromkeys(r for f in system.assumptions for r in f.rests)),
         level=max(level_of(t, definitions) for t in (goal, *own)),
-    )  # fmt: skip
+    )
 
 
 def _with_unique_ids(obligations: Iterable[Obligation]) -> tuple[Obligation, ...]:

@@ -116,7 +116,9 @@ def quantified(grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame) -
     found = grounder.combine.any_of(parts)
     if bases and found.holds != TRUE:
         found = Ternary(found.holds, -found.holds)
-        grounder.guesses.append(Guess(term, env, frame, tuple(domains), bases, found.holds))
+        grounder.guesses.append(
+            Guess(term, env, frame, domains=tuple(domains), bases=bases, found=found.holds)
+        )
     return negate(found) if every else found
 
 
@@ -145,11 +147,14 @@ def bind(grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame) -> Symb
         return SymbolicSet({v: g for v, g in kept.items() if g != FALSE})
     if term.binder is Binder.MAP:
         items = ((guard, grounder.value(term.body, inner, frame)) for inner, guard, _ in rows())
-        return SymbolicSet(grounder.combine.gathered(
-            (v, grounder.circuit.and_((guard, g)))
-            for guard, item in items if item is not None and guard != FALSE
-            for g, v in grounder.combine.alternatives(item)
-        ))
+        return SymbolicSet(
+            grounder.combine.gathered(
+                (v, grounder.circuit.and_((guard, g)))
+                for guard, item in items
+                if item is not None and guard != FALSE
+                for g, v in grounder.combine.alternatives(item)
+            )
+        )
     if term.binder is Binder.FUNCTION:
         table: dict[Value, Symbolic] = {}
         guards: dict[Value, Lit] = {}
@@ -176,7 +181,7 @@ def _choose_any(grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame) 
         domain = {
             tuple(v for v, _ in row): grounder.circuit.and_(g for _, g in row) for row in product(*domains)
         }
-        return recursive_function(grounder, term, constructor, domain, env, frame)
+        return recursive_function(grounder, term, constructor, domain, env, frame=frame)
     for part in conjuncts(term.body):
         if is_builtin(part, "\\in"):
             left, right = part.args

@@ -152,9 +152,11 @@ class Combine:
         return SymbolicFunction(items, guards, numbers.pop() if len(numbers) == 1 else None)
 
     def _merge_sets(self, live: Iterable[tuple[Lit, Symbolic]]) -> SymbolicSet:
-        return SymbolicSet(self.gathered(
-            (e, self.circuit.and_((g, h))) for g, v in live for e, h in self.as_set(v).items.items()
-        ))
+        return SymbolicSet(
+            self.gathered(
+                (e, self.circuit.and_((g, h))) for g, v in live for e, h in self.as_set(v).items.items()
+            )
+        )
 
     def gathered(self, parts: Iterable[tuple[Value, Lit]]) -> dict[Value, Lit]:
         """The values, each with the disjunction of its guards."""

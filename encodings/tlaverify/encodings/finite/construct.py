@@ -48,16 +48,19 @@ def construct(grounder: Grounder, name: str, parts: list[Symbolic]) -> Symbolic 
     if name in ("SUBSET", "[->]", "\\X", "Seq", "RECSET"):
         return Space(name, tuple(parts))
     if name == "UNION":
-        return SymbolicSet(c.gathered(
-            (v, grounder.circuit.and_((g, h)))
-            for s, g in grounder.items(parts[0]) for v, h in grounder.items(s)
-        ))
+        return SymbolicSet(
+            c.gathered(
+                (v, grounder.circuit.and_((g, h)))
+                for s, g in grounder.items(parts[0])
+                for v, h in grounder.items(s)
+            )
+        )
     if name == "<<>>":
         return SymbolicFunction(dict(enumerate(parts, 1)))
     if name == "REC":
-        return SymbolicFunction({
-            k: v for k, v in zip(parts[::2], parts[1::2], strict=True) if isinstance(k, Value)
-        })
+        return SymbolicFunction(
+            {k: v for k, v in zip(parts[::2], parts[1::2], strict=True) if isinstance(k, Value)}
+        )
     if name == "DOMAIN":
         f = c.as_function(parts[0])
         if f is not None:
@@ -72,8 +75,7 @@ def _is_set(value: Symbolic) -> bool:
 
 
 def lift(
-    grounder: Grounder, parts: Iterable[Symbolic | None],
-    rule: Callable[[tuple[Value, ...]], Symbolic | None],
+    grounder: Grounder, parts: Iterable[Symbolic | None], rule: Callable[[tuple[Value, ...]], Symbolic | None]
 ) -> Symbolic | None:
     """Apply ``rule`` to every combination of the arguments' possible values."""
     columns = []
@@ -100,10 +102,12 @@ def _call(grounder: Grounder, f: Symbolic, key: Symbolic) -> Symbolic | None:
         return lift(grounder, [f, key], lambda vs: grounder.strict("APPLY", vs))
     if isinstance(key, Value) and key not in whole.guards:
         return whole.at(key)
-    return grounder.combine.merge([
-        (grounder.circuit.and_((g, whole.guards.get(k, TRUE))), whole.at(k))
-        for g, k in grounder.combine.alternatives(key)
-    ])
+    return grounder.combine.merge(
+        [
+            (grounder.circuit.and_((g, whole.guards.get(k, TRUE))), whole.at(k))
+            for g, k in grounder.combine.alternatives(key)
+        ]
+    )
 
 
 def except_at(grounder: Grounder, args: tuple[Term, ...], env: Env, frame: SymbolicFrame) -> Symbolic | None:

@@ -199,8 +199,8 @@ class Grounder:
         if op.kind is Kind.CONSTANT:
             if not args:
                 return self.constants.get(op)
-            return lift(self,
-                [self.value(a, env, frame) for a in args], lambda vs: self.operators(op, vs, formula)
+            return lift(
+                self, [self.value(a, env, frame) for a in args], lambda vs: self.operators(op, vs, formula)
             )
         return frame.state.get(op)
 
@@ -221,9 +221,9 @@ class Grounder:
                 return self.value(args[1], env, frame)
             if test.fails == TRUE:
                 return self.value(args[2], env, frame)
-            return self.combine.merge([
-                (test.holds, self.value(args[1], env, frame)), (test.fails, self.value(args[2], env, frame))
-            ])
+            return self.combine.merge(
+                [(test.holds, self.value(args[1], env, frame)), (test.fails, self.value(args[2], env, frame))]
+            )
         if name == "CASE":
             return case_of(self, args, env, frame)
         if name == "EXCEPT":
@@ -249,7 +249,11 @@ class Grounder:
         return op.kind is Kind.DEFINED or (op.kind is Kind.CONSTANT and op in self.definitions)
 
     def _defined(
-        self, evaluate: Callable[[Term, Env, SymbolicFrame], T], known: dict[_Call, T], term: Apply, env: Env,
+        self,
+        evaluate: Callable[[Term, Env, SymbolicFrame], T],
+        known: dict[_Call, T],
+        term: Apply,
+        env: Env,
         frame: SymbolicFrame,
     ) -> T:
         """Evaluate the body of a defined operator, once for the same concrete arguments."""

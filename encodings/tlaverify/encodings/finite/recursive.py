@@ -33,7 +33,11 @@ class _Lazy(SymbolicFunction):
 
 
 def recursive_function(
-    grounder: Grounder, term: Bind, constructor: Bind, domain: dict[tuple[Value, ...], Lit], env: Env,
+    grounder: Grounder,
+    term: Bind,
+    constructor: Bind,
+    domain: dict[tuple[Value, ...], Lit],
+    env: Env,
     frame: SymbolicFrame,
 ) -> Symbolic | None:
     """The unique function that satisfies the equation; None if its recursion does not end.

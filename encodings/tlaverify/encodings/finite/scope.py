@@ -108,8 +108,13 @@ class Unknowns:
     _GROUNDER: ClassVar = Grounder
 
     def __init__(
-        self, declared: Iterable[Symbol], facts: Iterable[Term], goal: Term,
-        definitions: Mapping[Symbol, Definition], scope: SearchBounds, work: int | None = None,
+        self,
+        declared: Iterable[Symbol],
+        facts: Iterable[Term],
+        goal: Term,
+        definitions: Mapping[Symbol, Definition],
+        scope: SearchBounds,
+        work: int | None = None,
     ) -> None:
         self.circuit: Final = Circuit(work=work)
         self.scope = scope
@@ -204,7 +209,8 @@ class Unknowns:
             return SymbolicFunction(
                 {k: self._like(items) for k, items in columns.items()},
                 {
-                    k: self.circuit.new_input() for k, items in columns.items()
+                    k: self.circuit.new_input()
+                    for k, items in columns.items()
                     if len(items) < len(found) or any(k in f.guards for f in found)
                 },
             )
@@ -310,7 +316,8 @@ class Unknowns:
             domain, codomain = (s.domain, s.codomain) if isinstance(s, FunctionSet) else s.parts
             keys = [(k, g) for k, g in self.grounder.items(domain) if g != FALSE]
             return SymbolicFunction(
-                {k: self._element_of(codomain) for k, _ in keys}, {k: g for k, g in keys if g != TRUE},
+                {k: self._element_of(codomain) for k, _ in keys},
+                {k: g for k, g in keys if g != TRUE},
                 domain if isinstance(domain, Value) and is_unbounded(domain) and keys else None,
             )
         if isinstance(s, RecordSet):
@@ -339,8 +346,10 @@ class Unknowns:
         if not options:
             raise TooLarge
         ordered = sorted(options, key=_simplicity_key)
-        return ordered[0] if len(ordered) == 1 else Choice(
-            dict(zip(ordered, self.circuit.one_of(len(ordered)), strict=True))
+        return (
+            ordered[0]
+            if len(ordered) == 1
+            else Choice(dict(zip(ordered, self.circuit.one_of(len(ordered)), strict=True)))
         )
 
     def _everything(self) -> list[Value]:

@@ -104,6 +104,10 @@ def _as_function(items: Sequence[Symbolic], there: Sequence[Lit]) -> Symbolic:
 
 _Rule = Callable[["Grounder", SymbolicSequence, Sequence[Symbolic]], Symbolic | None]
 OPERATORS: Final[Mapping[str, _Rule]] = {
-    "Len": _len, "Head": _head, "Tail": _tail, "Append": _append, "\\o": _concatenation,
+    "Len": _len,
+    "Head": _head,
+    "Tail": _tail,
+    "Append": _append,
+    "\\o": _concatenation,
 }
 """Rules by operator name. Each takes a sequence and further arguments; None means undefined."""

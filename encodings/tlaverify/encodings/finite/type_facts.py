@@ -80,7 +80,8 @@ class TypeFacts:
         """The conjuncts of state-level definitions without parameters."""
         if self._hinted is None:
             bodies = [
-                d.body for d in self.definitions.values()
+                d.body
+                for d in self.definitions.values()
                 if not d.params and not d.recursive and d.symbol.level is Level.STATE
             ]
             self._hinted = list(self._flat(b for b in bodies if isinstance(b, Apply)))
@@ -131,7 +132,8 @@ class TypeFacts:
         """Whether the interval ``1..symbol`` occurs, so that the number is the size of a set."""
         return any(
             is_builtin(t, "..") and is_symbol(t.args[1], symbol)
-            for whole in reached(self.terms, self.definitions) for t in subterms(whole)
+            for whole in reached(self.terms, self.definitions)
+            for t in subterms(whole)
         )
 
     def is_set(self, symbol: Symbol) -> bool:

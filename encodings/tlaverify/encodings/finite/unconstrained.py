@@ -133,7 +133,8 @@ def any_similar_value(
         items = {k: [f.items[k] for f in functions if k in f.items] for k in keys}
         return SymbolicFunction(
             {k: any_similar_value(grounder, found, choice, any_kind) for k, found in items.items()},
-            {k: circuit.new_input() for k in keys if k not in always}, functions[0].numbers,
+            {k: circuit.new_input() for k in keys if k not in always},
+            functions[0].numbers,
         )
     try:
         stock = dict.fromkeys(v for s in shapes for v in combine.as_set(s).items)

@@ -259,12 +259,14 @@ def _define(enc: Encoder, a: RelVal, b: Value) -> Expr:
     for name, t in a.parts:
         with enc.deeper():
             bound = [enc.fresh_var(f"x{suffix}", sort) for suffix, sort in sorts(t)]
-            out.append(_definition(enc, a, name, t, b, tuple(bound), tuple(bound)))
+            out.append(_definition(enc, a, name, t, b, bound=tuple(bound), leaves=tuple(bound)))
             cast = [v for v in bound if v.sort == U and enc.casts(out[-1].args[0], v)] if out[-1].args else []
             if cast:
                 ints = {v: var(f"{v.name}.i", INT) for v in cast}
                 leaves = tuple(enc.to_u(IntVal(ints[v])) if v in ints else v for v in bound)
-                out.append(_definition(enc, a, name, t, b, tuple(ints.get(v, v) for v in bound), leaves))
+                out.append(
+                    _definition(enc, a, name, t, b, bound=tuple(ints.get(v, v) for v in bound), leaves=leaves)
+                )
     covered = {t for _, t in a.parts}
     if not any(isinstance(t, AnyT) for t in covered):
         left_over = tuple(t for t in enc.types(b) if flat(t) not in covered)

@@ -78,7 +78,7 @@ def _on_sequences(
             if shape not in enc.described:
                 enc.described[shape] = None
                 with enc.without_assumptions():
-                    _describe(enc, use, shape, params, count, condition)
+                    _describe(enc, use, shape, params, count, condition=condition)
             return enc.to_u(unspecified(enc, name, args))
 
         return enc.ite(guard, made, lambda: unspecified(enc, name, args))
@@ -102,7 +102,9 @@ def _describe(
     if condition is not None:
         guard.append(condition(operands))
     i = var("i", INT)
-    enc.describe_sequence(shape, params, smt.conj(guard), i, whole.length, enc.to_u(whole.at(i)))
+    enc.describe_sequence(
+        shape, params, guard=smt.conj(guard), i=i, length=whole.length, value=enc.to_u(whole.at(i))
+    )
 
 
 def _len(enc: Encoder, seqs: tuple[SeqVal, ...], rest: tuple[Value, ...]) -> Value:

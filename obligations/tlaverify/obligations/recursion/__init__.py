@@ -11,6 +11,11 @@ from tlaverify.obligations.recursion.order import IS_SEQUENCE
 from tlaverify.obligations.recursion.specialise import Specialiser, for_given_operators
 
 __all__ = [
-    "IS_SEQUENCE", "Axiom", "Specialiser", "TooManySubterms", "Unfolding", "for_given_operators",
+    "IS_SEQUENCE",
+    "Axiom",
+    "Specialiser",
+    "TooManySubterms",
+    "Unfolding",
+    "for_given_operators",
     "recursive_facts",
 ]

@@ -41,7 +41,11 @@ class Axiom:
 
     @staticmethod
     def of(
-        pattern: Term, bounds: tuple[Bound, ...], given: tuple[Term, ...], conclusion: Term, *,
+        pattern: Term,
+        bounds: tuple[Bound, ...],
+        given: tuple[Term, ...],
+        conclusion: Term,
+        *,
         unfolds: bool = False,
     ) -> Axiom:
         """The axiom ``\\A bounds : given => conclusion`` about ``pattern``."""
@@ -79,7 +83,12 @@ class Sum:
         bounds = tuple(Bound(b.symbol, None if b.domain is None else change(b.domain)) for b in self.bounds)
         given = tuple(map(change, self.given))
         return Sum(
-            bounds, given, change(self.applied), change(self.base), change(self.summand), change(self.indices)
+            bounds,
+            given,
+            applied=change(self.applied),
+            base=change(self.base),
+            summand=change(self.summand),
+            indices=change(self.indices),
         )
 
     def under(self, bounds: tuple[Bound, ...], given: tuple[Term, ...]) -> Sum:

@@ -42,7 +42,8 @@ def facts_of_operator(
         axiom = Axiom.of(applied, bounds, (), builtin("=", applied, body), unfolds=True)
         return _unfolding(operator.name, builtin("TRUE"), [axiom], [])
     order = _order(params, calls, finite)
-    recursion = Recursion(operator, params, body, calls, order, *bounded(params, order.within()))
+    bounds, within = bounded(params, order.within())
+    recursion = Recursion(operator, params, body, calls, order, bounds=bounds, within=within)
     axioms = [_equation(recursion), *results(recursion), *folds(recursion)]
     total = sum_of(recursion)
     more = [*longer(recursion), *unions(recursion), *(() if total is None else (natural(total),))]
@@ -86,8 +87,11 @@ def is_recursive_function(term: Term) -> bool:
     (bound,) = term.bounds
     left, right = term.body.args
     return (
-        bound.domain is None and left == ref(bound.symbol)
-        and isinstance(right, Bind) and right.binder is Binder.FUNCTION and bound.symbol in right.free
+        bound.domain is None
+        and left == ref(bound.symbol)
+        and isinstance(right, Bind)
+        and right.binder is Binder.FUNCTION
+        and bound.symbol in right.free
     )
 
 
@@ -116,7 +120,7 @@ def facts_of_function(choice: Bind, finite: Symbol | None) -> Unfolding:
         raise NotWellFounded("it is used as a whole, not only applied")
     calls = calls_in(body, operator)
     order = _order(params, calls, finite)
-    recursion = Recursion(operator, params, body, calls, order, bounds, ())
+    recursion = Recursion(operator, params, body, calls, order, bounds=bounds, within=())
     termination = recursion.termination_condition()
     if isinstance(order, ByInclusion):
         termination = builtin("/\\", _finite(bounds, order), termination)

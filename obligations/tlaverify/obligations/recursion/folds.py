@@ -65,7 +65,11 @@ class Fold:
         return substitute(self.recursion.applied, {self.own.op: value})
 
     def axiom(
-        self, pattern: Term, more: tuple[Bound, ...], given: tuple[Term, ...], conclusion: Term,
+        self,
+        pattern: Term,
+        more: tuple[Bound, ...],
+        given: tuple[Term, ...],
+        conclusion: Term,
         unfolds: bool = False,
     ) -> Axiom:
         """The axiom ``conclusion`` for all values of the parameters and of the variables ``more``."""

@@ -47,15 +47,15 @@ def longer(recursion: Recursion) -> Iterator[Axiom]:
             length = builtin("Len", whole)
             known[builtin("APPLY", whole, length)] = _SUFFIX
             known[builtin("SubSeq", whole, Num(1), builtin("-", length, Num(1)))] = own
-        yield _equation(recursion, order, whole, whole, known, (*given, not_empty))
+        yield _equation(recursion, order, whole, same=whole, known=known, given=(*given, not_empty))
     one = builtin("<<>>", _SUFFIX)
     yield _equation(
         recursion,
         order,
-        builtin("Append", own, _SUFFIX),
-        one,
-        _nonempty_rewrites(one, _SUFFIX, _EMPTY),
-        (builtin("=", own, _EMPTY),),
+        whole=builtin("Append", own, _SUFFIX),
+        same=one,
+        known=_nonempty_rewrites(one, _SUFFIX, _EMPTY),
+        given=(builtin("=", own, _EMPTY),),
     )
     joined = substitute(recursion.applied, {order.parameter: builtin("\\o", own, _SUFFIX)})
     plain = substitute(recursion.applied, {order.parameter: _SUFFIX})
@@ -66,13 +66,20 @@ def longer(recursion: Recursion) -> Iterator[Axiom]:
 def _nonempty_rewrites(whole: Term, head: Term, tail: Term) -> dict[Term, Term]:
     """The values of Head, Tail and similar terms for a sequence that is not empty."""
     return {
-        builtin("Head", whole): head, builtin("APPLY", whole, Num(1)): head, builtin("Tail", whole): tail,
-        builtin("=", whole, _EMPTY): _FALSE, builtin("=", builtin("Len", whole), Num(0)): _FALSE,
+        builtin("Head", whole): head,
+        builtin("APPLY", whole, Num(1)): head,
+        builtin("Tail", whole): tail,
+        builtin("=", whole, _EMPTY): _FALSE,
+        builtin("=", builtin("Len", whole), Num(0)): _FALSE,
     }
 
 
 def _equation(
-    recursion: Recursion, order: ByLength, whole: Term, same: Term, known: Mapping[Term, Term],
+    recursion: Recursion,
+    order: ByLength,
+    whole: Term,
+    same: Term,
+    known: Mapping[Term, Term],
     given: tuple[Term, ...],
 ) -> Axiom:
     """The definition's equation for the argument ``whole``, which is written as ``same`` in the body."""

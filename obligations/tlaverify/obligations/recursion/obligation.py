@@ -36,7 +36,10 @@ class TooManySubterms(OutOfWork):
 
 
 def recursive_facts(
-    terms: Iterable[Term], definitions: Mapping[Symbol, Definition], distributor: Distributor, opaque: Opaque,
+    terms: Iterable[Term],
+    definitions: Mapping[Symbol, Definition],
+    distributor: Distributor,
+    opaque: Opaque,
     specialiser: Specialiser,
 ) -> tuple[Unfolding, ...]:
     """The axioms of the visible RECURSIVE operators and recursive functions in ``terms``.
@@ -78,8 +81,11 @@ def _mapped(unfolding: Unfolding, change: Callable[[Term], Term]) -> Unfolding:
     axioms = tuple(w.mapped(change) for w in unfolding.axioms)
     total = None if unfolding.sum is None else unfolding.sum.mapped(change)
     return replace(
-        unfolding, termination_condition=change(unfolding.termination_condition),
-        always=change(unfolding.always), axioms=axioms, sum=total,
+        unfolding,
+        termination_condition=change(unfolding.termination_condition),
+        always=change(unfolding.always),
+        axioms=axioms,
+        sum=total,
     )
 
 
@@ -127,7 +133,9 @@ def _function(choice: Bind, definitions: Mapping[Symbol, Definition]) -> Unfoldi
 
 
 def _operator(
-    symbol: Symbol, definitions: Mapping[Symbol, Definition], distributor: Distributor,
+    symbol: Symbol,
+    definitions: Mapping[Symbol, Definition],
+    distributor: Distributor,
     specialiser: Specialiser,
 ) -> Unfolding | None:
     """The axioms of a recursive operator; for ``Sum'``, those of Sum in the next state."""
@@ -148,7 +156,9 @@ def _operator(
     params, body = open_lambda(operator, rigid=True)
     body = distribute_modalities(distribute_prime(body, definitions))
     if any(
-        isinstance(t, Apply) and t.op.kind is Kind.DEFINED and t.op != symbol
+        isinstance(t, Apply)
+        and t.op.kind is Kind.DEFINED
+        and t.op != symbol
         and distributor.reaches(Apply(t.op), origin)
         for t in subterms(body)
     ):

@@ -11,17 +11,7 @@ from typing import Final, TypeAlias
 
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.rewrite import substitute
-from tlaverify.kernel.term import (
-    Apply,
-    Kind,
-    Num,
-    Symbol,
-    Term,
-    builtin,
-    is_builtin,
-    is_builtin_of,
-    ref,
-)
+from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
 
 IS_SEQUENCE: Final = Symbol("is a sequence", Kind.BUILTIN, 1)
 """The formula ``\\E S : s \\in Seq(S)``, only used in encodings."""

@@ -73,7 +73,7 @@ def _numbers(recursion: Recursion) -> Iterator[Axiom]:
         inside = builtin("\\in", body, kind)
         result = builtin("\\in", recursion.applied, kind)
         if isinstance(recursion.order, ByLength):
-            yield _of_sequences(recursion, recursion.order, known, inside, result, kind)
+            yield _of_sequences(recursion, recursion.order, known, inside, result, kind=kind)
         elif isinstance(recursion.order, ByNumber):
             yield _of_numbers(recursion, recursion.order, known, inside, result)
 
@@ -123,7 +123,8 @@ def _of_sequences(
     fixed = tuple(b for b in recursion.bounds if b.symbol in recursion.fixed)
     moving = tuple(
         Bound(own, domain) if b.symbol == own and b.domain is None else b
-        for b in recursion.bounds if b not in fixed
+        for b in recursion.bounds
+        if b not in fixed
     )
     known_to_be = any(b == Bound(own, domain) for b in moving)
     within = () if known_to_be else (builtin("\\in", ref(own), domain),)
@@ -145,4 +146,3 @@ def _leaves(term: Term) -> Iterator[Term]:
             yield from _leaves(value)
     else:
         yield term
-

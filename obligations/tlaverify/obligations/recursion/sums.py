@@ -50,7 +50,7 @@ def sum_of(recursion: Recursion) -> Sum | None:
     else:
         indices = builtin("..", Num(1), builtin("Len", own))
         summand = substitute(summand, {ELEMENT: builtin("APPLY", own, ref(ELEMENT))})
-    return Sum(recursion.bounds, given, recursion.applied, fold.first, summand, indices)
+    return Sum(recursion.bounds, given, recursion.applied, base=fold.first, summand=summand, indices=indices)
 
 
 def natural(one: Sum) -> Axiom:

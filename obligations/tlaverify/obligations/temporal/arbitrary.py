@@ -66,13 +66,16 @@ def for_arbitrary_constants(obligation: Obligation) -> Obligation | None:
         return None
     facts = [
         restate(h, instance)
-        for h in obligation.hypotheses if isinstance(h.statement, Term)
+        for h in obligation.hypotheses
+        if isinstance(h.statement, Term)
         for instance in _instances(distribute_modalities(expand_actions(expander.expand(h.statement))), new)
     ]
     return replace(
-        obligation, goal=goal, hypotheses=(*obligation.hypotheses, *facts),
+        obligation,
+        goal=goal,
+        hypotheses=(*obligation.hypotheses, *facts),
         declared=(*obligation.declared, *new),
-    )  # fmt: skip
+    )
 
 
 def _instances(fact: Term, constants: Sequence[Symbol]) -> list[Term]:

@@ -36,7 +36,9 @@ class TemporalFact:
 
 
 def enabled_facts(
-    enabled: Mapping[str, Term], formula: Callable[[Term], Formula], facts: Sequence[TemporalFact],
+    enabled: Mapping[str, Term],
+    formula: Callable[[Term], Formula],
+    facts: Sequence[TemporalFact],
     rigid: frozenset[str],
 ) -> dict[Formula, str]:
     """The implications between atoms ``ENABLED A`` that follow from the facts.

@@ -32,4 +32,3 @@ def local_formula(sequent: Sequent) -> Term | None:
         else:
             out = builtin("=>", element, out)
     return out
-

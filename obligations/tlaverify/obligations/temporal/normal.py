@@ -84,12 +84,8 @@ class Normaliser:
                     sides = (self._formula(args[0], negated), self._formula(args[1], False))
                     return builtin("<=>", *sorted(sides, key=self._key))
                 case "IF":
-                    yes = self._join(
-                        "/\\", (self._formula(args[0], False), self._formula(args[1], negated))
-                    )
-                    no = self._join(
-                        "/\\", (self._formula(args[0], True), self._formula(args[2], negated))
-                    )
+                    yes = self._join("/\\", (self._formula(args[0], False), self._formula(args[1], negated)))
+                    no = self._join("/\\", (self._formula(args[0], True), self._formula(args[2], negated)))
                     return self._join("\\/", (yes, no))
         out = self._term(term)
         return builtin("~", out) if negated else out
@@ -149,19 +145,14 @@ class Normaliser:
         if name in ("WF_", "SF_", "[]_", "<<>>_"):
             formula_at = 1 if name in ("WF_", "SF_") else 0
             parts = [
-                self._formula(a, False) if i == formula_at else self._term(a)
-                for i, a in enumerate(args)
+                self._formula(a, False) if i == formula_at else self._term(a) for i, a in enumerate(args)
             ]
             return builtin(name, *parts)
         if name in ("IF", "CASE"):
             last = len(args) - 1
             tests = {0} if name == "IF" else set(range(0, last, 2))
             return builtin(
-                name,
-                *(
-                    self._formula(a, False) if i in tests else self._term(a)
-                    for i, a in enumerate(args)
-                ),
+                name, *(self._formula(a, False) if i in tests else self._term(a) for i, a in enumerate(args))
             )
         parts = [self._term(a) for a in args]
         if name == "=":

@@ -25,8 +25,7 @@ def mistaken_fairness(obligation: Obligation) -> tuple[Term, ...]:
     expander = Expander(obligation.definitions, obligation.visible)
     found: dict[Term, None] = {}
     facts = tuple(
-        restate(h, _as_written(expander.expand(h.statement), found))
-        if isinstance(h.statement, Term) else h
+        restate(h, _as_written(expander.expand(h.statement), found)) if isinstance(h.statement, Term) else h
         for h in obligation.hypotheses
     )
     goal = _as_written(expander.expand(obligation.goal), found)
@@ -62,6 +61,7 @@ def _under(term: Term, outer: str, inner: str) -> Apply:
 def _is_written_out(term: Term) -> bool:
     """Whether the term is an ENABLED that ``semantics.unfold`` expanded: a quantifier over next values."""
     return (
-        isinstance(term, Bind) and term.binder is Binder.EXISTS
+        isinstance(term, Bind)
+        and term.binder is Binder.EXISTS
         and all("$next" in b.symbol.name for b in term.bounds)
     )

@@ -9,6 +9,7 @@ from tlaverify.answers.answer import CheckAnswer
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.trace_text import fields_of, path_lines
 from tlaverify.kernel.term import Term
+from tlaverify.kernel.words import plural
 from tlaverify.modelcheck.results import CheckKind, Violation
 from tlaverify.semantics.naming import NamesAt
 from tlaverify.semantics.printing import show
@@ -39,7 +40,7 @@ def violation_lines(answer: CheckAnswer, width: int) -> Iterator[str]:
 def _headline(answer: CheckAnswer, violation: Violation) -> str:
     trace, name = violation.trace, answer.check.name
     steps = len(trace.actions)
-    where = f"after {steps} step{'s' * (steps != 1)}" if steps else "an initial one"
+    where = f"after {plural(steps, 'step')}" if steps else "an initial one"
     if trace.loop is not None:
         return f"{name} is false in a behaviour that satisfies the specification, with its fairness"
     if answer.check.kind is CheckKind.DEADLOCK:
@@ -69,7 +70,8 @@ def _cause(violation: Violation, width: int) -> Iterator[str]:
         lines = show(culprit, width, 5, names=NamesAt(system.module.scope)).split("\n")
         yield from ("", f"  false{f' for {values}' if values else ''}:", f"     {lines[0]}")
         yield from lines[1:_MAX_CULPRIT_LINES]
-        yield from ["     ..."] * (len(lines) > _MAX_CULPRIT_LINES)
+        if len(lines) > _MAX_CULPRIT_LINES:
+            yield "     ..."
 
 
 def attempt_lines(
@@ -94,9 +96,9 @@ def attempt_lines(
     if attempt.objection:
         yield from textwrap.wrap(f"{name} is not proved: {attempt.objection}", width)
     elif attempt.temporal is not None:
-        yield from property_lines(name, attempt, command, width, quiet, shown)
+        yield from property_lines(name, attempt, command, width, quiet, shown=shown)
     elif attempt.problem is not None and attempt.outcome is not None:
-        yield from outcome_lines(attempt.problem, attempt.outcome, command, width, quiet, shown)
+        yield from outcome_lines(attempt.problem, attempt.outcome, command, width, quiet, shown=shown)
     elif attempt.interrupted:
         yield f"interrupted; {name} is neither proved nor refuted"
     if attempt.proved and finding.violation is not None:

@@ -90,9 +90,13 @@ def _model(finding: Finding) -> dict[str, Any] | None:
         return None
     unchecked = finding.reason if finding.status is Status.NOT_CHECKED and not finding.violation else ""
     return {
-        "name": coverage.model, "states": coverage.states, "complete": coverage.complete,
-        "replaced": list(coverage.replaced), "constraints": list(coverage.constraints),
-        "reductions": list(coverage.reductions), "walked": coverage.walked,
+        "name": coverage.model,
+        "states": coverage.states,
+        "complete": coverage.complete,
+        "replaced": list(coverage.replaced),
+        "constraints": list(coverage.constraints),
+        "reductions": list(coverage.reductions),
+        "walked": coverage.walked,
         "refused": finding.model_refused or coverage.stopped or unchecked,
     }
 
@@ -103,7 +107,11 @@ def _details(answer: CheckAnswer, interrupted: bool) -> dict[str, Any]:
     out: dict[str, Any] = {
         "result": "interrupted" if interrupted and not attempt.refused else "not searched",
         "property": {"name": answer.check.name, "formula": _flat(answer.check.formula)},
-        "lemmas": [], "assumptions": [], "unsaid": [], "open": None, "proof": None,
+        "lemmas": [],
+        "assumptions": [],
+        "unsaid": [],
+        "open": None,
+        "proof": None,
     }
     if attempt.problem is not None and attempt.outcome is not None:
         out |= outcome_object(attempt.problem, attempt.outcome)
@@ -173,11 +181,7 @@ def _lemmas(problem: Problem, outcome: Inference) -> list[dict[str, Any]]:
         _lemma(
             problem,
             named,
-            [
-                {"for": names[r.target], "against": r.action}
-                for r in outcome.reasons
-                if r.lemma == lemma
-            ],
+            [{"for": names[r.target], "against": r.action} for r in outcome.reasons if r.lemma == lemma],
         )
         for lemma, named in outcome.lemmas.items()
     ]
@@ -223,5 +227,6 @@ def _unproved(result: Result) -> dict[str, Any]:
         "verdict": "refuted" if refuted else "unknown",
         "reason": verdict.reason if isinstance(verdict, Unknown) else "",
         "counterexample": counterexample_object(verdict.counterexample.reading)
-        if isinstance(verdict, Refuted) and isinstance(verdict.counterexample, Refutation) else None,
+        if isinstance(verdict, Refuted) and isinstance(verdict.counterexample, Refutation)
+        else None,
     }

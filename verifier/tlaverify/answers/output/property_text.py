@@ -44,7 +44,7 @@ def property_lines(
     else:
         yield from () if quiet and attempt.proved else _reduction_lines(name, temporal, attempt.proved, width)
         if temporal.checked is None or not isinstance(outcome, Synthesised):
-            yield from outcome_lines(problem, outcome, command, width, quiet, shown)
+            yield from outcome_lines(problem, outcome, command, width, quiet, shown=shown)
             return
         for lemma in () if quiet else outcome.lemmas.values():
             known = shown is not None and lemma.formula in shown

@@ -8,6 +8,7 @@ from typing import Final
 
 from tlaverify.answers.answer import CheckAnswer, InferReport
 from tlaverify.explain.render.trace_text import loop_phrase
+from tlaverify.kernel.words import plural
 from tlaverify.modelcheck.results import ASSUMPTIONS, CheckKind, Coverage, Status
 from tlaverify.semantics.printing import ONE_LINE, show
 
@@ -28,8 +29,12 @@ def table_lines(report: InferReport, width: int) -> Iterator[str]:
     for answer in report.answers:
         head = f"  {answer.check.name:{column}}  "
         yield from textwrap.wrap(
-            summary(answer), width, initial_indent=head, subsequent_indent=" " * (column + 4),
-            break_long_words=False, break_on_hyphens=False,
+            summary(answer),
+            width,
+            initial_indent=head,
+            subsequent_indent=" " * (column + 4),
+            break_long_words=False,
+            break_on_hyphens=False,
         )
     yield from dict.fromkeys(
         f"hint: {hint}" for a in report.answers if not a.holds for hint in a.finding.hints
@@ -85,7 +90,7 @@ def _violated(answer: CheckAnswer) -> str:
     assert violation is not None
     trace = violation.trace
     steps = len(trace.actions)
-    text = f"violated after {steps} step{'s' * (steps != 1)}" if steps else "violated in an initial state"
+    text = f"violated after {plural(steps, 'step')}" if steps else "violated in an initial state"
     if trace.loop is not None:
         text = f"violated by a behaviour that {loop_phrase(trace)}"
     elif not violation.shortest:

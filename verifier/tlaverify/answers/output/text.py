@@ -33,7 +33,11 @@ def goal_name(problem: Problem) -> str:
 
 
 def outcome_lines(
-    problem: Problem, outcome: Inference, command: str, width: int, quiet: bool = False,
+    problem: Problem,
+    outcome: Inference,
+    command: str,
+    width: int,
+    quiet: bool = False,
     shown: MutableSet[Term] | None = None,
 ) -> Iterator[str]:
     """The lines of the result; the verdict comes last.
@@ -48,7 +52,7 @@ def outcome_lines(
         case Inconclusive():
             yield from _stuck(problem, outcome, command, width)
         case Synthesised():
-            yield from _found(problem, outcome, command, width, quiet, shown)
+            yield from _found(problem, found=outcome, command=command, width=width, quiet=quiet, shown=shown)
 
 
 def false_lines(name: str, outcome: Falsified, command: str, width: int) -> Iterator[str]:
@@ -173,8 +177,9 @@ def _found(
     for result in left:
         yield from ("", f"  {found.checked.statement(result) or result.step}")
         if isinstance(result.verdict, Unknown):
-            yield from textwrap.wrap(f"unknown: {result.verdict.reason}", width, initial_indent="     ",
-                                     subsequent_indent="     ")
+            yield from textwrap.wrap(
+                f"unknown: {result.verdict.reason}", width, initial_indent="     ", subsequent_indent="     "
+            )
         elif isinstance(result.verdict, Refuted) and isinstance(result.verdict.counterexample, Refutation):
             yield from (f"     {line}" for line in result.verdict.counterexample.lines(width - 5))
     yield ""

@@ -219,13 +219,14 @@ def _by_name(pool: Iterable[Addition]) -> list[list[Addition]]:
 
 
 def _sufficient_set(
-    obligation: Obligation, near: Sequence[Symbol], far: Sequence[Symbol], facts: Sequence[Hypothesis],
+    obligation: Obligation,
+    near: Sequence[Symbol],
+    far: Sequence[Symbol],
+    facts: Sequence[Hypothesis],
     proved: Prover,
 ) -> list[Addition] | None:
     """Find additions that suffice together: try a few large sets, and minimise the first that succeeds."""
-    groups: list[list[Addition]] = [
-        [*near], [*facts], [*near, *facts], [*near, *far], [*near, *far, *facts]
-    ]
+    groups: list[list[Addition]] = [[*near], [*facts], [*near, *facts], [*near, *far], [*near, *far, *facts]]
     groups = [lot for i, lot in enumerate(groups) if len(lot) > 1 and lot not in groups[:i]]
     for lot, enough in zip(groups, proved([with_additions(obligation, lot) for lot in groups]), strict=True):
         if enough:
@@ -271,9 +272,15 @@ def _facts(obligation: Obligation, reached: set[Symbol]) -> list[Hypothesis]:
     """
     steps = [h for h in reversed(obligation.unused) if h.name.startswith("<")]
     others = [
-        h for h in reversed(obligation.unused) if h.name and not h.name.startswith("<")
-        and any(s in reached and s.kind in (Kind.DEFINED, Kind.CONSTANT, Kind.VARIABLE)
-                for term in terms_of([h.statement]) for s in symbols_in(term))
+        h
+        for h in reversed(obligation.unused)
+        if h.name
+        and not h.name.startswith("<")
+        and any(
+            s in reached and s.kind in (Kind.DEFINED, Kind.CONSTANT, Kind.VARIABLE)
+            for term in terms_of([h.statement])
+            for s in symbols_in(term)
+        )
     ]
     return [*steps, *sorted(others, key=lambda h: not h.is_assumption)]
 

@@ -101,9 +101,7 @@ def _keyword(
     return [(start + left, start + right, "")]
 
 
-def _list(
-    text: _Text, items: Sequence[tuple[int, int]], kept: Sequence[int]
-) -> list[tuple[int, int, str]]:
+def _list(text: _Text, items: Sequence[tuple[int, int]], kept: Sequence[int]) -> list[tuple[int, int, str]]:
     """The ranges of the removed items, each with a comma and the space beside it."""
     out: list[tuple[int, int, str]] = []
     for index, (start, end) in enumerate(items):

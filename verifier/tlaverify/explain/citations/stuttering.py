@@ -90,9 +90,16 @@ def _holds(obligation: Obligation, fact: Hypothesis) -> Obligation:
     goal = _formula(fact.statement)
     assert goal is not None
     return replace(
-        obligation, kind="goal", hypotheses=assumed, hidden=(), around=(), goal=goal,
-        visible=frozenset(obligation.definitions), backends=frozenset(), level=Level.ACTION,
-    )  # fmt: skip
+        obligation,
+        kind="goal",
+        hypotheses=assumed,
+        hidden=(),
+        around=(),
+        goal=goal,
+        visible=frozenset(obligation.definitions),
+        backends=frozenset(),
+        level=Level.ACTION,
+    )
 
 
 def _formula(statement: Term | Sequent) -> Term | None:

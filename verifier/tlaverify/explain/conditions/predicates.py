@@ -59,8 +59,10 @@ def terms_in_play(case: FailingCase) -> list[Term]:
     for symbol, _ in (*case.of_action, *case.of_goal):
         out[ref(symbol)] = None
     found = [
-        t for whole in (case.obligation.goal, *case.steps, *_own_facts(case))
-        for t in subterms(_unprimed(whole)) if isinstance(t, Apply) and _is_data(t)
+        t
+        for whole in (case.obligation.goal, *case.steps, *_own_facts(case))
+        for t in subterms(_unprimed(whole))
+        if isinstance(t, Apply) and _is_data(t)
     ]
     out.update(dict.fromkeys(t for t in found if not t.free))
     for symbol in case.obligation.declared:

@@ -28,7 +28,7 @@ class ActionTaken:
 def action_taken(machine: Machine, facts: Sequence[Term], frame: Frame) -> ActionTaken | None:
     """The innermost named action that is TRUE of the step; None if there is none."""
     for fact in facts:
-        found = _taken(machine, fact, {}, frame, None, 0)
+        found = _taken(machine, term=fact, env={}, frame=frame, best=None, depth=0)
         if found is not None:
             return found
     return None
@@ -41,9 +41,11 @@ def _taken(
     if depth > 30 or machine.truth(term, env, frame) is not True:
         return None
     if isinstance(term, Bind) and term.binder is Binder.EXISTS:
-        return _instance(machine, term, env, frame, best, depth)
+        return _instance(machine, term, env, frame, best, depth=depth)
     if isinstance(term, Let):
-        return _taken(machine, term.body, machine.opened(term, env), frame, best, depth + 1)
+        return _taken(
+            machine, term=term.body, env=machine.opened(term, env), frame=frame, best=best, depth=depth + 1
+        )
     if not isinstance(term, Apply):
         return best
     if term.op.kind is Kind.DEFINED and term.op in machine.definitions:
@@ -52,17 +54,21 @@ def _taken(
             return None
         own = _named(machine, term, env, frame)
         opened = machine.arguments(definition.params, term.args, env)
-        return _taken(machine, definition.body, opened, frame, own, depth + 1) or own
+        return (
+            _taken(machine, term=definition.body, env=opened, frame=frame, best=own, depth=depth + 1) or own
+        )
     if is_builtin(term, "\\/"):
         for part in term.args:
-            found = _taken(machine, part, env, frame, best, depth + 1)
+            found = _taken(machine, term=part, env=env, frame=frame, best=best, depth=depth + 1)
             if found is not None:
                 return found
         return best
     if is_builtin(term, "/\\") and term.args:
-        return _conjunction(machine, term, env, frame, best, depth)
+        return _conjunction(machine, term, env, frame, best, depth=depth)
     if is_builtin(term, "[]_"):
-        return _taken(machine, term.args[0], env, frame, None, depth + 1) or ActionTaken(STUTTERING)
+        return _taken(
+            machine, term=term.args[0], env=env, frame=frame, best=None, depth=depth + 1
+        ) or ActionTaken(STUTTERING)
     return best
 
 
@@ -72,11 +78,11 @@ def _conjunction(
     """Inside a named action, conjuncts only add witnesses.  Otherwise one of them may be a named action."""
     for part in term.args:
         if best is None:
-            found = _taken(machine, part, env, frame, None, depth + 1)
+            found = _taken(machine, term=part, env=env, frame=frame, best=None, depth=depth + 1)
             if found is not None:
                 return found
         elif isinstance(part, Bind) and part.binder is Binder.EXISTS:
-            best = _taken(machine, part, env, frame, best, depth + 1) or best
+            best = _taken(machine, term=part, env=env, frame=frame, best=best, depth=depth + 1) or best
     return best
 
 
@@ -89,7 +95,7 @@ def _instance(
         if best is not None and mentions_next(term, machine.definitions):
             chosen = tuple((b.symbol.name, v) for b in term.bounds if isinstance(v := inner[b.symbol], Value))
             best = ActionTaken(best.name, best.arguments, (*best.witnesses, *chosen))
-        return _taken(machine, term.body, inner, frame, best, depth + 1)
+        return _taken(machine, term=term.body, env=inner, frame=frame, best=best, depth=depth + 1)
     return best
 
 

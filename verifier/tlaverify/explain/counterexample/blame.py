@@ -49,7 +49,7 @@ class Blame:
 
 def why_false(machine: Machine, goal: Term, frame: Frame) -> list[Blame]:
     """The path from the goal to its smallest false part, one reason for each level."""
-    return list(_Trace(machine).follow(goal, {}, frame, False, False, 0))
+    return list(_Trace(machine).follow(goal, {}, frame, primed=False, holds=False, depth=0))
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,7 +57,13 @@ class _Trace:
     machine: Machine
 
     def follow(
-        self, term: Term, env: Env, frame: Frame, primed: bool, holds: bool, depth: int,
+        self,
+        term: Term,
+        env: Env,
+        frame: Frame,
+        primed: bool,
+        holds: bool,
+        depth: int,
         conjunct: bool = False,
     ) -> Iterator[Blame]:
         """The path from a formula that is FALSE, or TRUE if ``holds`` is set."""
@@ -70,7 +76,9 @@ class _Trace:
         if shown:
             yield here
         chosen = is_builtin(term, "/\\") or (conjunct and not shown)
-        yield from self.follow(part, inner, then, later, wanted, depth + 1, chosen)
+        yield from self.follow(
+            part, env=inner, frame=then, primed=later, holds=wanted, depth=depth + 1, conjunct=chosen
+        )
 
     def _below(
         self, term: Term, env: Env, frame: Frame, primed: bool, holds: bool
@@ -125,7 +133,13 @@ class _Trace:
         each: tuple[tuple[Term, Blame], ...] = ()
         if is_builtin(term, "\\/") and not here.holds and depth <= _MAX_DEPTH:
             each = tuple(
-                (t, list(self.follow(t, env, frame, here.primed, False, depth + 1))[-1]) for t in term.args
+                (
+                    t,
+                    list(
+                        self.follow(t, env=env, frame=frame, primed=here.primed, holds=False, depth=depth + 1)
+                    )[-1],
+                )
+                for t in term.args
             )
         return replace(here, note=note, culprit=culprit, parts=parts, each=each)
 

@@ -91,20 +91,21 @@ def find_counterexample(
         return None
     try:
         with at_most(_MAX_STEPS, "look for a counterexample"):
-            found = _search(obligation, scopes, budget, candidates, where, work)
+            found = _search(obligation, scopes, budget, candidates, where, work=work)
             own = obligation.unused_assumptions
             if found is None or not own:
                 return found
             meaning = interpretation_of(found, obligation)
             broken = [
-                h.name for h in own
+                h.name
+                for h in own
                 if not isinstance(h.statement, Term) or truth(h.statement, meaning) is not True
             ]
             if not broken:
                 return found
             # a counterexample that satisfies the step's assumptions is more informative
             cited = replace(obligation, hypotheses=(*own, *obligation.hypotheses))
-            better = _search(cited, scopes, budget, 0, where, work)
+            better = _search(cited, scopes=scopes, budget=budget, candidates=0, where=where, work=work)
             return better or replace(found, unused=tuple(dict.fromkeys(broken)))
     except OutOfWork:
         return None
@@ -121,9 +122,9 @@ def _search(
     stated = statements(obligation)
     if stated is None:
         return None
-    return _FiniteSearch(obligation, stated, _assumptions(obligation), budget, where, work).run(
-        scopes, candidates
-    )
+    return _FiniteSearch(
+        obligation, stated, extra=_assumptions(obligation), budget=budget, where=where, work=work
+    ).run(scopes, candidates)
 
 
 _TOO_LARGE: Final = (TooLarge, OverflowError, RecursionError)
@@ -191,7 +192,14 @@ class _FiniteSearch:
         stated = (*self.stated, *opened.stated)
         assumed = [*stated, *(t for _, t in self.extra)]
         declared = (*obligation.declared, *opened.symbols)
-        unknowns = Unknowns(declared, assumed, opened.goal, obligation.definitions, scope, self.work)
+        unknowns = Unknowns(
+            declared,
+            facts=assumed,
+            goal=opened.goal,
+            definitions=obligation.definitions,
+            scope=scope,
+            work=self.work,
+        )
         if not unknowns.free_sets and (scope.loose or scope.models == 0):
             return None
         asserted = [formula_of(unknowns, f).holds for f in stated]
@@ -240,9 +248,14 @@ class _FiniteSearch:
         """Build the counterexample, and undo each change of a variable that it does not need."""
         meaning = interpretation_of(candidate, self.obligation)
         found = Counterexample(
-            candidate.constants, candidate.tables, candidate.state, candidate.next_state, scope,
-            tuple(n for n, t in self.extra if isinstance(truth(t, meaning), Undefined)), candidate.witnesses,
-            candidate.descending,
+            candidate.constants,
+            candidate.tables,
+            candidate.state,
+            candidate.next_state,
+            scope,
+            undecided=tuple(n for n, t in self.extra if isinstance(truth(t, meaning), Undefined)),
+            witnesses=candidate.witnesses,
+            descending=candidate.descending,
         )
         for variable, value in found.state.items():
             if found.next_state.get(variable, value) != value:
@@ -306,7 +319,8 @@ def _assumptions(obligation: Obligation) -> list[tuple[str, Term]]:
     """The modules' ASSUMEs that are not usable here, by name."""
     own = frozenset(obligation.declared)
     return [
-        (h.name, h.statement) for h in obligation.unused
+        (h.name, h.statement)
+        for h in obligation.unused
         if h.is_assumption and isinstance(h.statement, Term) and own & symbols_of(h.statement)
     ]
 
@@ -349,7 +363,11 @@ def interpretation_of(found: Candidate | Counterexample, obligation: Obligation)
     for symbol, table in found.tables.items():
         constants[symbol] = _lookup(symbol, table)
     return Interpretation(
-        constants, found.state, found.next_state, obligation.definitions, found.descending,
+        constants,
+        found.state,
+        found.next_state,
+        obligation.definitions,
+        found.descending,
         witnesses=found.witnesses,
     )
 

@@ -99,15 +99,25 @@ class _Opening:
         goal = self._goal(self.obligation.goal, False)
         declared = (*self.obligation.declared, *(s for s, _ in self.values))
         opened = replace(
-            self.obligation, id=f"{self.obligation.id}/case", declared=declared, hypotheses=tuple(self.facts),
-            goal=goal, visible=self.obligation.visible | self.opened,
+            self.obligation,
+            id=f"{self.obligation.id}/case",
+            declared=declared,
+            hypotheses=tuple(self.facts),
+            goal=goal,
+            visible=self.obligation.visible | self.opened,
         )
         facts, constants = self.outside or (len(self.facts), len(self.values))
         return FailingCase(
-            opened, self.action, tuple(self.steps), tuple(self.of_action), tuple(self.of_goal),
-            tuple(self.values), self.home, self._given(facts),
-            tuple(h.statement for h in self.facts[facts:] if isinstance(h.statement, Term)),
-            tuple(s for s, _ in self.values[constants:]),
+            obligation=opened,
+            action=self.action,
+            steps=tuple(self.steps),
+            of_action=tuple(self.of_action),
+            of_goal=tuple(self.of_goal),
+            values=tuple(self.values),
+            home=self.home,
+            given=self._given(facts),
+            inside=tuple(h.statement for h in self.facts[facts:] if isinstance(h.statement, Term)),
+            own=tuple(s for s, _ in self.values[constants:]),
         )
 
     def _given(self, count: int) -> tuple[Term | Sequent, ...]:
@@ -187,14 +197,21 @@ class _Opening:
         return wrapped(term)
 
     def _instance(
-        self, term: Bind, new: list[tuple[Symbol, Term | None]], holds: bool, primed: bool,
+        self,
+        term: Bind,
+        new: list[tuple[Symbol, Term | None]],
+        holds: bool,
+        primed: bool,
         origin: Hypothesis | None,
     ) -> Term | None:
         """Skolemise with values that make the body equal ``holds``; None if there are none."""
         frame = self.frame.following if primed and self.frame.following is not None else self.frame
         found = next(
-            (r for r in rows(self.machine, term, {}, frame)
-             if self.machine.truth(term.body, r, frame) is holds),
+            (
+                r
+                for r in rows(self.machine, term, {}, frame)
+                if self.machine.truth(term.body, r, frame) is holds
+            ),
             None,
         )
         if found is None:
@@ -262,6 +279,6 @@ def _rigid(term: Term) -> bool:
     """Whether the term has the same value in all states."""
     return all(
         t.op.level is Level.CONSTANT and t.op.kind is not Kind.VARIABLE
-        for t in subterms(term) if isinstance(t, Apply)
+        for t in subterms(term)
+        if isinstance(t, Apply)
     )
-

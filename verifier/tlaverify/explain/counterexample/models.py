@@ -100,7 +100,9 @@ def _scope(
     ):
         return base
     return replace(
-        base, numbers=tuple(sorted(numbers[:_MAX_NUMBERS])), sizes=tuple(sizes.items()),
+        base,
+        numbers=tuple(sorted(numbers[:_MAX_NUMBERS])),
+        sizes=tuple(sizes.items()),
         longest=min(max(found.longest, _MIN_SEQUENCE_LENGTH), _MAX_SEQUENCE_LENGTH),
     )
 
@@ -110,9 +112,16 @@ _LOGIC: Final = "(set-logic ALL)"
 
 def _model_values(text: str, instantiate: bool, where: Open) -> _ModelValues | None:
     """The values in a model of the query; None if there is no model within the budget."""
-    solver = IncrementalSolver(_MAX_RESOURCE_UNITS, options={
-        "smt.auto_config": False, "smt.mbqi": instantiate, "smt.case_split": 3, "smt.random_seed": 0,
-    }, where=where)  # fmt: skip
+    solver = IncrementalSolver(
+        _MAX_RESOURCE_UNITS,
+        options={
+            "smt.auto_config": False,
+            "smt.mbqi": instantiate,
+            "smt.case_split": 3,
+            "smt.random_seed": 0,
+        },
+        where=where,
+    )
     solver.push()  # with a pushed scope, Z3 keeps a candidate model even if the answer is "unknown"
     solver.add(text.replace(_LOGIC, "", 1))
     if solver.ask() is Answer.UNSAT:
@@ -136,8 +145,8 @@ def _model_values(text: str, instantiate: bool, where: Open) -> _ModelValues | N
         if number is not None:
             out.values[name_of(name)] = number
             out.numbers[number] = None
-    named = dict(zip(map(written, elements), values[len(constants) + len(terms):], strict=True))
-    for term, value in zip(terms, values[len(constants):], strict=False):
+    named = dict(zip(map(written, elements), values[len(constants) + len(terms) :], strict=True))
+    for term, value in zip(terms, values[len(constants) :], strict=False):
         _read(term, value, named, out)
     return out
 

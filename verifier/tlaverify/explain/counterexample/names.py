@@ -155,7 +155,8 @@ def fields_in(terms: Iterable[Term]) -> dict[str, int]:
     # the longest record comes first, because it says most about the order
     records = [
         [a.value for a in t.args[::2] if isinstance(a, Str)]
-        for whole in terms for t in subterms(whole)
+        for whole in terms
+        for t in subterms(whole)
         if is_builtin_of(t, ("REC", "RECSET"))
     ]
     for fields in sorted(records, key=len, reverse=True):

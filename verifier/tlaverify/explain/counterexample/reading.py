@@ -95,13 +95,20 @@ def read_counterexample(obligation: Obligation, found: Counterexample) -> Readin
     stepwise = bool(found.next_state) and any(mentions_next(t, machine.definitions) for t in formulas)
     declared = {s.name for s in obligation.declared}
     return Reading(
-        tuple(_assumed(stated, obligation.names)), stepwise, action and _named_action(action, names),
-        _values(((s, v) for s, v in found.constants.items() if s.name in declared), names),
-        tuple(_table(found, names)), _values(found.state.items(), names),
-        _values(found.next_state.items(), names) if stepwise else (),
-        tuple(_named(_renamed_apart(r, declared | set(case)), names) for r in reasons), found.undecided,
-        field_order(obligation), obligation.names, tuple(_violated(reasons)),
-        found.unused, forgotten(obligation, found, "" if action is None else action.name),
+        assumed=tuple(_assumed(stated, obligation.names)),
+        stepwise=stepwise,
+        action=action and _named_action(action, names),
+        constants=_values(((s, v) for s, v in found.constants.items() if s.name in declared), names),
+        table=tuple(_table(found, names)),
+        before=_values(found.state.items(), names),
+        after=_values(found.next_state.items(), names) if stepwise else (),
+        reasons=tuple(_named(_renamed_apart(r, declared | set(case)), names) for r in reasons),
+        undecided=found.undecided,
+        fields=field_order(obligation),
+        names=obligation.names,
+        violated=tuple(_violated(reasons)),
+        unused=found.unused,
+        forgotten=forgotten(obligation, found, "" if action is None else action.name),
     )
 
 
@@ -130,7 +137,9 @@ def stated_and_goal(obligation: Obligation) -> tuple[list[Term], Term]:
 def _assumed(stated: Sequence[Term], names: Naming | None) -> Iterable[str]:
     """The named state predicates among the assumptions; those with arguments come last."""
     found = {
-        part: None for fact in stated for part in conjuncts(fact)
+        part: None
+        for fact in stated
+        for part in conjuncts(fact)
         if isinstance(part, Apply) and part.op.kind is Kind.DEFINED and part.op.level is Level.STATE
     }
     for part in sorted(found, key=lambda t: len(t.args) > 0):
@@ -174,7 +183,9 @@ def _renamed_apart(reason: Blame, declared: set[str]) -> Blame:
         return replace(reason, each=each)
     new = {s.name: o.name for s, o in other.items()}
     return replace(
-        reason, term=_with_names(reason.term, other), each=each,
+        reason,
+        term=_with_names(reason.term, other),
+        each=each,
         values=tuple((new.get(n, n), v) for n, v in reason.values),
         parts=tuple((_with_names(t, other), v) for t, v in reason.parts),
     )

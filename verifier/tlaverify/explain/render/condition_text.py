@@ -44,7 +44,8 @@ def condition_object(condition: Condition) -> dict[str, Any]:
         "goal": show(case.obligation.goal),
         "constants": [
             {"name": s.name, "domain": None if d is None else show(d), "of": kind}
-            for kind, bound in (("action", case.of_action), ("goal", case.of_goal)) for s, d in bound
+            for kind, bound in (("action", case.of_action), ("goal", case.of_goal))
+            for s, d in bound
         ],
     }
 

@@ -40,7 +40,9 @@ def reading_itf(reading: Reading, prefix: str = "") -> dict[str, Any]:
 
 
 def itf_states(
-    description: str, constants: Mapping[str, Value], variables: Sequence[str],
+    description: str,
+    constants: Mapping[str, Value],
+    variables: Sequence[str],
     states: Sequence[Mapping[str, Value]],
 ) -> dict[str, Any]:
     """A trace whose parameters are the constants; the initial state contains their values."""

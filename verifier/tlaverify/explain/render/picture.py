@@ -103,18 +103,28 @@ def picture_of(trace: Trace) -> Picture:
     text = path_lines(trace, "initial state", _WIDTH)
     verdict = trace.fault or f"{goal[0]} is false"
     verdict += "" if trace.loop is None else f": the behaviour {loop_phrase(trace)}"
-    return Picture(headline, goal, painter.headings, tuple(rows), tuple(text[1:]), verdict, final)
+    return Picture(
+        headline,
+        goal,
+        columns=painter.headings,
+        rows=tuple(rows),
+        text=tuple(text[1:]),
+        verdict=verdict,
+        final=final,
+    )
 
 
 def _processes(states: Sequence[Values], actions: Sequence[ActionTaken]) -> tuple[Value, ...]:
     """The processes, in order; empty if none are found."""
     arguments = {v for action in actions for v in action.arguments if v is not None}
     domains = Counter(
-        domain(value) for name, value in states[0].items()
+        domain(value)
+        for name, value in states[0].items()
         if isinstance(value, FiniteFunction) and not _is_record(value)
     )
     found = [
-        (len(d & arguments), count, d) for d, count in domains.items()
+        (len(d & arguments), count, d)
+        for d, count in domains.items()
         if 0 < len(d) <= _MAX_COLUMNS and d & arguments
     ]
     if not found:
@@ -227,7 +237,8 @@ class _Painter:
             return Message(sender, receiver, text, text)
         payload = [
             value if isinstance(value, str) else f"{field} {self.layout.flat(value)}"
-            for field, value in pairs(element).items() if value not in ends
+            for field, value in pairs(element).items()
+            if value not in ends
         ]
         return Message(sender, receiver, text, ", ".join(payload) or text)
 

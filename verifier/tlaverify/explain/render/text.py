@@ -87,9 +87,12 @@ def violation_text(reading: Reading) -> str:
     if reading.forgotten is not None:
         return _forgotten(reading, reading.forgotten)
     named = [
-        r.term for r in reading.reasons
-        if r.primed == reading.inductive and not r.holds
-        and isinstance(r.term, Apply) and r.term.op.kind is Kind.DEFINED
+        r.term
+        for r in reading.reasons
+        if r.primed == reading.inductive
+        and not r.holds
+        and isinstance(r.term, Apply)
+        and r.term.op.kind is Kind.DEFINED
     ]
     if not named:
         return ""

@@ -49,9 +49,33 @@ from tlaverify.semantics.printing import show
 _STANDARD: Final = frozenset({"Naturals", "Integers", "Sequences", "FiniteSets", "TLC"})
 _RESERVED: Final = frozenset(
     (
-        "Nat", "Int", "Seq", "Len", "Head", "Tail", "Append", "SubSeq", "SelectSeq", "Cardinality",
-        "IsFiniteSet", "Print", "PrintT", "Assert", "JavaTime", "Permutations", "SortSeq", "TLCGet", "TLCSet",
-        "RandomElement", "Any", "ToString", "TLCEval", "STRING", "BOOLEAN", "TRUE", "FALSE",
+        "Nat",
+        "Int",
+        "Seq",
+        "Len",
+        "Head",
+        "Tail",
+        "Append",
+        "SubSeq",
+        "SelectSeq",
+        "Cardinality",
+        "IsFiniteSet",
+        "Print",
+        "PrintT",
+        "Assert",
+        "JavaTime",
+        "Permutations",
+        "SortSeq",
+        "TLCGet",
+        "TLCSet",
+        "RandomElement",
+        "Any",
+        "ToString",
+        "TLCEval",
+        "STRING",
+        "BOOLEAN",
+        "TRUE",
+        "FALSE",
     )
 )
 """The names that the extended modules define."""
@@ -103,8 +127,7 @@ class _Writer:
         fixed = [d.symbol for d in self.definitions if self._value(d, self.machine, self.frame) is not None]
         # a definition that chooses a model value is replaced by this model value
         self.symbols: dict[Symbol, Symbol] = {
-            s: Symbol(self.models[m], Kind.CONSTANT)
-            for m, s in self._choosers(models).items() if s in fixed
+            s: Symbol(self.models[m], Kind.CONSTANT) for m, s in self._choosers(models).items() if s in fixed
         }
         for symbol in [*declared, *(d.symbol for d in self.definitions)]:
             if symbol not in self.symbols:
@@ -377,7 +400,7 @@ def _function(definition: Definition) -> Bind | None:
 def _equations_first(term: Term) -> Term:
     r"""Reorder disjunctions such that TLC can evaluate them from left to right.
 
-        s[i] < s[i + 1] \/ i = Len(s)   becomes   i = Len(s) \/ s[i] < s[i + 1]
+    s[i] < s[i + 1] \/ i = Len(s)   becomes   i = Len(s) \/ s[i] < s[i + 1]
     """
     term = map_children(term, _equations_first)
     if not is_builtin(term, "\\/"):
@@ -391,7 +414,8 @@ def _is_total_equation(term: Term) -> bool:
         return False
     return all(
         t.op.kind is not Kind.DEFINED and (t.op.kind is not Kind.BUILTIN or t.op.name not in PARTIAL)
-        for t in subterms(inner) if isinstance(t, Apply)
+        for t in subterms(inner)
+        if isinstance(t, Apply)
     )
 
 

@@ -60,9 +60,13 @@ class _Writer:
         if temporal:
             config = [f"SPECIFICATION {specification}", f"PROPERTY {goal}"]
         config += [f"CONSTANT {m} = {m}" for m in dict.fromkeys([*new, *self.chosen.values()])]
-        lines = [f"---- MODULE {self.name} ----", f"\\* {self.trace.fault or claimed + ' is violated'}.",
-                 f"\\* Run TLC with {self.name}.cfg, beside {self.extended}.tla.",
-                 f"EXTENDS {self.extended}, Integers, Sequences, TLC", ""]  # fmt: skip
+        lines = [
+            f"---- MODULE {self.name} ----",
+            f"\\* {self.trace.fault or claimed + ' is violated'}.",
+            f"\\* Run TLC with {self.name}.cfg, beside {self.extended}.tla.",
+            f"EXTENDS {self.extended}, Integers, Sequences, TLC",
+            "",
+        ]
         lines += [f"CONSTANTS {', '.join(new)}", ""] if new else []
         for symbol, value in self.trace.instance.constants.items():
             if isinstance(value, Model) and self.models[value.name] == symbol.name:

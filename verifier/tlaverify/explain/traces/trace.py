@@ -88,7 +88,10 @@ def find_trace(goal: Term, instances: Iterable[Instance], limit: int = LIMIT) ->
 
 
 def search_instance(
-    goal: Term, instance: Instance, limit: int = LIMIT, keep: Callable[[State], bool] | None = None,
+    goal: Term,
+    instance: Instance,
+    limit: int = LIMIT,
+    keep: Callable[[State], bool] | None = None,
     allow: Callable[[State, State], bool] | None = None,
 ) -> TraceSearch:
     """Search a single instance.
@@ -104,8 +107,7 @@ def search_instance(
             return TraceSearch(instance, None, reached)
         way = reached.path_to(len(states) - 1)
         actions = tuple(
-            action_between(instance, reached.actions[n], states[m], states[n])
-            for m, n in pairwise(way)
+            action_between(instance, reached.actions[n], states[m], states[n]) for m, n in pairwise(way)
         )
         given = (*conditions(instance), *_tlc_conditions(instance, [states[n] for n in way], goal))
     except NotExplored as error:

@@ -50,7 +50,9 @@ def context_of_theorem(
     if isinstance(theorem.opened, Sequent) and not is_builtin(theorem.opened.goal, "FALSE"):
         own = _assumptions(theorem.opened)
     facts = dict.fromkeys(
-        h for o in usable for h in o.hypotheses
+        h
+        for o in usable
+        for h in o.hypotheses
         if h.statement in own or (h.name and not h.name.startswith("<"))
     )
     if not any(h.name in assumed or (h.statement in own and not _domain(h.statement)) for h in facts):
@@ -70,21 +72,24 @@ def assumptions_of(context: Obligation) -> Obligation | None:
     """
     kinds = {r.name: r.kind for r in context.rests_on if r.kind in ("assume", "axiom")}
     facts = tuple(
-        h for h in context.hypotheses
+        h
+        for h in context.hypotheses
         if h.name in kinds and (kinds[h.name] == "assume" or _mentions_constants(h.statement, context))
     )
     module = context.id.partition("!")[0]
     return context_of_assumptions(context, facts, f"{module}!{'+'.join(h.name for h in facts)}")
 
 
-def context_of_assumptions(
-    around: Obligation, facts: Sequence[Hypothesis], name: str
-) -> Obligation | None:
+def context_of_assumptions(around: Obligation, facts: Sequence[Hypothesis], name: str) -> Obligation | None:
     """Build ``facts |- FALSE`` for module assumptions, in the scope of the obligation ``around``."""
     if not facts:
         return None
     alone = replace(
-        around, visible=frozenset(around.definitions), hidden=(), around=(), backends=frozenset(),
+        around,
+        visible=frozenset(around.definitions),
+        hidden=(),
+        around=(),
+        backends=frozenset(),
         level=Level.CONSTANT,
     )
     return _absurd(alone, tuple(facts), name)
@@ -110,7 +115,8 @@ def context_of_step(theorem: TheoremUnit, obligation: Obligation) -> Obligation 
         return None
     limit = _outermost(theorem, obligation)
     facts = tuple(
-        h for h in obligation.hypotheses
+        h
+        for h in obligation.hypotheses
         if limit is None or h.place is None or h.place.path != limit.path or _start(h.place) < _start(limit)
     )
     return _absurd(obligation, facts, obligation.id) if facts else None
@@ -124,9 +130,7 @@ def with_false_body(goal: Term) -> Term:
 
 
 def _absurd(obligation: Obligation, facts: tuple[Hypothesis, ...], name: str) -> Obligation:
-    return replace(
-        obligation, id=f"{name}/context", kind="context", hypotheses=facts, goal=builtin("FALSE")
-    )
+    return replace(obligation, id=f"{name}/context", kind="context", hypotheses=facts, goal=builtin("FALSE"))
 
 
 def _assumptions(sequent: Sequent) -> set[Term | Sequent]:

@@ -54,7 +54,8 @@ def idle_actions(system: TransitionSystem) -> Iterator[Diagnostic]:
     if not complete or instance.reach.cut or first.reach.cut:
         return
     working = {
-        (a.name, a.place) for n, a in enumerate(system.actions)
+        (a.name, a.place)
+        for n, a in enumerate(system.actions)
         if n not in idle or (idle[n] and _lacks_choice(first, a))
     }
     happens: dict[tuple[str, Place], bool] = {}
@@ -67,8 +68,10 @@ def idle_actions(system: TransitionSystem) -> Iterator[Diagnostic]:
             continue  # PlusCal's translator adds it, also to an algorithm that is not meant to end
         what = "never changes anything" if does else "never happens"
         yield Diagnostic(
-            IDLE, f"{name} {what} in the instances that were listed{_constants(instance)}",
-            (Annotation(place),), "note",
+            IDLE,
+            f"{name} {what} in the instances that were listed{_constants(instance)}",
+            (Annotation(place),),
+            "note",
             hints=("check its guard; the proofs are valid in any case",),
         )
 

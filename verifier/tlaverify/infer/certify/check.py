@@ -189,7 +189,7 @@ class ProofChecker:
         steps = (
             pair for unit in module.units for pair in _statements(unit.proof, f"{module.name}!{unit.name}")
         )
-        proof = Checked(plan, text, snapshot, keys, module.name, dict(steps))
+        proof = Checked(plan, text, module=snapshot, keys=keys, name=module.name, statements=dict(steps))
         for problem in proof.module.diagnostics:
             raise NotSearched(
                 [Diagnostic("not-searched", f"the text of the proof cannot be read: {problem.message}")]

@@ -112,9 +112,7 @@ def is_about_sizes(plan: ProofPlan) -> bool:
     """Whether the proof may need facts about finite sets. Assuming that a set is finite needs none."""
     system = plan.problem.system
     sizes = (a for a in plan.problem.system.assumed if any(counted_sets(a, system.definitions)))
-    return mentions_sizes(
-        plan, [system.init, system.next, *plan.formulas, *sizes]
-    )
+    return mentions_sizes(plan, [system.init, system.next, *plan.formulas, *sizes])
 
 
 def mentions_sizes(plan: ProofPlan, terms: Iterable[Term]) -> bool:

@@ -101,7 +101,9 @@ class Invariant:
         chosen = {n if n in every else self.goal.name for n in names}  # step goals have the goal's premises
         types, goal, *lemmas = (
             replace(c, needs=tuple(n for n in every if n != self.types.name))
-            if c.name in chosen and not c.earlier else c for c in (self.types, self.goal, *self.lemmas)
+            if c.name in chosen and not c.earlier
+            else c
+            for c in (self.types, self.goal, *self.lemmas)
         )
         return replace(self, types=types, goal=goal, lemmas=tuple(lemmas))
 
@@ -274,8 +276,10 @@ def invariant_of(
 
         needs = [x for t in targets for x in (*([] if t is None else [None]), *graph.needs.get(t, ()))]
         actions = graph.by_action.get(targets[0], ()) if targets else ()
-        return conjunct if conjunct.earlier else replace(
-            conjunct, needs=named(needs), by_action=tuple(map(named, actions))
+        return (
+            conjunct
+            if conjunct.earlier
+            else replace(conjunct, needs=named(needs), by_action=tuple(map(named, actions)))
         )
 
     types = supported(

@@ -73,9 +73,7 @@ class ProofBuilder:
             *self._conjuncts,
             *(c.name for c in self._restated),
         }
-        self.whole, self.initiation, self.consecution, self.safe = (
-            unused_name(n, taken) for n in THEOREMS
-        )
+        self.whole, self.initiation, self.consecution, self.safe = (unused_name(n, taken) for n in THEOREMS)
         self._quorum_facts = {
             family: {unused_name(n, taken): fact for n, fact in facts.items()}
             for family, facts in plan.families.items()
@@ -103,7 +101,8 @@ class ProofBuilder:
         ]
         self._repeated = {
             unused_name(f"Assumption{i}", taken): h.statement
-            for i, h in enumerate(assumed, 1) if h.name not in citable and isinstance(h.statement, Term)
+            for i, h in enumerate(assumed, 1)
+            if h.name not in citable and isinstance(h.statement, Term)
         }
         self.assumed = [*citable, *self._repeated, *(n for n, _ in self._outside.values()), *self._selections]
         self._specified, self.opening = self._specification()
@@ -111,9 +110,12 @@ class ProofBuilder:
 
     def module(self) -> ProofModule:
         added = self.plan.problem.additions
-        library = ["TLAPS", *added.extends, *("FiniteSetTheorems",) * bool(self._cited - {SUMS})]
+        library = ["TLAPS", *added.extends]
+        if self._cited - {SUMS}:
+            library.append("FiniteSetTheorems")
         library += (theorems.library for theorems in self._sums)
-        library += ("Naturals", "Sequences") * bool(self._selections)
+        if self._selections:
+            library += ("Naturals", "Sequences")
         extends = dict.fromkeys((added.module or self._system.module.name, *library))
         return ProofModule(self._name, tuple(extends), tuple(self._units()))
 
@@ -171,11 +173,7 @@ class ProofBuilder:
         every = {**self._conjuncts, **self._steps}
         steps = [self._consecution_step(every[key.conjunct], key) for key in keys[:-1]]
         after = " /\\ ".join([f"{whole}'", *self._steps])
-        names = [
-            whole,
-            *self.definitions([self._system.subscript]),
-            *self.unfolded(every.values()),
-        ]
+        names = [whole, *self.definitions([self._system.subscript]), *self.unfolded(every.values())]
         stuttering = ByProof(self._pragmas, tuple(dict.fromkeys(names)))
         if self._sums:
             stuttering = self._with_sums(replace(stuttering, facts=(*self.assumed, *self._pragmas)), True)
@@ -195,9 +193,7 @@ class ProofBuilder:
             return f"{types.name}' => {conjunct.name}'", self._by([], self.unfolded([types, conjunct]), key)
         if plan.implied and conjunct is plan.invariant.goal:
             others = " /\\ ".join(f"{name}'" for name in self._conjuncts if name != conjunct.name)
-            return f"{others} => {conjunct.name}'", self._by(
-                [], self.unfolded(self._conjuncts.values()), key
-            )
+            return f"{others} => {conjunct.name}'", self._by([], self.unfolded(self._conjuncts.values()), key)
         premises, next_ = self._premises(conjunct, conjunct.needs), self._operand(self._system.next)
         typed = [] if conjunct is types or _has_premises(types) else [f"<1>{self._numbers[types.name]}"]
         proof: Draft
@@ -212,9 +208,7 @@ class ProofBuilder:
             cases = (f"({self._line(s)}) /\\ {next_} => ({self._line(t)})'" for s, t in plan.states.items())
             proof = _cases(2, [(case, self._by([], self._next)) for case in cases], [types.name])
         elif conjunct.by_action or plan.step(key).split:
-            proof = _cases(
-                2, list(self._by_action(conjunct, key, typed)), self.called(self._above_actions())
-            )
+            proof = _cases(2, list(self._by_action(conjunct, key, typed)), self.called(self._above_actions()))
         else:
             proof = self._by(typed, [*self._next, *self.unfolded(premises)], key)
         return self._triple(premises, next_, conjunct), proof
@@ -271,7 +265,7 @@ class ProofBuilder:
         before = [p.name for p in premises if p.name not in self._steps]
         if self.plan.step(StepKey("consecution", conjunct.name)).primed:
             after = [f"{name}'" for name in before]
-        prime = "'" * (conjunct.name not in self._steps)
+        prime = "" if conjunct.name in self._steps else "'"
         return " /\\ ".join([*before, action, *after]) + f" => {conjunct.name}{prime}"
 
     def _premises(self, conjunct: Conjunct, names: Iterable[str]) -> list[Conjunct]:
@@ -286,8 +280,9 @@ class ProofBuilder:
         """ExpandENABLED if the invariant says what is enabled, and ExpandCdot if actions are composed."""
         used = symbols_in(conjunction(self.plan.formulas), self._system.definitions)
         steps = symbols_in(self._system.next, self._system.definitions)
-        enabled = ("ExpandENABLED",) * any(s.name == "ENABLED" for s in used)
-        return enabled + ("ExpandCdot",) * any(s.name == "\\cdot" for s in (*used, *steps))
+        enabled = ("ExpandENABLED",) if any(s.name == "ENABLED" for s in used) else ()
+        composed = ("ExpandCdot",) if any(s.name == "\\cdot" for s in (*used, *steps)) else ()
+        return enabled + composed
 
     def _by(self, facts: Sequence[str], definitions: Iterable[str], key: StepKey | None = None) -> ByProof:
         """Cite the facts, the assumptions, and the step's theorems about finite sets."""

@@ -170,7 +170,10 @@ def _other_facts(checked: Checked, checker: ProofChecker) -> Checked:
 
 
 STEP_REPAIRS: Final[tuple[StepRepair, ...]] = (
-    _split_by_action, _assume_whole_invariant, _assume_next_state, _other_facts,
+    _split_by_action,
+    _assume_whole_invariant,
+    _assume_next_state,
+    _other_facts,
 )
 
 
@@ -227,7 +230,8 @@ def _lemmas_on_elements(failed: FailedProof) -> Iterator[Invariant]:
 
 
 INVARIANT_REPAIRS: Final[tuple[Callable[[FailedProof], Iterator[Invariant]], ...]] = (
-    weaker_types, _lemmas_on_elements,
+    weaker_types,
+    _lemmas_on_elements,
 )
 
 

@@ -31,7 +31,10 @@ PROVE
 
 
 def selection_statements(
-    system: TransitionSystem, formulas: Iterable[Term], rules: str, taken: Container[str],
+    system: TransitionSystem,
+    formulas: Iterable[Term],
+    rules: str,
+    taken: Container[str],
     write: Callable[[Term], str],
 ) -> Iterator[str]:
     """Yield a statement for each test by which the formulas select, for all sequences and parameters.
@@ -71,8 +74,10 @@ def _selections(system: TransitionSystem, formulas: Iterable[Term]) -> Iterator[
 def _is_statable(symbol: Symbol, system: TransitionSystem) -> bool:
     """Whether a theorem about constants can mention the symbol."""
     named = (symbol.scope, symbol.name) == SELECT_SEQ or system.module.scope.lookup(symbol.name) is not None
-    return symbol.level is Level.CONSTANT and symbol.name not in OPERATOR_LEVEL and (
-        symbol.kind is not Kind.DEFINED or named
+    return (
+        symbol.level is Level.CONSTANT
+        and symbol.name not in OPERATOR_LEVEL
+        and (symbol.kind is not Kind.DEFINED or named)
     )
 
 

@@ -106,8 +106,11 @@ def sum_theorems(problem: Problem, formulas: Iterable[Term], taken: Container[st
     for sum_ in sums_in(formulas, problem.system.definitions):
         elements = None
         if sum_.over == "sequence":
-            types = (structure.unfolded(t) for p, t in structure.state_parts(problem.typing.types)
-                     if p.term == sum_.range)
+            types = (
+                structure.unfolded(t)
+                for p, t in structure.state_parts(problem.typing.types)
+                if p.term == sum_.range
+            )
             if (elements := next((t.args[0] for t in types if is_builtin(t, "Seq")), None)) is None:
                 continue
         prefixes.add(prefix := free_name(sum_.call.op.name, prefixes.__contains__, first=2))

@@ -32,14 +32,16 @@ def drop_unused_assumptions(checked: Checked, checker: ProofChecker) -> Checked:
     whole = conjunction([system.init, system.next, *plan.formulas])
     mentioned = symbols_in(whole, system.definitions)
     relevant = [
-        f for f in formulas
+        f
+        for f in formulas
         if all(s.kind is not Kind.CONSTANT or s in mentioned for s in symbols_in(f, system.definitions))
     ]
     earlier = {c.name: c.earlier for c in plan.invariant.conjuncts if c.earlier}
     kept = [f for f in formulas if any(f in proof.assumptions for proof in earlier.values())]
     pairs = zip(checked.obligations, checked.results, strict=True)
     using = [
-        (o, r) for o, r in pairs
+        (o, r)
+        for o, r in pairs
         if any(h.statement in formulas and h.statement not in kept for h in o.hypotheses)
         and not ((key := checked.keys.get(o.step)) and key.conjunct in earlier)
     ]

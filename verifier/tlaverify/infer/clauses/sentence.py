@@ -63,4 +63,3 @@ def _plain(term: Term, self: Term) -> bool:
     """Whether the term is a name of the module."""
     named = isinstance(term, Apply) and term.op.kind in (Kind.VARIABLE, Kind.CONSTANT, Kind.DEFINED)
     return named and isinstance(term, Apply) and not term.args and term != self
-

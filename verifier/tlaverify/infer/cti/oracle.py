@@ -86,8 +86,13 @@ class CtiOracle:
         self.sample: Final = sample
         self._types, self._steps = problem.typing.types, steps
         self._step: Final = StatePair(
-            sample.instance.constants, self._types, system.definitions, sample.bounds.numbers,
-            sample.bounds.wider, steps, sample.longest or (sample.bounds.longest if wider else 0),
+            sample.instance.constants,
+            self._types,
+            system.definitions,
+            integers=sample.bounds.numbers,
+            searched=sample.bounds.wider,
+            steps=steps,
+            longest=sample.longest or (sample.bounds.longest if wider else 0),
         )
         stated = conjunction((problem.searched, *problem.steps, *problem.related))
         classes = symmetric_values(sample.instance, stated)

@@ -44,8 +44,12 @@ def _blamed(problem: Problem, sample: Sample, steps: int) -> Iterator[tuple[str,
 
     def step(variables: Iterable[Symbol]) -> StatePair:
         return StatePair(
-            sample.instance.constants, {v: types[v] for v in variables}, system.definitions,
-            sample.bounds.numbers, sample.bounds.wider, steps,
+            sample.instance.constants,
+            types={v: types[v] for v in variables},
+            definitions=system.definitions,
+            integers=sample.bounds.numbers,
+            searched=sample.bounds.wider,
+            steps=steps,
         )
 
     typed = system.module.scope.lookup(problem.typing.name) if problem.typing.name else None

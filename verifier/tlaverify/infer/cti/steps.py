@@ -47,9 +47,7 @@ class _StepEvaluator:
         return function(*self._states[: 1 + stepwise], *own.values())
 
 
-def parts_of_step(
-    instance: Instance, before: State, after: State, action: Term
-) -> list[tuple[Term, Values]]:
+def parts_of_step(instance: Instance, before: State, after: State, action: Term) -> list[tuple[Term, Values]]:
     r"""The conjuncts of the action that the step satisfies, each with the values of its bound variables.
 
     Of a disjunction there is only the first disjunct that holds, and of ``\E x \in S : P`` only P, for the

@@ -40,7 +40,8 @@ def call_stacks(problem: Problem, samples: Sequence[Sample]) -> Iterator[Term]:
     for (stack, type_), (control, _) in product(parts, parts):
         name = variables_in(control.term, definitions)[0].name
         if (
-            is_builtin(structure.unfolded(type_), "Seq") and Str(name) in subterms(type_)
+            is_builtin(structure.unfolded(type_), "Seq")
+            and Str(name) in subterms(type_)
             and [b.domain for b in stack.parameters] == [b.domain for b in control.parameters]
         ):
             names = (fresh(unused_name("p", problem.system.module.scope.names)) for _ in stack.parameters)
@@ -93,6 +94,7 @@ def _has_shape(stack: Term, shape: Shape) -> Term:
         return builtin("=", stack, builtin("<<>>"))
     fields = (
         builtin("=", builtin("APPLY", builtin("APPLY", stack, Num(depth)), Str(key)), Str(value))
-        for depth, frame in enumerate(shape, 1) for key, value in frame
+        for depth, frame in enumerate(shape, 1)
+        for key, value in frame
     )
     return conjunction([builtin("=", builtin("Len", stack), Num(len(shape))), *fields])

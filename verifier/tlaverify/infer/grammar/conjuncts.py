@@ -1,8 +1,8 @@
 r"""Atoms from the conditions of actions: each conjunct of a quantified conjunction alone.
 
-    \E Q \in Quorums(config[s]) : \A v \in Q : term[v] <= term[s] /\ Older(v, s)
-    gives   \E Q \in Quorums(config[s]) : \A v \in Q : Older(v, s)
-    and     \E Q \in Quorums(config[s]) : \A v \in Q : term[v] <= t     for t \in Nat
+\E Q \in Quorums(config[s]) : \A v \in Q : term[v] <= term[s] /\ Older(v, s)
+gives   \E Q \in Quorums(config[s]) : \A v \in Q : Older(v, s)
+and     \E Q \in Quorums(config[s]) : \A v \in Q : term[v] <= t     for t \in Nat
 """
 
 from __future__ import annotations

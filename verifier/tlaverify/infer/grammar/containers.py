@@ -43,11 +43,23 @@ def formulas_of_projections(structure: TypeStructure, types: Mapping[Symbol, Ter
     """For each set or sequence of records: whether it has an element with given values in a few fields."""
     member, index = placeholder("m"), placeholder("i")
     for whole, elements in _containers(structure, types, "SUBSET"):
-        yield from _projections(structure, whole, Bound(member, whole.term), ref(member), elements, 3)
+        yield from _projections(
+            structure,
+            whole,
+            bound=Bound(member, whole.term),
+            element=ref(member),
+            type_=elements,
+            min_fields=3,
+        )
     for queue, elements in _containers(structure, types, "Seq"):
         indices = Bound(index, builtin("..", Num(1), builtin("Len", queue.term)))
         yield from _projections(
-            structure, queue, indices, builtin("APPLY", queue.term, ref(index)), elements, 1
+            structure,
+            whole=queue,
+            bound=indices,
+            element=builtin("APPLY", queue.term, ref(index)),
+            type_=elements,
+            min_fields=1,
         )
 
 

@@ -1,7 +1,7 @@
 r"""Atoms from comparisons that are nested in terms, or that mention elements of sets in the state.
 
-    \E v \in msgs : known' = [known EXCEPT ![n] = [m \in Node |-> Max(@[m], v[m])]]
-    gives   \E v \in msgs : known[n][m] < v[m]
+\E v \in msgs : known' = [known EXCEPT ![n] = [m \in Node |-> Max(@[m], v[m])]]
+gives   \E v \in msgs : known[n][m] < v[m]
 """
 
 from __future__ import annotations
@@ -43,10 +43,7 @@ def formulas_of_elements(system: TransitionSystem, texts: Sequence[Term]) -> Ite
 def has_sets_of_functions(structure: TypeStructure, types: Mapping[Symbol, Term]) -> bool:
     """Whether the state has a set of functions. Its possible elements are too many for membership atoms."""
     sets = (structure.unfolded(t) for v, own in types.items() for _, t in structure.parts(ref(v), own))
-    return any(
-        is_builtin(s, "SUBSET") and is_builtin(structure.unfolded(s.args[0]), "[->]")
-        for s in sets
-    )
+    return any(is_builtin(s, "SUBSET") and is_builtin(structure.unfolded(s.args[0]), "[->]") for s in sets)
 
 
 def _both_ways(term: Apply) -> Iterator[Term]:

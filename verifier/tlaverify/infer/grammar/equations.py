@@ -71,7 +71,8 @@ def formulas_of_equations(
     parts = structure.state_parts(types)
     numbers = [p for p, t in parts if structure.is_number(t) and len(p.parameters) < 2]
     lengths = [
-        Template(builtin("Len", p.term), p.parameters) for p, t in parts
+        Template(builtin("Len", p.term), p.parameters)
+        for p, t in parts
         if is_builtin(structure.unfolded(t), "Seq") and len(p.parameters) < 2
     ]
     predicates = (ref(s) for s in system.own if not s.arity)

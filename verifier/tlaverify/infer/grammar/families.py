@@ -122,8 +122,8 @@ def facts_of_operators(
 ) -> dict[Term, dict[str, Term]]:
     r"""Like ``facts_of_families``, for operators such as ``Quorums(S)`` with a variable argument.
 
-        \A S \in SUBSET Server : \A Q, R \in Quorums(S) : Q \cap R # {}
-        \A S \in SUBSET Server : \A Q \in Quorums(S) : Q \subseteq S
+    \A S \in SUBSET Server : \A Q, R \in Quorums(S) : Q \cap R # {}
+    \A S \in SUBSET Server : \A Q \in Quorums(S) : Q \subseteq S
     """
     system = samples[0].instance.system
     sorts = dict.fromkeys(t for type_ in types.values() for t in subterms(type_) if is_builtin(t, "SUBSET"))

@@ -95,8 +95,7 @@ def formulas_about(structure: TypeStructure, part: Template, type_: Term) -> Ite
 
 
 def formulas_of_text(
-    system: TransitionSystem, texts: Sequence[Term], types: Mapping[Symbol, Term],
-    variants: bool = False,
+    system: TransitionSystem, texts: Sequence[Term], types: Mapping[Symbol, Term], variants: bool = False
 ) -> Iterator[Template]:
     """Yield the state predicates in the texts, or their variants. Parameters need constant domains."""
     structure = TypeStructure(system.definitions)
@@ -117,7 +116,9 @@ def constant_relations(
     r"""The formulas about constants and elements only: ``<<a, b>> \in Link``, ``Mode = "fast"``."""
     found = list(_predicates(system, texts, Members(TypeStructure(system.definitions), types)))
     found += [
-        Template(t) for whole in reached(texts, system.definitions) for t in subterms(whole)
+        Template(t)
+        for whole in reached(texts, system.definitions)
+        for t in subterms(whole)
         if is_builtin_of(t, RELATIONS) and not t.free
     ]
     for formula in dict.fromkeys(found):

@@ -1,7 +1,7 @@
 r"""Generalise formulas about messages and other elements: replace each field by a parameter.
 
-    \A n \in sent : n.acc = a => m.bal > n.bal
-    gives   \A n \in sent : n.acc = a => b > n.bal     for b \in Nat
+\A n \in sent : n.acc = a => m.bal > n.bal
+gives   \A n \in sent : n.acc = a => b > n.bal     for b \in Nat
 """
 
 from __future__ import annotations

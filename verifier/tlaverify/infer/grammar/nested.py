@@ -1,8 +1,8 @@
 r"""Atoms that relate parts of the state to each other, and the conditions under which terms have values.
 
-    watch[p] = myreq[q]                 two parts with values from one set
-    requests[watch[p]] = "granted"      a nested term of the specification
-    mark \in DOMAIN row                 the condition of row[mark]
+watch[p] = myreq[q]                 two parts with values from one set
+requests[watch[p]] = "granted"      a nested term of the specification
+mark \in DOMAIN row                 the condition of row[mark]
 """
 
 from __future__ import annotations

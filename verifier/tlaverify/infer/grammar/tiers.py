@@ -1,7 +1,7 @@
 r"""Build more atoms from the first ones: quantify parameters, then combine two atoms under one quantifier.
 
-    <<n, v>> \in votes                     gives  \E n \in Node : <<n, v>> \in votes
-    n \in alive,  <<n, v>> \in votes       give   \E n \in q : n \in alive /\ <<n, v>> \notin votes
+<<n, v>> \in votes                     gives  \E n \in Node : <<n, v>> \in votes
+n \in alive,  <<n, v>> \in votes       give   \E n \in q : n \in alive /\ <<n, v>> \notin votes
 """
 
 from __future__ import annotations
@@ -91,9 +91,7 @@ def _joined(a: Atom, i: int, b: Atom, j: int) -> Iterator[tuple[tuple[Bound, ...
     others = [k for k in range(len(b.sorts)) if k != j]
     choices = [[None, *(f.symbol for f in first if f.domain == b.sorts[k])] for k in others]
     for pick in product(*choices):
-        new = {
-            k: placeholder(f"z{k}") for k, shared in zip(others, pick, strict=True) if shared is None
-        }
+        new = {k: placeholder(f"z{k}") for k, shared in zip(others, pick, strict=True) if shared is None}
         chosen = {k: shared or new[k] for k, shared in zip(others, pick, strict=True)}
         right = b.at(ref(_X if k == j else chosen[k]) for k in range(len(b.sorts)))
         yield (*first, *(Bound(s, b.sorts[k]) for k, s in new.items())), left, right

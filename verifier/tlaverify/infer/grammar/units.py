@@ -31,7 +31,9 @@ class _Unifier(Sorts):
             unit = Sort("integer")
             for argument in term.args:
                 unit = unit.unify(self._sort(argument, env))
-            return Sort("set", unit) if name == ".." else unit if name in ("+", "-") else Sort("Boolean")
+            if name == "..":
+                return Sort("set", unit)
+            return unit if name in ("+", "-") else Sort("Boolean")
         found = super()._builtin(term, env)
         if name == "Seq":
             self.index.unify(found.parts[0].parts[0])
@@ -69,8 +71,10 @@ class AbstractTypes:
             unifier, _ = self._copy()
             sorts = unifier.parameters(formula)
             indices = [
-                b.symbol for b in formula.parameters
-                if b.domain is not None and is_builtin(unfold_head(b.domain, definitions), "Nat")
+                b.symbol
+                for b in formula.parameters
+                if b.domain is not None
+                and is_builtin(unfold_head(b.domain, definitions), "Nat")
                 and sorts[b.symbol].representative is unifier.index.representative
             ]
             bounds = tuple(Bound(b.symbol, INDICES) if b.symbol in indices else b for b in formula.parameters)

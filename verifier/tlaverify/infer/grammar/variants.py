@@ -1,9 +1,9 @@
 r"""Vary formulas of the text: exchange parts of the state and parameters.
 
-    \A s \in Q : <<s, term[c], c>> \in votes
-    gives   \A s \in Q : <<s, t, c>> \in votes     for t \in Nat
-    vs \in Majority
-    gives   voters[n] \in Majority
+\A s \in Q : <<s, term[c], c>> \in votes
+gives   \A s \in Q : <<s, t, c>> \in votes     for t \in Nat
+vs \in Majority
+gives   voters[n] \in Majority
 """
 
 from __future__ import annotations

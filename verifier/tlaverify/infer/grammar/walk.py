@@ -15,8 +15,11 @@ Domains = dict[Symbol, Term]
 
 
 def walk(
-    texts: Iterable[Term], definitions: Mapping[Symbol, Definition], unfold: Callable[[Apply], object],
-    enter: Callable[[Term], bool], domains: bool = False,
+    texts: Iterable[Term],
+    definitions: Mapping[Symbol, Definition],
+    unfold: Callable[[Apply], object],
+    enter: Callable[[Term], bool],
+    domains: bool = False,
 ) -> Iterator[tuple[Term, Domains]]:
     """Yield subterms in preorder, each with its ``Domains``. LETs are unfolded.
 

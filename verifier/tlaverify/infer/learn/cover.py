@@ -26,7 +26,12 @@ _MAX_NODES: Final = 40_000
 
 
 def covers(
-    sample: Sample, row: int, allowed: int, most: int, elements: int, limit: int = 300,
+    sample: Sample,
+    row: int,
+    allowed: int,
+    most: int,
+    elements: int,
+    limit: int = 300,
     refute: Refute = lambda _: None,
 ) -> list[tuple[int, ...]]:
     """Sets of atoms whose values in ``row`` do not occur together in any state of the sample.

@@ -27,8 +27,11 @@ def widen_labels(lemma: Lemma, table: AtomTable, holds: Callable[[Lemma], bool])
         if not literal.positive or (compared := _comparison(literal.atom)) is None:
             continue
         labels = [
-            other[1] for atom in table.atoms
-            if atom.sorts == literal.atom.sorts and (other := _comparison(atom)) and other[0] == compared[0]
+            other[1]
+            for atom in table.atoms
+            if atom.sorts == literal.atom.sorts
+            and (other := _comparison(atom))
+            and other[0] == compared[0]
             and (atom is literal.atom or (holds(_with_atom(lemma, n, atom)) and (alone or occurs(atom))))
         ]
         if len(labels) > 1:

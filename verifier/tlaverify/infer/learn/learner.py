@@ -73,7 +73,8 @@ class SynthesisState:
     def usable(self, sample: Sample, tier: int, variables: frozenset[Symbol]) -> int:
         """The bits of the ground atoms up to ``tier`` that mention only these variables."""
         return sum(
-            1 << i for i, (atom, _) in enumerate(sample.ground)
+            1 << i
+            for i, (atom, _) in enumerate(sample.ground)
             if atom.tier <= tier and atom.index not in self.misread and sample.variables(atom) <= variables
         )
 

@@ -45,7 +45,9 @@ TypesOf: TypeAlias = Callable[[Lemma | None], Iterable[Lemma]]
 
 
 def proof_graph(
-    oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], proved: Sequence[Lemma] = (),
+    oracles: Sequence[CtiOracle],
+    lemmas: Sequence[Lemma],
+    proved: Sequence[Lemma] = (),
     types_of: TypesOf = lambda _: (),
 ) -> ProofGraph:
     """A small subset of the lemmas that is inductive together with the goal in all instances.
@@ -78,8 +80,11 @@ def split_by_action(oracles: Sequence[CtiOracle], graph: ProofGraph) -> ProofGra
 
 
 def needed_so_far(
-    oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], found_for: Mapping[Lemma, Lemma | None],
-    proved: Sequence[Lemma], types_of: TypesOf,
+    oracles: Sequence[CtiOracle],
+    lemmas: Sequence[Lemma],
+    found_for: Mapping[Lemma, Lemma | None],
+    proved: Sequence[Lemma],
+    types_of: TypesOf,
 ) -> list[Lemma]:
     """The lemmas on which the goal depends, while some lemmas are not yet inductive.
 

@@ -37,7 +37,15 @@ class Sorcar(Learner):
             usable = state.usable(sample, 1, variables)
             refute = refuter(state.generaliser, sample, row, usable)
             for size in range(1, self.max_atoms + 1):
-                found = covers(sample, row, usable, size, self.max_elements, self.max_candidates, refute)
+                found = covers(
+                    sample,
+                    row,
+                    allowed=usable,
+                    most=size,
+                    elements=self.max_elements,
+                    limit=self.max_candidates,
+                    refute=refute,
+                )
                 lemmas = dict.fromkeys(state.generaliser.lemma(sample, row, cover) for cover in found)
                 if new := cti.excluded_by(x for x in lemmas if x and x not in state.banned):
                     return sorted(new, key=lambda x: x.weight)

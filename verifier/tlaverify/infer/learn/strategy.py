@@ -22,7 +22,10 @@ from tlaverify.infer.samples.sample import Sample
 from tlaverify.states.constants import small_instances
 
 _LEARNERS: Final[Mapping[str, type[Learner]]] = {
-    "written": Learner, "set-cover": SetCover, "unsat-cores": UnsatCores, "sorcar": Sorcar,
+    "written": Learner,
+    "set-cover": SetCover,
+    "unsat-cores": UnsatCores,
+    "sorcar": Sorcar,
 }
 _SAMPLES: Final[Mapping[str, Callable[[Instances, SizePlan], Iterable[Sample]]]] = {
     "small": lambda instances, _: instances.first(),
@@ -98,10 +101,15 @@ def read_strategies(text: str) -> dict[str, InferenceStrategy]:
         return _LEARNERS[name](**fields)
 
     return {
-        name: InferenceStrategy(**data["defaults"] | own | {
-            "sizes": SizePlan(**own["sizes"]), "grammar": GrammarRules(**own.get("grammar", {})),
-            "learners": tuple(map(learner, own["learners"])),
-        })
+        name: InferenceStrategy(
+            **data["defaults"]
+            | own
+            | {
+                "sizes": SizePlan(**own["sizes"]),
+                "grammar": GrammarRules(**own.get("grammar", {})),
+                "learners": tuple(map(learner, own["learners"])),
+            }
+        )
         for name, own in data["strategy"].items()
     }
 

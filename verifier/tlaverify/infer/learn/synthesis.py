@@ -69,8 +69,12 @@ class Synthesis:
     """
 
     def __init__(
-        self, problem: Problem, strategy: InferenceStrategy, budget: float = 1.0,
-        on_stage: Callable[[str], None] = lambda _: None, space: SynthesisSpace | None = None,
+        self,
+        problem: Problem,
+        strategy: InferenceStrategy,
+        budget: float = 1.0,
+        on_stage: Callable[[str], None] = lambda _: None,
+        space: SynthesisSpace | None = None,
         proved: Iterable[Lemma] = (),
     ) -> None:
         self.problem, self.strategy, self.budget, self._on_stage = problem, strategy, budget, on_stage
@@ -125,8 +129,11 @@ class Synthesis:
         return [lemma for v, lemma in self.state.types.items() if v in needed]
 
     def run(
-        self, rounds: float = math.inf, proved: Callable[[ProofGraph], bool] = lambda _: False,
-        on_round: Callable[[], None] = lambda: None, share: float = 0.0,
+        self,
+        rounds: float = math.inf,
+        proved: Callable[[ProofGraph], bool] = lambda _: False,
+        on_round: Callable[[], None] = lambda: None,
+        share: float = 0.0,
     ) -> ProofGraph | Stop:
         """Return an invariant without a CTI in any instance, or the reason for stopping.
 
@@ -227,7 +234,8 @@ class Synthesis:
 
     def _is_spent(self) -> bool:
         return (
-            self.spent > self._learners[0].share or self.rounds >= self.strategy.max_rounds * self.budget
+            self.spent > self._learners[0].share
+            or self.rounds >= self.strategy.max_rounds * self.budget
             or sum(o.size for o in self.oracles) > self.strategy.max_gates
         )
 

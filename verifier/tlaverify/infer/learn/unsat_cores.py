@@ -50,7 +50,7 @@ class UnsatCores(SetCover):
             usable = _bits(sample, lambda atom: atom.tier == 0 and atom.index not in state.misread)
             # instead of "not all members of Q are secondaries", a lemma names the member that is not one
             usable &= ~_bits(sample, lambda atom: atom.quantified) | row
-            clauses = _clauses(oracle, generaliser, harmless, row, usable, self.max_members)
+            clauses = _clauses(oracle, generaliser, harmless, row, usable, max_members=self.max_members)
             for clause in sorted(clauses, key=len)[:_MAX_CLAUSES]:
                 for chosen in (clause, _strongest(oracle, generaliser, row, clause, usable)):
                     found[generaliser.lemma(sample, row, chosen)] = None

@@ -66,9 +66,7 @@ def require_instance(system: TransitionSystem, added: Sequence[str] = ()) -> Non
         "this assumption" if len(blamed) == 1 else "these assumptions together"
     )
     hint = "correct it, or give the constants values in a TLC configuration beside the module"
-    raise DiagnosticError([
-        Diagnostic("invariant", message, tuple(marks), notes=tuple(notes), hints=(hint,))
-    ])
+    raise DiagnosticError([Diagnostic("invariant", message, tuple(marks), notes=tuple(notes), hints=(hint,))])
 
 
 def _satisfiable(system: TransitionSystem, assumptions: Sequence[ContextFact]) -> bool:

@@ -28,7 +28,8 @@ def conditional_types(typing: Typing, sample: Sample) -> Iterator[Term]:
     structure = TypeStructure(system.definitions)
     parts = [
         (part, [*structure.alternatives(own)])
-        for variable, type_ in typing.types.items() for part, own in structure.parts(ref(variable), type_)
+        for variable, type_ in typing.types.items()
+        for part, own in structure.parts(ref(variable), type_)
     ]
     controls = [(p, sets) for p, sets in parts if all(is_builtin(s, "{}") for s in sets)]
     unions = [(p, sets) for p, sets in parts if len(sets) > 1 and (p, sets) not in controls]

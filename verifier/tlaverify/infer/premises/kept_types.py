@@ -89,7 +89,8 @@ def _lost(problem: Problem, typing: Typing, prover: Prover) -> set[Symbol]:
     assigned = dependencies_of(problem.system).assigned
     parts = [
         (variable, _about(step, builtin("\\in", ref(variable), type_), variable.name))
-        for step in failed for variable, type_ in typing.types.items()
+        for step in failed
+        for variable, type_ in typing.types.items()
         if step.id not in actions or variable in (assigned[actions[step.id].closed] or typing.types)
     ]
     open_ = {o.id for o in unproved([o for _, o in parts], prover)}

@@ -51,11 +51,7 @@ def _ends(problem: Problem) -> Iterator[Term]:
     system = problem.system
     used = symbols_in(builtin("/\\", system.init, system.next, problem.typing.formula), system.definitions)
     own = system.own
-    found = {
-        t.args[1]: None
-        for s in used if s in own
-        for t in subterms(own[s].body) if is_builtin(t, "..")
-    }
+    found = {t.args[1]: None for s in used if s in own for t in subterms(own[s].body) if is_builtin(t, "..")}
     return (t for t in found if isinstance(t, Apply) and t.op.kind is Kind.CONSTANT)
 
 

@@ -125,7 +125,8 @@ def _types(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterato
         term = ref(constant)
         if isinstance(value, int):
             yield builtin("\\in", term, builtin("Nat" if value >= 0 else "Int"))
-            yield from [builtin("<", Num(0), term)] * (value > 0)
+            if value > 0:
+                yield builtin("<", Num(0), term)
         elif isinstance(value, Boolean):
             yield builtin("\\in", term, builtin("BOOLEAN"))
         elif isinstance(value, Model | str) and sorts.of(constant).shape == "Boolean":
@@ -228,7 +229,8 @@ def _relations(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Ite
 
     single = [(c, v) for c, v in examples.items() if isinstance(v, Model | str)]
     sets = [
-        (c, v) for c, v in examples.items()
+        (c, v)
+        for c, v in examples.items()
         if isinstance(v, frozenset) and v and all(isinstance(e, Model | str) for e in v)
     ]
     for (c, v), (d, w) in combinations(single, 2):

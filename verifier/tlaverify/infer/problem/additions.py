@@ -40,7 +40,11 @@ class Additions:
 
 
 def open_module(
-    workspace: Workspace, file: Path, roots: Sequence[Path], assumed: Sequence[str], hints: Sequence[str],
+    workspace: Workspace,
+    file: Path,
+    roots: Sequence[Path],
+    assumed: Sequence[str],
+    hints: Sequence[str],
     using: Sequence[Term] = (),
 ) -> tuple[ModuleInfo, Additions]:
     """Read the module in ``file``. If there are additions, return a module that extends it with them.

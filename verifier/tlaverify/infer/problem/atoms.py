@@ -16,7 +16,7 @@ from tlaverify.kernel.term import Bind, Bound, Symbol, Term, free_name, ref
 class Template:
     r"""A state predicate whose parameters range over constant sets, called sorts.
 
-        <<a, b>> \in votes     for a \in Node, b \in Node
+    <<a, b>> \in votes     for a \in Node, b \in Node
     """
 
     term: Term

@@ -1,7 +1,7 @@
 r"""Restate "at most one element" without cardinalities, which are hard for the search and the solvers.
 
-    Cardinality({p \in Proc : pc[p] = "cs"}) <= 1
-    becomes   \A x, y \in Proc : pc[x] = "cs" /\ pc[y] = "cs" => x = y
+Cardinality({p \in Proc : pc[p] = "cs"}) <= 1
+becomes   \A x, y \in Proc : pc[x] = "cs" /\ pc[y] = "cs" => x = y
 """
 
 from __future__ import annotations
@@ -88,9 +88,7 @@ def _counted(term: Apply) -> Term | None:
     left, right = term.args
     if not isinstance(left, Apply) or not _is_count(left):
         return None
-    few = {
-        "<=": Num(1), "<": Num(2), "\\in": builtin("..", Num(0), Num(1)),
-    }.get(term.op.name)
+    few = {"<=": Num(1), "<": Num(2), "\\in": builtin("..", Num(0), Num(1))}.get(term.op.name)
     listed = term.op.name == "\\in" and right == builtin("{}", Num(0), Num(1))
     return left.args[0] if listed or (few is not None and right == few) else None
 

@@ -21,7 +21,8 @@ def frozen_facts(system: TransitionSystem) -> tuple[Term, ...]:
     if changed is None:
         return ()
     return tuple(
-        fact for fact in all_conjuncts(system.init, system.definitions)
+        fact
+        for fact in all_conjuncts(system.init, system.definitions)
         if (own := variables_in(fact, system.definitions)) and not changed & set(own) and not _is_type(fact)
     )
 

@@ -54,8 +54,11 @@ def sums_in(terms: Iterable[Term], definitions: Mapping[Symbol, Definition]) -> 
     """The sums that the terms mention, directly or through definitions, and that depend on the state."""
     calls = dict.fromkeys(call for term in terms for call in _recursive_calls(term, definitions))
     return [
-        found for call in calls
-        if not call.free and variables_in(call, definitions) and not mentions_next(call, definitions)
+        found
+        for call in calls
+        if not call.free
+        and variables_in(call, definitions)
+        and not mentions_next(call, definitions)
         and (found := _as_sum(call, definitions))
     ]
 

@@ -85,9 +85,7 @@ def _of(types: Mapping[Symbol, Term]) -> Typing:
     return Typing(types, conjunction([builtin("\\in", ref(v), t) for v, t in types.items()]))
 
 
-def _wider(
-    type_: Term, definitions: Mapping[Symbol, Definition], to_int: bool, sets: bool = False
-) -> Term:
+def _wider(type_: Term, definitions: Mapping[Symbol, Definition], to_int: bool, sets: bool = False) -> Term:
     found = unfold_head(type_, definitions)
     if to_int and is_builtin(found, "Nat"):
         return builtin("Int")

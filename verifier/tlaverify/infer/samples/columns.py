@@ -40,8 +40,16 @@ _SIMPLE: Final = ("APPLY", "Len", "Head", "DOMAIN", "..", "+", "-", "=", "<", "<
 _MAX_SET_ELEMENTS: Final = 32
 """The largest number of elements for which a quantifier over a set in the state works on bit vectors."""
 UNDEFINED: Final = (
-    TypeError, KeyError, IndexError, NotImplementedError, AttributeError, ValueError, ArithmeticError,
-    RecursionError, Unlisted, NotExplored,
+    TypeError,
+    KeyError,
+    IndexError,
+    NotImplementedError,
+    AttributeError,
+    ValueError,
+    ArithmeticError,
+    RecursionError,
+    Unlisted,
+    NotExplored,
 )
 """The exceptions for a formula without a value in a state."""
 
@@ -212,7 +220,10 @@ class Columns:
         return self._shared(term, slots, self._tests, self._test)
 
     def _shared(
-        self, term: Term, slots: Mapping[Symbol, int], known: dict[Term, Callable[[Elements], T]],
+        self,
+        term: Term,
+        slots: Mapping[Symbol, int],
+        known: dict[Term, Callable[[Elements], T]],
         compile_: Callable[[Term, Sequence[Symbol]], Callable[[Elements], T]],
     ) -> Callable[[Elements], T]:
         """Compile the term once for all names of its free variables, and remember its results."""

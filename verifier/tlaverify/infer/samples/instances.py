@@ -386,9 +386,16 @@ class Instances:
             return None
         width = self._width if size.longest else _ANY_LENGTH
         used = {s: v for s, v in found.constants.items() if s in self._used}
-        bounds = StateBounds.of(size.numbers, used, self._lowest, self._written, size.longest, width)
+        bounds = StateBounds.of(
+            size.numbers,
+            constants=used,
+            least=self._lowest,
+            written=self._written,
+            longest=size.longest,
+            width=width,
+        )
         reach = size.longest or size.numbers
-        return self._explored(found.constants, bounds, reach, limit, size.longest, partly)
+        return self._explored(found.constants, bounds, reach, limit, size.longest, partly=partly)
 
     def like(self, found: Counterexample) -> Sample | None:
         """Sample the instance of a counterexample, with bounds that include its numbers.
@@ -407,7 +414,11 @@ class Instances:
         return self._explored(constants, bounds, self.largest.numbers, self.limit)
 
     def _explored(
-        self, constants: Mapping[Symbol, Value], bounds: StateBounds, reach: int, limit: int,
+        self,
+        constants: Mapping[Symbol, Value],
+        bounds: StateBounds,
+        reach: int,
+        limit: int,
         longest: int = 0,
         partly: bool = True,
     ) -> Sample | None:

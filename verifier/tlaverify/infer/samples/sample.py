@@ -89,7 +89,11 @@ class Sample:
     """
 
     def __init__(
-        self, instance: Instance, states: Sequence[State], complete: bool, bounds: StateBounds,
+        self,
+        instance: Instance,
+        states: Sequence[State],
+        complete: bool,
+        bounds: StateBounds,
         longest: int = 0,
     ) -> None:
         self.instance: Final = instance

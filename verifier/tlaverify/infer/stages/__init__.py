@@ -77,9 +77,14 @@ def infer(problem: Problem, checker: ProofChecker, on_stage: Callable[[str], Non
 
 
 def infer_in_turns(
-    problem: Problem, checker: ProofChecker, on_stage: Callable[[str], None],
-    on_status: Callable[[str], None] = lambda _: None, budget: float = 1.0, small: Problem | None = None,
-    on_slow: Callable[[], object] = lambda: None, shared: SharedState | None = None,
+    problem: Problem,
+    checker: ProofChecker,
+    on_stage: Callable[[str], None],
+    on_status: Callable[[str], None] = lambda _: None,
+    budget: float = 1.0,
+    small: Problem | None = None,
+    on_slow: Callable[[], object] = lambda: None,
+    shared: SharedState | None = None,
 ) -> Turns[Inference]:
     """Search for an invariant and prove it. After Ctrl-C, return the partial result.
 
@@ -94,7 +99,16 @@ def infer_in_turns(
     """
     on_status("trying a proof without lemmas")
     possibly_inconsistent = require_consistent(problem, checker.prover)
-    run = InferenceRun(problem, checker, on_stage, on_status, on_slow, budget, small, shared or SharedState())
+    run = InferenceRun(
+        problem,
+        checker,
+        on_stage,
+        on_status,
+        on_slow,
+        budget=budget,
+        small=small,
+        shared=shared or SharedState(),
+    )
     result: Inference | None = None
     try:
         for stage in (*(_STAGES_FOR_STEPS if problem.steps else STAGES), _give_up):

@@ -111,7 +111,7 @@ def _start(run: InferenceRun, strategy: InferenceStrategy, problem: Problem) -> 
 
 def _synthesis(run: InferenceRun, problem: Problem, strategy: InferenceStrategy) -> Synthesis:
     space = run.shared.space(problem, strategy)
-    return Synthesis(problem, strategy, run.budget, run.on_stage, space, run.shared.proved.lemmas)
+    return Synthesis(problem, strategy, run.budget, run.on_stage, space, proved=run.shared.proved.lemmas)
 
 
 def _in_whole_system(problem: Problem, trace: Trace) -> Trace | None:
@@ -303,7 +303,8 @@ def _prove(
         whole_steps = {} if plan.problem.steps else {"split": False}  # a property's premises stay split
         resumed = (
             first.plan.with_steps(first.steps(first.unproved), optional=True, **whole_steps)
-            if first else plan
+            if first
+            else plan
         )
         checked = check_with_repairs(resumed, checker)
     checked = drop_unused_assumptions(

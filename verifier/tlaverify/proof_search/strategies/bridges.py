@@ -41,8 +41,7 @@ def bridges(problem: Subgoal) -> Iterator[StepsProof]:
     known = invariants_at(replace(problem, inferred=InferredInvariants()), claim)
     holds = problem.hold(known, [builtin("=>", *pair) for pair in pairs], quickly=True)
     true = {
-        theorem(implication((*known, a), b), f"<0>{n}"): (a, b)
-        for n, (a, b) in enumerate(pairs) if holds[n]
+        theorem(implication((*known, a), b), f"<0>{n}"): (a, b) for n, (a, b) in enumerate(pairs) if holds[n]
     }
     if true and (found := problem.suffices(problem.obligation, tuple(true))) is not None:
         steps = (problem.implied((a,), known, b) for fact, (a, b) in true.items() if fact in found.facts)

@@ -22,8 +22,11 @@ def cases(problem: Subgoal) -> Iterator[StepsProof]:
     obligation = problem.obligation
     definitions = obligation.definitions
     sequent = goal_as_sequent(obligation.goal, definitions, problem.taken, primed=False)
-    given = (*terms_assumed(obligation), *(h.statement for h in obligation.hidden if h.name.startswith("<")),
-             *(e for e in sequent.context))
+    given = (
+        *terms_assumed(obligation),
+        *(h.statement for h in obligation.hidden if h.name.startswith("<")),
+        *(e for e in sequent.context),
+    )
     change = next((t for t in given if isinstance(t, Term) and is_builtin(t, "[]_")), None)
     if change is None:
         return
@@ -42,7 +45,7 @@ def cases(problem: Subgoal) -> Iterator[StepsProof]:
 def disjunct_cases(problem: Subgoal) -> Iterator[StepsProof]:
     """Split a goal about one action into a case for each of the action's disjuncts.
 
-        Receive(p) == inbox[p] # << >> /\\ (Ack(p) \\/ Data(p))    gives    CASE Ack(p) and CASE Data(p)
+    Receive(p) == inbox[p] # << >> /\\ (Ack(p) \\/ Data(p))    gives    CASE Ack(p) and CASE Data(p)
     """
     for disjuncts in islice(action_disjuncts(problem.obligation), 1):
         yield with_qed(*(problem.step(n, a, keyword="CASE") for n, a in enumerate(disjuncts, 1)))

@@ -150,8 +150,7 @@ def _space(bound: Bound, body: Term, definitions: Mapping[Symbol, Definition]) -
         if is_builtin(part, "\\in") and part.args[0] == own:
             return space_of(part.args[1], definitions)
     inside = (
-        t.args[1] for t in subterms(body)
-        if is_builtin(t, "\\in") and t.args[0] == own and not t.args[1].free
+        t.args[1] for t in subterms(body) if is_builtin(t, "\\in") and t.args[0] == own and not t.args[1].free
     )
     return next((SearchSpace(s) for s in inside), None)
 

@@ -70,14 +70,17 @@ def concatenation_indices(problem: Subgoal) -> Iterator[StepsProof]:
     if level_of(obligation.goal, obligation.definitions) is Level.TEMPORAL:
         return
     joined = dict.fromkeys(
-        t for fact in (*problem.known, obligation.goal) for t in subterms(fact)
+        t
+        for fact in (*problem.known, obligation.goal)
+        for t in subterms(fact)
         if is_builtin(t, "\\o") and not t.free
     )
     steps = [
         builtin("=", e, builtin("APPLY", s, builtin("+", builtin("Len", s.args[0]), e.args[1])))
         for e in dict.fromkeys(subterms(obligation.goal))
         if is_builtin(e, "APPLY") and not e.free
-        for s in joined if s.args[1] == e.args[0]
+        for s in joined
+        if s.args[1] == e.args[0]
     ]
     if steps:
         yield with_qed(*(problem.step(n, t) for n, t in enumerate(steps, 1)))

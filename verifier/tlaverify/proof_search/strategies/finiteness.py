@@ -54,7 +54,8 @@ def finiteness(problem: Subgoal) -> Iterator[StepsProof]:
     constants = [s for s in reversed(obligation.declared) if s.kind is Kind.CONSTANT and not s.arity]
     elements = [ref(s) for s in constants[:_MAX_PARTS]]
     larger = [
-        *finite, *(builtin("\\cup", s, builtin("{}", e)) for s in finite for e in elements),
+        *finite,
+        *(builtin("\\cup", s, builtin("{}", e)) for s in finite for e in elements),
         *(builtin("\\cup", a, b) for a, b in combinations(finite, 2)),
     ]
     queries = [builtin("\\subseteq", wanted, s) for s in larger]
@@ -82,9 +83,12 @@ def _finiteness_premises(shown: Term, wanted: Term, finite: Callable[[Term], Ter
         return ()
     if is_builtin(shown, "RECSET"):
         fields, domains = shown.args[::2], shown.args[1::2]
-        return _image(wanted, domains, lambda e: builtin(
-            "REC", *(part for pair in zip(fields, e, strict=True) for part in pair)
-        ), finite)
+        return _image(
+            wanted,
+            domains,
+            lambda e: builtin("REC", *(part for pair in zip(fields, e, strict=True) for part in pair)),
+            finite,
+        )
     if is_builtin(shown, "UNION"):
         (family,) = shown.args
         one = fresh("T")
@@ -95,7 +99,9 @@ def _finiteness_premises(shown: Term, wanted: Term, finite: Callable[[Term], Ter
 
 
 def _image(
-    wanted: Term, domains: Sequence[Term], value: Callable[[Sequence[Term]], Term],
+    wanted: Term,
+    domains: Sequence[Term],
+    value: Callable[[Sequence[Term]], Term],
     finite: Callable[[Term], Term],
 ) -> tuple[Term, ...]:
     """State that a product is finite and that the set is its image; ``value`` maps elements to elements."""

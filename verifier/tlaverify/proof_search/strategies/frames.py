@@ -33,7 +33,8 @@ def frames(problem: Subgoal) -> Iterator[StepsProof]:
     }
     described = {s for f in problem.facts if f.level is Level.STATE for s in f.symbols}
     bodies = {
-        op: definitions[op].body for op in symbols_in(goal, definitions)
+        op: definitions[op].body
+        for op in symbols_in(goal, definitions)
         if op in described and op in definitions and op.arity and op.level is Level.STATE
     }
     same = [op for op, e in bodies.items() if not is_formula(e) and {*variables_in(e, definitions)} <= kept]

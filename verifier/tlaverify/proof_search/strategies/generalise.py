@@ -58,9 +58,13 @@ def _compared(formulas: Iterable[Term], definitions: Definitions) -> Iterator[tu
                 continue
             if is_builtin_of(t, ("=", "<", "<=")):
                 yield from (
-                    (own, end) for own, end in (t.args, t.args[::-1])
-                    if isinstance(own, Apply) and own.op.kind is Kind.VARIABLE and isinstance(end, Apply)
-                    and not end.free and not variables_in(end, definitions)
+                    (own, end)
+                    for own, end in (t.args, t.args[::-1])
+                    if isinstance(own, Apply)
+                    and own.op.kind is Kind.VARIABLE
+                    and isinstance(end, Apply)
+                    and not end.free
+                    and not variables_in(end, definitions)
                 )
             elif t.op.kind is Kind.DEFINED and t.op not in seen and t.op in definitions:
                 seen.add(t.op)

@@ -113,8 +113,14 @@ def _claims(problem: Subgoal) -> Iterator[_Claim]:
                     bound.symbol, unfold_head(bound.domain, definitions), implication(premises, body)
                 )
     given = terms_assumed(problem.obligation)
-    if isinstance(goal, Apply) and goal.args and goal.op not in problem.theorem.context.definitions and (
-        goal.op.kind is Kind.DEFINED and any(isinstance(t, Apply) and t.op == goal.op for t in problem.known)
+    if (
+        isinstance(goal, Apply)
+        and goal.args
+        and goal.op not in problem.theorem.context.definitions
+        and (
+            goal.op.kind is Kind.DEFINED
+            and any(isinstance(t, Apply) and t.op == goal.op for t in problem.known)
+        )
     ):
         return  # this goal is the step of an induction, and the proof defines this predicate for it
     intervals = [t for t in given if is_builtin(t, "\\in") and is_builtin(t.args[1], "..")]

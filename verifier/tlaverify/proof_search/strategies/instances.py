@@ -66,7 +66,8 @@ def instances(problem: Subgoal) -> Iterator[StepsProof]:
 
     conclusions = {
         f: [s for s in dict.fromkeys(_conclusions(f, terms, obligation.goal)) if is_new(s)]
-        for f in problem.facts if f.level is Level.CONSTANT and not (f.schema or f.assumed or f.rule)
+        for f in problem.facts
+        if f.level is Level.CONSTANT and not (f.schema or f.assumed or f.rule)
     }
     steps: list[DraftStep] = []
     for fact in relevant([f for f, statements in conclusions.items() if statements], known, _MAX_LEMMAS):

@@ -83,7 +83,9 @@ def invariance(problem: Subgoal) -> Iterator[StepsProof]:
         with problem.prover.at_most(share), suppress(OutOfBudget):
             own = inductive_predicates(problem, claim, known, states, more, quickly=number == 0)
             if own:
-                stronger = _from_module_predicates(problem, claim, known, states, own, _count_failed(best))
+                stronger = _from_module_predicates(
+                    problem, claim, known, states, own, most=_count_failed(best)
+                )
         if stronger and _count_failed(stronger) < _count_failed(best):
             best = stronger
         if not _count_failed(best):
@@ -131,7 +133,8 @@ def _extra_predicates(
         yield _STRENGTHENING_SHARES[1], problem.inferred.types
         loops = tuple(generalised(states, claim.steps, problem.obligation.definitions))
         integers = tuple(
-            builtin("\\in", t.args[0], builtin("Int")) for t in problem.inferred.types
+            builtin("\\in", t.args[0], builtin("Int"))
+            for t in problem.inferred.types
             if is_builtin(t, "\\in") and is_builtin(t.args[1], "Nat")
         )
         for results in (*loops, *((*integers, *r) for r in loops if integers)):
@@ -195,7 +198,11 @@ def _other_conclusions(problem: Subgoal, claim: TemporalGoal, known: Sequence[Te
 
 
 def _from_module_predicates(
-    problem: Subgoal, claim: TemporalGoal, known: Sequence[Term], states: Sequence[Term], own: Sequence[Term],
+    problem: Subgoal,
+    claim: TemporalGoal,
+    known: Sequence[Term],
+    states: Sequence[Term],
+    own: Sequence[Term],
     most: int,
 ) -> list[DraftStep]:
     """Build a proof from inductive predicates of the module, proving the predicates that it uses.
@@ -249,8 +256,8 @@ def with_named_invariant(
 ) -> list[DraftStep]:
     """The steps with a local definition for the conjunction of the predicates, if it is long.
 
-        DEFINE Inv == /\\ pc \\in [Proc -> {"cs", "idle"}]
-                      /\\ \\A p \\in Proc : pc[p] = "cs" => lock
+    DEFINE Inv == /\\ pc \\in [Proc -> {"cs", "idle"}]
+                  /\\ \\A p \\in Proc : pc[p] = "cs" => lock
     """
     whole = conjunction(tuple(predicates))
     name = problem.free("Inv")

@@ -94,7 +94,8 @@ def in_next_state(problem: Subgoal) -> Iterator[StepsProof]:
     if level_of(obligation.goal, obligation.definitions) is not Level.ACTION:
         return
     facts = [
-        f for f in problem.facts
+        f
+        for f in problem.facts
         if f.level is Level.STATE and isinstance(f.hypothesis.statement, Term) and f.name.isidentifier()
     ]
     primed = {
@@ -107,6 +108,6 @@ def in_next_state(problem: Subgoal) -> Iterator[StepsProof]:
         return
     used = [primed[h] for h in found.facts if h in primed]
     if used:
-        yield with_qed(*(
-            DraftStep(str(n), f"{f.name}'", ByProof((f.name, "PTL"))) for n, f in enumerate(used, 1)
-        ))
+        yield with_qed(
+            *(DraftStep(str(n), f"{f.name}'", ByProof((f.name, "PTL"))) for n, f in enumerate(used, 1))
+        )

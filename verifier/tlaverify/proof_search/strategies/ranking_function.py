@@ -108,15 +108,19 @@ def _proof_by_rank(problem: Subgoal, goal: LeadsTo, ranking: RankingFunction) ->
     nearer = disjunction((conjunction((goal.before, below(n))), goal.after))
     following = Sequent((New(number, builtin("Nat")),), builtin("=>", holds(n), holds(more)))
     at = f"<{problem.level}>"
-    return with_qed(*numbered([
-        problem.step("", implication(goal.claim.assumed, builtin("[]", conjunction(known)))),
-        problem.define(rank.name, ranking.value),
-        problem.define(f"{claim.name}({number.name})", leads(n, goal.after)),
-        DraftStep("", f"HIDE DEF {claim.name}"),
-        problem.step("", implication((*known, goal.before, *goal.not_yet), within)),
-        problem.step("", holds(Num(0)), ByProof((f"{at}1", f"{at}2", "PTL"), (claim.name,))),
-        problem.step("", following, with_qed(problem.step(1, leads(more, nearer)))),
-        problem.step("", every_number(number, holds), ByProof((f"{at}3", f"{at}4", "NatInduction"))),
-        problem.step("", builtin("\\in", top, builtin("Nat"))),
-        problem.step("", holds(top), ByProof((f"{at}5", f"{at}6"))),
-    ]))
+    return with_qed(
+        *numbered(
+            [
+                problem.step("", implication(goal.claim.assumed, builtin("[]", conjunction(known)))),
+                problem.define(rank.name, ranking.value),
+                problem.define(f"{claim.name}({number.name})", leads(n, goal.after)),
+                DraftStep("", f"HIDE DEF {claim.name}"),
+                problem.step("", implication((*known, goal.before, *goal.not_yet), within)),
+                problem.step("", holds(Num(0)), ByProof((f"{at}1", f"{at}2", "PTL"), (claim.name,))),
+                problem.step("", following, with_qed(problem.step(1, leads(more, nearer)))),
+                problem.step("", every_number(number, holds), ByProof((f"{at}3", f"{at}4", "NatInduction"))),
+                problem.step("", builtin("\\in", top, builtin("Nat"))),
+                problem.step("", holds(top), ByProof((f"{at}5", f"{at}6"))),
+            ]
+        )
+    )

@@ -32,7 +32,10 @@ def with_primed(predicates: Sequence[Term]) -> tuple[Term, ...]:
 
 
 def inductive_predicates(
-    problem: Subgoal, claim: TemporalGoal, known: Sequence[Term], goals: Sequence[Term],
+    problem: Subgoal,
+    claim: TemporalGoal,
+    known: Sequence[Term],
+    goals: Sequence[Term],
     more: Sequence[Term] = (),
     quickly: bool = False,
 ) -> list[Term]:
@@ -63,7 +66,8 @@ def _holding(
     """The predicates whose goals follow from ``given``, if necessary with theorems about them."""
     at_once = problem.hold(given, tuple(goals.values()), quickly)
     return [
-        p for (p, goal), ok in zip(goals.items(), at_once, strict=True)
+        p
+        for (p, goal), ok in zip(goals.items(), at_once, strict=True)
         if ok or (_has_theorems(problem, p) and problem.follows(given, goal, _THEOREM_QUERY_SHARE))
     ]
 

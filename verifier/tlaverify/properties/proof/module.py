@@ -102,9 +102,7 @@ class _Builder:
     def _part(self, reduced: Reduced) -> Draft:
         w, part, steps = self._w, reduced.part, StepList()
         if part.bounds:
-            steps.suffices(
-                w.each(part.bounds, f"{w.specification} => {w.operand(part.formula)}"), OBVIOUS
-            )
+            steps.suffices(w.each(part.bounds, f"{w.specification} => {w.operand(part.formula)}"), OBVIOUS)
         premises = [self._steps[s] for s in reduced.steps]
         if isinstance(part.claim, Initially):
             cited = [

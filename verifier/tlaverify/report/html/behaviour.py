@@ -97,16 +97,34 @@ def behaviour_picture(picture: Picture) -> Html:
         tag("text", name, x=columns.end // 2, y=end + 19, class_="false"),
     ]
     arrow = tag(
-        "marker", tag("path", d="M0 0 8 4 0 8z"), id="message", viewBox="0 0 8 8", refX=7, refY=4,
-        markerWidth=7, markerHeight=7, orient="auto",
-    )  # fmt: skip
+        "marker",
+        tag("path", d="M0 0 8 4 0 8z"),
+        id="message",
+        viewBox="0 0 8 8",
+        refX=7,
+        refY=4,
+        markerWidth=7,
+        markerHeight=7,
+        orient="auto",
+    )
     width, height = columns.end, end + 40
     return tag(
-        "svg", tag("style", resource("behaviour.css")), tag("defs", arrow),
-        tag("rect", width=width, height=height, rx=8, class_="paper"), *lives, *heads, *parts, *last,
-        viewBox=f"0 0 {width} {height}", width=width, height=height, role="img", class_="behaviour",
-        aria_label=picture.headline, xmlns="http://www.w3.org/2000/svg",
-    )  # fmt: skip
+        "svg",
+        tag("style", resource("behaviour.css")),
+        tag("defs", arrow),
+        tag("rect", width=width, height=height, rx=8, class_="paper"),
+        *lives,
+        *heads,
+        *parts,
+        *last,
+        viewBox=f"0 0 {width} {height}",
+        width=width,
+        height=height,
+        role="img",
+        class_="behaviour",
+        aria_label=picture.headline,
+        xmlns="http://www.w3.org/2000/svg",
+    )
 
 
 def _letters(picture: Picture) -> int:
@@ -116,9 +134,11 @@ def _letters(picture: Picture) -> int:
 
 def _wrapped(picture: Picture) -> Picture:
     """The picture with long values on several lines, and with the final values as a row."""
+
     def lines(cell: Sequence[str]) -> tuple[str, ...]:
         return tuple(
-            part for line in cell
+            part
+            for line in cell
             for part in textwrap.wrap(line, _letters(picture), subsequent_indent="\N{NO-BREAK SPACE}" * 2)
         )
 

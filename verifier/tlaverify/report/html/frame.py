@@ -48,8 +48,7 @@ def footer(run: Transcript, again: str = "verify all") -> Html:
     ]
     words = tag(
         "p",
-        "This page shows the results of a run; it proves nothing. To check the modules as they "
-        "are now, run ",
+        "This page shows the results of a run; it proves nothing. To check the modules as they are now, run ",
         tag("code", again),
         " again.",
     )

@@ -268,6 +268,10 @@ def _module(
         class_="columns" if proofs is not None else "columns alone",
     )
     return tag(
-        "details", summary, inside, class_=f"module v-{verdict or 'none'}", id=f"m{number}",
+        "details",
+        summary,
+        inside,
+        class_=f"module v-{verdict or 'none'}",
+        id=f"m{number}",
         open=not many or verdict not in ("proved", ""),
-    )  # fmt: skip
+    )

@@ -47,8 +47,15 @@ def _picture(graph: LemmaDiagram) -> Html:
     widest = max(widest, *(round(0.87 * (len(text) + 6)) for text in actions.values()))
     width, height = round(gutter + 22 + _CHAR_WIDTH_PX * widest), _ROW_HEIGHT_PX * len(row)
     arrow = tag(
-        "marker", tag("path", d="M0 0 8 4 0 8z"), id="arrow", viewBox="0 0 8 8", refX=7, refY=4,
-        markerWidth=7, markerHeight=7, orient="auto",
+        "marker",
+        tag("path", d="M0 0 8 4 0 8z"),
+        id="arrow",
+        viewBox="0 0 8 8",
+        refX=7,
+        refY=4,
+        markerWidth=7,
+        markerHeight=7,
+        orient="auto",
     )
     arcs = [_arc(n, row, gutter) for n in needs]
     nodes = []
@@ -61,8 +68,16 @@ def _picture(graph: LemmaDiagram) -> Html:
         ]
     words = f"Proof graph: {'; '.join(map(_words, needs)) or 'no lemma is needed'}"
     return tag(
-        "svg", tag("defs", arrow), *arcs, *nodes, viewBox=f"0 0 {width} {height}", width=width, height=height,
-        role="img", aria_label=words, xmlns="http://www.w3.org/2000/svg",
+        "svg",
+        tag("defs", arrow),
+        *arcs,
+        *nodes,
+        viewBox=f"0 0 {width} {height}",
+        width=width,
+        height=height,
+        role="img",
+        aria_label=words,
+        xmlns="http://www.w3.org/2000/svg",
     )
 
 
@@ -80,7 +95,10 @@ def _arc(need: Need, row: dict[str, int], x: int) -> Html:
     out = x - 6 - _reach(start, end) * 4 / 3
     path = f"M{x - 6} {start}C{out:.0f} {start} {out:.0f} {end} {x - 8} {end}"
     return tag(
-        "path", tag("title", _words(need)), d=path, class_="down" if end > start else "up",
+        "path",
+        tag("title", _words(need)),
+        d=path,
+        class_="down" if end > start else "up",
         marker_end="url(#arrow)",
     )
 

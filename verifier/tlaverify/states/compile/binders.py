@@ -42,7 +42,10 @@ class Loop:
 
 
 def loops(
-    w: TermCompiler, term: Bind, here: CodeScope, ordered: bool = False,
+    w: TermCompiler,
+    term: Bind,
+    here: CodeScope,
+    ordered: bool = False,
     ranges: Callable[[str, Term], str] | None = None,
 ) -> tuple[list[Loop], CodeScope, Term]:
     r"""Translate the bound variables to loops.

@@ -70,7 +70,10 @@ class ImageWithMembership(parts.Image):
     __slots__ = ("_exact", "_member")
 
     def __init__(
-        self, sets: tuple[Value, ...], call: Callable[..., Value], member: Callable[[Value], bool],
+        self,
+        sets: tuple[Value, ...],
+        call: Callable[..., Value],
+        member: Callable[[Value], bool],
         exact: Exact,
     ) -> None:
         if len(sets) == 1:

@@ -134,17 +134,26 @@ def size(s: frozenset[Value]) -> int:
 
 
 rules: Final[dict[str, Any]] = {
-    "same": same, "member": member, "subset": _with_fast_path(le, included),
-    "meet": _with_fast_path(and_, partial(ask, "\\cap")), "without": _with_fast_path(sub, partial(ask, "\\")),
-    "size": size, "ask": ask,
-    "contains": frozenset.__contains__, "sequence": sequence, "indexed": indexed,
-    "quotient": quotient, "remainder": remainder,
+    "same": same,
+    "member": member,
+    "subset": _with_fast_path(le, included),
+    "meet": _with_fast_path(and_, partial(ask, "\\cap")),
+    "without": _with_fast_path(sub, partial(ask, "\\")),
+    "size": size,
+    "ask": ask,
+    "contains": frozenset.__contains__,
+    "sequence": sequence,
+    "indexed": indexed,
+    "quotient": quotient,
+    "remainder": remainder,
     "head": lambda s: s[0] if s and type(s) is tuple else ask("Head", s),
     "tail": lambda s: s[1:] if s and type(s) in (tuple, str) else ask("Tail", s),
     "subseq": subseq,
 }
 """The functions that generated code calls, by name."""
 tlc_rules: Final[dict[str, Any]] = {
-    **rules, "same": lambda a, b: same(a, b, True), "member": lambda x, s: member(x, s, True),
+    **rules,
+    "same": lambda a, b: same(a, b, True),
+    "member": lambda x, s: member(x, s, True),
 }
 """The same for a TLC model.  TLC compares the sizes of two sets before their elements."""

@@ -42,8 +42,12 @@ class SymbolValues:
     """
 
     def __init__(
-        self, constants: Mapping[Symbol, Value], definitions: Mapping[Symbol, Definition],
-        count: Callable[[], None], order: Order, replaced: Iterable[Symbol] = (),
+        self,
+        constants: Mapping[Symbol, Value],
+        definitions: Mapping[Symbol, Definition],
+        count: Callable[[], None],
+        order: Order,
+        replaced: Iterable[Symbol] = (),
     ) -> None:
         self.given: Final = constants
         self.departures: Final[dict[str, None]] = {}
@@ -69,8 +73,13 @@ class ExactTerm:
     """
 
     def __init__(
-        self, term: Term, meaning: SymbolValues, now: Iterable[Symbol], after: Iterable[Symbol],
-        bound: Iterable[Symbol], truth: bool,
+        self,
+        term: Term,
+        meaning: SymbolValues,
+        now: Iterable[Symbol],
+        after: Iterable[Symbol],
+        bound: Iterable[Symbol],
+        truth: bool,
     ) -> None:
         self._term, self._meaning, self._truth = term, meaning, truth
         self._now, self._after, self._bound = tuple(now), tuple(after), tuple(bound)
@@ -100,11 +109,18 @@ class ExactTerm:
             self._meaning.answers -= 1
         for _ in range(_ITERATIONS_PER_CALL):
             self._meaning.count()
-        found = evaluate(self._term, Interpretation(
-            self._meaning.constants, _values(self._now, now), _values(self._after, after),
-            self._meaning.definitions, steps=_MAX_STEPS, bound=_values(self._bound, bound),
-            order=self._meaning.order,
-        ))  # fmt: skip
+        found = evaluate(
+            self._term,
+            Interpretation(
+                self._meaning.constants,
+                _values(self._now, now),
+                _values(self._after, after),
+                self._meaning.definitions,
+                steps=_MAX_STEPS,
+                bound=_values(self._bound, bound),
+                order=self._meaning.order,
+            ),
+        )
         if self._truth:
             return as_truth(found)
         try:

@@ -64,8 +64,12 @@ class TermCompiler:
     """
 
     def __init__(
-        self, variables: tuple[Symbol, ...], facts: TermProperties, names: dict[str, Any],
-        source: GeneratedCode, meaning: SymbolValues,
+        self,
+        variables: tuple[Symbol, ...],
+        facts: TermProperties,
+        names: dict[str, Any],
+        source: GeneratedCode,
+        meaning: SymbolValues,
     ) -> None:
         self.variables = variables
         self.facts = facts
@@ -133,7 +137,9 @@ class TermCompiler:
         after = {v: here.after and here.after.codes.get(v) for v in self.variables if v in reads.after}
         if not all((*now.values(), *after.values())):
             return text
-        question = self.keep(ExactTerm(closed, self.meaning, now, after, free, truth))
+        question = self.keep(
+            ExactTerm(term=closed, meaning=self.meaning, now=now, after=after, bound=free, truth=truth)
+        )
         groups = (now.values(), after.values(), (here.bound[s].code for s in free))
         given = ", ".join(f"({' '.join(f'{code},' for code in group)})" for group in groups)
         return f"or_evaluator(lambda: {text}, lambda: {question}({given}), {self.like_tlc})"
@@ -388,14 +394,18 @@ class TermCompiler:
         return f"Delayed(lambda: {text})", Var("", delayed=True)
 
     def _function(
-        self, definition: Definition, given: tuple[Var, ...], now: object, after: object,
+        self,
+        definition: Definition,
+        given: tuple[Var, ...],
+        now: object,
+        after: object,
         write: Write | None = None,
     ) -> str:
         key = (definition.symbol, given, write is None)
         name = self._functions.get(key)
         if name is None:
             name = self._functions[key] = self.fresh("d")
-            states = [*("S" * bool(now)), *("T" * bool(after))]
+            states = [state for state, is_read in (("S", now), ("T", after)) if is_read]
             names = [self.fresh("p") for _ in given]
             bound = {p: v.named(n) for p, n, v in zip(definition.params, names, given, strict=True)}
             try:

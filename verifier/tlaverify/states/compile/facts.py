@@ -34,9 +34,9 @@ _NONE: Final[frozenset[Symbol]] = frozenset()
 _FORMULAS: Final = (Binder.FORALL, Binder.EXISTS)
 _TOTAL: Final = ("TRUE", "FALSE", "<<>>", "REC", "{}", "'")
 """Operators that accept values of every kind.  Even ``=`` and ``\\cup`` do not."""
-RANDOM: Final = frozenset({
-    ("TLC", "RandomElement"), ("Randomization", "RandomSubset"), ("Randomization", "RandomSetOfSubsets"),
-})
+RANDOM: Final = frozenset(
+    {("TLC", "RandomElement"), ("Randomization", "RandomSubset"), ("Randomization", "RandomSetOfSubsets")}
+)
 """The operators to which TLC gives a new value at each call."""
 _BUILT_INTO_TLC: Final = ("TLC", "FiniteSets", "Randomization")
 _LAZY: Final = frozenset({"Nat", "Int", "STRING", "SUBSET", "[->]", "RECSET", "\\X", "Seq"})
@@ -78,8 +78,11 @@ class TermProperties:
     """
 
     def __init__(
-        self, definitions: Mapping[Symbol, Definition], in_order: bool = False,
-        replaced: Collection[Symbol] = (), like_tlc: bool = False,
+        self,
+        definitions: Mapping[Symbol, Definition],
+        in_order: bool = False,
+        replaced: Collection[Symbol] = (),
+        like_tlc: bool = False,
     ) -> None:
         self.replaced = replaced
         self.like_tlc = like_tlc
@@ -239,13 +242,17 @@ class TermProperties:
     def _disjoint(self, tests: Sequence[Term]) -> bool:
         """Whether at most one test can hold, because each compares the same term with a different literal."""
         compared = [
-            {p.args[0]: p.args[1] for p in conjuncts(t)
-             if is_builtin(p, "=") and isinstance(p.args[1], Num | Str)}
+            {
+                p.args[0]: p.args[1]
+                for p in conjuncts(t)
+                if is_builtin(p, "=") and isinstance(p.args[1], Num | Str)
+            }
             for t in tests
         ]
         return len(tests) < 2 or any(
             all(term in c for c in compared)
-            and len({c[term] for c in compared}) == len(tests) and len({type(c[term]) for c in compared}) == 1
+            and len({c[term] for c in compared}) == len(tests)
+            and len({type(c[term]) for c in compared}) == 1
             for term in compared[0]
         )
 
@@ -303,10 +310,13 @@ class TermProperties:
         return found
 
     def _find_infinite_search(self, term: Term) -> bool:
-        if isinstance(term, Bind) and term.binder is not Binder.FILTER and (
-            recursive_constructor(term) is None
-        ) and any(
-            term.binder in _FORMULAS if b.domain is None else self.infinite(b.domain) for b in term.bounds
+        if (
+            isinstance(term, Bind)
+            and term.binder is not Binder.FILTER
+            and (recursive_constructor(term) is None)
+            and any(
+                term.binder in _FORMULAS if b.domain is None else self.infinite(b.domain) for b in term.bounds
+            )
         ):
             return True
         if (is_builtin(term, "=") or is_builtin(term, "\\subseteq")) and any(

@@ -129,7 +129,8 @@ NATIVE: Final[dict[tuple[str, str], Rule]] = {
     ("SequencesExt", "SetToSeqs"): _calls("set_to_seqs"),
     ("Bags", "SubBag"): _calls("sub_bag"),
     **{
-        (module, operator): _calls(name) for module in ("Graphs", "UndirectedGraphs")
+        (module, operator): _calls(name)
+        for module in ("Graphs", "UndirectedGraphs")
         for operator, name in (("AreConnectedIn", "connected"), ("SimplePath", "simple_paths"))
     },
     ("UndirectedGraphs", "ConnectedComponents"): _calls("components"),
@@ -142,12 +143,14 @@ _WHOLE_SEQUENCE: Final = "SelectInSubSeq counts from the start of the whole sequ
 AS_IN_TLC: Final[dict[tuple[str, str], tuple[Rule, str]]] = {
     ("Bags", "IsABag"): (_calls("is_bag"), "IsABag is false for all but functions to numbers, as in TLC"),
     ("BagsExt", "FoldBag"): (
-        _calls("fold_bag"), "FoldBag calls its operator as TLC does, not as it is defined"
+        _calls("fold_bag"),
+        "FoldBag calls its operator as TLC does, not as it is defined",
     ),
     ("TLC", "RandomElement"): (_calls("dice.roll"), "RandomElement gives the elements that were tried"),
     ("Randomization", "RandomSubset"): (_calls("dice.subset"), "RandomSubset gives the sets that were tried"),
     ("Randomization", "RandomSetOfSubsets"): (
-        _calls("dice.subsets"), "RandomSetOfSubsets gives the sets that were tried"
+        _calls("dice.subsets"),
+        "RandomSetOfSubsets gives the sets that were tried",
     ),
     ("FiniteSetsExt", "FoldSet"): (_calls("fold_set"), _FOLD_ORDER),
     ("Functions", "FoldFunctionOnSet"): (_calls("fold_function"), _FOLD_ORDER),
@@ -356,7 +359,9 @@ def library(order: Order, departures: dict[str, None]) -> dict[str, Any]:
         "set_to_seqs": lambda s: frozenset(itertools.permutations(_set(s))),
         "sub_bag": _sub_bag,
         "is_bag": _is_bag,
-        "level": 0, "registers": registers, "register": register,
+        "level": 0,
+        "registers": registers,
+        "register": register,
         "dice": RandomChoices(order, departures),
         "asserted": _asserted,
         "evaluated": _evaluate,
@@ -371,4 +376,3 @@ def library(order: Order, departures: dict[str, None]) -> dict[str, Any]:
         "select_last_in_part": lambda s, low, high, test: _select(s, range(high, low - 1, -1), test),
         "fold_bag": lambda op, base, bag: _fold(lambda e, v: op(v, e), base, _copies(bag, order)),
     }
-

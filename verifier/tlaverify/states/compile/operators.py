@@ -45,9 +45,9 @@ def _numbers(template: str) -> Rule:
     """A rule for arithmetic. A unary sign on each argument makes Python reject non-numbers."""
 
     def rule(w: TermCompiler, args: Args, here: CodeScope) -> str:
-        return template.format(*(
-            w.value(a, here) if w.kind(a, here) == "int" else f"+{w.value(a, here)}" for a in args
-        ))
+        return template.format(
+            *(w.value(a, here) if w.kind(a, here) == "int" else f"+{w.value(a, here)}" for a in args)
+        )
 
     return rule
 
@@ -66,7 +66,10 @@ def _implies(w: TermCompiler, args: Args, here: CodeScope) -> str:
 def _is_eta_expansion(x: Term, tuple_: Term) -> bool:
     """Whether the second term is ``<<x[1], x[2]>>`` for a bound variable x."""
     return (
-        isinstance(x, Apply) and x.op.kind is Kind.BOUND and not x.args and is_builtin(tuple_, "<<>>")
+        isinstance(x, Apply)
+        and x.op.kind is Kind.BOUND
+        and not x.args
+        and is_builtin(tuple_, "<<>>")
         and len(tuple_.args) > 0
         and all(part == builtin("APPLY", x, Num(i)) for i, part in enumerate(tuple_.args, 1))
     )

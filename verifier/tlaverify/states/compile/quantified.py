@@ -60,7 +60,7 @@ class _UsesArithmetic(Exception):
 
 
 def _number_set_name(w: TermCompiler, term: Term | None) -> str:
-    """"Nat" or "Int" if the term is that set, also by definition; else the empty string."""
+    """ "Nat" or "Int" if the term is that set, also by definition; else the empty string."""
     while term is not None and (definition := w.facts.definition(term)) is not None and not definition.params:
         term = definition.body
     return term.op.name if isinstance(term, Apply) and term.op.name in ("Nat", "Int") else ""

@@ -67,7 +67,11 @@ class GeneratedCode:
         return found
 
     def refused(
-        self, term: Term, why: str, place: Place | None = None, hints: tuple[str, ...] = (),
+        self,
+        term: Term,
+        why: str,
+        place: Place | None = None,
+        hints: tuple[str, ...] = (),
         fault: Fault | None = None,
     ) -> NotExplored:
         """The error to raise for a term."""
@@ -79,4 +83,3 @@ class GeneratedCode:
             return None, None if owner is None else self._places.of(None, owner)
         term, symbol = self._marks[int(mark[1])]
         return term, None if symbol is None else self._places.of(term, symbol)
-

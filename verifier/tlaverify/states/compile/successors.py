@@ -35,8 +35,13 @@ _MAX_NESTING: Final = 15
 
 
 def write_generator(
-    w: TermCompiler, formula: Term, initial: bool, place: Place | None = None,
-    bound: Mapping[Symbol, Var] | None = None, whole: bool = True, known: Iterable[Symbol] = (),
+    w: TermCompiler,
+    formula: Term,
+    initial: bool,
+    place: Place | None = None,
+    bound: Mapping[Symbol, Var] | None = None,
+    whole: bool = True,
+    known: Iterable[Symbol] = (),
     name: str = "",
 ) -> str:
     """Write a generator of the next (or initial) states that satisfy the formula, and return its name.
@@ -231,7 +236,7 @@ class _Writer:
                 text = (
                     in_all_branches(self.w, item.term, here) if branching else self.w.truth(item.term, here)
                 )
-                self.line(depth, f"{'and ' * bool(i)}{text}", item.term)
+                self.line(depth, f"and {text}" if i else text, item.term)
         self.line(depth, "):")
         self.emit(rest, state, depth + 1)
 
@@ -438,7 +443,7 @@ class _Writer:
         if not self.w.facts.exclusive(tests):
             held = " + ".join(f"({self.w.truth(t, here)})" for t in tests)
             self.line(depth, f"if {held} > 1: fail('several arms of CASE apply')", item.term)
-        words = [f"{'el' * bool(i)}if {self.w.truth(t, here)}:" for i, t in enumerate(tests)]
+        words = [f"{'elif' if i else 'if'} {self.w.truth(t, here)}:" for i, t in enumerate(tests)]
         if len(values) > len(tests):
             words.append("else:")
         self._branch(zip(words, [(item.part(v),) for v in values], strict=True), rest, state, depth)
@@ -511,7 +516,14 @@ class _Writer:
             bound = {p: Var(w.fresh("p"), delayed=True) for p in definition.params}
             with w.source.inside(definition.symbol):
                 write_generator(
-                    w, definition.body, self.initial, definition.place, bound, False, known, name
+                    w,
+                    formula=definition.body,
+                    initial=self.initial,
+                    place=definition.place,
+                    bound=bound,
+                    whole=False,
+                    known=known,
+                    name=name,
                 )
         here, reads = self._here(item, state), w.facts.body_reads(definition)
         new = (reads.now if self.initial else reads.after) - state.known

@@ -29,7 +29,9 @@ class AssumedConstraints:
         statements = [f.hypothesis.statement for f in system.assumptions]
         self._parts: Final[list[tuple[Term, frozenset[Symbol]]]] = [
             (part, self.constants_in(part))
-            for s in statements if isinstance(s, Term) for part in all_conjuncts(s, system.definitions)
+            for s in statements
+            if isinstance(s, Term)
+            for part in all_conjuncts(s, system.definitions)
         ]
 
     def constants_in(self, term: Term) -> frozenset[Symbol]:
@@ -99,8 +101,10 @@ class AssumedConstraints:
     def is_typed(self, symbol: Symbol) -> bool:
         """Whether an ASSUME says which set the constant is an element or a subset of."""
         return any(
-            (is_builtin(p, "\\in") or is_builtin(p, "\\subseteq")) and isinstance(p, Apply)
-            and p.args[0] == ref(symbol) for p, _ in self._parts
+            (is_builtin(p, "\\in") or is_builtin(p, "\\subseteq"))
+            and isinstance(p, Apply)
+            and p.args[0] == ref(symbol)
+            for p, _ in self._parts
         )
 
     def related(self, symbol: Symbol) -> set[Symbol]:
@@ -109,10 +113,15 @@ class AssumedConstraints:
 
     def numerals(self, symbol: Symbol) -> list[int]:
         """The numbers that occur in ASSUMEs about the constant."""
-        return sorted({
-            t.value for part, constants in self._parts if symbol in constants for t in subterms(part)
-            if isinstance(t, Num)
-        })
+        return sorted(
+            {
+                t.value
+                for part, constants in self._parts
+                if symbol in constants
+                for t in subterms(part)
+                if isinstance(t, Num)
+            }
+        )
 
 
 def _superset(part: Term, symbol: Symbol) -> Term | None:

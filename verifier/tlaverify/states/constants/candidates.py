@@ -52,7 +52,7 @@ class Candidates:
         sort = self._sorts.of(symbol)
         if sort.shape == "set":
             element = sort.parts[0].representative.shape
-            return 0 if element in ("", "string") else 2 if element in ("integer", "Boolean") else 3
+            return {"": 0, "string": 0, "integer": 2, "Boolean": 2}.get(element, 3)
         return {"integer": 1, "": 5, "string": 5}.get(sort.shape, 4)
 
     def of(self, symbol: Symbol, chosen: Constants) -> Iterable[Value]:
@@ -210,7 +210,9 @@ def _is_of(value: Value | None, *kinds: type[Value]) -> bool:
 
 
 def _name(value: Value) -> str:
-    return value.name if isinstance(value, Model) else value if isinstance(value, str) else ""
+    if isinstance(value, Model):
+        return value.name
+    return value if isinstance(value, str) else ""
 
 
 def _by_number(value: Value) -> tuple[str, int]:

@@ -37,7 +37,9 @@ _CHOICE_CACHE: Final[WeakKeyDictionary[TransitionSystem, dict[Hashable, list[Con
 
 
 def small_instances(
-    system: TransitionSystem, size: int, given: Constants | None = None,
+    system: TransitionSystem,
+    size: int,
+    given: Constants | None = None,
     sizes: Mapping[Symbol, int] | None = None,
 ) -> tuple[Instance, ...]:
     """Instances with small constants under which no ASSUME is false: sets have ``size`` elements.

@@ -104,7 +104,8 @@ def _functions(arguments: Sequence[Value], values: Sequence[Value]) -> Iterator[
     in_turn = [tuple(values[i % len(values)] for i in range(len(arguments)))] if values else []
     rows = itertools.chain(
         in_turn if len(values) < len(arguments) else (),
-        itertools.permutations(values, len(arguments)), itertools.product(values, repeat=len(arguments))
+        itertools.permutations(values, len(arguments)),
+        itertools.product(values, repeat=len(arguments)),
     )
     yield from (function(dict(zip(arguments, row, strict=True))) for row in rows)
 

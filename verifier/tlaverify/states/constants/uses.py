@@ -11,7 +11,12 @@ from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term
 from tlaverify.systems.system import TransitionSystem
 
 _OPAQUE_ARGUMENTS: Final[Mapping[str, tuple[int, ...]]] = {
-    "=": (0, 1), "\\in": (0,), "IF": (1, 2), "EXCEPT": (2,), "Append": (1,), ":>": (0, 1),
+    "=": (0, 1),
+    "\\in": (0,),
+    "IF": (1, 2),
+    "EXCEPT": (2,),
+    "Append": (1,),
+    ":>": (0, 1),
 }
 """For each operator, the positions of the arguments that it only compares or stores."""
 _CONTAINERS: Final = frozenset({"{}", "<<>>", "REC", "CASE"})
@@ -24,7 +29,9 @@ class Uses:
         self._own: Final = system.own
         assumed = [f.hypothesis.statement for f in system.assumptions]
         self._bodies: Final = [
-            system.init, system.next, *(s for s in assumed if isinstance(s, Term)),
+            system.init,
+            system.next,
+            *(s for s in assumed if isinstance(s, Term)),
             *(d.body for d in self._own.values()),
         ]
         self._parameters: Final[dict[Symbol, frozenset[int]]] = {}
@@ -35,7 +42,8 @@ class Uses:
         stepwise = (d.body for d in self._own.values() if d.symbol.level is not Level.CONSTANT)
         return any(
             isinstance(t, Apply) and t.op.name in ("APPLY", "EXCEPT") and t.args[1] == ref(symbol)
-            for body in stepwise for t in subterms(body)
+            for body in stepwise
+            for t in subterms(body)
         )
 
     def is_beside(self, symbol: Symbol) -> bool:
@@ -43,7 +51,8 @@ class Uses:
         single = builtin("{}", ref(symbol))
         return any(
             is_builtin(t, "\\cup") and isinstance(t, Apply) and single in t.args
-            for body in self._bodies for t in subterms(body)
+            for body in self._bodies
+            for t in subterms(body)
         )
 
     def is_only_compared(self, symbol: Symbol) -> bool:

@@ -24,17 +24,31 @@ _COMMENT: Final = re.compile(r"\(\*|\*\)")
 _OPERATOR: Final = re.compile(r"\\[a-z]+|(?!<-$)[-+*/\\^|&%$#@?<>:.~][-+*/\\^|&%$#@?<>:.~=]*")
 """The symbol of an infix operator, which a configuration can replace: ``++ <- Plus``."""
 _SINGLE_NAME_SECTIONS: Final = {
-    "SPECIFICATION": "specification", "INIT": "init", "NEXT": "next", "SYMMETRY": "symmetry", "VIEW": "view",
-    "ALIAS": "alias", "CHECK_DEADLOCK": "check_deadlock", "_PERIODIC": "periodic",
+    "SPECIFICATION": "specification",
+    "INIT": "init",
+    "NEXT": "next",
+    "SYMMETRY": "symmetry",
+    "VIEW": "view",
+    "ALIAS": "alias",
+    "CHECK_DEADLOCK": "check_deadlock",
+    "_PERIODIC": "periodic",
     "_RL_REWARD": "reward",
 }
 """Sections with a single name."""
 _LIST_SECTIONS: Final = {
-    "CONSTANT": "constants", "INVARIANT": "invariants", "CONSTRAINT": "constraints",
-    "ACTION_CONSTRAINT": "action_constraints", "PROPERTY": "properties",
-    "CONSTANTS": "constants", "INVARIANTS": "invariants", "CONSTRAINTS": "constraints",
-    "ACTION_CONSTRAINTS": "action_constraints", "PROPERTIES": "properties",
-    "POSTCONDITION": "postconditions", "POSTCONDITIONS": "postconditions", "_POSSIBLE": "possible",
+    "CONSTANT": "constants",
+    "INVARIANT": "invariants",
+    "CONSTRAINT": "constraints",
+    "ACTION_CONSTRAINT": "action_constraints",
+    "PROPERTY": "properties",
+    "CONSTANTS": "constants",
+    "INVARIANTS": "invariants",
+    "CONSTRAINTS": "constraints",
+    "ACTION_CONSTRAINTS": "action_constraints",
+    "PROPERTIES": "properties",
+    "POSTCONDITION": "postconditions",
+    "POSTCONDITIONS": "postconditions",
+    "_POSSIBLE": "possible",
 }
 
 
@@ -146,9 +160,12 @@ class _Reader:
             self._values.pop(name, None)  # TLC applies replacements last
             self._cases.pop(name, None)
         return Configuration(
-            self._values, self._replaced, {n: tuple(c) for n, c in self._cases.items()}, tuple(self._names),
-            {s: tuple(names) for s, names in self._others.items()},
-            {name: self._text.count("\n", 0, start) + 1 for name, start in self._starts.items()},
+            self._values,
+            self._replaced,
+            cases={n: tuple(c) for n, c in self._cases.items()},
+            names=tuple(self._names),
+            others={s: tuple(names) for s, names in self._others.items()},
+            lines={name: self._text.count("\n", 0, start) + 1 for name, start in self._starts.items()},
         )
 
     def _single(self, section: str, keyword: str) -> None:

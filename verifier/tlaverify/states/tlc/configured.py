@@ -49,9 +49,11 @@ def configured(module: ModuleInfo, configuration: Configuration, place: Place) -
     reader = _Names(module, place, configuration.lines)
     return Configured(
         instance_of(system_of_model(module, configuration, place), configuration, place),
-        *(tuple(ref(reader.definition(n).symbol) for n in configuration.named(section))
-          for section in ("invariants", "constraints", "action_constraints")),
-    )  # fmt: skip
+        *(
+            tuple(ref(reader.definition(n).symbol) for n in configuration.named(section))
+            for section in ("invariants", "constraints", "action_constraints")
+        ),
+    )
 
 
 def formula_named(module: ModuleInfo, name: str, place: Place) -> Term:
@@ -88,7 +90,7 @@ def instance_of(
     missing = [s.name for s in module.constants if s not in constants and s not in replaced]
     if missing:
         raise reader.refuse(f"the constant {missing[0]} has no value")
-    instance = Instance(system, constants, replaced, reach, configuration.names, True, like_tlc=True)
+    instance = Instance(system, constants, replaced, reach, configuration.names, in_order=True, like_tlc=True)
     instance.registers["config", "mode"] = "bfs"
     instance.registers["config", "deadlock"] = boolean(configuration.named("check_deadlock") != ("FALSE",))
     return instance
@@ -126,7 +128,11 @@ def modelled(
     others = {c.name: c for c in module.constants if c.name not in declared}
     new |= {others[n]: v for n, v in configuration.values.items() if n in others}
     known = with_examples(
-        system, examples=examples, computed=computed, operators=operators, atoms=new,
+        system,
+        examples=examples,
+        computed=computed,
+        operators=operators,
+        atoms=new,
         names=configuration.names,
     )
     values = AssumedConstraints(known)
@@ -212,7 +218,7 @@ class _Names:
             raise self.refuse(message, symbol.name)
         replaced = self._module.definitions.get(symbol)
         body = new.body if replaced is None or replaced.recursive else _with_original(new.body, replaced)
-        return Definition(symbol, new.params, body, new.leibniz, new.recursive, new.place)
+        return Definition(symbol, new.params, body, new.leibniz, new.recursive, place=new.place)
 
     def _require_no_substitution(self, symbol: Symbol, new: Definition) -> None:
         """Refuse a replacement to which TLC would apply the substitutions of an INSTANCE.
@@ -257,8 +263,10 @@ class _Names:
     def _with_copies(self, module: str, name: str) -> list[Symbol]:
         """The definition ``name`` of the module, and the copies that INSTANCEs have made of it."""
         return [
-            s for s in self._module.definitions
-            if s.scope.rpartition("/")[2] == module and s.name.rpartition("!")[2] == name
+            s
+            for s in self._module.definitions
+            if s.scope.rpartition("/")[2] == module
+            and s.name.rpartition("!")[2] == name
             and (_is_copy(s) or s.name == name)
         ]
 

@@ -46,9 +46,11 @@ def add_control(algorithm: Algorithm) -> list[AtomicStep]:
 def _is_one_loop(body: Block) -> bool:
     """Whether the body is a ``while TRUE`` loop without labels inside, which needs no ``pc``."""
     return not body or (
-        len(body) == 1 and body[0].kind == "while" and _text(body[0].values[0]) == "TRUE"
+        len(body) == 1
+        and body[0].kind == "while"
+        and _text(body[0].values[0]) == "TRUE"
         and not _has_label(body[0].blocks[0])
-    )  # fmt: skip
+    )
 
 
 def _has_label(block: Block) -> bool:

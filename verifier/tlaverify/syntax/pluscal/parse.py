@@ -51,9 +51,12 @@ class _Parser:
         self._forget_labels()
         self._jumps = False
         self._longer = {
-            "if": self._if, "either": self._either, "while": self._while, "with": self._with,
+            "if": self._if,
+            "either": self._either,
+            "while": self._while,
+            "with": self._with,
             "call": self._call,
-        }  # fmt: skip
+        }
 
     def _forget_labels(self) -> None:
         self._called: list[str] = []
@@ -135,7 +138,16 @@ class _Parser:
             if self._braces:
                 self._expect("}")
         self._end("algorithm")
-        return Algorithm(name, variables, definitions, macros, procedures, processes, body, self._jumps)
+        return Algorithm(
+            name,
+            variables,
+            definitions,
+            macros,
+            procedures,
+            processes=processes,
+            body=body,
+            jumps=self._jumps,
+        )
 
     def _variables(self) -> list[Declaration]:
         """``variables x = 1, y \\in S;``; empty if the body begins."""
@@ -204,7 +216,15 @@ class _Parser:
     def _unit(self, name: str, parameters: list[Declaration], what: str) -> Unit:
         variables = self._variables()
         self._begin()
-        unit = Unit(name, parameters, variables, self._statements(), self._called, self._minus, self._plus)
+        unit = Unit(
+            name,
+            parameters,
+            variables,
+            body=self._statements(),
+            called=self._called,
+            minus=self._minus,
+            plus=self._plus,
+        )
         self._end(what)
         self._skip(";")
         return unit
