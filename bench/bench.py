@@ -177,11 +177,11 @@ def measured(paths: list[str], jobs: int) -> dict[str, Any]:
 
 def inner(paths: list[str], jobs: int) -> dict[str, Any]:
     """Read, generate and run; times as perf_counter and process_time see them."""
-    from tlaverify.cli.config import read_settings
+    from tlaverify.check.session.project import open_project
+    from tlaverify.frontends.cli.config import read_settings
     from tlaverify.kernel.verdict import Proved
-    from tlaverify.schedule.options import Options
-    from tlaverify.schedule.run import run
-    from tlaverify.session.project import open_project
+    from tlaverify.solvers.schedule.options import Options
+    from tlaverify.solvers.schedule.run import run
 
     started = time.perf_counter()
     project = open_project(paths, read_settings({}).folders)

@@ -25,9 +25,9 @@ from dataclasses import dataclass
 from importlib import resources
 from pathlib import Path
 
-from tlaverify.evaluate.values import to_text
-from tlaverify.modelcheck.model import find_model
-from tlaverify.session.workspace import Workspace
+from tlaverify.check.session.find_model import find_model
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.models.evaluate.values import to_text
 
 PROTOCOLS = Path(__file__).resolve().parent.parent / "specs" / "protocols"
 
@@ -65,16 +65,16 @@ MODELS = (
 )
 
 NOW = """
-from tlaverify.modelcheck.checker import ModelChecker
-from tlaverify.modelcheck.model import find_model
+from tlaverify.models.modelcheck.checker import ModelChecker
+from tlaverify.check.session.find_model import find_model
 def explore(model):
     checker = ModelChecker(model.finite(model.system()), model.checks(model.system()))
     checker.explore(10**7)
     return checker.coverage.states
 """
 BEFORE = """
-from tlaverify.infer.listed import list_model
-from tlaverify.infer.tlc_model import find_model
+from tlaverify.search.infer.listed import list_model
+from tlaverify.search.infer.tlc_model import find_model
 from tlaverify.kernel.term import conjunction, ref
 def explore(model):
     goals = [ref(model.module.scope.lookup(name).definition.symbol) for name in model.invariants]
@@ -83,7 +83,7 @@ def explore(model):
 MEASURE = """
 import json, pathlib, resource, time
 from tlaverify.kernel.garbage import rarely_collected
-from tlaverify.session.workspace import Workspace
+from tlaverify.check.session.workspace import Workspace
 peak = lambda: resource.getrusage(resource.RUSAGE_SELF).ru_maxrss * 1024
 with rarely_collected():
     model = find_model(Workspace(), pathlib.Path("MC.tla"), ())

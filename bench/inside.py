@@ -12,10 +12,10 @@ from pathlib import Path
 
 from processes import children_cpu
 
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import run
-from tlaverify.semantics.load import load_module
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.run import run
 
 
 def main(files: list[str]) -> None:

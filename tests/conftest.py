@@ -18,7 +18,7 @@ os.environ["TLAVERIFY_LINT"] = "1"  # before the program is imported: check term
 import preloaded
 import pytest
 
-from tlaverify.schedule.sqlite_cache import SqliteCache
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 GOLDEN = Path(__file__).parent / "golden"
 

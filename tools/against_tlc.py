@@ -25,15 +25,15 @@ from dataclasses import asdict, dataclass
 from importlib import resources
 from pathlib import Path
 
-from tlaverify.answers.answer import CheckAnswer
-from tlaverify.answers.run import InferOptions, Listener, answer_question
-from tlaverify.answers.subject import Question
+from tlaverify.check.session.prove import Prover
 from tlaverify.kernel.deep import more_recursion
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.garbage import rarely_collected
-from tlaverify.modelcheck.results import Status
-from tlaverify.schedule.options import Options
-from tlaverify.session.prove import Prover
+from tlaverify.models.modelcheck.results import Status
+from tlaverify.search.answers.answer import CheckAnswer
+from tlaverify.search.answers.run import InferOptions, Listener, answer_question
+from tlaverify.search.answers.subject import Question
+from tlaverify.solvers.schedule.options import Options
 
 VIOLATIONS = {10: "ASSUME", 11: "deadlock", 12: "safety", 13: "liveness", 14: "assertion"}
 """TLC's exit codes for violations."""
@@ -77,7 +77,9 @@ def tlc_verdict(configuration: Path, classpath: str, seconds: int) -> Verdict:
     with tempfile.TemporaryDirectory() as scratch:
         for file in (*configuration.parent.glob("*.tla"), configuration):  # TLC writes beside the module
             Path(scratch, file.name).symlink_to(file.resolve())
-        for library in Path(str(resources.files("tlaverify.library"))).glob("*.tla"):  # TLC's jar lacks them
+        for library in Path(str(resources.files("tlaverify.language.library"))).glob(
+            "*.tla"
+        ):  # TLC's jar lacks them
             if (
                 re.search("TLAPS|Theorems|Induction", library.stem)
                 and not Path(scratch, library.name).exists()

@@ -128,10 +128,10 @@ def blank(file: Path, note: str = "") -> dict[str, Any]:
 def examine(file: Path, arguments: argparse.Namespace) -> dict[str, Any]:
     """Read one module, make its obligations and run them."""
     from tlaverify.kernel.diagnostic import DiagnosticError
+    from tlaverify.language.semantics.load import load_module
+    from tlaverify.language.syntax.parse import parse_module
+    from tlaverify.language.syntax.source import read_source
     from tlaverify.obligations.generate import obligations_of
-    from tlaverify.semantics.load import load_module
-    from tlaverify.syntax.parse import parse_module
-    from tlaverify.syntax.source import read_source
 
     row = blank(file)
     try:
@@ -154,9 +154,9 @@ def examine(file: Path, arguments: argparse.Namespace) -> dict[str, Any]:
 
 def solve(row: dict[str, Any], obligations: list[Any], arguments: argparse.Namespace) -> None:
     """Run the obligations and count the verdicts."""
-    from tlaverify.schedule.options import Options
-    from tlaverify.schedule.run import run
-    from tlaverify.session.results import count_verdicts, failing, reason
+    from tlaverify.check.session.results import count_verdicts, failing, reason
+    from tlaverify.solvers.schedule.options import Options
+    from tlaverify.solvers.schedule.run import run
 
     options = Options(
         jobs=arguments.jobs, budget=arguments.budget, solvers=tuple(arguments.solver.split(","))

@@ -21,11 +21,11 @@ from tlaverify.explain.citations.missing import QUICK, MissingCitations, missing
 from tlaverify.explain.citations.needed import NeededCitations, all_citations, with_citations
 from tlaverify.explain.citations.shorten import text_of
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.program import Program
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import run
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.program import Program
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.run import run
 
 
 @dataclass(frozen=True)

@@ -80,8 +80,8 @@ def parse_arguments() -> argparse.Namespace:
 def theorems(arguments: argparse.Namespace) -> Iterator[tuple[Path, str]]:
     """The theorems that somebody has proved, without a step that is left open."""
     from tlaverify.kernel.diagnostic import DiagnosticError
+    from tlaverify.language.semantics.load import load_module
     from tlaverify.obligations.generate import obligations_of
-    from tlaverify.semantics.load import load_module
 
     for file in sorted(arguments.folder.rglob("*.tla")):
         if has_proofs(file):
@@ -131,16 +131,16 @@ def look(file: Path, name: str, arguments: argparse.Namespace) -> dict[str, Any]
     """Look for the proof of one theorem."""
     import resource
 
+    from tlaverify.check.proofs.draft import lines
+    from tlaverify.check.proofs.elaborate import obligations_of_draft
     from tlaverify.kernel.deep import more_recursion
+    from tlaverify.language.semantics.load import load_module
     from tlaverify.obligations.generate import proof_contexts
-    from tlaverify.proof_search.find import find_proof
-    from tlaverify.proof_search.prover import BudgetedProver
-    from tlaverify.proofs.draft import lines
-    from tlaverify.proofs.elaborate import obligations_of_draft
-    from tlaverify.schedule.options import Options
-    from tlaverify.schedule.run import run_or_raise
-    from tlaverify.schedule.worker_pool import WorkerPool
-    from tlaverify.semantics.load import load_module
+    from tlaverify.search.proof_search.find import find_proof
+    from tlaverify.search.proof_search.prover import BudgetedProver
+    from tlaverify.solvers.schedule.options import Options
+    from tlaverify.solvers.schedule.run import run_or_raise
+    from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
     more_recursion()
     module = load_module(file, [file.parent, *arguments.roots]).main
@@ -162,8 +162,8 @@ def look(file: Path, name: str, arguments: argparse.Namespace) -> dict[str, Any]
 def kind(goal: Any, definitions: Any) -> str:
     """What sort of statement it is."""
     from tlaverify.kernel.term import Level
-    from tlaverify.proof_search.shapes import claim_of
-    from tlaverify.semantics.levels import level_of
+    from tlaverify.language.semantics.levels import level_of
+    from tlaverify.search.proof_search.shapes import claim_of
 
     level = level_of(goal, definitions)
     if level is not Level.TEMPORAL:

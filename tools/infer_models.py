@@ -24,7 +24,7 @@ from pathlib import Path
 from typing import Any
 
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.states.tlc.configuration import Configuration, read_configuration
+from tlaverify.models.states.tlc.configuration import Configuration, read_configuration
 
 VERIFY = Path(sys.executable).with_name("verify")
 EXTENDS = re.compile(r"^\s*EXTENDS\s+(\w+(?:\s*,\s*\w+)*)", re.MULTILINE)

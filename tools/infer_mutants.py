@@ -20,18 +20,18 @@ from typing import Any
 
 from named_problems import read_problem
 
-from tlaverify.explain.traces.trace import search_instance
-from tlaverify.infer.problem.additions import open_module
+from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Kind, Level
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.program import ModuleInfo
-from tlaverify.session.workspace import Workspace
-from tlaverify.states.constants import small_instances
-from tlaverify.syntax import ast
-from tlaverify.syntax.walk import nodes
-from tlaverify.systems.read import read_system
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.walk import nodes
+from tlaverify.models.states.constants import small_instances
+from tlaverify.models.systems.read import read_system
+from tlaverify.models.traces.trace import search_instance
+from tlaverify.search.infer.problem.additions import open_module
 
 DATA = Path(__file__).with_name("infer_bench.toml")
 VERIFY = Path(sys.executable).with_name("verify")

@@ -17,9 +17,9 @@ from statistics import median
 
 from infer_models import Model, ask
 
-from tlaverify.syntax import ast
-from tlaverify.syntax.parse import parse_module
-from tlaverify.syntax.source import Source
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.parse import parse_module
+from tlaverify.language.syntax.source import Source
 
 
 def reordered(text: str, seed: int, relation: str = "Next") -> str:

@@ -16,12 +16,12 @@ from pathlib import Path
 
 from infer_models import VERIFY, run_limited
 
-from tlaverify.answers.subject import Question, read_subject
+from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.modelcheck.results import CheckKind
-from tlaverify.properties.parts import Initially, Liveness, TemporalReader, Variables
-from tlaverify.session.workspace import Workspace
-from tlaverify.states.tlc.configuration import read_configuration
+from tlaverify.models.modelcheck.results import CheckKind
+from tlaverify.models.states.tlc.configuration import read_configuration
+from tlaverify.search.answers.subject import Question, read_subject
+from tlaverify.search.properties.parts import Initially, Liveness, TemporalReader, Variables
 
 HALVES = ("work", "unseen")
 

@@ -22,7 +22,7 @@ from typing import Any
 from infer_models import VERIFY, run_limited
 
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.states.tlc.configuration import read_configuration
+from tlaverify.models.states.tlc.configuration import read_configuration
 
 
 def half_of(repository: str) -> str:

@@ -12,8 +12,8 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
+from tlaverify.language.semantics.load import library_modules, load_module
 from tlaverify.obligations.generate import TheoremObligations, obligations_of
-from tlaverify.semantics.load import library_modules, load_module
 
 ROOT: Final = Path(__file__).parents[1]
 PROOFS: Final = sorted((ROOT / "tests/library").glob("*_proofs.tla"))
@@ -76,7 +76,7 @@ def in_words(proved: Mapping[str, Sequence[str]]) -> str:
 
 def main() -> None:
     proved = {name: cited for file in PROOFS for name, cited in proved_by(file).items()}
-    (ROOT / "verifier/tlaverify/library/proved.json").write_text(in_json(proved), encoding="utf-8")
+    (ROOT / "verifier/tlaverify/language/library/proved.json").write_text(in_json(proved), encoding="utf-8")
     (ROOT / "docs/library.md").write_text(in_words(proved), encoding="utf-8")
 
 

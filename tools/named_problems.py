@@ -1,13 +1,13 @@
-"""Problems for ``tlaverify.infer`` from the names in a module, for tools and tests."""
+"""Problems for ``tlaverify.search.infer`` from the names in a module, for tools and tests."""
 
 from __future__ import annotations
 
-from tlaverify.answers.subject import named_check
-from tlaverify.infer.problem.additions import Additions
-from tlaverify.infer.problem.problem import Problem
-from tlaverify.infer.question import SafetyGoal, goal_of, problem_of, typed
-from tlaverify.semantics.program import ModuleInfo
-from tlaverify.systems.read import read_system
+from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.models.systems.read import read_system
+from tlaverify.search.answers.subject import named_check
+from tlaverify.search.infer.problem.additions import Additions
+from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.infer.question import SafetyGoal, goal_of, problem_of, typed
 
 
 def read_goal(module: ModuleInfo, name: str) -> SafetyGoal:

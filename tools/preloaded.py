@@ -151,7 +151,7 @@ def _load() -> None:
 
 def _run() -> NoReturn:
     """Run a command, and end without taking down all that was loaded."""
-    from tlaverify.cli.start import main
+    from tlaverify.frontends.cli.start import main
 
     code = 1
     try:

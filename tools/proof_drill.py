@@ -23,7 +23,7 @@ from random_proofs.shrink import shrink_module
 from random_proofs.trees import Module, Printer
 
 from tlaverify.api import Options
-from tlaverify.session.prove import Prover
+from tlaverify.check.session.prove import Prover
 
 OPTIONS = Options(jobs=1, budget=0.05, portfolio="first", encodings=("typed-def",))
 _DEFECT_PREFIX = 50

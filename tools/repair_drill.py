@@ -27,10 +27,10 @@ from typing import Any
 
 from spec_edits import KINDS, Edited, Specification
 
+from tlaverify.check.proofs.edit import ModuleEditor
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.proofs.edit import ModuleEditor
-from tlaverify.repair.statements import named_units
-from tlaverify.syntax import ast
+from tlaverify.language.syntax import ast
+from tlaverify.search.repair.statements import named_units
 
 ROOT = Path(__file__).parent.parent
 VERIFY = Path(sys.executable).with_name("verify")

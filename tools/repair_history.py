@@ -19,9 +19,9 @@ from pathlib import Path, PurePosixPath
 
 from repair_drill import VERIFY, run
 
+from tlaverify.check.proofs.edit import Edit, ModuleEditor
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.proofs.edit import Edit, ModuleEditor
-from tlaverify.syntax import ast
+from tlaverify.language.syntax import ast
 
 
 class Repository:

@@ -12,7 +12,7 @@ from pygments.lexer import RegexLexer, words
 from pygments.token import Comment, Keyword, Name, Number, Operator, String, Text
 
 from tlaverify import api
-from tlaverify.cli.main import app as verify_app
+from tlaverify.frontends.cli.main import app as verify_app
 
 COMMANDS_PLACEHOLDER = "<!-- make docs inserts the commands here -->"
 API_PLACEHOLDER = "<!-- make docs inserts the Python interface here -->"

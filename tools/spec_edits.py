@@ -8,13 +8,13 @@ from dataclasses import dataclass
 from pathlib import Path
 from random import Random
 
-from tlaverify.proofs.edit import Edit, ModuleEditor
-from tlaverify.repair.statements import conjuncts, named_units, names_in, renaming, used_by
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.printing import ONE_LINE, show
-from tlaverify.syntax import ast
-from tlaverify.syntax.walk import nodes
-from tlaverify.systems.read import read_system
+from tlaverify.check.proofs.edit import Edit, ModuleEditor
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.walk import nodes
+from tlaverify.models.systems.read import read_system
+from tlaverify.search.repair.statements import conjuncts, named_units, names_in, renaming, used_by
 
 NAMES = ("Advance", "Handle", "Proceed", "Perform", "Transfer")
 SWAPS = {"<": "<=", ">": ">=", "<=": "<", ">=": ">", "+": "-", "#": "=", "=": "#", "\\cup": "\\cap"}

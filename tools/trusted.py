@@ -1,4 +1,4 @@
-"""List the trusted files with their lines in ARCHITECTURE.md: ``python tools/trusted.py``.
+"""List the trusted files with their lines in docs/trusted.md: ``python tools/trusted.py``.
 
 A file is trusted if a mistake in it can make a false theorem ``proved``.  The list has the modules that
 ``ROOTS`` import, directly or not, without those in ``UNTRUSTED``; and it has the modules in ``ALONE``.
@@ -15,10 +15,10 @@ from pathlib import Path
 import grimp
 
 ROOT = Path(__file__).resolve().parent.parent
-DOCUMENT = ROOT / "ARCHITECTURE.md"
+DOCUMENT = ROOT / "docs/trusted.md"
 BLOCK = re.compile(r"(?<=<!-- tools/trusted.py writes this list -->\n```\n).*?(?=```)", re.DOTALL)
 
-ROOTS = ("semantics.load", "obligations.generate", "obligations.temporal.leaf", "encodings.encode")
+ROOTS = ("language.semantics.load", "obligations.generate", "obligations.temporal.leaf", "encodings.encode")
 """From the text of a module to the evidence for an obligation."""
 CHECKED = {
     "kernel.rules": (
@@ -43,14 +43,14 @@ CHECKED = {
 """The searches that trusted code calls, by the trusted module that checks their results."""
 WORDING = (
     "kernel.diagnostic",
-    "syntax.explain",
-    "syntax.labels",
-    "semantics.problems",
-    "semantics.name_errors",
+    "language.syntax.explain",
+    "language.syntax.labels",
+    "language.semantics.problems",
+    "language.semantics.name_errors",
     "obligations.temporal_goals",
 )
 """Modules that only word or raise errors.  ``returned_by_wording`` shows that they return nothing else."""
-ADVICE = ("semantics.naming", "obligations.unused")
+ADVICE = ("language.semantics.naming", "obligations.unused")
 """Modules that fill an obligation's ``names``, ``hidden`` and ``around``, which no prover reads."""
 ARBITRARY = ("obligations.visibility", "obligations.temporal.term_order")
 """Modules whose every result is sound: a set of definitions to expand, and a key for sorting."""
@@ -58,22 +58,22 @@ RESOURCES = ("kernel.work", "kernel.garbage")
 """Modules that limit work or tune the cycle collector.  They see no terms and return nothing."""
 UNTRUSTED = (*chain.from_iterable(CHECKED.values()), *WORDING, *ADVICE, *ARBITRARY, *RESOURCES, "kernel.lint")
 ALONE = (
-    "audit.dependencies",
-    "session.cited",
-    "session.run",
-    "session.results",
-    "session.unchanged",
-    "schedule.result",
-    "schedule.record",
-    "schedule.sqlite_cache",
-    "schedule.module_cache",
+    "check.audit.dependencies",
+    "check.session.cited",
+    "check.session.run",
+    "check.session.results",
+    "check.session.unchanged",
+    "solvers.schedule.result",
+    "solvers.schedule.record",
+    "solvers.schedule.sqlite_cache",
+    "solvers.schedule.module_cache",
     "solvers.request",
     "solvers.driver",
     "solvers.z3_engine",
     "solvers.cvc5_engine",
     "solvers.command_engine",
-    "session.certificate",
-    "session.standing",
+    "check.session.certificate",
+    "check.session.standing",
 )
 """Modules that read solvers' answers, store verdicts or combine them.  Their other imports only report."""
 
@@ -118,10 +118,10 @@ def listing() -> str:
     out = []
     for folder, group in groupby(lines, _folder):
         files = list(group)
-        head = f"{folder:<23}{sum(lines[f] for f in files):>6}  "
+        head = f"{folder:<26}{sum(lines[f] for f in files):>6}  "
         names = " ".join(f"{f.stem}:{lines[f]}" for f in files)
         out.append(textwrap.fill(names, 120, initial_indent=head, subsequent_indent=" " * len(head)))
-    return "\n".join((*out, f"{f'{len(lines)} files':<23}{sum(lines.values()):>6}", ""))
+    return "\n".join((*out, f"{f'{len(lines)} files':<26}{sum(lines.values()):>6}", ""))
 
 
 if __name__ == "__main__":

@@ -9,14 +9,14 @@ from types import ModuleType
 
 import pytest
 
-from tlaverify.audit.library import proved_theorems, trusted_below
+from tlaverify.check.audit.library import proved_theorems, trusted_below
 from tlaverify.encodings.encode import STRATEGIES
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.meaning import statement_digest
+from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import run
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.meaning import statement_digest
-from tlaverify.semantics.program import ModuleInfo
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.run import run
 
 ROOT = Path(__file__).parents[2]
 ENCODINGS = tuple(s for s in STRATEGIES if s != "typed-sizes")
@@ -73,6 +73,6 @@ def test_no_theorem_rests_on_itself() -> None:
 
 def test_what_is_written_down_is_what_the_proofs_cite(tool: ModuleType) -> None:
     proved = {name: cited for file in PROOFS for name, cited in tool.proved_by(file).items()}
-    written = (ROOT / "verifier/tlaverify/library/proved.json").read_text(encoding="utf-8")
+    written = (ROOT / "verifier/tlaverify/language/library/proved.json").read_text(encoding="utf-8")
     assert tool.in_json(proved) == written, "run tools/library_proofs.py"
     assert tool.in_words(proved) == (ROOT / "docs/library.md").read_text(encoding="utf-8")

@@ -5,11 +5,11 @@ from __future__ import annotations
 from functools import cache
 
 from tlaverify.kernel.verdict import Outcome
-from tlaverify.schedule.cache import is_cacheable
-from tlaverify.schedule.sqlite_cache import SqliteCache
 from tlaverify.solvers.driver import load_driver
 from tlaverify.solvers.engine import Engine, make_engine
 from tlaverify.solvers.request import Request, request_key
+from tlaverify.solvers.schedule.cache import is_cacheable
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 
 @cache

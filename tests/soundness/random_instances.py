@@ -13,12 +13,21 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from typing import Final
 
-from tlaverify.evaluate.evaluate import Interpretation, Operator, evaluate, truth
-from tlaverify.evaluate.values import ORDER, Boolean, Function, Model, Undefined, Value, boolean, function
 from tlaverify.kernel.binders import forall, fresh, instantiate
 from tlaverify.kernel.rewrite import with_symbols
 from tlaverify.kernel.sequent import Definition, New, Sequent
 from tlaverify.kernel.term import Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.models.evaluate.evaluate import Interpretation, Operator, evaluate, truth
+from tlaverify.models.evaluate.values import (
+    ORDER,
+    Boolean,
+    Function,
+    Model,
+    Undefined,
+    Value,
+    boolean,
+    function,
+)
 from tlaverify.obligations.replace import symbols_of
 
 __all__ = ["Claim", "claims", "meanings"]

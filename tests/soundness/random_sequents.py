@@ -7,8 +7,6 @@ from collections.abc import Callable, Sequence
 from itertools import product
 from typing import Final, TypeGuard
 
-from tlaverify.evaluate.evaluate import Interpretation, Operator
-from tlaverify.evaluate.values import Undefined, Value, boolean
 from tlaverify.kernel.rewrite import replace_terms, subterms
 from tlaverify.kernel.term import (
     Apply,
@@ -24,6 +22,8 @@ from tlaverify.kernel.term import (
     builtin,
     ref,
 )
+from tlaverify.models.evaluate.evaluate import Interpretation, Operator
+from tlaverify.models.evaluate.values import Undefined, Value, boolean
 
 C, D, S, U = (Symbol(n, Kind.CONSTANT, 0, scope="M") for n in ("c", "d", "S", "U"))
 V = Symbol("v", Kind.VARIABLE, 0, Level.STATE, scope="M")

@@ -17,9 +17,9 @@ from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import builtin
 from tlaverify.kernel.verdict import Error, Proved, prove_trivial, verdict_on
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.schedule.result import result_for
-from tlaverify.semantics.load import load_module
+from tlaverify.solvers.schedule.result import result_for
 
 HERE = Path(__file__).parent
 

@@ -25,8 +25,6 @@ from tlaverify.encodings.extrema import extremum_facts
 from tlaverify.encodings.lemmas import Lemmas
 from tlaverify.encodings.powers import power_facts
 from tlaverify.encodings.sequent import OpenSequent, Splitting, split
-from tlaverify.evaluate.evaluate import Interpretation, Operator, evaluate, truth
-from tlaverify.evaluate.values import Undefined, Value
 from tlaverify.kernel.binders import bind, forall, fresh, map_body, release
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import map_children, subterms
@@ -46,11 +44,13 @@ from tlaverify.kernel.term import (
     is_builtin,
     ref,
 )
+from tlaverify.language.semantics.load import load_module
+from tlaverify.models.evaluate.evaluate import Interpretation, Operator, evaluate, truth
+from tlaverify.models.evaluate.values import Undefined, Value
 from tlaverify.obligations.expand import Expander
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.obligations.prepare import Prepared, prepare
 from tlaverify.obligations.recursion import IS_SEQUENCE, Specialiser
-from tlaverify.semantics.load import load_module
 
 pytestmark = pytest.mark.slow
 

@@ -13,13 +13,13 @@ from random_theorems import Theorems, theorems
 
 from tlaverify.encodings.encode import STRATEGIES, NotApplicable, encode
 from tlaverify.encodings.finite.scope import SearchBounds
-from tlaverify.evaluate.evaluate import truth
 from tlaverify.explain.counterexample.finite_search import find_counterexample, interpretation_of, statements
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Answer, prove_trivial
+from tlaverify.language.semantics.load import KnownModules, load_module
+from tlaverify.models.evaluate.evaluate import truth
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.load import KnownModules, load_module
 from tlaverify.solvers.driver import load_driver
 from tlaverify.solvers.engine import make_engine
 from tlaverify.solvers.request import Request

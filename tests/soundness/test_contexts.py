@@ -15,10 +15,10 @@ import pytest
 
 from tlaverify.kernel.term import builtin
 from tlaverify.kernel.verdict import Proved, Unknown
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.schedule.options import REFUTER, Options
-from tlaverify.schedule.run import run
-from tlaverify.semantics.load import load_module
+from tlaverify.solvers.schedule.options import REFUTER, Options
+from tlaverify.solvers.schedule.run import run
 
 ROOT = Path(__file__).parents[2]
 LISTED = {

@@ -30,13 +30,17 @@ from hypothesis import HealthCheck, Phase, given, note, seed, settings
 from random_theorems import Theorems, theorems
 
 from tlaverify.encodings.encode import STRATEGIES, NotApplicable, encode
-from tlaverify.evaluate import binders
-from tlaverify.evaluate.choose import _choose_bounded, choose
-from tlaverify.evaluate.evaluate import Interpretation, evaluate, truth
-from tlaverify.evaluate.frames import Env, Frame
-from tlaverify.evaluate.machine import _LAZY, Machine
-from tlaverify.evaluate.rules import STRICT
-from tlaverify.evaluate.values import (
+from tlaverify.kernel.sequent import Obligation, Sequent
+from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, is_builtin
+from tlaverify.kernel.verdict import Answer, Outcome, Query, prove, prove_trivial
+from tlaverify.language.semantics.load import KnownModules, load_module
+from tlaverify.models.evaluate import binders
+from tlaverify.models.evaluate.choose import _choose_bounded, choose
+from tlaverify.models.evaluate.evaluate import Interpretation, evaluate, truth
+from tlaverify.models.evaluate.frames import Env, Frame
+from tlaverify.models.evaluate.machine import _LAZY, Machine
+from tlaverify.models.evaluate.rules import STRICT
+from tlaverify.models.evaluate.values import (
     FALSE,
     ORDER,
     TRUE,
@@ -48,13 +52,9 @@ from tlaverify.evaluate.values import (
     boolean,
     function,
 )
-from tlaverify.evaluate.work import Work
-from tlaverify.kernel.sequent import Obligation, Sequent
-from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, is_builtin
-from tlaverify.kernel.verdict import Answer, Outcome, Query, prove, prove_trivial
+from tlaverify.models.evaluate.work import Work
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.schedule.sqlite_cache import SqliteCache
-from tlaverify.semantics.load import KnownModules, load_module
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 THEOREMS = int(os.environ.get("TLAVERIFY_DIFFERENTIAL", "600"))
 SEED = int(os.environ.get("TLAVERIFY_DIFFERENTIAL_SEED", "0"))

@@ -23,6 +23,7 @@ from tlaverify.kernel.rules import RuleError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Num, builtin, ref
 from tlaverify.kernel.verdict import Answer, NotApplicable, Query
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations import prepare, proofs
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.obligations.ptl.certificate import Layer
@@ -31,7 +32,6 @@ from tlaverify.obligations.ptl.formula import conjuncts
 from tlaverify.obligations.recursion import facts
 from tlaverify.obligations.recursion.order import ByNumber
 from tlaverify.obligations.temporal import leaf
-from tlaverify.semantics.load import load_module
 
 HERE = Path(__file__).parent
 FALSE = builtin("FALSE")

@@ -18,9 +18,9 @@ from tlaverify.encodings.encode import NotApplicable, encode, hypotheses_of
 from tlaverify.encodings.stating import Hint
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Answer, Outcome, Proved, Query, Unknown, Verdict, prove
-from tlaverify.schedule.portfolio import load_portfolio
-from tlaverify.schedule.run import immediate_verdict
 from tlaverify.solvers.request import Request
+from tlaverify.solvers.schedule.portfolio import load_portfolio
+from tlaverify.solvers.schedule.run import immediate_verdict
 
 pytestmark = pytest.mark.slow
 

@@ -25,13 +25,13 @@ from hypothesis import HealthCheck, Phase, given, note, seed, settings
 from random_modules import Claim, Modules, modules
 from test_differential import proving
 
-from tlaverify.evaluate.evaluate import Interpretation, Operator, truth
-from tlaverify.evaluate.values import Undefined, Value
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Kind, Lambda, Symbol, builtin
+from tlaverify.language.semantics.load import KnownModules, load_module
+from tlaverify.models.evaluate.evaluate import Interpretation, Operator, truth
+from tlaverify.models.evaluate.values import Undefined, Value
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.load import KnownModules, load_module
 
 SETS = int(os.environ.get("TLAVERIFY_INSTANCES", "150"))
 SEED = int(os.environ.get("TLAVERIFY_INSTANCES_SEED", "0"))

@@ -37,12 +37,12 @@ from tlaverify.kernel.verdict import (
     prove,
     prove_trivial,
 )
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import TheoremObligations, generate, obligations_of
 from tlaverify.obligations.temporal.leaf import decide_temporal
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import immediate_verdict
-from tlaverify.schedule.sqlite_cache import SqliteCache
-from tlaverify.semantics.load import load_module
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.run import immediate_verdict
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 HERE = Path(__file__).parent
 BUDGET = float(os.environ.get("TLAVERIFY_SOUNDNESS_BUDGET", "0.02"))

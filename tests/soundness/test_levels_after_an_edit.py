@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.schedule.job import Goal
-from tlaverify.schedule.options import Options
-from tlaverify.session.prove import Prover
-from tlaverify.session.workspace import Workspace
+from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.solvers.schedule.job import Goal
+from tlaverify.solvers.schedule.options import Options
 
 MODULE = """---- MODULE Edited ----
 VARIABLE x

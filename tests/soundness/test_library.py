@@ -14,13 +14,13 @@ from pathlib import Path
 import pytest
 from random_instances import Claim, claims, meanings
 
-from tlaverify.evaluate import compare
-from tlaverify.evaluate.evaluate import truth
-from tlaverify.evaluate.library import NATIVE
-from tlaverify.evaluate.values import Undefined, Value, boolean
-from tlaverify.evaluate.work import Work
-from tlaverify.semantics.load import library_modules, load_module
-from tlaverify.semantics.program import ModuleInfo, TheoremUnit
+from tlaverify.language.semantics.load import library_modules, load_module
+from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
+from tlaverify.models.evaluate import compare
+from tlaverify.models.evaluate.evaluate import truth
+from tlaverify.models.evaluate.library import NATIVE
+from tlaverify.models.evaluate.values import Undefined, Value, boolean
+from tlaverify.models.evaluate.work import Work
 
 TRIES = int(os.environ.get("TLAVERIFY_LIBRARY_TRIES", "40"))
 

@@ -17,8 +17,8 @@ from names_of_solvers import names_known_to
 from tlaverify.encodings.encode import encode
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Answer, Outcome
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.load import load_module
 from tlaverify.solvers.driver import load_driver
 from tlaverify.solvers.engine import Engine, make_engine
 from tlaverify.solvers.request import Request

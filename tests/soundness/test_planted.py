@@ -14,8 +14,8 @@ import pytest
 from tlaverify.encodings.encode import NotApplicable, encode
 from tlaverify.encodings.script import with_symbols_written
 from tlaverify.kernel.verdict import Answer
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.load import load_module
 from tlaverify.solvers.driver import load_driver
 from tlaverify.solvers.engine import make_engine
 from tlaverify.solvers.request import Request

@@ -15,7 +15,7 @@ from random_proofs.shrink import shrink_module
 from random_proofs.trees import Declaration, Module, Node, Printer, Sequent, apply_name, make_node
 
 from tlaverify.api import Options
-from tlaverify.session.prove import Prover
+from tlaverify.check.session.prove import Prover
 
 SEED, FIRST, MODULES = 1, 0, 56
 

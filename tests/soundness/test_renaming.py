@@ -41,12 +41,12 @@ from tlaverify.kernel.term import (
     builtin,
     ref,
 )
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.expand import Expander
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.obligations.prepare import prepare
 from tlaverify.obligations.replace import terms_of
-from tlaverify.semantics.levels import level_of
-from tlaverify.semantics.load import load_module
 
 pytestmark = pytest.mark.slow
 

@@ -15,18 +15,18 @@ from hypothesis import HealthCheck, Phase, given, note, seed, settings
 from random_theorems import Theorems, theorems
 from test_differential import LIBRARY, interpretations
 
-from tlaverify.evaluate.evaluate import Interpretation, truth
-from tlaverify.evaluate.show import explicit
-from tlaverify.evaluate.values import Undefined, Value
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import builtin
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.models.evaluate.evaluate import Interpretation, truth
+from tlaverify.models.evaluate.show import explicit
+from tlaverify.models.evaluate.values import Undefined, Value
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.read import system_of
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.program import ModuleInfo
-from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotExplored
-from tlaverify.systems.read import system_of
 
 pytestmark = pytest.mark.slow
 

@@ -11,10 +11,10 @@ from pathlib import Path
 import pytest
 
 from tlaverify.kernel.verdict import Proved
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import run
-from tlaverify.semantics.load import load_module
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.run import run
 
 VALID = sorted((Path(__file__).parent / "valid").glob("*.tla"))
 

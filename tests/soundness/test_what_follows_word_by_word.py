@@ -26,9 +26,9 @@ from tlaverify.encodings.matching import lemma_instances
 from tlaverify.encodings.named import EQUAL_VALUES
 from tlaverify.encodings.sequent import OpenSequent, Splitting, split
 from tlaverify.encodings.witnesses import negated_goal_instances
-from tlaverify.evaluate.evaluate import Interpretation, truth
 from tlaverify.kernel.rewrite import with_symbols
 from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Term, builtin, negation, ref
+from tlaverify.models.evaluate.evaluate import Interpretation, truth
 
 pytestmark = pytest.mark.drill
 

@@ -16,10 +16,10 @@ import pytest
 
 from tlaverify.encodings.encode import NotApplicable, encode
 from tlaverify.kernel.verdict import Proved
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.schedule.options import REFUTER, Options
-from tlaverify.schedule.run import run
-from tlaverify.semantics.load import load_module
+from tlaverify.solvers.schedule.options import REFUTER, Options
+from tlaverify.solvers.schedule.run import run
 
 pytestmark = pytest.mark.slow
 

@@ -12,11 +12,11 @@ from pathlib import Path
 import pytest
 from infer_orders import reordered
 
-from tlaverify.cli.start import run
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.printing import ONE_LINE, show
-from tlaverify.systems.read import read_system
-from tlaverify.systems.unread import without_unread
+from tlaverify.frontends.cli.start import run
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.models.systems.read import read_system
+from tlaverify.models.systems.unread import without_unread
 
 PROTOCOLS = Path(__file__).parents[2] / "specs" / "protocols"
 PROPERTIES = {

@@ -16,9 +16,9 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.schedule.sqlite_cache import SqliteCache
-from tlaverify.semantics.load import load_module
-from tlaverify.syntax import ast
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.syntax import ast
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 SPECS = Path(__file__).parents[2] / "specs"
 SYSTEMS = {

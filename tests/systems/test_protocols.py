@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.cli.start import run
+from tlaverify.frontends.cli.start import run
 
 SPECS = Path(__file__).parents[2] / "specs"
 

@@ -10,10 +10,10 @@ from pathlib import Path
 
 import pytest
 
+from tlaverify.check.stability.run import mutants, try_variants
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.schedule.options import Options
-from tlaverify.semantics.load import load_module
-from tlaverify.stability.run import mutants, try_variants
+from tlaverify.solvers.schedule.options import Options
 
 SPECS = Path(__file__).parents[2] / "specs"
 MODULES = sorted(

@@ -1,6 +1,6 @@
 """``python -m tlaverify`` is ``verify``."""
 
-from tlaverify.cli.start import main
+from tlaverify.frontends.cli.start import main
 
 if __name__ == "__main__":
     main()

@@ -46,7 +46,7 @@ def _formula(name: str, operators: tuple[Term, ...]) -> Term:
 
 @cache
 def _statements() -> Mapping[str, Sequent]:
-    from tlaverify.semantics.load import load_module  # imported late: few obligations need a lemma
+    from tlaverify.language.semantics.load import load_module  # imported late: few obligations need a lemma
 
     theorems = load_module("ImplicitLemmas").main.theorems
     stated = {theorem.id: theorem.statement for theorem in theorems}

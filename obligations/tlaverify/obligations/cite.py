@@ -10,13 +10,13 @@ from tlaverify.kernel.declarations import declared_in, open_sequent
 from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.sequent import Cited, Place, Sequent
 from tlaverify.kernel.term import Term
+from tlaverify.language.semantics import elaborate
+from tlaverify.language.semantics.elaborate import BackendFact, FormulaFact, ModuleFact, NamedFact, StepFact
+from tlaverify.language.semantics.scope import Backend, FactEntry, Scope
+from tlaverify.language.syntax import ast
 from tlaverify.obligations.context import Context, ContextFact, assumptions
 from tlaverify.obligations.emit import Emitter
 from tlaverify.obligations.visibility import definitions_named
-from tlaverify.semantics import elaborate
-from tlaverify.semantics.elaborate import BackendFact, FormulaFact, ModuleFact, NamedFact, StepFact
-from tlaverify.semantics.scope import Backend, FactEntry, Scope
-from tlaverify.syntax import ast
 
 
 def cite(

@@ -18,8 +18,8 @@ from tlaverify.kernel.declarations import declared_in
 from tlaverify.kernel.hypotheses import Antecedent
 from tlaverify.kernel.sequent import Cited, Definition, Hypothesis, New, Place, Sequent
 from tlaverify.kernel.term import Symbol, Term, builtin, ref
+from tlaverify.language.semantics.scope import Scope
 from tlaverify.obligations.unused import NO_FACTS, Around
-from tlaverify.semantics.scope import Scope
 
 _NO_ASSUMPTIONS = Antecedent()
 

@@ -8,11 +8,11 @@ from dataclasses import dataclass, field
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Cited, Definition, Hypothesis, Obligation, Place, Sequent
 from tlaverify.kernel.term import Level, Symbol, Term
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.obligations.context import Context
 from tlaverify.obligations.replace import terms_of
 from tlaverify.obligations.visibility import visible_in
-from tlaverify.semantics.levels import level_of
-from tlaverify.semantics.naming import NamesAt
 
 
 @dataclass(slots=True)

@@ -9,13 +9,7 @@ from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Cited, Hypothesis, Obligation, Place, Sequent
 from tlaverify.kernel.term import Symbol, Term, builtin
-from tlaverify.obligations.cite import cite, hide, stated
-from tlaverify.obligations.context import Context, ContextFact, assumptions
-from tlaverify.obligations.emit import Emitter
-from tlaverify.obligations.proofs import prove
-from tlaverify.obligations.unused import Around, imported_facts, with_fact
-from tlaverify.obligations.visibility import formula_names
-from tlaverify.semantics.program import (
+from tlaverify.language.semantics.program import (
     AssumedUnit,
     ModuleInfo,
     NestedUnit,
@@ -24,8 +18,14 @@ from tlaverify.semantics.program import (
     TheoremUnit,
     UseHideUnit,
 )
-from tlaverify.semantics.scope import FactEntry, Scope
-from tlaverify.syntax import ast
+from tlaverify.language.semantics.scope import FactEntry, Scope
+from tlaverify.language.syntax import ast
+from tlaverify.obligations.cite import cite, hide, stated
+from tlaverify.obligations.context import Context, ContextFact, assumptions
+from tlaverify.obligations.emit import Emitter
+from tlaverify.obligations.proofs import prove
+from tlaverify.obligations.unused import Around, imported_facts, with_fact
+from tlaverify.obligations.visibility import formula_names
 
 _TRUE = builtin("TRUE")
 

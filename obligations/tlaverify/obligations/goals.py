@@ -18,11 +18,11 @@ from tlaverify.kernel.lint import checked_pass
 from tlaverify.kernel.rewrite import expand_call, map_children
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.language.semantics import elaborate
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.syntax import ast
 from tlaverify.obligations.context import Context, ContextFact
 from tlaverify.obligations.emit import Emitter
-from tlaverify.semantics import elaborate
-from tlaverify.semantics.levels import level_of
-from tlaverify.syntax import ast
 
 
 @checked_pass()

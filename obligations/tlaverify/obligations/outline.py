@@ -10,10 +10,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from tlaverify.kernel.sequent import Place
+from tlaverify.language.semantics.program import ModuleInfo, NestedUnit, RefusedUnit, TheoremUnit, UseHideUnit
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.source import Source
 from tlaverify.obligations.step_outline import StepOutline
-from tlaverify.semantics.program import ModuleInfo, NestedUnit, RefusedUnit, TheoremUnit, UseHideUnit
-from tlaverify.syntax import ast
-from tlaverify.syntax.source import Source
 
 __all__ = ["StepOutline", "outline_of", "outline_of_text", "step_names"]
 

@@ -9,15 +9,15 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.sequent import Place, Sequent
 from tlaverify.kernel.term import Symbol, Term, builtin, ref
+from tlaverify.language.semantics import elaborate
+from tlaverify.language.semantics.scope import Broken, Meaning, Scope
+from tlaverify.language.syntax import ast
 from tlaverify.obligations.cite import cite, hide
 from tlaverify.obligations.context import Context, ContextFact, assumptions
 from tlaverify.obligations.emit import Emitter
 from tlaverify.obligations.goals import have, take, witness
 from tlaverify.obligations.outline import step_names
 from tlaverify.obligations.temporal_goals import check_pick, check_step
-from tlaverify.semantics import elaborate
-from tlaverify.semantics.scope import Broken, Meaning, Scope
-from tlaverify.syntax import ast
 
 
 def prove(

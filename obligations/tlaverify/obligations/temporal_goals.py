@@ -15,10 +15,10 @@ from collections.abc import Iterable, Mapping
 from tlaverify.kernel.diagnostic import error_at
 from tlaverify.kernel.sequent import Definition, New, Sequent
 from tlaverify.kernel.term import Kind, Level, Symbol, Term
-from tlaverify.semantics import elaborate
-from tlaverify.semantics.levels import level_of
-from tlaverify.semantics.scope import Scope
-from tlaverify.syntax import ast
+from tlaverify.language.semantics import elaborate
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.scope import Scope
+from tlaverify.language.syntax import ast
 
 
 def is_temporal(statement: Term | Sequent, definitions: Mapping[Symbol, Definition]) -> bool:

@@ -9,8 +9,8 @@ from tlaverify.kernel import hypotheses
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Hypothesis, Sequent
 from tlaverify.kernel.term import Term
-from tlaverify.semantics.program import ModuleInfo
-from tlaverify.semantics.scope import FactEntry, InstanceEntry
+from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.language.semantics.scope import FactEntry, InstanceEntry
 
 MAX_FACTS = 100
 """Advice considers this many facts of a proof, and as many of its module."""

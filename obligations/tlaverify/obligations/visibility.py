@@ -10,13 +10,11 @@ from collections.abc import Iterable, Iterator
 
 from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Symbol, Term
-from tlaverify.obligations.context import Context
-from tlaverify.obligations.replace import symbols_of, terms_of
-from tlaverify.semantics.elaborate import definitions_in
-from tlaverify.semantics.expressions import Elaborator
-from tlaverify.semantics.names import BUILTIN_ARITY
-from tlaverify.semantics.problems import already_reported, refuse
-from tlaverify.semantics.scope import (
+from tlaverify.language.semantics.elaborate import definitions_in
+from tlaverify.language.semantics.expressions import Elaborator
+from tlaverify.language.semantics.names import BUILTIN_ARITY
+from tlaverify.language.semantics.problems import already_reported, refuse
+from tlaverify.language.semantics.scope import (
     Broken,
     Defined,
     Entry,
@@ -27,7 +25,9 @@ from tlaverify.semantics.scope import (
     Scope,
     StepEntry,
 )
-from tlaverify.syntax import ast
+from tlaverify.language.syntax import ast
+from tlaverify.obligations.context import Context
+from tlaverify.obligations.replace import symbols_of, terms_of
 
 
 def visible_in(

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from tlaverify import api
-from tlaverify.documents.try_proofs import try_document
-from tlaverify.session.usage import UsageProblem
+from tlaverify.api.documents.try_proofs import try_document
+from tlaverify.check.session.usage import UsageProblem
 
 MODULE = api.ModuleText(
     "M.tla",

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.cli.start import run
+from tlaverify.frontends.cli.start import run
 
 ROOT = Path(__file__).parents[3]
 BAD_PROOFS = ("NoQed.tla", "StepTwice.tla", "UnknownDefinition.tla", "UnknownFact.tla", "UnknownStep.tla")

@@ -13,14 +13,14 @@ from pathlib import Path
 import preloaded
 import pytest
 
-from tlaverify.cli.config import Settings
-from tlaverify.cli.prove import options_of
+from tlaverify.check.session.project import open_project
+from tlaverify.frontends.cli.config import Settings
+from tlaverify.frontends.cli.prove import options_of
 from tlaverify.kernel.exact import exact_queries
 from tlaverify.kernel.verdict import Answer, Outcome, prove, text_digest
-from tlaverify.schedule.module_cache import ModuleCache
-from tlaverify.schedule.run import run
-from tlaverify.schedule.sqlite_cache import SqliteCache
-from tlaverify.session.project import open_project
+from tlaverify.solvers.schedule.module_cache import ModuleCache
+from tlaverify.solvers.schedule.run import run
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 ROOT = Path(__file__).parents[3]
 
@@ -119,7 +119,7 @@ def test_the_same_words_without_parser_or_solver(project: Path) -> None:
     loaded = {line.rpartition("|")[2].strip() for line in warm.stderr.splitlines()}
     assert "sqlite3" in loaded
     assert not loaded & {"z3", "cvc5", "sympy", "tree_sitter", "multiprocessing"}
-    assert not loaded & {"tlaverify.explain", "tlaverify.encodings", "tlaverify.semantics.load"}
+    assert not loaded & {"tlaverify.explain", "tlaverify.encodings", "tlaverify.language.semantics.load"}
     fresh = verify(project, "all", "--no-cache")
     assert (fresh.returncode, timeless(fresh.stdout)) == (11, timeless(good.stdout))
     again = verify(project, "all", "--json")
@@ -223,7 +223,7 @@ def forge(project: Path, cache: Path) -> None:
     path, roots = Path("Main.tla"), [Path()]
     record = level.find(path, roots)
     assert record is not None
-    from tlaverify.semantics.load import load_module
+    from tlaverify.language.semantics.load import load_module
 
     program = load_module(path, roots)
     (false,) = record.results["Main!Wrong"]

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import typer
 
-from tlaverify.cli.main import app
+from tlaverify.frontends.cli.main import app
 
 ROOT = Path(__file__).parents[3]
 COMMAND = re.compile(r"(?:`|^(?:\$ |    )?|run: |entry: )verify ([a-z]+)([^`\n#|]*)", re.MULTILINE)

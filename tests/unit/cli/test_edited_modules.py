@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from tlaverify.cli.start import run
+from tlaverify.frontends.cli.start import run
 
 TEXT = r"""
 ---- MODULE Edited ----

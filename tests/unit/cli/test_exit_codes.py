@@ -122,7 +122,7 @@ def test_2_configuration(tmp_path):
 def test_3_internal_error(tmp_path):
     broken = (
         "import tlaverify.obligations.generate as g; g.proof_contexts = None\n"
-        "from tlaverify.cli.start import main; main()"
+        "from tlaverify.frontends.cli.start import main; main()"
     )
     done = verify(
         "all", "Counter.tla", "--json", program=[sys.executable, "-c", broken], TMPDIR=str(tmp_path)
@@ -421,7 +421,7 @@ def test_version_and_help():
 def test_help_imports_nothing_heavy():
     done = verify(program=[
         sys.executable, "-c",
-        "import sys; from tlaverify.cli.start import run; run(['--help'])\n"
+        "import sys; from tlaverify.frontends.cli.start import run; run(['--help'])\n"
         "print(sorted({'z3', 'cvc5', 'rich', 'sympy', 'tree_sitter'} & set(sys.modules)))",
     ])  # fmt: skip
     assert done.stdout.rstrip().endswith("[]")

@@ -14,20 +14,20 @@ import jsonschema
 import pytest
 from named_problems import read_problem
 
-from tlaverify.answers.answer import Conclusion
-from tlaverify.answers.output.answer_text import attempt_lines
-from tlaverify.answers.output.text import outcome_lines
-from tlaverify.answers.run import Listener, answer_question
-from tlaverify.answers.subject import Question
-from tlaverify.cli.start import run
-from tlaverify.infer.certify.check import ProofChecker
-from tlaverify.infer.outcome import Inconclusive, Inference, Synthesised
-from tlaverify.infer.problem.additions import open_module
-from tlaverify.infer.stages import infer
+from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.frontends.cli.start import run
+from tlaverify.report.answers.answer_text import attempt_lines
+from tlaverify.report.answers.text import outcome_lines
 from tlaverify.report.schemas import read_schema
-from tlaverify.schedule.options import Options
-from tlaverify.session.prove import Prover
-from tlaverify.session.workspace import Workspace
+from tlaverify.search.answers.answer import Conclusion
+from tlaverify.search.answers.run import Listener, answer_question
+from tlaverify.search.answers.subject import Question
+from tlaverify.search.infer.certify.check import ProofChecker
+from tlaverify.search.infer.outcome import Inconclusive, Inference, Synthesised
+from tlaverify.search.infer.problem.additions import open_module
+from tlaverify.search.infer.stages import infer
+from tlaverify.solvers.schedule.options import Options
 
 pytestmark = pytest.mark.slow
 

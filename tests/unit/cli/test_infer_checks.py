@@ -13,7 +13,7 @@ from xml.etree import ElementTree
 import jsonschema
 import pytest
 
-from tlaverify.cli.start import run
+from tlaverify.frontends.cli.start import run
 from tlaverify.report.schemas import read_schema
 
 CHECKS = Path(__file__).parents[2] / "data" / "checks"

@@ -106,5 +106,5 @@ def test_settings_that_cannot_be_read_are_a_diagnostic(loaded: str, tmp_path: Pa
 
 @pytest.mark.parametrize("name", ["proofs.yml", "pre-commit.yaml"])
 def test_the_page_on_ci_shows_what_is_written(name: str) -> None:
-    text = (ROOT / "verifier/tlaverify/cli/starters" / name).read_text(encoding="utf-8")
+    text = (ROOT / "verifier/tlaverify/frontends/cli/starters" / name).read_text(encoding="utf-8")
     assert f"```yaml\n{text}```" in (ROOT / "docs/ci.md").read_text(encoding="utf-8")

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from tlaverify.cli.config import Settings
-from tlaverify.cli.flags import Flags
-from tlaverify.cli.prove import prove
-from tlaverify.schedule.worker_pool import WorkerPool
+from tlaverify.frontends.cli.config import Settings
+from tlaverify.frontends.cli.flags import Flags
+from tlaverify.frontends.cli.prove import prove
 from tlaverify.solvers.pool import WorkerJob
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 ABSURD = """\
 ---- MODULE Absurd ----
@@ -54,7 +54,9 @@ def test_a_module_that_was_not_looked_over_is_not_kept(tmp_path, monkeypatch, ca
     monkeypatch.chdir(tmp_path)
     path = tmp_path / "Absurd.tla"
     path.write_text(ABSURD, encoding="utf-8")
-    monkeypatch.setattr("tlaverify.cli.prove.WorkerPool", lambda *args: stopped(WorkerPool(*args), 1))
+    monkeypatch.setattr(
+        "tlaverify.frontends.cli.prove.WorkerPool", lambda *args: stopped(WorkerPool(*args), 1)
+    )
     assert prove([str(path)], Flags(), settings(tmp_path)) == 130
     output = capsys.readouterr()
     assert "interrupted" in output.out

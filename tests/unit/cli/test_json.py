@@ -16,8 +16,8 @@ import jsonschema
 import pytest
 import typer
 
-from tlaverify.cli.main import app
-from tlaverify.cli.start import run
+from tlaverify.frontends.cli.main import app
+from tlaverify.frontends.cli.start import run
 from tlaverify.report.schemas import read_schema, schema_name, schema_names
 
 DATA = Path(__file__).parents[2] / "data" / "assistants"

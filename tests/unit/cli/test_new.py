@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.syntax.parse import parse_module
-from tlaverify.syntax.source import read_source
+from tlaverify.language.syntax.parse import parse_module
+from tlaverify.language.syntax.source import read_source
 
 
 def new(loaded: str, folder: Path, name: str) -> subprocess.CompletedProcess[str]:

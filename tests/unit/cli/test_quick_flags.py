@@ -12,10 +12,10 @@ import typer
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from tlaverify.cli.flags import RunFlags
-from tlaverify.cli.main import app
-from tlaverify.cli.quick import read_flags
-from tlaverify.session.usage import UsageProblem
+from tlaverify.check.session.usage import UsageProblem
+from tlaverify.frontends.cli.flags import RunFlags
+from tlaverify.frontends.cli.main import app
+from tlaverify.frontends.cli.quick import read_flags
 
 VALUES = st.sampled_from(["4", "0.5", "5%", "a and b", "DIR", "z3,cvc5", "json", "x.html", "-3", "", "a=b"])
 PLAIN = st.sampled_from([
@@ -68,6 +68,6 @@ def test_what_is_typed_every_day_is_read_quickly() -> None:
 @pytest.mark.parametrize("command", ["all", "check", "infer", "prove", "ledger check"])
 def test_everyday_commands_do_not_import_typer(command: str, tmp_path: Path) -> None:
     words = [*command.split(), "Missing.tla", "--jobs", "1"]
-    code = "import sys; from tlaverify.cli.start import run; "
+    code = "import sys; from tlaverify.frontends.cli.start import run; "
     code += f"run({words}); sys.exit('typer' in sys.modules)"
     subprocess.run([sys.executable, "-c", code], cwd=tmp_path, capture_output=True, check=True)

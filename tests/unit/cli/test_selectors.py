@@ -4,9 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tlaverify.kernel.sequent import Place
-from tlaverify.obligations.step_outline import StepOutline
-from tlaverify.session.selectors import (
+from tlaverify.check.session.selectors import (
     IdSelector,
     LineSelector,
     PathSelector,
@@ -15,6 +13,8 @@ from tlaverify.session.selectors import (
     parse_selector,
     select,
 )
+from tlaverify.kernel.sequent import Place
+from tlaverify.obligations.step_outline import StepOutline
 
 
 def step(own_id, first, last, *children, alias=None, keyword=""):

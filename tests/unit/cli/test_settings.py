@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tlaverify.cli.config import UsageProblem, read_settings
+from tlaverify.frontends.cli.config import UsageProblem, read_settings
 
 
 def test_defaults(tmp_path):

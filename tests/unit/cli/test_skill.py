@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tlaverify.cli.start import run
+from tlaverify.frontends.cli.start import run
 
 DATA = Path(__file__).parents[2] / "data" / "assistants"
 

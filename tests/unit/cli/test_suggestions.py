@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.session import suggestions
+from tlaverify.check.session import suggestions
 
 pytestmark = pytest.mark.slow
 

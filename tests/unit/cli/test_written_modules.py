@@ -7,12 +7,12 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.proof_search.insert import insert_proof
-from tlaverify.proofs.draft import ByProof
-from tlaverify.session.folders import Folders
-from tlaverify.session.module_files import edited, replace_file, require_generated, write_generated
-from tlaverify.session.project import open_project
-from tlaverify.session.usage import UsageProblem
+from tlaverify.check.proofs.draft import ByProof
+from tlaverify.check.session.folders import Folders
+from tlaverify.check.session.module_files import edited, replace_file, require_generated, write_generated
+from tlaverify.check.session.project import open_project
+from tlaverify.check.session.usage import UsageProblem
+from tlaverify.search.proof_search.insert import insert_proof
 
 TWICE = """\
 ---- MODULE Twice ----

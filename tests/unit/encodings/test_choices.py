@@ -10,9 +10,9 @@ from hypothesis import strategies as st
 from tlaverify.encodings.finite.circuit import TRUE, Circuit, Lit
 from tlaverify.encodings.finite.combine import Combine
 from tlaverify.encodings.finite.symbolic import Choice
-from tlaverify.evaluate.compare import equal
-from tlaverify.evaluate.values import Model, Undefined, Value, function
-from tlaverify.evaluate.work import Work
+from tlaverify.models.evaluate.compare import equal
+from tlaverify.models.evaluate.values import Model, Undefined, Value, function
+from tlaverify.models.evaluate.work import Work
 
 ATOMS = st.one_of(st.integers(0, 1).map(int), st.just("a"), st.sampled_from(["m", "n"]).map(Model))
 VALUES: st.SearchStrategy[Value] = st.one_of(

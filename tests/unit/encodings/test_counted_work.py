@@ -9,8 +9,8 @@ import pytest
 
 from tlaverify.encodings.encode import STRATEGIES, NotApplicable, encode
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.load import load_module
 
 MANY = 30
 WHOLE = [s for s in STRATEGIES if s != "numeric"]  # that one states nothing but numbers

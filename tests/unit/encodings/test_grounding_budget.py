@@ -9,7 +9,7 @@ from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.environment import SymbolicFrame
 from tlaverify.encodings.finite.ground import Grounder
 from tlaverify.kernel.term import Term
-from tlaverify.semantics.load import load_module
+from tlaverify.language.semantics.load import load_module
 
 MODULE = """---- MODULE Endless ----
 EXTENDS Integers

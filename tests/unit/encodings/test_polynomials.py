@@ -211,7 +211,7 @@ import sys
 from pathlib import Path
 from tlaverify.encodings.encode import STRATEGIES, encode
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.load import load_module
+from tlaverify.language.semantics.load import load_module
 program = load_module(Path(sys.argv[1]))
 linear, product, untyped = (o for t in obligations_of(program.main, program) for o in t.obligations)
 for s in STRATEGIES:

@@ -10,8 +10,8 @@ import z3
 
 from tlaverify.encodings.encode import NotApplicable, encode
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.load import load_module
 
 pytestmark = pytest.mark.slow
 

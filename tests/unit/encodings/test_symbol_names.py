@@ -12,8 +12,8 @@ from tlaverify.encodings.encode import STRATEGIES, NotApplicable, encode
 from tlaverify.encodings.names import name_of, symbol_text
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Answer
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.load import load_module
 from tlaverify.solvers.driver import load_driver
 from tlaverify.solvers.engine import make_engine
 from tlaverify.solvers.request import Request

@@ -10,8 +10,8 @@ from tlaverify.encodings import smt
 from tlaverify.encodings.encode import NotApplicable, encode
 from tlaverify.encodings.smt import U
 from tlaverify.encodings.statement import TooLong, text
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.load import load_module
 
 DOUBLINGS = 60
 

@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import run
-from tlaverify.semantics.load import load_module
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.run import run
 
 MODULE = r"""---- MODULE Values ----
 EXTENDS Integers, TLAPS

@@ -14,10 +14,10 @@ from tlaverify.encodings import encode as encoding
 from tlaverify.encodings import smt
 from tlaverify.encodings.encode import encode
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations import distributed
 from tlaverify.obligations.generate import generate
-from tlaverify.schedule.wire import MAX_SCOPES, Receiver, Sender
-from tlaverify.semantics.load import load_module
+from tlaverify.solvers.schedule.wire import MAX_SCOPES, Receiver, Sender
 
 THEOREMS = 40
 
@@ -25,7 +25,7 @@ GARBAGE = """
 import gc, pathlib, sys
 from tlaverify.encodings import encode as encoding
 from tlaverify.obligations.generate import generate
-from tlaverify.semantics.load import load_module
+from tlaverify.language.semantics.load import load_module
 
 program = load_module(pathlib.Path(sys.argv[1]))
 found = [o for group in generate(program.main, program)[0] for o in group.obligations]

@@ -5,8 +5,8 @@ from __future__ import annotations
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
-from tlaverify.evaluate.compare import distinct, equal, member
-from tlaverify.evaluate.values import (
+from tlaverify.models.evaluate.compare import distinct, equal, member
+from tlaverify.models.evaluate.values import (
     FiniteFunction,
     Model,
     Undefined,
@@ -16,7 +16,7 @@ from tlaverify.evaluate.values import (
     function,
     pairs,
 )
-from tlaverify.evaluate.work import Work
+from tlaverify.models.evaluate.work import Work
 
 ATOMS = st.one_of(
     st.integers(0, 2),

@@ -17,15 +17,15 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.evaluate.evaluate import Interpretation, evaluate
-from tlaverify.evaluate.show import explicit, show_value
-from tlaverify.evaluate.values import Model, Undefined, Value
 from tlaverify.kernel.term import Symbol, builtin
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.program import ModuleInfo
-from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotExplored
-from tlaverify.systems.read import system_of
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.models.evaluate.evaluate import Interpretation, evaluate
+from tlaverify.models.evaluate.show import explicit, show_value
+from tlaverify.models.evaluate.values import Model, Undefined, Value
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.read import system_of
 
 DATA = Path(__file__).parents[2] / "data" / "evaluate"
 FILES = sorted(DATA.glob("*.test"))

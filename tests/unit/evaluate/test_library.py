@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.evaluate.evaluate import Interpretation, truth
-from tlaverify.evaluate.values import Undefined
+from tlaverify.language.semantics.load import load_module
+from tlaverify.models.evaluate.evaluate import Interpretation, truth
+from tlaverify.models.evaluate.values import Undefined
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.load import load_module
 
 
 @pytest.mark.parametrize(

@@ -13,11 +13,11 @@ from tlaverify.explain.counterexample.finite_search import find_counterexample
 from tlaverify.explain.counterexample.focus import focus
 from tlaverify.explain.render.condition_text import condition_lines, condition_object
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.printing import called, show
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import run
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.printing import called, show
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.run import run
 
 pytestmark = pytest.mark.slow
 

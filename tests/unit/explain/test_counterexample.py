@@ -8,8 +8,6 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.evaluate.evaluate import truth
-from tlaverify.evaluate.show import show_value
 from tlaverify.explain.counterexample.finite_search import (
     Counterexample,
     find_counterexample,
@@ -19,8 +17,10 @@ from tlaverify.explain.counterexample.reading import read_counterexample
 from tlaverify.explain.render.text import reading_lines
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import prove_trivial
+from tlaverify.language.semantics.load import load_module
+from tlaverify.models.evaluate.evaluate import truth
+from tlaverify.models.evaluate.show import show_value
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.load import load_module
 
 ROOT = Path(__file__).parents[3]
 

@@ -6,8 +6,8 @@ import pytest
 
 from tlaverify.explain.refute import refute
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.load import load_module
 
 TEXT = r"""
 ---- MODULE Hidden ----

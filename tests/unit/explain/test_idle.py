@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.cli.start import run as verify
+from tlaverify.frontends.cli.start import run as verify
 
 MODULE = """\
 ---- MODULE Shop ----

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from tlaverify.explain.refute import refute
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.load import load_module
 
 TEXT = r"""
 ---- MODULE Infinite ----

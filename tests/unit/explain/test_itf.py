@@ -8,12 +8,12 @@ from typing import Any
 
 import pytest
 
-from tlaverify.evaluate.lazy import NAT, Interval
-from tlaverify.evaluate.values import FALSE, Model, Value, function
 from tlaverify.explain.counterexample.finite_search import find_counterexample
 from tlaverify.explain.render.itf import itf_object, itf_value
+from tlaverify.language.semantics.load import load_module
+from tlaverify.models.evaluate.lazy import NAT, Interval
+from tlaverify.models.evaluate.values import FALSE, Model, Value, function
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.load import load_module
 
 ONE, TWO = 1, 2
 

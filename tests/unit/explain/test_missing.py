@@ -8,15 +8,15 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.cli.start import run as verify
 from tlaverify.explain.citations.missing import missing_citations
 from tlaverify.explain.refute import Refutation
+from tlaverify.frontends.cli.start import run as verify
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Proved, Refuted, Unknown
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.schedule.options import REFUTER, Options
-from tlaverify.schedule.run import run
-from tlaverify.semantics.load import load_module
+from tlaverify.solvers.schedule.options import REFUTER, Options
+from tlaverify.solvers.schedule.run import run
 
 TEXT = """---- MODULE Stock ----
 EXTENDS Integers

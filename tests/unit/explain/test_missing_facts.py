@@ -10,10 +10,10 @@ import pytest
 
 from tlaverify.explain.citations.missing import missing_citations
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import run
-from tlaverify.semantics.load import load_module
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.run import run
 
 ROOT = Path(__file__).parents[3]
 PAXOS = ROOT / "specs" / "paxos" / "PaxosHistVar.tla"

@@ -11,9 +11,6 @@ from typing import Any
 
 import pytest
 
-from tlaverify.evaluate.evaluate import truth
-from tlaverify.evaluate.show import tabulate
-from tlaverify.evaluate.values import FiniteFunction, Value, pairs
 from tlaverify.explain.counterexample.finite_search import (
     Counterexample,
     find_counterexample,
@@ -25,8 +22,11 @@ from tlaverify.explain.render.text import reading_lines
 from tlaverify.explain.render.tlc import tlc_module
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Term
+from tlaverify.language.semantics.load import load_module
+from tlaverify.models.evaluate.evaluate import truth
+from tlaverify.models.evaluate.show import tabulate
+from tlaverify.models.evaluate.values import FiniteFunction, Value, pairs
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.load import load_module
 
 ROOT = Path(__file__).parents[3]
 LATE = {"phase2a-not-highest", "distributed-ticket-not-kept"}

@@ -8,15 +8,15 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.cli.start import run as verify
 from tlaverify.explain.citations.needed import NeededCitations, needed_citations, with_citations
 from tlaverify.explain.citations.shorten import shortened
+from tlaverify.frontends.cli.start import run as verify
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.program import Program
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import run
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.program import Program
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.run import run
 
 BEFORE = r"""---- MODULE Stock ----
 EXTENDS Integers, TLAPS

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import pytest
 
-from tlaverify.evaluate.values import Model, function
 from tlaverify.explain.counterexample.finite_search import find_counterexample
 from tlaverify.explain.counterexample.names import with_short_names
 from tlaverify.explain.counterexample.reading import Reading, read_counterexample
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.json_object import counterexample_object
 from tlaverify.explain.render.text import reading_lines, short_lines
+from tlaverify.language.semantics.load import load_module
+from tlaverify.models.evaluate.values import Model, function
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.load import load_module
 
 BALLOTS = """
 ---- MODULE Ballots ----

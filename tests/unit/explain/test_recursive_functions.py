@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from tlaverify.explain.counterexample.finite_search import find_counterexample
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.load import load_module
 
 MODULE = r"""---- MODULE Count ----
 EXTENDS Integers

@@ -10,8 +10,6 @@ from pathlib import Path
 import pytest
 
 from tlaverify.encodings.finite.scope import SearchBounds
-from tlaverify.evaluate.evaluate import Interpretation, evaluate, truth
-from tlaverify.evaluate.values import Model, Undefined, Value
 from tlaverify.explain.counterexample.finite_search import Counterexample, find_counterexample
 from tlaverify.explain.counterexample.names import with_short_names
 from tlaverify.explain.counterexample.reading import read_counterexample
@@ -19,9 +17,11 @@ from tlaverify.explain.render.tlc import tlc_module
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Apply, Symbol, Term, is_builtin
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.models.evaluate.evaluate import Interpretation, evaluate, truth
+from tlaverify.models.evaluate.values import Model, Undefined, Value
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.program import ModuleInfo
 
 pytestmark = pytest.mark.slow
 

@@ -12,9 +12,9 @@ from tlaverify.explain.claim import ClaimSearch, search_claim
 from tlaverify.explain.counterexample.finite_search import find_counterexample
 from tlaverify.explain.render.trace_text import trace_itf, trace_lines, trace_object
 from tlaverify.explain.render.trace_tlc import trace_module
-from tlaverify.explain.traces.trace import Trace
+from tlaverify.language.semantics.load import load_module
+from tlaverify.models.traces.trace import Trace
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.load import load_module
 
 Find = Callable[..., ClaimSearch]
 ROOT = Path(__file__).parents[3]

@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.falsify.claim import split_theorem, theorems_in
-from tlaverify.falsify.search import SearchOutcome, falsify_claim
-from tlaverify.semantics.load import load_module
-from tlaverify.session.testing import GATE_STEPS
+from tlaverify.check.falsify.claim import split_theorem, theorems_in
+from tlaverify.check.falsify.search import SearchOutcome, falsify_claim
+from tlaverify.check.session.testing import GATE_STEPS
+from tlaverify.language.semantics.load import load_module
 
 MODULE = r"""---- MODULE M ----
 EXTENDS Integers, Sequences, FiniteSets

@@ -14,16 +14,16 @@ import pytest
 from lxml import html
 
 from tlaverify import api
-from tlaverify.answers.subject import Question
-from tlaverify.cli.start import run
-from tlaverify.documents.inductive import inductive_document
-from tlaverify.inductive.run import InductiveOptions, check_candidate
-from tlaverify.inductive.table import CellStatus
-from tlaverify.infer.certify.check import Checked
-from tlaverify.proofs.draft import ByProof, Draft
+from tlaverify.api.documents.inductive import inductive_document
+from tlaverify.check.proofs.draft import ByProof, Draft
+from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.frontends.cli.start import run
 from tlaverify.report.schemas import read_schema
-from tlaverify.session.prove import Prover
-from tlaverify.session.workspace import Workspace
+from tlaverify.search.answers.subject import Question
+from tlaverify.search.inductive.run import InductiveOptions, check_candidate
+from tlaverify.search.inductive.table import CellStatus
+from tlaverify.search.infer.certify.check import Checked
 
 ROOT = Path(__file__).parents[3]
 PAGE = ROOT / "docs" / "inductive.md"

@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 from named_problems import read_problem
 
-from tlaverify.cli.start import run
-from tlaverify.infer.certify.plan import ProofPlan, StepKey, invariant_of
-from tlaverify.infer.certify.proof import build_proof
-from tlaverify.semantics.load import load_module
+from tlaverify.frontends.cli.start import run
+from tlaverify.language.semantics.load import load_module
+from tlaverify.search.infer.certify.plan import ProofPlan, StepKey, invariant_of
+from tlaverify.search.infer.certify.proof import build_proof
 
 MODULE = r"""---- MODULE Counters ----
 EXTENDS Naturals

@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.cli.start import run
-from tlaverify.infer.problem.counting import without_counting
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.printing import show
-from tlaverify.semantics.scope import Defined
+from tlaverify.frontends.cli.start import run
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.printing import show
+from tlaverify.language.semantics.scope import Defined
+from tlaverify.search.infer.problem.counting import without_counting
 
 TOKEN = r"""---- MODULE Token ----
 EXTENDS FiniteSets, Naturals

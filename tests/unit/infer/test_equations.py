@@ -7,13 +7,13 @@ from pathlib import Path
 import pytest
 from named_problems import read_problem
 
-from tlaverify.cli.start import run
-from tlaverify.infer.grammar.elements import formulas_of_elements
-from tlaverify.infer.learn.strategy import STRATEGIES
-from tlaverify.infer.learn.synthesis import Synthesis
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.printing import show
-from tlaverify.systems.read import read_system
+from tlaverify.frontends.cli.start import run
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.printing import show
+from tlaverify.models.systems.read import read_system
+from tlaverify.search.infer.grammar.elements import formulas_of_elements
+from tlaverify.search.infer.learn.strategy import STRATEGIES
+from tlaverify.search.infer.learn.synthesis import Synthesis
 
 pytestmark = pytest.mark.slow
 

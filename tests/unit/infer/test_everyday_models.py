@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 
 from tlaverify import api
-from tlaverify.cli.start import run
-from tlaverify.schedule.options import Options
+from tlaverify.frontends.cli.start import run
+from tlaverify.solvers.schedule.options import Options
 
 pytestmark = pytest.mark.slow
 

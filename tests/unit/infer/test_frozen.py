@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.cli.start import run
-from tlaverify.infer.problem.frozen import frozen_facts
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.printing import show
-from tlaverify.systems.read import read_system
+from tlaverify.frontends.cli.start import run
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.printing import show
+from tlaverify.models.systems.read import read_system
+from tlaverify.search.infer.problem.frozen import frozen_facts
 
 MODULE = r"""---- MODULE Linked ----
 CONSTANT Node

@@ -9,21 +9,21 @@ import pytest
 from infer_orders import reordered
 from named_problems import read_goal, read_problem
 
-from tlaverify.cli.start import run
-from tlaverify.infer.clauses.lemma import Lemma, Literal
-from tlaverify.infer.grammar.conjuncts import formulas_of_conjuncts
-from tlaverify.infer.grammar.from_types import formulas_of_types
-from tlaverify.infer.grammar.units import AbstractTypes
-from tlaverify.infer.learn.directed import violating_state
-from tlaverify.infer.problem.atoms import Atom
-from tlaverify.infer.problem.problem import Problem
-from tlaverify.infer.problem.types import INDICES
-from tlaverify.infer.samples.sample import Sample
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.printing import show
-from tlaverify.states.bounds import StateBounds
-from tlaverify.states.constants import small_instances
-from tlaverify.states.symmetry import representatives, symmetric_values
+from tlaverify.frontends.cli.start import run
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.printing import show
+from tlaverify.models.states.bounds import StateBounds
+from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.symmetry import representatives, symmetric_values
+from tlaverify.search.infer.clauses.lemma import Lemma, Literal
+from tlaverify.search.infer.grammar.conjuncts import formulas_of_conjuncts
+from tlaverify.search.infer.grammar.from_types import formulas_of_types
+from tlaverify.search.infer.grammar.units import AbstractTypes
+from tlaverify.search.infer.learn.directed import violating_state
+from tlaverify.search.infer.problem.atoms import Atom
+from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.infer.problem.types import INDICES
+from tlaverify.search.infer.samples.sample import Sample
 
 TEXT = r"""---- MODULE Logs ----
 EXTENDS Naturals, Sequences

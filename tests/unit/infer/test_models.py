@@ -11,7 +11,7 @@ from typing import Any
 import jsonschema
 import pytest
 
-from tlaverify.cli.start import run
+from tlaverify.frontends.cli.start import run
 from tlaverify.report.schemas import read_schema
 
 pytestmark = pytest.mark.slow

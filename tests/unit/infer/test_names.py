@@ -8,12 +8,12 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from tlaverify.infer.clauses.lemma import Guard, Lemma, Literal
-from tlaverify.infer.clauses.names import name_lemmas
-from tlaverify.infer.problem.atoms import Atom
 from tlaverify.kernel.term import Bind, Symbol, Term
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.scope import Defined
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.scope import Defined
+from tlaverify.search.infer.clauses.lemma import Guard, Lemma, Literal
+from tlaverify.search.infer.clauses.names import name_lemmas
+from tlaverify.search.infer.problem.atoms import Atom
 
 MODULE = r"""---- MODULE M ----
 EXTENDS Naturals

@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.infer.certify.of_elements import of_elements
 from tlaverify.kernel.term import Term
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.printing import show
-from tlaverify.semantics.scope import Defined
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.printing import show
+from tlaverify.language.semantics.scope import Defined
+from tlaverify.search.infer.certify.of_elements import of_elements
 
 MODULE = r"""---- MODULE Sent ----
 EXTENDS Integers

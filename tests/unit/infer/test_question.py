@@ -10,13 +10,13 @@ from typing import Any
 
 import pytest
 
-from tlaverify.cli.start import run
+from tlaverify.check.session.certificate import Conjecture, certify_module
+from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.frontends.cli.start import run
 from tlaverify.kernel.term import Term
-from tlaverify.schedule.job import Goal
-from tlaverify.schedule.options import Options
-from tlaverify.session.certificate import Conjecture, certify_module
-from tlaverify.session.prove import Prover
-from tlaverify.session.workspace import Workspace
+from tlaverify.solvers.schedule.job import Goal
+from tlaverify.solvers.schedule.options import Options
 
 DATA = Path(__file__).parents[2] / "data"
 Ask = Callable[..., dict[str, Any]]

@@ -7,13 +7,13 @@ from pathlib import Path
 import pytest
 from named_problems import read_problem
 
-from tlaverify.cli.start import run
-from tlaverify.infer.cti.steps import parts_of_step
-from tlaverify.infer.grammar.families import facts_of_families
-from tlaverify.infer.learn.strategy import STRATEGIES
-from tlaverify.infer.samples.instances import Instances
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.printing import show
+from tlaverify.frontends.cli.start import run
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.printing import show
+from tlaverify.search.infer.cti.steps import parts_of_step
+from tlaverify.search.infer.grammar.families import facts_of_families
+from tlaverify.search.infer.learn.strategy import STRATEGIES
+from tlaverify.search.infer.samples.instances import Instances
 
 MODULE = r"""---- MODULE Minutes ----
 EXTENDS Naturals, Sequences, FiniteSets

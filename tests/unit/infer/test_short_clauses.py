@@ -8,12 +8,12 @@ from pathlib import Path
 import pytest
 from named_problems import read_problem
 
-from tlaverify.cli.start import run
-from tlaverify.infer.cti.oracle import Consecution
-from tlaverify.infer.learn.proof_graph import ProofGraph
-from tlaverify.infer.learn.strategy import STRATEGIES
-from tlaverify.infer.learn.synthesis import Synthesis
-from tlaverify.semantics.load import load_module
+from tlaverify.frontends.cli.start import run
+from tlaverify.language.semantics.load import load_module
+from tlaverify.search.infer.cti.oracle import Consecution
+from tlaverify.search.infer.learn.proof_graph import ProofGraph
+from tlaverify.search.infer.learn.strategy import STRATEGIES
+from tlaverify.search.infer.learn.synthesis import Synthesis
 
 pytestmark = pytest.mark.slow
 

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 from named_problems import read_problem
 
-from tlaverify.infer.samples.instances import Instances
-from tlaverify.semantics.load import load_module
+from tlaverify.language.semantics.load import load_module
+from tlaverify.search.infer.samples.instances import Instances
 
 MODULE = r"""---- MODULE Pairs ----
 CONSTANT Node

@@ -6,12 +6,12 @@ from pathlib import Path
 
 from named_problems import read_problem
 
-from tlaverify.infer.learn.strategy import STRATEGIES
-from tlaverify.infer.learn.synthesis import Synthesis
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.printing import show
-from tlaverify.states.constants import small_instances
-from tlaverify.systems.read import read_system
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.printing import show
+from tlaverify.models.states.constants import small_instances
+from tlaverify.models.systems.read import read_system
+from tlaverify.search.infer.learn.strategy import STRATEGIES
+from tlaverify.search.infer.learn.synthesis import Synthesis
 
 RING = r"""---- MODULE Ring ----
 EXTENDS Naturals

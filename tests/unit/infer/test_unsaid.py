@@ -7,9 +7,9 @@ from pathlib import Path
 import pytest
 from named_problems import read_problem
 
-from tlaverify.infer.premises.missing_assumptions import likely_assumptions
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.printing import show
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.printing import show
+from tlaverify.search.infer.premises.missing_assumptions import likely_assumptions
 
 MODULE = r"""---- MODULE M ----
 CONSTANTS Node, Key{more}

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from tlaverify.evaluate.values import Model
-from tlaverify.infer.clauses.lemma import Guard
-from tlaverify.infer.grammar.from_types import formulas_of_text
-from tlaverify.infer.grammar.numbers import formulas_of_numbers
-from tlaverify.infer.grammar.sequences import formulas_of_sequences
-from tlaverify.infer.problem.types import find_typing
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.printing import show
-from tlaverify.systems.read import read_system
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.printing import show
+from tlaverify.models.evaluate.values import Model
+from tlaverify.models.systems.read import read_system
+from tlaverify.search.infer.clauses.lemma import Guard
+from tlaverify.search.infer.grammar.from_types import formulas_of_text
+from tlaverify.search.infer.grammar.numbers import formulas_of_numbers
+from tlaverify.search.infer.grammar.sequences import formulas_of_sequences
+from tlaverify.search.infer.problem.types import find_typing
 
 MODULE = r"""---- MODULE M ----
 EXTENDS FiniteSets, Naturals

@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.infer.certify.without_numbers import without_numbers
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.printing import show
-from tlaverify.semantics.scope import Defined
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.printing import show
+from tlaverify.language.semantics.scope import Defined
+from tlaverify.search.infer.certify.without_numbers import without_numbers
 
 ALL = r"\A i \in Nat : "
 

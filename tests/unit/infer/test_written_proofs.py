@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.cli.start import run
-from tlaverify.infer.cti import sat
+from tlaverify.frontends.cli.start import run
+from tlaverify.search.infer.cti import sat
 
 pytestmark = pytest.mark.slow
 

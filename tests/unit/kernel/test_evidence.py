@@ -14,13 +14,13 @@ from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
 from tlaverify.kernel.term import Apply, Num, builtin
 from tlaverify.kernel.verdict import Answer, Error, Outcome, Proved, Query, prove, prove_trivial, text_digest
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.obligations.temporal.leaf import decide_temporal
-from tlaverify.schedule.result import result_for
-from tlaverify.semantics.load import load_module
 from tlaverify.solvers.driver import load_driver
 from tlaverify.solvers.engine import make_engine
 from tlaverify.solvers.request import Request
+from tlaverify.solvers.schedule.result import result_for
 
 TEXT = """---- MODULE Level ----
 EXTENDS Integers, TLAPS

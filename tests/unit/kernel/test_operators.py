@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from tlaverify.encodings.rules import RULES
-from tlaverify.evaluate.machine import VALUES
 from tlaverify.kernel.operators import OPERATORS, is_formula
 from tlaverify.kernel.term import Kind, Level, Num, Symbol, builtin, ref
+from tlaverify.models.evaluate.machine import VALUES
 
 NO_VALUE = {"\\cdot", "Infinity"}
 """The steps of a composition are not looked for, and no value is greater than all numbers."""

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from tlaverify.schedule.hints import parse_hints
+from tlaverify.solvers.schedule.hints import parse_hints
 
 HINTS = "record/Lock.hints"
 

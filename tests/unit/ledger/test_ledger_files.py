@@ -8,12 +8,12 @@ from importlib import resources
 
 import jsonschema
 
-from tlaverify.ledger.files import parse_ledger, render_ledger
-from tlaverify.ledger.record import natural
+from tlaverify.check.ledger.files import parse_ledger, render_ledger
+from tlaverify.check.ledger.record import natural
 
 
 def test_the_ledger_fits_its_schema_and_reads_back(workspace):
-    schema = json.loads(resources.files("tlaverify.ledger").joinpath("ledger.schema.json").read_text())
+    schema = json.loads(resources.files("tlaverify.check.ledger").joinpath("ledger.schema.json").read_text())
     jsonschema.Draft202012Validator.check_schema(schema)
     for name in ("Lock", "Pairs"):
         text = workspace.file(f"record/{name}.json").read_text(encoding="utf-8")
@@ -39,7 +39,7 @@ def test_a_theorem_that_rests_on_a_refuted_one_is_conditional(workspace):
     workspace.edit("specs/Pairs.tla", "====", "LEMMA Bad == 1 = 2 OBVIOUS\nTHEOREM T == 3 = 4 BY Bad\n====")
     assert workspace.verify("ledger", "update", "specs/Pairs.tla", "--accept-regressions").returncode == 10
     text = workspace.file("record/Pairs.json").read_text()
-    schema = json.loads(resources.files("tlaverify.ledger").joinpath("ledger.schema.json").read_text())
+    schema = json.loads(resources.files("tlaverify.check.ledger").joinpath("ledger.schema.json").read_text())
     jsonschema.validate(json.loads(text), schema)
     lines = {t["theorem"]: (t["verdict"], t["rests_on"]) for t in json.loads(text)["theorems"]}
     assert lines["Pairs!T"] == ("conditional", ["refuted Pairs!Bad"])

@@ -16,7 +16,7 @@ import psutil
 import pytest
 from mcp import Client, StdioServerParameters
 
-from tlaverify.cli.start import run
+from tlaverify.frontends.cli.start import run
 
 pytestmark = pytest.mark.anyio
 
@@ -215,6 +215,6 @@ def test_without_the_extra_there_is_a_hint(monkeypatch, capsys) -> None:
 
 
 def test_other_commands_do_not_load_the_sdk() -> None:
-    program = "import sys, tlaverify.cli.main, tlaverify.mcp_server.calls; "
+    program = "import sys, tlaverify.frontends.cli.main, tlaverify.frontends.mcp.calls; "
     program += "sys.exit('mcp' in sys.modules)"
     assert subprocess.run([sys.executable, "-c", program], check=False).returncode == 0

@@ -7,11 +7,11 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.answers.answer import CheckAnswer
-from tlaverify.answers.run import InferOptions, answer_question
-from tlaverify.answers.subject import Question
-from tlaverify.schedule.options import Options
-from tlaverify.session.prove import Prover
+from tlaverify.check.session.prove import Prover
+from tlaverify.search.answers.answer import CheckAnswer
+from tlaverify.search.answers.run import InferOptions, answer_question
+from tlaverify.search.answers.subject import Question
+from tlaverify.solvers.schedule.options import Options
 
 
 @pytest.fixture(scope="session")

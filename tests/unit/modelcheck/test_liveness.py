@@ -10,11 +10,11 @@ import pytest
 from hypothesis import Phase, assume, given, settings
 from hypothesis import strategies as st
 
-from tlaverify.answers.answer import CheckAnswer
-from tlaverify.answers.output.table import summary
 from tlaverify.explain.render.trace_text import trace_itf
 from tlaverify.explain.render.trace_tlc import trace_module
-from tlaverify.modelcheck.results import Status
+from tlaverify.models.modelcheck.results import Status
+from tlaverify.report.answers.table import summary
+from tlaverify.search.answers.answer import CheckAnswer
 
 Explore = Callable[..., dict[str, CheckAnswer]]
 Formula = tuple[Any, ...]

@@ -6,9 +6,9 @@ from collections.abc import Callable
 
 import pytest
 
-from tlaverify.answers.answer import CheckAnswer
-from tlaverify.answers.output.table import summary
-from tlaverify.modelcheck.results import Status
+from tlaverify.models.modelcheck.results import Status
+from tlaverify.report.answers.table import summary
+from tlaverify.search.answers.answer import CheckAnswer
 
 Explore = Callable[..., dict[str, CheckAnswer]]
 UP = "VARIABLE x\nInit == x = 0\nNext == x < 3 /\\ x' = x + 1\nSpec == Init /\\ [][Next]_x\n"

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.cli.start import run
+from tlaverify.frontends.cli.start import run
 
 MODELS = Path(__file__).parents[2] / "data" / "models"
 

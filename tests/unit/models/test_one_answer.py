@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from tlaverify.modelcheck.decision import Proof, decide
-from tlaverify.modelcheck.results import Finding, Status
+from tlaverify.models.modelcheck.decision import Proof, decide
+from tlaverify.models.modelcheck.results import Finding, Status
 
 Folder = Any
 

@@ -8,12 +8,12 @@ from typing import Any
 import pytest
 from random_models import write_model
 
-from tlaverify.answers.run import InferOptions, answer_question
-from tlaverify.answers.subject import Question
+from tlaverify.check.session.prove import Prover
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.modelcheck.results import Status
-from tlaverify.schedule.options import Options
-from tlaverify.session.prove import Prover
+from tlaverify.models.modelcheck.results import Status
+from tlaverify.search.answers.run import InferOptions, answer_question
+from tlaverify.search.answers.subject import Question
+from tlaverify.solvers.schedule.options import Options
 
 Folder = Any
 

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import TheoremObligations, obligations_of
-from tlaverify.semantics.load import load_module
 
 sys.path.insert(0, str(Path(__file__).parent))
 

@@ -5,8 +5,6 @@ from __future__ import annotations
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from tlaverify.evaluate.evaluate import Interpretation, evaluate
-from tlaverify.evaluate.values import Undefined
 from tlaverify.kernel.sequent import Definition, Obligation, Place
 from tlaverify.kernel.term import (
     Apply,
@@ -23,6 +21,8 @@ from tlaverify.kernel.term import (
     builtin,
     ref,
 )
+from tlaverify.models.evaluate.evaluate import Interpretation, evaluate
+from tlaverify.models.evaluate.values import Undefined
 from tlaverify.obligations.actions import expand_actions
 from tlaverify.obligations.expand import Expander
 from tlaverify.obligations.prepare import prepare

@@ -13,8 +13,8 @@ import pytest
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import New, Obligation, Sequent
 from tlaverify.kernel.term import Term
+from tlaverify.language.semantics.printing import show
 from tlaverify.obligations.prepare import prepare
-from tlaverify.semantics.printing import show
 
 Make = Callable[..., Any]
 

@@ -8,10 +8,10 @@ import pytest
 
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Error, prove_trivial
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import generate
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import run
-from tlaverify.semantics.load import load_module
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.run import run
 
 HEAD = "CONSTANTS S, T, P(_), A, B, C\nVARIABLES x, y\nASSUME Ax == A = B\n"
 

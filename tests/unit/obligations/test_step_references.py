@@ -10,8 +10,8 @@ import pytest
 from sany import exported, statements
 
 from tlaverify.kernel.term import Term
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import generate
-from tlaverify.semantics.load import load_module
 
 HEAD = "EXTENDS Integers\nCONSTANTS P(_), S, U, a, b, c, d, e\n"
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from test_strategies import found
 
-from tlaverify.schedule.sqlite_cache import SqliteCache
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 pytestmark = pytest.mark.drill
 

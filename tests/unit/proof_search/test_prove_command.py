@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.schedule.sqlite_cache import SqliteCache
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 MODULE = r"""---- MODULE Turns ----
 EXTENDS Integers, TLAPS

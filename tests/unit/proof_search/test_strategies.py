@@ -7,22 +7,26 @@ from pathlib import Path
 
 import pytest
 
+from tlaverify.check.proofs.draft import DraftStep, OpenLeaf, StepsProof, lines
+from tlaverify.check.proofs.elaborate import obligations_of_draft
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import proof_contexts
-from tlaverify.proof_search.facts import citable_facts, heads_of, relevant, symbols_in
-from tlaverify.proof_search.find import find_proof
-from tlaverify.proof_search.problem import Strategy, Subgoal
-from tlaverify.proof_search.prover import BudgetedProver
-from tlaverify.proof_search.strategies.cases import disjunct_cases
-from tlaverify.proof_search.strategies.extension import concatenation_indices, extensionality
-from tlaverify.proof_search.strategies.instances import instances
-from tlaverify.proof_search.strategies.simulation import same_name_simulation, simulation, thorough_simulation
-from tlaverify.proofs.draft import DraftStep, OpenLeaf, StepsProof, lines
-from tlaverify.proofs.elaborate import obligations_of_draft
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import run_or_raise
-from tlaverify.schedule.sqlite_cache import SqliteCache
-from tlaverify.schedule.worker_pool import WorkerPool
-from tlaverify.semantics.load import load_module
+from tlaverify.search.proof_search.facts import citable_facts, heads_of, relevant, symbols_in
+from tlaverify.search.proof_search.find import find_proof
+from tlaverify.search.proof_search.problem import Strategy, Subgoal
+from tlaverify.search.proof_search.prover import BudgetedProver
+from tlaverify.search.proof_search.strategies.cases import disjunct_cases
+from tlaverify.search.proof_search.strategies.extension import concatenation_indices, extensionality
+from tlaverify.search.proof_search.strategies.instances import instances
+from tlaverify.search.proof_search.strategies.simulation import (
+    same_name_simulation,
+    simulation,
+    thorough_simulation,
+)
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.run import run_or_raise
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 pytestmark = pytest.mark.slow
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from tlaverify.proof_search.unused_steps import without_unused_steps
-from tlaverify.proofs.draft import OBVIOUS, ByProof, Draft, DraftStep, OpenLeaf, StepsProof, lines
+from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft, DraftStep, OpenLeaf, StepsProof, lines
+from tlaverify.search.proof_search.unused_steps import without_unused_steps
 
 
 def proof(last: Draft) -> StepsProof:

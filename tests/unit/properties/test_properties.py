@@ -14,8 +14,8 @@ import pytest
 from tlaverify import api
 from tlaverify.api.job import Job
 from tlaverify.api.proving import FoundProof
-from tlaverify.cli.start import run
-from tlaverify.schedule.options import Options
+from tlaverify.frontends.cli.start import run
+from tlaverify.solvers.schedule.options import Options
 
 pytestmark = pytest.mark.slow
 

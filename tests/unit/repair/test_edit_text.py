@@ -6,9 +6,9 @@ from itertools import combinations
 
 import pytest
 
-from tlaverify.proofs.edit import ModuleEditor
-from tlaverify.repair.statements import names_in, renaming
-from tlaverify.syntax import ast
+from tlaverify.check.proofs.edit import ModuleEditor
+from tlaverify.language.syntax import ast
+from tlaverify.search.repair.statements import names_in, renaming
 
 
 def module(body: str) -> ModuleEditor:

@@ -181,7 +181,7 @@ def test_kill_9_at_any_system_call_of_the_write_loses_nothing(verify: Verify, tm
     assert verify("repair", "--write").returncode == 0
     repaired = file.read_text()
     script = (
-        "import os, sys\nfrom tlaverify.cli.start import main\nleft = int(sys.argv.pop())\n"
+        "import os, sys\nfrom tlaverify.frontends.cli.start import main\nleft = int(sys.argv.pop())\n"
         "def hook(event, args):\n    global left\n"
         "    if event in ('tempfile.mkstemp', 'open', 'os.chmod', 'os.rename') and '.LockProof' in str(args) "
         "or event == 'open' and isinstance(args[0], int) and 'w' in str(args[1]):\n"

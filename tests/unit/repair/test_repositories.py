@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from tlaverify import api
-from tlaverify.cli.start import run
+from tlaverify.frontends.cli.start import run
 
 pytestmark = pytest.mark.slow
 

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tlaverify.kernel.diagnostic import Annotation, Diagnostic
-from tlaverify.kernel.sequent import Place
-from tlaverify.report.transcript import (
+from tlaverify.check.session.results import VERDICTS, Summary
+from tlaverify.check.session.transcript import (
     CheckedModule,
     CheckedObligation,
     CheckedStep,
@@ -16,7 +15,8 @@ from tlaverify.report.transcript import (
     Transcript,
     Tried,
 )
-from tlaverify.session.results import VERDICTS, Summary
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.sequent import Place
 
 TEXT = """\
 ---- MODULE Sample ----

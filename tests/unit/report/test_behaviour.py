@@ -11,11 +11,11 @@ import pytest
 from named_problems import read_goal
 
 from tlaverify.explain.render.picture import Message, Picture, picture_of
-from tlaverify.explain.traces.trace import find_trace
+from tlaverify.language.semantics.load import load_module
+from tlaverify.models.states.constants import small_instances
+from tlaverify.models.systems.read import read_system
+from tlaverify.models.traces.trace import find_trace
 from tlaverify.report.html.behaviour import behaviour_picture
-from tlaverify.semantics.load import load_module
-from tlaverify.states.constants import small_instances
-from tlaverify.systems.read import read_system
 
 VOTES = r"""---- MODULE Votes ----
 CONSTANT Node
@@ -65,7 +65,11 @@ def test_a_column_for_each_process(tmp_path: Path) -> None:
 
 def test_the_picture_of_the_tutorial_is_the_one_that_is_drawn(request: pytest.FixtureRequest) -> None:
     """``--write-golden`` draws it anew."""
-    starter = resources.files("tlaverify.cli.starters").joinpath("Tickets.tla").read_text(encoding="utf-8")
+    starter = (
+        resources.files("tlaverify.frontends.cli.starters")
+        .joinpath("Tickets.tla")
+        .read_text(encoding="utf-8")
+    )
     with TemporaryDirectory() as folder:
         drawn = behaviour_picture(picture(Path(folder), "Tickets", starter, "SoldOnce")) + "\n"
     file = Path(__file__).parents[3] / "docs/pictures/sold-once.svg"

@@ -7,7 +7,10 @@ from xml.etree import ElementTree as ET
 
 import pytest
 
-from tlaverify.audit.dependencies import Dependencies
+from tlaverify.check.audit.dependencies import Dependencies
+from tlaverify.check.session.results import ModuleRun, Run, TheoremRun
+from tlaverify.check.session.transcribe import transcribe
+from tlaverify.check.session.transcript import Circumstances
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.hypotheses import assume
 from tlaverify.kernel.sequent import Obligation, Place
@@ -15,11 +18,8 @@ from tlaverify.kernel.term import Kind, Symbol, ref
 from tlaverify.kernel.verdict import Error, Omitted, Refuted, Unknown, prove_trivial
 from tlaverify.obligations.step_outline import StepOutline
 from tlaverify.report.formats import document as document_of
-from tlaverify.report.transcribe import transcribe
-from tlaverify.report.transcript import Circumstances
 from tlaverify.report.tree import summary_line, theorem_lines
-from tlaverify.schedule.result import Result, result_for
-from tlaverify.session.results import ModuleRun, Run, TheoremRun
+from tlaverify.solvers.schedule.result import Result, result_for
 
 
 def place(line):

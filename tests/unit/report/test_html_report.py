@@ -15,11 +15,11 @@ from selenium.webdriver.common.by import By
 from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.select import Select
 
+from tlaverify.check.session.transcript import Transcript
 from tlaverify.report.html.markup import tag, text
 from tlaverify.report.html.page import to_html
 from tlaverify.report.html.timeline import lanes_of
 from tlaverify.report.proof_graph import GraphNode, LemmaDiagram, Need
-from tlaverify.report.transcript import Transcript
 
 pytestmark = pytest.mark.slow
 

@@ -12,13 +12,13 @@ import jsonschema
 import pytest
 from lxml import etree
 
-from tlaverify.audit.dependencies import OpenFact
+from tlaverify.check.audit.dependencies import OpenFact
+from tlaverify.check.session.results import ModuleRun, Run
+from tlaverify.check.session.transcribe import transcribe
+from tlaverify.check.session.transcript import Transcript
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.sequent import Place
 from tlaverify.report.formats import document
-from tlaverify.report.transcribe import transcribe
-from tlaverify.report.transcript import Transcript
-from tlaverify.session.results import ModuleRun, Run
 
 JUNIT = Path(sys.prefix, "share", "tlaverify-schemas", "junit-10.xsd")
 NASTY = Diagnostic(

@@ -6,10 +6,8 @@ import json
 
 import pytest
 
-from tlaverify.kernel.diagnostic import Annotation, Diagnostic
-from tlaverify.kernel.sequent import Place
-from tlaverify.report.stored import parse_transcript, render_transcript
-from tlaverify.report.transcript import (
+from tlaverify.check.session.results import Summary
+from tlaverify.check.session.transcript import (
     CheckedModule,
     CheckedObligation,
     CheckedStep,
@@ -19,7 +17,9 @@ from tlaverify.report.transcript import (
     Transcript,
     Tried,
 )
-from tlaverify.session.results import Summary
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.sequent import Place
+from tlaverify.report.stored import parse_transcript, render_transcript
 
 
 def example(path="/p/M.tla") -> Transcript:

@@ -9,7 +9,7 @@ import pytest
 
 from tlaverify.kernel.sequent import Obligation, Place
 from tlaverify.kernel.term import Str
-from tlaverify.schedule.options import Options
+from tlaverify.solvers.schedule.options import Options
 
 DIVERGES = (
     "(declare-sort U 0)(declare-fun f (U U) U)(declare-fun p (U) Bool)(declare-const a U)"

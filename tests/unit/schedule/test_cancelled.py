@@ -5,14 +5,14 @@ from __future__ import annotations
 import multiprocessing
 from collections.abc import Callable
 
+from tlaverify.check.session.prove import Prover
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Unknown
-from tlaverify.schedule.cancel import Cancellation
-from tlaverify.schedule.job import CANCELLED, Goal
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import results
-from tlaverify.schedule.worker_pool import WorkerPool
-from tlaverify.session.prove import Prover
+from tlaverify.solvers.schedule.cancel import Cancellation
+from tlaverify.solvers.schedule.job import CANCELLED, Goal
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.run import results
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 Make = Callable[..., Obligation]
 Settings = Callable[..., Options]

@@ -17,13 +17,13 @@ import pytest
 
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Proved, Unknown
-from tlaverify.schedule.cluster import ClusterProblem
-from tlaverify.schedule.identity import versions
-from tlaverify.schedule.node import VersionMismatch, prove_here
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.result import Result
-from tlaverify.schedule.run import run
-from tlaverify.schedule.sqlite_cache import SqliteCache
+from tlaverify.solvers.schedule.cluster import ClusterProblem
+from tlaverify.solvers.schedule.identity import versions
+from tlaverify.solvers.schedule.node import VersionMismatch, prove_here
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.result import Result
+from tlaverify.solvers.schedule.run import run
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 pytestmark = pytest.mark.slow
 

@@ -9,11 +9,11 @@ import pytest
 from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Proved, Refuted, Unknown
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.portfolio import load_portfolio
-from tlaverify.schedule.run import run
-from tlaverify.semantics.load import load_module
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.portfolio import load_portfolio
+from tlaverify.solvers.schedule.run import run
 
 pytestmark = pytest.mark.slow
 

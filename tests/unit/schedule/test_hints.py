@@ -15,13 +15,13 @@ from tlaverify.encodings.encode import encode
 from tlaverify.encodings.stating import Hint
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Proved
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.schedule.hints import hint_line, parse_hints, render_hints, statement_key
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.result import Result
-from tlaverify.schedule.run import run
-from tlaverify.schedule.sqlite_cache import SqliteCache
-from tlaverify.semantics.load import load_module
+from tlaverify.solvers.schedule.hints import hint_line, parse_hints, render_hints, statement_key
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.result import Result
+from tlaverify.solvers.schedule.run import run
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 pytestmark = pytest.mark.slow
 

@@ -27,13 +27,13 @@ from tlaverify.kernel.verdict import (
     seal,
     text_digest,
 )
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.step_outline import StepOutline
-from tlaverify.schedule.module_cache import ModuleCache
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.record import ModuleRecord, is_reproducible, pack, unpack
-from tlaverify.schedule.result import Attempt, Result
-from tlaverify.schedule.sqlite_cache import SqliteCache
-from tlaverify.semantics.load import load_module
+from tlaverify.solvers.schedule.module_cache import ModuleCache
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.record import ModuleRecord, is_reproducible, pack, unpack
+from tlaverify.solvers.schedule.result import Attempt, Result
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 KEY = "0" * 64
 FIELDS = ("solver", "version", "encoding", "budget", "resources", "seconds")
@@ -170,7 +170,7 @@ def test_an_edited_record_is_refused(proof: Proved, old: str, new: str) -> None:
 
 def test_an_edited_record_with_a_fresh_checksum_proves_nothing(proof: Proved) -> None:
     """Even then ``proved`` needs the kernel's seal of that obligation under that key."""
-    from tlaverify.schedule.record import _digest
+    from tlaverify.solvers.schedule.record import _digest
 
     unknown = result(Unknown("z3: gave up", "", 0.5, (GIVEN_UP,)), attempt(GIVEN_UP), name="M!T/b")
     body = pack(record(result(proof, attempt(UNSAT)), unknown), KEY).partition("\n")[2]
@@ -186,7 +186,7 @@ def test_an_edited_record_with_a_fresh_checksum_proves_nothing(proof: Proved) ->
     "body", ["", "{}", "[]", "null", '{"format": 1}', '{"format": 1, "name": "M", "outlines": 3}']
 )
 def test_no_record(body: str) -> None:
-    from tlaverify.schedule.record import _digest
+    from tlaverify.solvers.schedule.record import _digest
 
     with pytest.raises(ValueError):
         unpack(f"{_digest(body, KEY)}\n{body}", KEY)
@@ -279,7 +279,9 @@ def test_another_program_or_solver(
 ) -> None:
     keep(project, tmp_path / "c", proof)
     for name in ("another program", ""):
-        monkeypatch.setattr("tlaverify.schedule.module_cache.program_identity", lambda name=name: name)
+        monkeypatch.setattr(
+            "tlaverify.solvers.schedule.module_cache.program_identity", lambda name=name: name
+        )
         assert find(project, tmp_path / "c") is None
 
 

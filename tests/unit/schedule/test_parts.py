@@ -5,11 +5,11 @@ from __future__ import annotations
 from pathlib import Path
 
 from tlaverify.kernel.verdict import Refuted, Unknown
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.schedule.options import REFUTER, Options
-from tlaverify.schedule.result import Parts
-from tlaverify.schedule.run import run
-from tlaverify.semantics.load import load_module
+from tlaverify.solvers.schedule.options import REFUTER, Options
+from tlaverify.solvers.schedule.result import Parts
+from tlaverify.solvers.schedule.run import run
 
 MODULE = """---- MODULE Door ----
 EXTENDS Integers

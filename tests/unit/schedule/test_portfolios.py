@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tlaverify.schedule.portfolio import load_portfolio
+from tlaverify.solvers.schedule.portfolio import load_portfolio
 
 
 @pytest.mark.parametrize("name", ["probe", "search"])

@@ -16,10 +16,10 @@ from tlaverify.kernel.hypotheses import theorem
 from tlaverify.kernel.sequent import Definition, Obligation
 from tlaverify.kernel.term import Kind, Num, Str, Symbol, Term, builtin
 from tlaverify.kernel.verdict import Answer, Error, Omitted, Proved, Unknown
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.record import is_reproducible
-from tlaverify.schedule.result import Result
-from tlaverify.schedule.run import run
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.record import is_reproducible
+from tlaverify.solvers.schedule.result import Result
+from tlaverify.solvers.schedule.run import run
 
 Make = Callable[..., Obligation]
 Settings = Callable[..., Options]

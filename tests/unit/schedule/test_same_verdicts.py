@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.schedule.options import REFUTER, Options
-from tlaverify.schedule.run import run
-from tlaverify.semantics.load import load_module
+from tlaverify.solvers.schedule.options import REFUTER, Options
+from tlaverify.solvers.schedule.run import run
 
 MODULE = r"""---- MODULE Turns ----
 EXTENDS Integers

@@ -14,12 +14,12 @@ import preloaded
 import pytest
 
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.schedule.module_cache import ModuleCache
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.portfolio import load_portfolio
-from tlaverify.schedule.result import Result
-from tlaverify.schedule.run import run
-from tlaverify.schedule.sqlite_cache import SqliteCache
+from tlaverify.solvers.schedule.module_cache import ModuleCache
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.portfolio import load_portfolio
+from tlaverify.solvers.schedule.result import Result
+from tlaverify.solvers.schedule.run import run
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 
 ROOT = Path(__file__).parents[3]
 TRUE = "smt: (assert false)"

@@ -16,10 +16,10 @@ from hypothesis import strategies as st
 
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Answer, Cause, Outcome
-from tlaverify.schedule.cache import is_cacheable
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import run
-from tlaverify.schedule.sqlite_cache import FORMAT, SqliteCache
+from tlaverify.solvers.schedule.cache import is_cacheable
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.run import run
+from tlaverify.solvers.schedule.sqlite_cache import FORMAT, SqliteCache
 
 UNSAT = Outcome(Answer.UNSAT, "z3", "5.4.0", "", 123, 0.5, "", ("h1", "h 2"))
 
@@ -189,7 +189,7 @@ WRITER = """
 import sys
 from pathlib import Path
 from tlaverify.kernel.verdict import Answer, Outcome
-from tlaverify.schedule.sqlite_cache import SqliteCache
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
 cache = SqliteCache(Path(sys.argv[1]))
 n = 0
 while True:

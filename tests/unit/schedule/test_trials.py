@@ -9,15 +9,15 @@ from itertools import combinations
 from pathlib import Path
 from statistics import median
 
+from tlaverify.check.stability.category import Category
+from tlaverify.check.stability.run import ObligationTrials, mutants, try_variants
+from tlaverify.check.stability.trial import Mutation
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import builtin
 from tlaverify.kernel.verdict import Proved
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import run
-from tlaverify.stability.category import Category
-from tlaverify.stability.run import ObligationTrials, mutants, try_variants
-from tlaverify.stability.table import figures, summary_lines, table_lines
-from tlaverify.stability.trial import Mutation
+from tlaverify.report.stability import figures, summary_lines, table_lines
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.run import run
 
 Make = Callable[..., Obligation]
 Settings = Callable[..., Options]

@@ -12,10 +12,10 @@ from collections.abc import Callable
 import pytest
 
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.result import Result
-from tlaverify.schedule.run import run, run_or_raise
-from tlaverify.schedule.worker_pool import WorkerPool
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.result import Result
+from tlaverify.solvers.schedule.run import run, run_or_raise
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 Make = Callable[..., Obligation]
 Settings = Callable[..., Options]

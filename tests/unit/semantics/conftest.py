@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.program import Program
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.program import Program
 
 sys.path.insert(0, str(Path(__file__).parent))
 

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.semantics.clashes import clashing_definitions
-from tlaverify.semantics.load import load_module
+from tlaverify.language.semantics.clashes import clashing_definitions
+from tlaverify.language.semantics.load import load_module
 
 MODULES = {
     "Pairs": "a + b == <<a, b>>\nTwice(x) == <<x, x>>\nLOCAL Hidden == 1\nThird(s) == s[3]",

@@ -10,8 +10,8 @@ import pytest
 
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.term import Apply, Level
-from tlaverify.semantics.levels import level_of
-from tlaverify.semantics.load import load_module
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.load import load_module
 
 
 @pytest.mark.parametrize(

@@ -10,10 +10,10 @@ from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Sequent
 from tlaverify.kernel.term import Apply, Level, Term
+from tlaverify.language.semantics.printing import show
+from tlaverify.language.semantics.program import Program
+from tlaverify.language.semantics.scope import Defined, FactEntry, InstanceEntry, Interpreted, Unsupported
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.printing import show
-from tlaverify.semantics.program import Program
-from tlaverify.semantics.scope import Defined, FactEntry, InstanceEntry, Interpreted, Unsupported
 
 Load = Callable[..., Program]
 

@@ -8,12 +8,12 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from tlaverify.evaluate.evaluate import Interpretation, evaluate
-from tlaverify.evaluate.values import Undefined, Value
 from tlaverify.kernel.rewrite import expand_call
 from tlaverify.kernel.term import Num, Symbol, builtin
-from tlaverify.semantics.load import KnownModules, load_module
-from tlaverify.semantics.scope import Defined, InstanceEntry, Scope
+from tlaverify.language.semantics.load import KnownModules, load_module
+from tlaverify.language.semantics.scope import Defined, InstanceEntry, Scope
+from tlaverify.models.evaluate.evaluate import Interpretation, evaluate
+from tlaverify.models.evaluate.values import Undefined, Value
 
 LIBRARY = KnownModules()
 

@@ -11,11 +11,11 @@ import pytest
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.garbage import uncollected
 from tlaverify.kernel.term import Apply, Kind
+from tlaverify.language.semantics.load import KnownModules, library_modules, load_module
+from tlaverify.language.semantics.printing import show
+from tlaverify.language.semantics.program import Program, TheoremUnit
+from tlaverify.language.semantics.scope import Defined, Interpreted
 from tlaverify.obligations.generate import generate
-from tlaverify.semantics.load import KnownModules, library_modules, load_module
-from tlaverify.semantics.printing import show
-from tlaverify.semantics.program import Program, TheoremUnit
-from tlaverify.semantics.scope import Defined, Interpreted
 
 Load = Callable[..., Program]
 

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.meaning import obligation_digest, statement_digest
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.meaning import obligation_digest, statement_digest
 
 HEAD = "---- MODULE M ----\nEXTENDS Integers\nCONSTANTS a, b, F(_)\nVARIABLE x\n"
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from tlaverify.semantics.fields import odd_fields
-from tlaverify.semantics.load import load_module
+from tlaverify.language.semantics.fields import odd_fields
+from tlaverify.language.semantics.load import load_module
 
 
 def warnings(tmp_path: Path, body: str) -> list[tuple[str, int]]:

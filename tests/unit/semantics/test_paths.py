@@ -7,9 +7,9 @@ from collections.abc import Callable
 import pytest
 
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.semantics.printing import show
-from tlaverify.semantics.program import Program
-from tlaverify.semantics.scope import Defined
+from tlaverify.language.semantics.printing import show
+from tlaverify.language.semantics.program import Program
+from tlaverify.language.semantics.scope import Defined
 
 Load = Callable[..., Program]
 

@@ -6,9 +6,9 @@ from collections.abc import Callable
 
 import pytest
 
-from tlaverify.evaluate.evaluate import Interpretation, truth
-from tlaverify.semantics.program import Program
-from tlaverify.semantics.scope import Defined
+from tlaverify.language.semantics.program import Program
+from tlaverify.language.semantics.scope import Defined
+from tlaverify.models.evaluate.evaluate import Interpretation, truth
 
 Load = Callable[..., Program]
 

@@ -11,8 +11,8 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.pluscal import stale_translations
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.pluscal import stale_translations
 
 LOCK = """---- MODULE Lock ----
 EXTENDS Naturals, Sequences, TLC

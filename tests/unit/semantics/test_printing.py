@@ -27,10 +27,10 @@ from tlaverify.kernel.term import (
     builtin,
     ref,
 )
-from tlaverify.semantics.load import library_modules, load_module
-from tlaverify.semantics.printing import show
-from tlaverify.semantics.program import Program
-from tlaverify.semantics.scope import Defined
+from tlaverify.language.semantics.load import library_modules, load_module
+from tlaverify.language.semantics.printing import show
+from tlaverify.language.semantics.program import Program
+from tlaverify.language.semantics.scope import Defined
 
 Load = Callable[..., Program]
 

@@ -10,13 +10,13 @@ import pytest
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import New, Sequent
 from tlaverify.kernel.term import Kind, Level, Term
+from tlaverify.language.semantics import elaborate
+from tlaverify.language.semantics.elaborate import BackendFact, FormulaFact, ModuleFact, NamedFact, StepFact
+from tlaverify.language.semantics.printing import show
+from tlaverify.language.semantics.program import Program, TheoremUnit
+from tlaverify.language.semantics.scope import Scope
+from tlaverify.language.syntax import ast
 from tlaverify.obligations.visibility import resolve_definition
-from tlaverify.semantics import elaborate
-from tlaverify.semantics.elaborate import BackendFact, FormulaFact, ModuleFact, NamedFact, StepFact
-from tlaverify.semantics.printing import show
-from tlaverify.semantics.program import Program, TheoremUnit
-from tlaverify.semantics.scope import Scope
-from tlaverify.syntax import ast
 
 Load = Callable[..., Program]
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from tlaverify.kernel.term import Level
-from tlaverify.semantics.program import Program
+from tlaverify.language.semantics.program import Program
 
 
 def test_bounds_on_an_action(load: Callable[..., Program]) -> None:

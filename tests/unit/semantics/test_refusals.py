@@ -9,7 +9,7 @@ import pytest
 
 from tlaverify.kernel.codes import CODES
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.semantics.program import Program
+from tlaverify.language.semantics.program import Program
 
 Load = Callable[..., Program]
 

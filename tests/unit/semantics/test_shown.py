@@ -10,15 +10,15 @@ from nameless import nameless
 
 from tlaverify.kernel.sequent import Definition, New, Obligation, Sequent
 from tlaverify.kernel.term import Apply, Kind, Symbol, ref
+from tlaverify.language.semantics import elaborate
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.naming import NamesAt
+from tlaverify.language.semantics.scope import ModuleEntry
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.parse import parse_module
+from tlaverify.language.syntax.source import Source
 from tlaverify.obligations.generate import generate
 from tlaverify.report.sequent import sequent_lines
-from tlaverify.semantics import elaborate
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.naming import NamesAt
-from tlaverify.semantics.scope import ModuleEntry
-from tlaverify.syntax import ast
-from tlaverify.syntax.parse import parse_module
-from tlaverify.syntax.source import Source
 
 ROOT = Path(__file__).parents[3]
 MODULES = [

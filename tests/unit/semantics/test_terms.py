@@ -9,9 +9,9 @@ import pytest
 from tlaverify.kernel.operators import OPERATORS
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Kind, Level
-from tlaverify.semantics.printing import show
-from tlaverify.semantics.program import Program
-from tlaverify.semantics.scope import Defined
+from tlaverify.language.semantics.printing import show
+from tlaverify.language.semantics.program import Program
+from tlaverify.language.semantics.scope import Defined
 
 Load = Callable[..., Program]
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.readings import two_readings
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.readings import two_readings
 
 MODULE = """---- MODULE M ----
 EXTENDS Integers

@@ -9,11 +9,11 @@ from typing import Any
 from test_edits import MODULE, actions, edited
 from wire import Editor
 
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.frontends.lsp.messages import Messages
+from tlaverify.frontends.lsp.state import Known, States
 from tlaverify.kernel.verdict import Unknown
-from tlaverify.schedule.result import result_for
-from tlaverify.server.messages import Messages
-from tlaverify.server.state import Known, States
-from tlaverify.session.workspace import Workspace
+from tlaverify.solvers.schedule.result import result_for
 
 Edit = Callable[[], Editor]
 

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.server.search_paths import OWN_MODULES, SearchPaths, own_modules
-from tlaverify.session.workspace import Workspace
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.frontends.lsp.search_paths import OWN_MODULES, SearchPaths, own_modules
 
 
 @pytest.fixture

@@ -15,8 +15,8 @@ from hypothesis import strategies as st
 from test_edits import actions, at, edited
 from wire import Editor
 
-from tlaverify.server.merge import merged
-from tlaverify.server.text import TextLines
+from tlaverify.frontends.lsp.merge import merged
+from tlaverify.frontends.lsp.text import TextLines
 
 MODULE = r"""---- MODULE Typed ----
 EXTENDS Integers, TLAPS

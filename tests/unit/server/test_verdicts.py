@@ -12,9 +12,9 @@ from typing import Any
 import pytest
 from wire import WITH_CACHE, Editor
 
+from tlaverify.language.semantics.load import KnownModules, load_module
+from tlaverify.language.semantics.program import Program
 from tlaverify.obligations.outline import outline_of
-from tlaverify.semantics.load import KnownModules, load_module
-from tlaverify.semantics.program import Program
 
 ROOT = Path(__file__).parents[3]
 MORE = """

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from tlaverify.check.session.consistency import ask_quickly, check_consistency
 from tlaverify.kernel.verdict import Answer, Unknown
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
-from tlaverify.schedule.options import Options
-from tlaverify.semantics.load import load_module
-from tlaverify.session.consistency import ask_quickly, check_consistency
+from tlaverify.solvers.schedule.options import Options
 
 MODULE = r"""---- MODULE Endless ----
 CONSTANTS S, R(_, _)

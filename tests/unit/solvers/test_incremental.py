@@ -10,9 +10,9 @@ from collections.abc import Iterator
 import pytest
 
 from tlaverify.kernel.verdict import Answer
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.worker_pool import WorkerPool
 from tlaverify.solvers.incremental import IncrementalSolver, LocalContext, Open, Refused
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 BUDGET = 100_000
 OPTIONS = {"smt.auto_config": False, "smt.mbqi": False}

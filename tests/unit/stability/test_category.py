@@ -8,8 +8,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tlaverify.stability import category
-from tlaverify.stability.category import Category, counted, inferred
+from tlaverify.check.stability import category
+from tlaverify.check.stability.category import Category, counted, inferred
 
 
 def test_the_examples_in_the_docstrings() -> None:

@@ -9,10 +9,10 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from tlaverify.check.stability.mutants import rename_symbols, shuffle_assertions
 from tlaverify.solvers.driver import load_driver
 from tlaverify.solvers.engine import make_engine
 from tlaverify.solvers.request import Request
-from tlaverify.stability.mutants import rename_symbols, shuffle_assertions
 
 HEAD = """(set-logic ALL)
 (declare-sort U 0)

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.stability.versions import VersionProblem, install_z3
+from tlaverify.check.stability.versions import VersionProblem, install_z3
 
 pytestmark = pytest.mark.slow
 

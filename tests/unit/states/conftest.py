@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 
 from tlaverify.kernel.sequent import Place
-from tlaverify.semantics.load import load_module
-from tlaverify.states.tlc.configuration import read_configuration
-from tlaverify.states.tlc.configured import Configured, configured
+from tlaverify.language.semantics.load import load_module
+from tlaverify.models.states.tlc.configuration import read_configuration
+from tlaverify.models.states.tlc.configured import Configured, configured
 
 
 @pytest.fixture

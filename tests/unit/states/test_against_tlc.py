@@ -10,9 +10,9 @@ from pathlib import Path
 import pytest
 
 from tlaverify.kernel.sequent import Place
-from tlaverify.semantics.load import library_modules, load_module
-from tlaverify.states.tlc.configuration import read_configuration
-from tlaverify.states.tlc.configured import configured
+from tlaverify.language.semantics.load import library_modules, load_module
+from tlaverify.models.states.tlc.configuration import read_configuration
+from tlaverify.models.states.tlc.configured import configured
 
 SPECS = Path(__file__).parents[3] / "specs"
 ITS_OWN = {"Naturals", "Integers", "Reals", "Sequences", "FiniteSets", "Bags", "TLC", "Randomization"}

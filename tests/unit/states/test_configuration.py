@@ -8,13 +8,13 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.evaluate.values import to_text
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import Apply, Term
-from tlaverify.semantics.load import load_module
-from tlaverify.states.tlc.configuration import read_configuration
-from tlaverify.states.tlc.configured import configured
+from tlaverify.language.semantics.load import load_module
+from tlaverify.models.evaluate.values import to_text
+from tlaverify.models.states.tlc.configuration import read_configuration
+from tlaverify.models.states.tlc.configured import configured
 
 MODULE = r"""---- MODULE M ----
 EXTENDS Naturals, TLC, Levels

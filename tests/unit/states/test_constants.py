@@ -7,12 +7,12 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.evaluate.values import to_text
-from tlaverify.semantics.load import load_module
-from tlaverify.states.constants import small_instances
-from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotExplored
-from tlaverify.systems.read import read_system
+from tlaverify.language.semantics.load import load_module
+from tlaverify.models.evaluate.values import to_text
+from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.read import read_system
 
 Small = Callable[..., tuple[Instance, ...]]
 

@@ -6,10 +6,10 @@ from collections.abc import Callable
 
 import pytest
 
-from tlaverify.evaluate.reach import Reach
 from tlaverify.kernel.term import ref
-from tlaverify.states.problems import NotExplored
-from tlaverify.states.tlc.configured import Configured
+from tlaverify.models.evaluate.reach import Reach
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.states.tlc.configured import Configured
 
 Listed = Callable[..., Configured]
 

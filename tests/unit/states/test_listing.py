@@ -11,11 +11,11 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.evaluate.values import FALSE, TRUE, Function, Model
-from tlaverify.explain.traces.trace import search_instance
 from tlaverify.kernel.term import ref
-from tlaverify.states.problems import NotExplored
-from tlaverify.states.tlc.configured import Configured
+from tlaverify.models.evaluate.values import FALSE, TRUE, Function, Model
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.states.tlc.configured import Configured
+from tlaverify.models.traces.trace import search_instance
 
 Listed = Callable[..., Configured]
 HEAD = "EXTENDS Integers, Sequences, FiniteSets, TLC, Bags\nVARIABLES x, y\nvars == <<x, y>>\n"
@@ -204,10 +204,10 @@ def test_the_order_of_states_does_not_depend_on_hashing(tmp_path: Path) -> None:
     (tmp_path / "Q.tla").write_text(f"---- MODULE Q ----\n{QUEUE}\n====\n", encoding="utf-8")
     program = """
 import sys
-from tlaverify.evaluate.values import Model
-from tlaverify.semantics.load import load_module
-from tlaverify.states.instance import Instance
-from tlaverify.systems.read import read_system
+from tlaverify.models.evaluate.values import Model
+from tlaverify.language.semantics.load import load_module
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.systems.read import read_system
 module = load_module(sys.argv[1]).main
 values = (frozenset(map(Model, ("north", "south", "east"))), 2)
 reached = Instance(read_system(module), dict(zip(module.constants, values))).explore(50)

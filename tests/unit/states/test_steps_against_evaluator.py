@@ -7,14 +7,14 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.evaluate.evaluate import Interpretation, truth
-from tlaverify.evaluate.values import Value
 from tlaverify.kernel.term import Symbol
-from tlaverify.semantics.load import load_module
-from tlaverify.states.constants import small_instances
-from tlaverify.states.explore import State
-from tlaverify.states.instance import Instance
-from tlaverify.systems.read import read_system
+from tlaverify.language.semantics.load import load_module
+from tlaverify.models.evaluate.evaluate import Interpretation, truth
+from tlaverify.models.evaluate.values import Value
+from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.explore import State
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.systems.read import read_system
 
 SPECS = Path(__file__).parents[3] / "specs"
 

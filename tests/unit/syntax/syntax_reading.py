@@ -5,10 +5,10 @@ from __future__ import annotations
 import textwrap
 
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.syntax import ast
-from tlaverify.syntax.operators import OPERATORS, Fix
-from tlaverify.syntax.parse import parse_module
-from tlaverify.syntax.source import Source
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.operators import OPERATORS, Fix
+from tlaverify.language.syntax.parse import parse_module
+from tlaverify.language.syntax.source import Source
 
 
 def module(body: str) -> ast.Module:

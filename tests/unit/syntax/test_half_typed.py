@@ -9,9 +9,9 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.syntax import ast
-from tlaverify.syntax.recover import parse_readable
-from tlaverify.syntax.source import Source
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.recover import parse_readable
+from tlaverify.language.syntax.source import Source
 
 HEAD = """---- MODULE Half ----
 EXTENDS Integers, TLAPS

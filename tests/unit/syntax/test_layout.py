@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 from syntax_reading import module, refusal
 
-from tlaverify.syntax import ast
-from tlaverify.syntax.ast import Name, OpApp
-from tlaverify.syntax.layout import NOTHING, end_lists
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.ast import Name, OpApp
+from tlaverify.language.syntax.layout import NOTHING, end_lists
 
 P, Q = OpApp((Name("P"),)), OpApp((Name("Q"),))
 LIST = ast.Junction("/\\", (P, Q))

@@ -13,8 +13,13 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from pluscal_algorithms import BRACES, CALLS, CHECKSUMS, LOOPS
 
-from tlaverify.syntax.pluscal.checksum import PlusCalOptions, checksum_matches, difference, options_in
-from tlaverify.syntax.pluscal.parse import NotPlusCal
+from tlaverify.language.syntax.pluscal.checksum import (
+    PlusCalOptions,
+    checksum_matches,
+    difference,
+    options_in,
+)
+from tlaverify.language.syntax.pluscal.parse import NotPlusCal
 
 START = "--algorithm"
 KEYWORDS = re.compile(

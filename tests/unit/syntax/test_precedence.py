@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 from syntax_reading import expression, refusal, shown
 
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.syntax import ast
-from tlaverify.syntax.operators import CANONICAL, OPERATORS, SYNONYMS
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.operators import CANONICAL, OPERATORS, SYNONYMS
 
 # "Specifying Systems", table 6, by hand: symbol -> (low, high, left-associative)
 INFIX = {

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from syntax_reading import module, refusal, steps, steps_of, theorem
 
-from tlaverify.syntax import ast
-from tlaverify.syntax.ast import Arity, BindGroup, Name, NewDecl, OpApp, StepId
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.ast import Arity, BindGroup, Name, NewDecl, OpApp, StepId
 
 
 def ref(name: str) -> OpApp:

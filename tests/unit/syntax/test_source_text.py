@@ -9,9 +9,9 @@ from syntax_reading import expression, module, refusal, unit
 
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Place
-from tlaverify.syntax import ast
-from tlaverify.syntax.parse import parse_module
-from tlaverify.syntax.source import Source, read_source
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.parse import parse_module
+from tlaverify.language.syntax.source import Source, read_source
 
 
 def write(tmp_path: Path, data: bytes) -> Path:

@@ -10,9 +10,9 @@ from hypothesis import strategies as st
 
 from tlaverify.kernel.deep import deeply
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.syntax import ast
-from tlaverify.syntax.parse import parse_module
-from tlaverify.syntax.source import Source
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.parse import parse_module
+from tlaverify.language.syntax.source import Source
 
 pytestmark = pytest.mark.slow
 

@@ -5,8 +5,17 @@ from __future__ import annotations
 import pytest
 from syntax_reading import expression, module, shown, unit
 
-from tlaverify.syntax import ast
-from tlaverify.syntax.ast import Args, Arity, BindGroup, Name, NumberLiteral, OpApp, Select, StringLiteral
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.ast import (
+    Args,
+    Arity,
+    BindGroup,
+    Name,
+    NumberLiteral,
+    OpApp,
+    Select,
+    StringLiteral,
+)
 
 
 def ref(name: str, *args: ast.Expr) -> OpApp:

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.program import ModuleInfo
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.program import ModuleInfo
 
 
 @pytest.fixture

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from tlaverify.kernel.term import Term, ref
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import run_or_raise
-from tlaverify.semantics.program import ModuleInfo
-from tlaverify.systems.read import read_system
-from tlaverify.systems.verification_conditions import induction
+from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.models.systems.read import read_system
+from tlaverify.models.systems.verification_conditions import induction
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.run import run_or_raise
 
 LIFT = """EXTENDS Naturals
 CONSTANT Floors

@@ -7,9 +7,9 @@ from collections.abc import Callable
 import pytest
 
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.semantics.printing import show
-from tlaverify.semantics.program import ModuleInfo
-from tlaverify.systems.read import claims, read_system, specifications
+from tlaverify.language.semantics.printing import show
+from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.models.systems.read import claims, read_system, specifications
 
 Load = Callable[..., ModuleInfo]
 

@@ -8,12 +8,12 @@ import pytest
 
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Unknown
+from tlaverify.language.semantics.load import load_module
+from tlaverify.language.semantics.printing import show
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.obligations.temporal.substituted import mistaken_fairness
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import run
-from tlaverify.semantics.load import load_module
-from tlaverify.semantics.printing import show
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.run import run
 
 ABSTRACT = """---- MODULE Abs ----
 EXTENDS Naturals

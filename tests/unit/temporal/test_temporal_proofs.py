@@ -9,13 +9,13 @@ import pytest
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Unknown
+from tlaverify.language.semantics.load import load_module
 from tlaverify.obligations.generate import obligations_of
 from tlaverify.obligations.ptl.decide import Exhausted
 from tlaverify.obligations.temporal.leaf import decide_temporal
 from tlaverify.obligations.temporal.present import facts_of_the_present
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.run import run
-from tlaverify.semantics.load import load_module
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.run import run
 
 HEAD = """---- MODULE Leaf ----
 EXTENDS Naturals, TLAPS

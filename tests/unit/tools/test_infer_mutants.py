@@ -5,7 +5,7 @@ from __future__ import annotations
 import importlib.util
 from pathlib import Path
 
-from tlaverify.semantics.load import load_module
+from tlaverify.language.semantics.load import load_module
 
 TOOL = Path(__file__).parents[3] / "tools" / "infer_mutants.py"
 MODULE = r"""---- MODULE Lock ----

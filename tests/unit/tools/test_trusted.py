@@ -1,4 +1,4 @@
-"""ARCHITECTURE.md lists the trusted files with their lines."""
+"""docs/trusted.md lists the trusted files with their lines."""
 
 import trusted
 

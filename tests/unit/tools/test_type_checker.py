@@ -33,7 +33,7 @@ def copy(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def test_an_error_in_any_source_root_is_reported(copy: Path) -> None:
     assert "\t$(BIN)/mypy\n" in (ROOT / "Makefile").read_text(encoding="utf-8"), "make lint checks all"
     planted = [
-        "verifier/tlaverify/session/exits.py",
+        "verifier/tlaverify/check/session/exits.py",
         "encodings/tlaverify/encodings/encode.py",
         "obligations/tlaverify/obligations/generate.py",
         "tools/corpus.py",

@@ -23,9 +23,9 @@ if TYPE_CHECKING:
     from tlaverify.api.proving import FoundProof, ProveResult, prove
     from tlaverify.api.repairing import repair
     from tlaverify.api.trying import TriedProof, TryResult, try_proofs
-    from tlaverify.repair.run import ModuleRepair
-    from tlaverify.schedule.cancel import Cancellation
-    from tlaverify.schedule.options import Options
+    from tlaverify.search.repair.run import ModuleRepair
+    from tlaverify.solvers.schedule.cancel import Cancellation
+    from tlaverify.solvers.schedule.options import Options
 
 __all__ = [
     "Cancellation",
@@ -59,9 +59,9 @@ _HOMES = {
     "api.proving": ("FoundProof", "ProveResult", "prove"),
     "api.repairing": ("repair",),
     "api.trying": ("TriedProof", "TryResult", "try_proofs"),
-    "repair.run": ("ModuleRepair",),
-    "schedule.cancel": ("Cancellation",),
-    "schedule.options": ("Options",),
+    "search.repair.run": ("ModuleRepair",),
+    "solvers.schedule.cancel": ("Cancellation",),
+    "solvers.schedule.options": ("Options",),
 }
 
 if not TYPE_CHECKING:

@@ -7,18 +7,18 @@ from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, replace
 
 from tlaverify.api.job import Job, Module
+from tlaverify.check.session.caching import Caches
+from tlaverify.check.session.cited import add_cited
+from tlaverify.check.session.confirm import confirmed_run, disagreeing
+from tlaverify.check.session.hints import hint_lines, trace_hints
+from tlaverify.check.session.project import Project, SelectedModule
+from tlaverify.check.session.results import Run
+from tlaverify.check.session.run import Observer, run_project
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.verdict import word
-from tlaverify.schedule.options import REFUTER, Options
-from tlaverify.schedule.result import Result
-from tlaverify.schedule.worker_pool import WorkerPool
-from tlaverify.session.caching import Caches
-from tlaverify.session.cited import add_cited
-from tlaverify.session.confirm import confirmed_run, disagreeing
-from tlaverify.session.hints import hint_lines, trace_hints
-from tlaverify.session.project import Project, SelectedModule
-from tlaverify.session.results import Run
-from tlaverify.session.run import Observer, run_project
+from tlaverify.solvers.schedule.options import REFUTER, Options
+from tlaverify.solvers.schedule.result import Result
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,7 +109,7 @@ def check_project(
             observer.warn(alarms)
         run = replace(confirmed, diagnostics=(*run.diagnostics, *alarms))
     if (test or confirm) and not run.interrupted:
-        from tlaverify.session.testing import CONFIRM_STEPS, GATE_STEPS, falsify_proved
+        from tlaverify.check.session.testing import CONFIRM_STEPS, GATE_STEPS, falsify_proved
 
         reported = len(run.diagnostics)
         run = falsify_proved(run, project, CONFIRM_STEPS if confirm else GATE_STEPS)

@@ -7,16 +7,16 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from tlaverify.api.job import Job, Module
+from tlaverify.check.session.explanation import Explainer, Explanation
+from tlaverify.check.session.project import Project
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Error, Omitted, Proved
 from tlaverify.kernel.words import plural
 from tlaverify.report.explanations import conditions
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.result import Result
-from tlaverify.schedule.worker_pool import WorkerPool
-from tlaverify.session.explanation import Explainer, Explanation
-from tlaverify.session.project import Project
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.result import Result
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 if TYPE_CHECKING:
     from tlaverify.explain.citations.missing import MissingCitations

@@ -7,18 +7,18 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from tlaverify.answers.subject import Question
 from tlaverify.api.inferring import CancellableProver
 from tlaverify.api.job import Job, Module
-from tlaverify.inductive.run import InductiveOptions, check_candidate
-from tlaverify.inductive.table import InductionTable, Inductiveness
+from tlaverify.check.session.caching import open_caches
+from tlaverify.check.session.exits import Exit, refusal_exit
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.session.caching import open_caches
-from tlaverify.session.exits import Exit, refusal_exit
+from tlaverify.search.answers.subject import Question
+from tlaverify.search.inductive.run import InductiveOptions, check_candidate
+from tlaverify.search.inductive.table import InductionTable, Inductiveness
 
 if TYPE_CHECKING:
-    from tlaverify.infer.certify.check import Checked
-    from tlaverify.proofs.draft import Draft
+    from tlaverify.check.proofs.draft import Draft
+    from tlaverify.search.infer.certify.check import Checked
 
 _EXITS: Final = {
     Inductiveness.INDUCTIVE: Exit.PROVED,
@@ -99,7 +99,7 @@ def inductive(
     )
 
     def complete(checked: Checked) -> Mapping[str, Draft] | None:
-        from tlaverify.proof_search.complete import complete_proof  # few runs need it
+        from tlaverify.search.proof_search.complete import complete_proof  # few runs need it
 
         return complete_proof(checked, prover)
 

@@ -7,21 +7,21 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from tlaverify.answers.answer import CheckAnswer, Conclusion, InferReport
-from tlaverify.answers.run import InferOptions, Listener, answer_question
-from tlaverify.answers.subject import Question
 from tlaverify.api.job import Job, Module
+from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.modelcheck.exploration import MAX_STATES
-from tlaverify.schedule.options import REFUTER, Options
-from tlaverify.session.prove import Prover
-from tlaverify.session.workspace import Workspace
+from tlaverify.models.modelcheck.exploration import MAX_STATES
+from tlaverify.search.answers.answer import CheckAnswer, Conclusion, InferReport
+from tlaverify.search.answers.run import InferOptions, Listener, answer_question
+from tlaverify.search.answers.subject import Question
+from tlaverify.solvers.schedule.options import REFUTER, Options
 
 if TYPE_CHECKING:
-    from tlaverify.infer.certify.check import Checked
-    from tlaverify.proofs.draft import Draft
-    from tlaverify.schedule.job import Goal
-    from tlaverify.schedule.result import Result
+    from tlaverify.check.proofs.draft import Draft
+    from tlaverify.search.infer.certify.check import Checked
+    from tlaverify.solvers.schedule.job import Goal
+    from tlaverify.solvers.schedule.result import Result
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,7 +86,7 @@ def infer_question(
     """Like ``infer``, with the caller's workers, and with a callback for each kind of event."""
 
     def complete(checked: Checked) -> Mapping[str, Draft] | None:
-        from tlaverify.proof_search.complete import complete_proof  # few runs need it
+        from tlaverify.search.proof_search.complete import complete_proof  # few runs need it
 
         return complete_proof(checked, prover)
 

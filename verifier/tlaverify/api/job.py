@@ -9,15 +9,15 @@ from os import PathLike
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeAlias
 
-from tlaverify.schedule.cancel import Cancellation
-from tlaverify.schedule.options import Options
-from tlaverify.schedule.worker_pool import WorkerPool
-from tlaverify.session.find_modules import ModuleFile, ModuleFiles
-from tlaverify.session.project import Project, open_files
-from tlaverify.session.selectors import IdSelector
+from tlaverify.check.session.find_modules import ModuleFile, ModuleFiles
+from tlaverify.check.session.project import Project, open_files
+from tlaverify.check.session.selectors import IdSelector
+from tlaverify.solvers.schedule.cancel import Cancellation
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 if TYPE_CHECKING:
-    from tlaverify.session.workspace import Workspace
+    from tlaverify.check.session.workspace import Workspace
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,7 +57,7 @@ class Job:
 
     def workspace(self, module: Module) -> tuple[Path, Workspace]:
         """Return the module's path, and a workspace with all texts."""
-        from tlaverify.session.workspace import Workspace
+        from tlaverify.check.session.workspace import Workspace
 
         workspace = Workspace()
         for given in (*self.texts, module):

@@ -10,35 +10,35 @@ from itertools import takewhile
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.api.job import Job, Module
+from tlaverify.check.proofs.draft import Draft, OpenLeaf, level_below, lines
+from tlaverify.check.proofs.elaborate import obligations_of_draft
+from tlaverify.check.session.certificate import Conjecture, certify
+from tlaverify.check.session.contexts import consistency_of_proof
+from tlaverify.check.session.fact_checker import FactChecker
+from tlaverify.check.session.project import Project, SelectedModule, SelectedTheorem
+from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.results import covers
+from tlaverify.check.session.usage import UsageProblem
 from tlaverify.explain.render.trace_text import trace_lines
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError, error_at
 from tlaverify.kernel.sequent import Obligation, Place, Sequent
 from tlaverify.kernel.term import Level
 from tlaverify.kernel.verdict import Unknown
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.program import TheoremUnit
 from tlaverify.obligations.generate import ProofContext, proof_contexts
 from tlaverify.obligations.temporal_goals import is_temporal
-from tlaverify.proof_search.find import SearchResult, find_proof
-from tlaverify.proof_search.insert import insert_proof
-from tlaverify.proof_search.prover import BudgetedProver
-from tlaverify.proof_search.rules import cited_modules, extended, missing_rules
-from tlaverify.proofs.draft import Draft, OpenLeaf, level_below, lines
-from tlaverify.proofs.elaborate import obligations_of_draft
-from tlaverify.schedule.cache import Cache
-from tlaverify.schedule.options import REFUTER, Options
-from tlaverify.schedule.run import run_or_raise
-from tlaverify.schedule.worker_pool import WorkerPool
-from tlaverify.semantics.levels import level_of
-from tlaverify.semantics.program import TheoremUnit
-from tlaverify.session.certificate import Conjecture, certify
-from tlaverify.session.contexts import consistency_of_proof
-from tlaverify.session.fact_checker import FactChecker
-from tlaverify.session.project import Project, SelectedModule, SelectedTheorem
-from tlaverify.session.prove import Prover
-from tlaverify.session.results import covers
-from tlaverify.session.usage import UsageProblem
+from tlaverify.search.proof_search.find import SearchResult, find_proof
+from tlaverify.search.proof_search.insert import insert_proof
+from tlaverify.search.proof_search.prover import BudgetedProver
+from tlaverify.search.proof_search.rules import cited_modules, extended, missing_rules
+from tlaverify.solvers.schedule.cache import Cache
+from tlaverify.solvers.schedule.options import REFUTER, Options
+from tlaverify.solvers.schedule.run import run_or_raise
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 if TYPE_CHECKING:
-    from tlaverify.answers.answer import ProofAttempt
+    from tlaverify.search.answers.answer import ProofAttempt
 
 BUDGET_S: Final = 60.0
 """The nominal seconds of solver work for one theorem or step."""
@@ -232,8 +232,8 @@ class ProofRequest:
             return found
         if not is_temporal(_conjecture(theorem).statement, theorem.module.definitions):
             return found
-        from tlaverify.proof_search.temporal import prove_property  # few runs need it
-        from tlaverify.properties.proof.liveness import INSTANCES
+        from tlaverify.search.proof_search.temporal import prove_property  # few runs need it
+        from tlaverify.search.properties.proof.liveness import INSTANCES
 
         prover = Prover(replace(self.options, refuter=REFUTER), pool=self.pool)
         path, roots = self.module.path, self.module.roots

@@ -8,12 +8,12 @@ from pathlib import Path
 
 from tlaverify.api.inferring import CancellableProver
 from tlaverify.api.job import Job, Module, ModuleText
+from tlaverify.check.ledger.files import definition_digests
 from tlaverify.kernel.diagnostic import DiagnosticError
-from tlaverify.ledger.files import definition_digests
-from tlaverify.modelcheck.exploration import MAX_STATES
-from tlaverify.repair.run import ModuleRepair, Repairer, RepairOptions
-from tlaverify.schedule.options import REFUTER
-from tlaverify.syntax.source import read_source, source_of
+from tlaverify.language.syntax.source import read_source, source_of
+from tlaverify.models.modelcheck.exploration import MAX_STATES
+from tlaverify.search.repair.run import ModuleRepair, Repairer, RepairOptions
+from tlaverify.solvers.schedule.options import REFUTER
 
 
 def repair(

@@ -14,21 +14,21 @@ from typing import Final
 
 from tlaverify.api.checking import CheckResult, check_project
 from tlaverify.api.job import Job, Module, ModuleText
+from tlaverify.check.proofs.edit import ModuleEditor
+from tlaverify.check.proofs.write import node_of
+from tlaverify.check.session.cited import add_cited
+from tlaverify.check.session.project import Project
+from tlaverify.check.session.results import covers, rank, reason
+from tlaverify.check.session.run import Observer
+from tlaverify.check.session.selectors import IdSelector, matching
+from tlaverify.check.session.usage import UsageProblem
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.verdict import word
-from tlaverify.proofs.edit import ModuleEditor
-from tlaverify.proofs.write import node_of
+from tlaverify.language.semantics.program import TheoremUnit
+from tlaverify.language.syntax import ast
 from tlaverify.report.failures import conditional_message
-from tlaverify.schedule.options import REFUTER, Options
-from tlaverify.schedule.worker_pool import WorkerPool
-from tlaverify.semantics.program import TheoremUnit
-from tlaverify.session.cited import add_cited
-from tlaverify.session.project import Project
-from tlaverify.session.results import covers, rank, reason
-from tlaverify.session.run import Observer
-from tlaverify.session.selectors import IdSelector, matching
-from tlaverify.session.usage import UsageProblem
-from tlaverify.syntax import ast
+from tlaverify.solvers.schedule.options import REFUTER, Options
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 NOT_CHECKED: Final = "not checked"
 _REJECTED: Final = "rejected"

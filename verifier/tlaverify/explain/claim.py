@@ -13,25 +13,25 @@ from functools import partial
 from pathlib import Path
 from typing import Any, Final
 
-from tlaverify.evaluate.reach import Reach
-from tlaverify.evaluate.values import Value
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.explain.render.text import WIDTH
 from tlaverify.explain.render.trace_text import conditional_headline, trace_lines, trace_object
-from tlaverify.explain.traces.inductive import read_invariant
-from tlaverify.explain.traces.trace import LIMIT, TraceSearch, find_trace, search_instance
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.term import Symbol
-from tlaverify.semantics.naming import NamesAt
-from tlaverify.semantics.printing import show
-from tlaverify.semantics.program import ModuleInfo, TheoremUnit
-from tlaverify.states.constants import small_instances
-from tlaverify.states.explore import Reached
-from tlaverify.states.instance import Instance
-from tlaverify.states.tlc.configured import instance_of
-from tlaverify.states.tlc.find import configurations_of, load_configuration, module_of
-from tlaverify.systems.read import Claim
-from tlaverify.systems.system import TransitionSystem
+from tlaverify.language.semantics.naming import NamesAt
+from tlaverify.language.semantics.printing import show
+from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
+from tlaverify.models.evaluate.reach import Reach
+from tlaverify.models.evaluate.values import Value
+from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.explore import Reached
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.tlc.configured import instance_of
+from tlaverify.models.states.tlc.find import configurations_of, load_configuration, module_of
+from tlaverify.models.systems.read import Claim
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.traces.inductive import read_invariant
+from tlaverify.models.traces.trace import LIMIT, TraceSearch, find_trace, search_instance
 
 SIZES: Final = (2, 3)
 

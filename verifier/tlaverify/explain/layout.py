@@ -6,10 +6,10 @@ import textwrap
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from tlaverify.evaluate.values import ORDER, Function, Value, to_text
 from tlaverify.kernel.sequent import Naming
 from tlaverify.kernel.term import Term
-from tlaverify.semantics.printing import show
+from tlaverify.language.semantics.printing import show
+from tlaverify.models.evaluate.values import ORDER, Function, Value, to_text
 
 
 def wrapped(text: str, width: int, indent: int = 4, further: int = 0) -> list[str]:

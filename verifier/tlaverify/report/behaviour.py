@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
+from tlaverify.check.session.results import ModuleRun, Run
+from tlaverify.check.session.transcribe import transcribe
+from tlaverify.check.session.transcript import Circumstances, Transcript
 from tlaverify.explain.render.picture import Picture
-from tlaverify.explain.traces.trace import Trace
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
-from tlaverify.report.transcribe import transcribe
-from tlaverify.report.transcript import Circumstances, Transcript
-from tlaverify.session.results import ModuleRun, Run
+from tlaverify.models.traces.trace import Trace
 
 
 def behaviour_transcript(trace: Trace, picture: Picture, made: Circumstances, seconds: float) -> Transcript:

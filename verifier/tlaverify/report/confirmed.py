@@ -6,9 +6,9 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from typing import Any
 
+from tlaverify.check.session.transcript import CheckedObligation, Transcript
 from tlaverify.kernel.words import plural
-from tlaverify.report.transcript import CheckedObligation, Transcript
-from tlaverify.schedule.result import Confirmation
+from tlaverify.solvers.schedule.result import Confirmation
 
 
 def confirmation_object(obligations: Iterable[CheckedObligation]) -> dict[str, Any] | None:

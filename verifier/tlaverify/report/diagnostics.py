@@ -7,6 +7,7 @@ import unicodedata
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
+from tlaverify.check.session.files import shown_path
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.sequent import Place
 
@@ -25,14 +26,6 @@ def source_lines(path: str) -> Sequence[str]:
     except (OSError, ValueError):
         return ()
     return text.replace("\r\n", "\n").replace("\r", "\n").split("\n")
-
-
-def shown_path(path: str) -> str:
-    """``path`` relative to the working directory, if it is inside."""
-    try:
-        return Path(path).resolve().relative_to(Path.cwd().resolve()).as_posix()
-    except (ValueError, OSError, RuntimeError):  # a symbolic link that points to itself raises RuntimeError
-        return path
 
 
 def render_diagnostic(

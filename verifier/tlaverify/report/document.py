@@ -8,10 +8,10 @@ from collections.abc import Iterable, Mapping
 from dataclasses import field
 from typing import Any, Final
 
+from tlaverify.check.session.exits import Exit
+from tlaverify.check.session.files import shown_path
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.report.diagnostics import shown_path
-from tlaverify.session.exits import Exit
 
 FORMAT: Final = 1
 """The number in ``format``.  It changes if a key is removed or changes its meaning, not if one is added."""

@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
+from tlaverify.check.session.explanation import Explanation
+from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.results import Run
+from tlaverify.check.session.suggestions import find_smaller_steps
+from tlaverify.check.session.transcribe import checked_theorem
 from tlaverify.explain.claim import theorem_id
 from tlaverify.explain.render.condition_text import condition_lines
 from tlaverify.explain.render.text import reading_lines
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Error, Unknown
-from tlaverify.report.diagnostics import shown_path
 from tlaverify.report.failures import conditional_diagnostic
-from tlaverify.report.transcribe import checked_theorem
-from tlaverify.session.explanation import Explanation
-from tlaverify.session.results import Run
-from tlaverify.session.suggestions import find_smaller_steps
 
 
 def heading(obligation: Obligation) -> list[str]:

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Final
 
-from tlaverify.audit.dependencies import OpenFact
+from tlaverify.check.audit.dependencies import OpenFact
+from tlaverify.check.session.suggestions import check_fact, explain_failure, explain_in_full
+from tlaverify.check.session.transcript import CheckedObligation, CheckedTheorem, Transcript
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
-from tlaverify.report.transcript import CheckedObligation, CheckedTheorem, Transcript
-from tlaverify.session.suggestions import check_fact, explain_failure, explain_in_full
 
 
 def failures(transcript: Transcript) -> list[Diagnostic]:

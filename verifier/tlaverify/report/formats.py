@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from tlaverify.check.session.transcript import Sequents, Transcript
 from tlaverify.report.failures import failures
 from tlaverify.report.proof_graph import LemmaDiagram
-from tlaverify.report.transcript import Sequents, Transcript
 
 if TYPE_CHECKING:
     from tlaverify.explain.render.picture import Picture

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from tlaverify.check.session.files import shown_path
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.report.diagnostics import shown_path
 
 _COMMANDS = {"error": "error", "warning": "warning", "note": "notice"}
 

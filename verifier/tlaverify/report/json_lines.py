@@ -5,8 +5,8 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 
+from tlaverify.check.session.transcript import CheckedObligation, Transcript
 from tlaverify.report.json_report import obligation_object, open_objects, run_document
-from tlaverify.report.transcript import CheckedObligation, Transcript
 
 
 def result_line(obligation: CheckedObligation) -> str:

@@ -6,15 +6,21 @@ import json
 from collections.abc import Iterator
 from typing import Any
 
+from tlaverify.check.session.exits import Exit
+from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.run import STOPPED
+from tlaverify.check.session.suggestions import find_proof
+from tlaverify.check.session.transcript import (
+    CheckedModule,
+    CheckedObligation,
+    CheckedTheorem,
+    Sequents,
+    Transcript,
+)
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.report.confirmed import confirmation_object, tested_object
-from tlaverify.report.diagnostics import shown_path
 from tlaverify.report.document import INTERRUPTED, Document, next_steps
 from tlaverify.report.failures import failures
-from tlaverify.report.transcript import CheckedModule, CheckedObligation, CheckedTheorem, Sequents, Transcript
-from tlaverify.session.exits import Exit
-from tlaverify.session.run import STOPPED
-from tlaverify.session.suggestions import find_proof
 
 _UNANSWERED = {INTERRUPTED: INTERRUPTED, "cancelled": INTERRUPTED, STOPPED: STOPPED}
 """The reasons of unknown obligations that no solver has finished."""

@@ -9,12 +9,13 @@ import re
 from collections.abc import Collection, Iterable, Sequence
 from xml.etree import ElementTree as ET
 
+from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.results import rank
+from tlaverify.check.session.transcript import CheckedModule, CheckedObligation, CheckedTheorem, Transcript
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Place
-from tlaverify.report.diagnostics import render_diagnostic, shown_path
+from tlaverify.report.diagnostics import render_diagnostic
 from tlaverify.report.failures import FAILED, conditional_diagnostic, failure
-from tlaverify.report.transcript import CheckedModule, CheckedObligation, CheckedTheorem, Transcript
-from tlaverify.session.results import rank
 
 
 def to_junit(run: Transcript) -> str:

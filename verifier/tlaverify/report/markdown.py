@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from textwrap import indent
 
+from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.transcript import CheckedModule, CheckedTheorem, Transcript
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.words import plural
-from tlaverify.report.diagnostics import shown_path
 from tlaverify.report.failures import failures
 from tlaverify.report.not_proved import omitted_at
-from tlaverify.report.transcript import CheckedModule, CheckedTheorem, Transcript
 from tlaverify.report.tree import rests_on, should_fold, summary_line
 
 

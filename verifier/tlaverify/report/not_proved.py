@@ -6,12 +6,12 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
-from tlaverify.report.diagnostics import shown_path
+from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.results import rank
+from tlaverify.check.session.suggestions import find_proof
+from tlaverify.check.session.transcript import CheckedModule, CheckedObligation, CheckedTheorem, Transcript
 from tlaverify.report.failures import conditional_diagnostic
-from tlaverify.report.transcript import CheckedModule, CheckedObligation, CheckedTheorem, Transcript
 from tlaverify.report.tree import Line
-from tlaverify.session.results import rank
-from tlaverify.session.suggestions import find_proof
 
 _MAX_LINES: Final = 8
 

@@ -10,12 +10,12 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
+from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.transcript import Transcript
 from tlaverify.kernel.codes import CODES
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
-from tlaverify.report.diagnostics import shown_path
 from tlaverify.report.document import to_json
 from tlaverify.report.failures import failures
-from tlaverify.report.transcript import Transcript
 
 _SCHEMA = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/os/schemas/sarif-schema-2.1.0.json"
 _LEVELS = {"error": "error", "warning": "warning", "note": "note"}

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
+from tlaverify.check.session.files import shown_path
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Kind, Symbol
-from tlaverify.report.diagnostics import shown_path
-from tlaverify.semantics.one_line import declared
-from tlaverify.semantics.printing import Writer, called, declaration
+from tlaverify.language.semantics.one_line import declared
+from tlaverify.language.semantics.printing import Writer, called, declaration
 
 _KEYWORDS = {Kind.CONSTANT: "CONSTANT", Kind.VARIABLE: "VARIABLE"}
 _NEXT_FACT = ",\n       "

@@ -9,8 +9,8 @@ from functools import cache
 from pathlib import Path
 from typing import Any, Final, Literal, Union, get_args, get_origin, get_type_hints
 
+from tlaverify.check.session.transcript import Transcript
 from tlaverify.kernel.sequent import Place
-from tlaverify.report.transcript import Transcript
 
 FORMAT: Final = 6
 """The format's number.  It changes with the fields of a transcript; other formats are not read."""

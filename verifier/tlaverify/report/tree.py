@@ -6,16 +6,17 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
-from tlaverify.audit.dependencies import OpenFact
+from tlaverify.check.audit.dependencies import OpenFact
+from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.results import ModuleRun, Run, StepFigures, Summary, TheoremRun
+from tlaverify.check.session.transcribe import step_title
+from tlaverify.check.session.transcript import CheckedModule
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.words import plural
 from tlaverify.obligations.step_outline import StepOutline
-from tlaverify.report.diagnostics import shown_path
-from tlaverify.report.transcript import CheckedModule
-from tlaverify.session.results import ModuleRun, Run, StepFigures, Summary, TheoremRun
 
 if TYPE_CHECKING:
-    from tlaverify.session.project import SelectedModule
+    from tlaverify.check.session.project import SelectedModule
 
 COLOURS = {
     "proved": "32",
@@ -96,13 +97,6 @@ def _lines(
     yield Line(shown, depth, step_title(step, depth), _figures(own, depth))
     for child in step.children:
         yield from _lines(child, figures, depth + 1, failing_only)
-
-
-def step_title(step: StepOutline, depth: int) -> str:
-    """``THEOREM Invariant`` at depth 0, ``<1>2 CASE`` below."""
-    if not depth:
-        return f"{step.keyword} {step.name}"
-    return step.name if step.keyword in ("", "QED") else f"{step.name} {step.keyword}"
 
 
 def _figures(figures: StepFigures | None, depth: int) -> str:

@@ -14,14 +14,14 @@ from tlaverify.encodings.finite.environment import Env, SymbolicFrame
 from tlaverify.encodings.finite.guesses import Domain, Guess, some_subset
 from tlaverify.encodings.finite.recursive import recursive_function
 from tlaverify.encodings.finite.symbolic import Choice, Symbolic, SymbolicFunction, SymbolicSet, Ternary
-from tlaverify.evaluate import values
-from tlaverify.evaluate.binders import membership_guards
-from tlaverify.evaluate.choose import RESERVED
-from tlaverify.evaluate.library import NATIVE
-from tlaverify.evaluate.recursive_functions import recursive_constructor
-from tlaverify.evaluate.values import ORDER, LazySet, Undefined, Value
 from tlaverify.kernel.rewrite import conjuncts
 from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, is_builtin
+from tlaverify.models.evaluate import values
+from tlaverify.models.evaluate.binders import membership_guards
+from tlaverify.models.evaluate.choose import RESERVED
+from tlaverify.models.evaluate.library import NATIVE
+from tlaverify.models.evaluate.recursive_functions import recursive_constructor
+from tlaverify.models.evaluate.values import ORDER, LazySet, Undefined, Value
 
 if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from tlaverify.evaluate.reach import Reach, within
-from tlaverify.evaluate.show import tabulate
-from tlaverify.evaluate.values import Value
+from tlaverify.models.evaluate.reach import Reach, within
+from tlaverify.models.evaluate.show import tabulate
+from tlaverify.models.evaluate.values import Value
 
 _MAX_SEQUENCE_LENGTH = 2
 _MAX_ELEMENTS = 6_000

@@ -14,10 +14,10 @@ from tlaverify.encodings.finite.symbolic import (
     SymbolicSet,
     Ternary,
 )
-from tlaverify.evaluate import compare
-from tlaverify.evaluate.kinds import all_alike
-from tlaverify.evaluate.show import tabulate
-from tlaverify.evaluate.values import (
+from tlaverify.models.evaluate import compare
+from tlaverify.models.evaluate.kinds import all_alike
+from tlaverify.models.evaluate.show import tabulate
+from tlaverify.models.evaluate.values import (
     ORDER,
     FiniteFunction,
     LazyFunction,
@@ -27,7 +27,7 @@ from tlaverify.evaluate.values import (
     function,
     pairs,
 )
-from tlaverify.evaluate.work import Work
+from tlaverify.models.evaluate.work import Work
 
 _MAX_ELEMENTS = 6_000
 

@@ -11,9 +11,9 @@ from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.environment import Env, SymbolicFrame
 from tlaverify.encodings.finite.sequences import OPERATORS, as_sequence
 from tlaverify.encodings.finite.symbolic import Choice, Space, Symbolic, SymbolicFunction, SymbolicSet
-from tlaverify.evaluate import values
-from tlaverify.evaluate.values import LazySet, Value, function, pairs
 from tlaverify.kernel.term import Term
+from tlaverify.models.evaluate import values
+from tlaverify.models.evaluate.values import LazySet, Value, function, pairs
 
 if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder

@@ -15,18 +15,18 @@ from tlaverify.encodings.finite.formulas import RULES, UNDEFINED
 from tlaverify.encodings.finite.guesses import Guess
 from tlaverify.encodings.finite.spaces import as_space, listed, member_of_space
 from tlaverify.encodings.finite.symbolic import Choice, Space, Symbolic, Ternary
-from tlaverify.evaluate import values
-from tlaverify.evaluate.frames import Frame as ConcreteFrame
-from tlaverify.evaluate.library import NATIVE
-from tlaverify.evaluate.machine import Machine
-from tlaverify.evaluate.rules import STRICT
-from tlaverify.evaluate.show import tabulate
-from tlaverify.evaluate.values import LazySet, Undefined, Value
-from tlaverify.evaluate.work import OutOfFuel, Work
 from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Let, Num, Str, Symbol, Term, is_builtin
+from tlaverify.models.evaluate import values
+from tlaverify.models.evaluate.frames import Frame as ConcreteFrame
+from tlaverify.models.evaluate.library import NATIVE
+from tlaverify.models.evaluate.machine import Machine
+from tlaverify.models.evaluate.rules import STRICT
+from tlaverify.models.evaluate.show import tabulate
+from tlaverify.models.evaluate.values import LazySet, Undefined, Value
+from tlaverify.models.evaluate.work import OutOfFuel, Work
 
 __all__ = ["Grounder", "SymbolicFrame"]
 

@@ -19,9 +19,9 @@ from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.environment import Env, SymbolicFrame
 from tlaverify.encodings.finite.spaces import as_space
 from tlaverify.encodings.finite.symbolic import Symbolic, SymbolicSet
-from tlaverify.evaluate.values import Value
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.term import Bind, Binder, Symbol
+from tlaverify.models.evaluate.values import Value
 
 if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 from tlaverify.encodings.finite.circuit import TRUE, Lit
 from tlaverify.encodings.finite.environment import Env, SymbolicFrame
 from tlaverify.encodings.finite.symbolic import Symbolic, SymbolicFunction
-from tlaverify.evaluate.values import Value
 from tlaverify.kernel.term import Bind
+from tlaverify.models.evaluate.values import Value
 
 if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder

@@ -27,15 +27,15 @@ from tlaverify.encodings.finite.symbolic import (
 )
 from tlaverify.encodings.finite.type_facts import TypeFacts, is_symbol, primed
 from tlaverify.encodings.finite.unconstrained import PrimedMentions, actions_of, any_similar_value
-from tlaverify.evaluate import values
-from tlaverify.evaluate.lazy import FunctionSet, Powerset, Product, RecordSet, Sequences
-from tlaverify.evaluate.steps import StepFunction, is_unbounded
-from tlaverify.evaluate.values import ORDER, LazySet, Model, Value, function
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Kind, Str, Symbol, Term, is_builtin
+from tlaverify.models.evaluate import values
+from tlaverify.models.evaluate.lazy import FunctionSet, Powerset, Product, RecordSet, Sequences
+from tlaverify.models.evaluate.steps import StepFunction, is_unbounded
+from tlaverify.models.evaluate.values import ORDER, LazySet, Model, Value, function
 
 _DEFAULT_SEQUENCE_LENGTH: Final = 2
 """Default maximum length of sequences whose elements cannot be enumerated."""

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, Final
 
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Lit
 from tlaverify.encodings.finite.symbolic import Choice, Symbolic, SymbolicFunction
-from tlaverify.evaluate.values import FiniteFunction, Value, pairs
 from tlaverify.kernel.dataclass import dataclass
+from tlaverify.models.evaluate.values import FiniteFunction, Value, pairs
 
 if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder

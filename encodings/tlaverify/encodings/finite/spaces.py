@@ -16,9 +16,9 @@ from tlaverify.encodings.finite.symbolic import (
     SymbolicSet,
     Ternary,
 )
-from tlaverify.evaluate.lazy import FunctionSet, Powerset, Product, RecordSet, Sequences
-from tlaverify.evaluate.parts import Cup
-from tlaverify.evaluate.values import Value, function
+from tlaverify.models.evaluate.lazy import FunctionSet, Powerset, Product, RecordSet, Sequences
+from tlaverify.models.evaluate.parts import Cup
+from tlaverify.models.evaluate.values import Value, function
 
 if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder

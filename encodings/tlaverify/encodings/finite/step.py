@@ -9,9 +9,9 @@ from tlaverify.encodings.finite.circuit import Lit
 from tlaverify.encodings.finite.scope import SearchBounds, Unknowns
 from tlaverify.encodings.finite.shared import SharingGrounder
 from tlaverify.encodings.finite.symbolic import Ternary
-from tlaverify.evaluate.values import Value
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Symbol, Term, builtin
+from tlaverify.models.evaluate.values import Value
 
 
 class StatePair(Unknowns):

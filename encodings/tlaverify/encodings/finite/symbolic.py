@@ -12,9 +12,9 @@ from __future__ import annotations
 from dataclasses import field
 
 from tlaverify.encodings.finite.circuit import TRUE, Lit
-from tlaverify.evaluate.steps import nearest
-from tlaverify.evaluate.values import Value
 from tlaverify.kernel.dataclass import dataclass
+from tlaverify.models.evaluate.steps import nearest
+from tlaverify.models.evaluate.values import Value
 
 
 @dataclass(eq=False, slots=True)

@@ -16,7 +16,6 @@ from typing import TYPE_CHECKING, Final
 from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.symbolic import Symbolic, SymbolicFunction, SymbolicSet
 from tlaverify.encodings.finite.type_facts import TypeFacts
-from tlaverify.evaluate.values import FALSE, TRUE, Boolean, Model, Value
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import expand_call, subterms
 from tlaverify.kernel.sequent import Definition
@@ -34,6 +33,7 @@ from tlaverify.kernel.term import (
     is_builtin,
     is_builtin_of,
 )
+from tlaverify.models.evaluate.values import FALSE, TRUE, Boolean, Model, Value
 
 if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder

@@ -8,7 +8,7 @@ from typing import Any
 from stub_encoder import decide, encode  # type: ignore[import-not-found]
 
 from tlaverify.kernel.verdict import Outcome
-from tlaverify.schedule.result import Attempt
+from tlaverify.solvers.schedule.result import Attempt
 
 __all__ = ["decide", "encode"]
 

@@ -13,14 +13,14 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
-from tlaverify.evaluate.evaluate import truth
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Hypothesis, Obligation
 from tlaverify.kernel.term import Kind, Symbol, Term
+from tlaverify.language.semantics.printing import called
+from tlaverify.models.evaluate.evaluate import truth
 from tlaverify.obligations.replace import terms_of
-from tlaverify.schedule.options import Options
-from tlaverify.semantics.printing import called
+from tlaverify.solvers.schedule.options import Options
 
 Prover = Callable[[Sequence[Obligation]], Sequence[bool]]
 """Whether each obligation is proved, in the order given."""

@@ -16,10 +16,10 @@ from collections.abc import Set as AbstractSet
 from dataclasses import dataclass, replace
 
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.language.semantics.program import ModuleInfo, NestedUnit, Program, TheoremUnit, Unit
+from tlaverify.language.syntax import ast
 from tlaverify.obligations.generate import generate
 from tlaverify.obligations.outline import step_names
-from tlaverify.semantics.program import ModuleInfo, NestedUnit, Program, TheoremUnit, Unit
-from tlaverify.syntax import ast
 
 Prover = Callable[[Sequence[Obligation]], Sequence[bool]]
 """Whether each obligation is proved, in the order given."""

@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterable, Sequence
 
 from tlaverify.explain.citations.needed import NeededCitations
-from tlaverify.syntax import ast
-from tlaverify.syntax.source import Source
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.source import Source
 
 _COMMENT = re.compile(r"\(\*|\*\)|\\\*[^\n]*")
 _WORD = re.compile(r"DEFS?\b")

@@ -16,9 +16,9 @@ from tlaverify.kernel.rewrite import replace_terms, subterms
 from tlaverify.kernel.sequent import Hypothesis, New, Obligation, Sequent
 from tlaverify.kernel.term import Apply, Level, Term, builtin, conjunction, is_builtin
 from tlaverify.kernel.work import OutOfWork
+from tlaverify.language.semantics.printing import show
 from tlaverify.obligations.replace import terms_of
 from tlaverify.obligations.temporal.leaf import is_temporal_tautology
-from tlaverify.semantics.printing import show
 
 
 @dataclass(frozen=True, slots=True)

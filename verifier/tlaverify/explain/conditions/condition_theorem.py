@@ -28,8 +28,8 @@ from tlaverify.kernel.term import (
     negation,
     ref,
 )
+from tlaverify.language.semantics.printing import Writer
 from tlaverify.obligations.replace import terms_of
-from tlaverify.semantics.printing import Writer
 
 
 @dataclass(frozen=True, slots=True)

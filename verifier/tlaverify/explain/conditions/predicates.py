@@ -12,16 +12,6 @@ from collections.abc import Iterator, Sequence
 from itertools import chain, combinations, islice, product
 from typing import Final
 
-from tlaverify.evaluate.values import (
-    Boolean,
-    FiniteFunction,
-    Function,
-    LazySet,
-    Model,
-    Undefined,
-    Value,
-    pairs,
-)
 from tlaverify.explain.conditions.samples import CaseSample
 from tlaverify.explain.counterexample.focus import FailingCase
 from tlaverify.explain.counterexample.names import reached_in
@@ -41,6 +31,16 @@ from tlaverify.kernel.term import (
     is_builtin,
     is_builtin_of,
     ref,
+)
+from tlaverify.models.evaluate.values import (
+    Boolean,
+    FiniteFunction,
+    Function,
+    LazySet,
+    Model,
+    Undefined,
+    Value,
+    pairs,
 )
 
 _MAX_TERMS: Final = 28

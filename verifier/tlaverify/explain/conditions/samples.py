@@ -9,12 +9,12 @@ from typing import Final
 from tlaverify.encodings.finite.circuit import FALSE, Lit
 from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.scope import Candidate, SearchBounds, Unknowns, formula_of
-from tlaverify.evaluate.evaluate import Interpretation, evaluate, truth
-from tlaverify.evaluate.values import Undefined, Value
 from tlaverify.explain.counterexample.finite_search import interpretation_of, statements
 from tlaverify.explain.counterexample.focus import FailingCase
 from tlaverify.explain.counterexample.solve import Solver
 from tlaverify.kernel.term import Term, builtin, ref
+from tlaverify.models.evaluate.evaluate import Interpretation, evaluate, truth
+from tlaverify.models.evaluate.values import Undefined, Value
 from tlaverify.solvers.incremental import Open
 
 _MAX_TRIES: Final = 6

@@ -3,26 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from typing import Final
 
-from tlaverify.evaluate.frames import Env, Frame
-from tlaverify.evaluate.machine import Machine
-from tlaverify.evaluate.values import Undefined, Value
 from tlaverify.explain.counterexample.blame import rows
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Term, is_builtin
+from tlaverify.models.evaluate.action_taken import ActionTaken
+from tlaverify.models.evaluate.frames import Env, Frame
+from tlaverify.models.evaluate.machine import Machine
+from tlaverify.models.evaluate.values import Undefined, Value
 
 STUTTERING: Final = "a stuttering step"
-
-
-@dataclass(frozen=True, slots=True)
-class ActionTaken:
-    """An action with its arguments, such as ``Phase2b(a2)``, and its existential witnesses."""
-
-    name: str
-    arguments: tuple[Value | None, ...] = ()
-    witnesses: tuple[tuple[str, Value], ...] = ()
 
 
 def action_taken(machine: Machine, facts: Sequence[Term], frame: Frame) -> ActionTaken | None:

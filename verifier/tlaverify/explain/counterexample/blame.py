@@ -7,14 +7,14 @@ from dataclasses import dataclass, replace
 from itertools import chain, islice, product
 from typing import Final
 
-from tlaverify.evaluate import compare
-from tlaverify.evaluate.frames import Env, Frame, Thunk
-from tlaverify.evaluate.machine import Machine
-from tlaverify.evaluate.values import Boolean, LazySet, Undefined, Value
-from tlaverify.evaluate.work import Work
 from tlaverify.explain.counterexample.misfit import why_not_member
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Term, is_builtin, is_builtin_of
+from tlaverify.models.evaluate import compare
+from tlaverify.models.evaluate.frames import Env, Frame, Thunk
+from tlaverify.models.evaluate.machine import Machine
+from tlaverify.models.evaluate.values import Boolean, LazySet, Undefined, Value
+from tlaverify.models.evaluate.work import Work
 
 _MAX_DEPTH: Final = 40
 _MAX_PARTS: Final = 6

@@ -13,8 +13,6 @@ from tlaverify.encodings.finite.combine import TooLarge
 from tlaverify.encodings.finite.scope import Candidate, SearchBounds, Unknowns, formula_of
 from tlaverify.encodings.finite.type_facts import TypeFacts
 from tlaverify.encodings.finite.unconstrained import PrimedMentions, actions_of
-from tlaverify.evaluate.evaluate import OUT_OF_STEPS, Interpretation, truth
-from tlaverify.evaluate.values import Undefined, Value, to_text
 from tlaverify.explain.counterexample.models import scopes_of_models
 from tlaverify.explain.counterexample.skolemise import SkolemisedGoal, skolemise_goal
 from tlaverify.explain.counterexample.solve import Solver
@@ -23,6 +21,8 @@ from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import New, Obligation, Sequent
 from tlaverify.kernel.term import Bind, Binder, Kind, Level, Num, Symbol, Term
 from tlaverify.kernel.work import OutOfWork, at_most
+from tlaverify.models.evaluate.evaluate import OUT_OF_STEPS, Interpretation, truth
+from tlaverify.models.evaluate.values import Undefined, Value, to_text
 from tlaverify.obligations.formula import close, matrix
 from tlaverify.obligations.replace import symbols_of
 from tlaverify.solvers.incremental import LocalContext, Open

@@ -13,7 +13,6 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from tlaverify.evaluate.values import Value
 from tlaverify.explain.counterexample.blame import rows
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of
 from tlaverify.explain.counterexample.machine import machine_of
@@ -36,6 +35,7 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
+from tlaverify.models.evaluate.values import Value
 
 
 @dataclass(frozen=True, slots=True)

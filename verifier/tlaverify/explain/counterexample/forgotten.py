@@ -12,11 +12,11 @@ from dataclasses import dataclass, replace
 
 from tlaverify.encodings.finite.type_facts import TypeFacts
 from tlaverify.encodings.finite.unconstrained import PrimedMentions, actions_of
-from tlaverify.evaluate.evaluate import truth
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of, statements
 from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Kind, Level, Symbol, Term
+from tlaverify.models.evaluate.evaluate import truth
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from tlaverify.evaluate.evaluate import Interpretation, candidate_values
-from tlaverify.evaluate.frames import Frame
-from tlaverify.evaluate.machine import Machine
-from tlaverify.evaluate.work import Work
+from tlaverify.models.evaluate.evaluate import Interpretation, candidate_values
+from tlaverify.models.evaluate.frames import Frame
+from tlaverify.models.evaluate.machine import Machine
+from tlaverify.models.evaluate.work import Work
 
 
 def machine_of(meaning: Interpretation) -> tuple[Machine, Frame]:

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from tlaverify.evaluate import compare
-from tlaverify.evaluate.lazy import FunctionSet, Powerset, RecordSet, Sequences
-from tlaverify.evaluate.parts import Cup
-from tlaverify.evaluate.show import show_value
-from tlaverify.evaluate.values import FiniteFunction, Undefined, Value, domain, pairs
-from tlaverify.evaluate.work import Work
+from tlaverify.models.evaluate import compare
+from tlaverify.models.evaluate.lazy import FunctionSet, Powerset, RecordSet, Sequences
+from tlaverify.models.evaluate.parts import Cup
+from tlaverify.models.evaluate.show import show_value
+from tlaverify.models.evaluate.values import FiniteFunction, Undefined, Value, domain, pairs
+from tlaverify.models.evaluate.work import Work
 
 
 def why_not_member(value: Value, within: Value, work: Work, inside: bool = False) -> tuple[Value | None, str]:

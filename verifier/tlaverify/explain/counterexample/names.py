@@ -6,16 +6,16 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 
-from tlaverify.evaluate.evaluate import truth
-from tlaverify.evaluate.frames import Frame
-from tlaverify.evaluate.machine import Machine
-from tlaverify.evaluate.show import tabulate
-from tlaverify.evaluate.values import ORDER, FiniteFunction, Model, Value, function, pairs
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of
 from tlaverify.kernel.mentions import reached
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Obligation, Sequent
 from tlaverify.kernel.term import Apply, Bind, Binder, Lambda, Let, Str, Symbol, Term, is_builtin_of
+from tlaverify.models.evaluate.evaluate import truth
+from tlaverify.models.evaluate.frames import Frame
+from tlaverify.models.evaluate.machine import Machine
+from tlaverify.models.evaluate.show import tabulate
+from tlaverify.models.evaluate.values import ORDER, FiniteFunction, Model, Value, function, pairs
 
 _NUMBERED = re.compile(r"(.*?)(\d+)\Z")
 

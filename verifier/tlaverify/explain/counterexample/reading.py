@@ -5,9 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from tlaverify.evaluate.values import Value, to_text
-from tlaverify.evaluate.work import OutOfFuel
-from tlaverify.explain.counterexample.action import ActionTaken, action_taken
+from tlaverify.explain.counterexample.action import action_taken
 from tlaverify.explain.counterexample.blame import Blame, why_false
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of
 from tlaverify.explain.counterexample.focus import focus
@@ -20,7 +18,10 @@ from tlaverify.kernel.mentions import mentions_next
 from tlaverify.kernel.rewrite import conjuncts, replace_terms
 from tlaverify.kernel.sequent import Naming, Obligation
 from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, is_builtin, ref
-from tlaverify.semantics.printing import show
+from tlaverify.language.semantics.printing import show
+from tlaverify.models.evaluate.action_taken import ActionTaken
+from tlaverify.models.evaluate.values import Value, to_text
+from tlaverify.models.evaluate.work import OutOfFuel
 
 Values = tuple[tuple[str, Value], ...]
 

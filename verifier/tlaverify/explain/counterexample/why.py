@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from tlaverify.evaluate.values import Value
 from tlaverify.explain.counterexample.blame import Blame
 from tlaverify.explain.layout import Layout, enumerated, wrapped, wrapped_formula
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Term, builtin, is_builtin
+from tlaverify.models.evaluate.values import Value
 
 _MAX_LINES: Final = 4
 _MAX_PART_CHARS: Final = 60

@@ -8,7 +8,7 @@ from tlaverify.explain.conditions.condition import Condition
 from tlaverify.explain.conditions.condition_theorem import theorem_text
 from tlaverify.explain.layout import wrapped, wrapped_formula
 from tlaverify.kernel.term import Apply, Term, is_builtin
-from tlaverify.semantics.printing import ONE_LINE, Writer
+from tlaverify.language.semantics.printing import ONE_LINE, Writer
 
 _MAX_GOAL_CHARS: Final = 40
 

@@ -8,12 +8,12 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
-from tlaverify.evaluate.show import tabulate
-from tlaverify.evaluate.values import ORDER, Boolean, Function, Model, Value, to_text
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.explain.counterexample.reading import Reading, read_counterexample
 from tlaverify.explain.render.text import headline
 from tlaverify.kernel.sequent import Obligation
+from tlaverify.models.evaluate.show import tabulate
+from tlaverify.models.evaluate.values import ORDER, Boolean, Function, Model, Value, to_text
 
 _RESERVED: Final = frozenset({"tag", "value"})
 

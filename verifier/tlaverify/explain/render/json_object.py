@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from tlaverify.explain.counterexample.action import ActionTaken
 from tlaverify.explain.counterexample.blame import Blame
 from tlaverify.explain.counterexample.reading import Reading, Values
 from tlaverify.explain.render.itf import reading_itf
 from tlaverify.explain.render.text import headline
-from tlaverify.semantics.printing import ONE_LINE
+from tlaverify.language.semantics.printing import ONE_LINE
+from tlaverify.models.evaluate.action_taken import ActionTaken
 
 
 def counterexample_object(reading: Reading) -> dict[str, Any]:

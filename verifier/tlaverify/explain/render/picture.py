@@ -11,8 +11,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from tlaverify.evaluate.values import ORDER, FiniteFunction, Value, domain, pairs, to_text
-from tlaverify.explain.counterexample.action import ActionTaken
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.text import action_text
 from tlaverify.explain.render.trace_text import (
@@ -23,10 +21,12 @@ from tlaverify.explain.render.trace_text import (
     path_lines,
     trace_headline,
 )
-from tlaverify.explain.traces.trace import Trace
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.semantics.printing import show
-from tlaverify.systems.unfold import unfold_head
+from tlaverify.language.semantics.printing import show
+from tlaverify.models.evaluate.action_taken import ActionTaken
+from tlaverify.models.evaluate.values import ORDER, FiniteFunction, Value, domain, pairs, to_text
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.models.traces.trace import Trace
 
 Values = Mapping[str, Value]
 

@@ -6,14 +6,15 @@ import textwrap
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from tlaverify.evaluate.values import ORDER, FiniteFunction, Function, Value, domain, pairs, to_text
 from tlaverify.explain.citations.missing import unused_assumptions_message
-from tlaverify.explain.counterexample.action import STUTTERING, ActionTaken
+from tlaverify.explain.counterexample.action import STUTTERING
 from tlaverify.explain.counterexample.forgotten import UnconstrainedVariables
 from tlaverify.explain.counterexample.reading import Reading, Values
 from tlaverify.explain.counterexample.why import why_lines
 from tlaverify.explain.layout import Layout, enumerated, wrapped
 from tlaverify.kernel.term import Apply, Kind
+from tlaverify.models.evaluate.action_taken import ActionTaken
+from tlaverify.models.evaluate.values import ORDER, FiniteFunction, Function, Value, domain, pairs, to_text
 
 WIDTH: Final = 80
 _MAX_NAME_CHARS: Final = 40

@@ -13,9 +13,6 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
-from tlaverify.evaluate.frames import Frame
-from tlaverify.evaluate.machine import Machine
-from tlaverify.evaluate.values import ORDER, FiniteFunction, Model, Undefined, Value, pairs, to_text
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of, statements
 from tlaverify.explain.counterexample.focus import focus
 from tlaverify.explain.counterexample.machine import machine_of
@@ -44,7 +41,10 @@ from tlaverify.kernel.term import (
     is_builtin_of,
     ref,
 )
-from tlaverify.semantics.printing import show
+from tlaverify.language.semantics.printing import show
+from tlaverify.models.evaluate.frames import Frame
+from tlaverify.models.evaluate.machine import Machine
+from tlaverify.models.evaluate.values import ORDER, FiniteFunction, Model, Undefined, Value, pairs, to_text
 
 _STANDARD: Final = frozenset({"Naturals", "Integers", "Sequences", "FiniteSets", "TLC"})
 _RESERVED: Final = frozenset(

@@ -6,17 +6,17 @@ import textwrap
 from collections.abc import Mapping
 from typing import Any
 
-from tlaverify.evaluate.values import Value
 from tlaverify.explain.counterexample.names import fields_in, renamed
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.itf import itf_states
 from tlaverify.explain.render.text import WIDTH, action_text, changes, section
-from tlaverify.explain.traces.trace import Trace, chosen_values
 from tlaverify.kernel.term import Symbol
 from tlaverify.kernel.words import plural
-from tlaverify.semantics.load import library_modules
-from tlaverify.semantics.naming import NamesAt
-from tlaverify.semantics.printing import ONE_LINE, show
+from tlaverify.language.semantics.load import library_modules
+from tlaverify.language.semantics.naming import NamesAt
+from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.models.evaluate.values import Value
+from tlaverify.models.traces.trace import Trace, chosen_values
 
 
 def trace_headline(trace: Trace) -> str:

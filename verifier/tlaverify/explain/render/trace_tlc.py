@@ -9,16 +9,16 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
-from tlaverify.evaluate.values import Model, Value
 from tlaverify.explain.counterexample.names import renamed
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.tlc import TlcModule, atoms_of
 from tlaverify.explain.render.tlc_names import TlcNames
-from tlaverify.explain.traces.trace import Trace, chosen_values
 from tlaverify.kernel.term import Level, Symbol
-from tlaverify.semantics.levels import level_of
-from tlaverify.semantics.naming import NamesAt
-from tlaverify.semantics.printing import ONE_LINE, Writer
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.naming import NamesAt
+from tlaverify.language.semantics.printing import ONE_LINE, Writer
+from tlaverify.models.evaluate.values import Model, Value
+from tlaverify.models.traces.trace import Trace, chosen_values
 
 _WIDTH: Final = 78
 _NUMBER_MARGIN: Final = 3

@@ -24,10 +24,10 @@ from tlaverify.kernel.binders import map_body
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Hypothesis, New, Obligation, Place, Sequent
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, builtin, is_builtin
+from tlaverify.language.semantics.program import TheoremUnit
+from tlaverify.language.syntax import ast
 from tlaverify.obligations.outline import step_names
-from tlaverify.schedule.options import Options
-from tlaverify.semantics.program import TheoremUnit
-from tlaverify.syntax import ast
+from tlaverify.solvers.schedule.options import Options
 
 CONTRADICTION_OPTIONS: Final = Options(portfolio="probe", budget=0.5)
 """The options for the search for a contradiction."""

@@ -11,18 +11,18 @@ from itertools import islice
 from random import Random
 from typing import Final
 
-from tlaverify.evaluate.show import show_value
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.mentions import mentions_next, symbols_in
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import builtin, is_builtin
-from tlaverify.states.constants import small_instances
-from tlaverify.states.explore import State
-from tlaverify.states.instance import Instance
-from tlaverify.states.problems import NotExplored
-from tlaverify.states.walks import random_walk
-from tlaverify.systems.system import Action, TransitionSystem
-from tlaverify.systems.unfold import all_conjuncts
+from tlaverify.models.evaluate.show import show_value
+from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.explore import State
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.states.walks import random_walk
+from tlaverify.models.systems.system import Action, TransitionSystem
+from tlaverify.models.systems.unfold import all_conjuncts
 
 IDLE: Final = "idle-action"
 

@@ -10,11 +10,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
+from tlaverify.check.session.transcript import Transcript
 from tlaverify.explain.render.picture import Message, Picture, Row
 from tlaverify.report.html.frame import footer, resource, whole_page
 from tlaverify.report.html.markup import Html, tag
 from tlaverify.report.html.words import badge
-from tlaverify.report.transcript import Transcript
 
 _CHAR_WIDTH_PX: Final = 7.85
 """The width of a letter in pixels."""

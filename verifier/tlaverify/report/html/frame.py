@@ -6,8 +6,8 @@ import base64
 import hashlib
 from importlib import resources
 
+from tlaverify.check.session.transcript import Transcript
 from tlaverify.report.html.markup import Html, tag
-from tlaverify.report.transcript import Transcript
 
 
 def whole_page(title: str, *body: Html, script: Html | None = None) -> str:

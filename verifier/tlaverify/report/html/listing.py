@@ -6,10 +6,10 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Final
 
+from tlaverify.check.session.transcript import CheckedModule, CheckedStep
+from tlaverify.language.syntax.operators import RESERVED
 from tlaverify.report.html.markup import Html, join, tag
 from tlaverify.report.html.words import sign
-from tlaverify.report.transcript import CheckedModule, CheckedStep
-from tlaverify.syntax.operators import RESERVED
 
 _TOKEN: Final = re.compile(
     r'(?P<string>"(?:[^"\\\n]|\\[^\n])*")|(?P<comment>\\\*[^\n]*)|(?P<block>\(\*)'

@@ -4,9 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
+from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.results import VERDICTS, rank
+from tlaverify.check.session.transcript import CheckedModule, CheckedObligation, Transcript
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.words import plural
-from tlaverify.report.diagnostics import Lines, render_diagnostic, shown_path
+from tlaverify.report.diagnostics import Lines, render_diagnostic
 from tlaverify.report.failures import FAILED, conditional_diagnostic
 from tlaverify.report.html.frame import footer, resource, whole_page
 from tlaverify.report.html.listing import listing
@@ -17,9 +20,7 @@ from tlaverify.report.html.tree import anchors_of, proof_tree
 from tlaverify.report.html.words import badge, duration
 from tlaverify.report.not_proved import omitted_at
 from tlaverify.report.proof_graph import LemmaDiagram
-from tlaverify.report.transcript import CheckedModule, CheckedObligation, Transcript
 from tlaverify.report.tree import summary_line
-from tlaverify.session.results import VERDICTS, rank
 
 
 def to_html(

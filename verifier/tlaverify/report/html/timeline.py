@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
+from tlaverify.check.session.transcript import CheckedObligation, Transcript
 from tlaverify.kernel.words import plural
 from tlaverify.report.html.markup import Html, tag
 from tlaverify.report.html.words import badge, duration
-from tlaverify.report.transcript import CheckedObligation, Transcript
 
 SLOWEST = 10
 

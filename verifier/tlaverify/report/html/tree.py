@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 
+from tlaverify.check.session.transcript import CheckedModule, CheckedObligation, CheckedStep, CheckedTheorem
 from tlaverify.kernel.words import plural
 from tlaverify.report.html.markup import Html, tag
 from tlaverify.report.html.words import badge, duration
-from tlaverify.report.transcript import CheckedModule, CheckedObligation, CheckedStep, CheckedTheorem
 from tlaverify.report.tree import rests_on
 
 

@@ -1,0 +1,96 @@
+"""The document of ``verify explain``."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from tlaverify.api.documents.project import goals, unfinished
+from tlaverify.api.explaining import ExplainResult
+from tlaverify.check.session.exits import Exit, exit_for
+from tlaverify.check.session.explanation import Explanation
+from tlaverify.check.session.suggestions import find_proof
+from tlaverify.check.session.transcribe import checked
+from tlaverify.explain.render.condition_text import condition_object
+from tlaverify.explain.render.json_object import counterexample_object
+from tlaverify.explain.render.text import WIDTH
+from tlaverify.kernel.verdict import Error, Omitted, Proved, word
+from tlaverify.report.document import Document, next_steps
+from tlaverify.report.explanations import advice_lines, found_lines
+from tlaverify.report.json_report import open_step_object
+
+
+def explain_exit(found: ExplainResult) -> Exit:
+    verdicts = [r.verdict for r in found.results]
+    return exit_for(
+        found.project,
+        interrupted=found.interrupted,
+        failed=bool(found.explanations or found.contradictory or found.vacuous)
+        or any(isinstance(v, Error) for v in verdicts),
+        incomplete=bool(found.conditions) or any(isinstance(v, Omitted) for v in verdicts),
+        nothing=not verdicts,
+    )
+
+
+def explain_document(found: ExplainResult) -> Document:
+    project = found.project
+    settled = {r.id for r in found.results if isinstance(r.verdict, Proved | Omitted | Error)}
+    answered = settled | {e.obligation.id for e in found.explanations}
+    results, goal = {r.id: r for r in found.results if r.id in answered}, goals(project.modules)
+    selected = ((t.outline, o) for m in project.modules for t in m.theorems for o in t.obligations)
+    body = {
+        "verdicts": {name: word(result.verdict) for name, result in results.items()},
+        "open_steps": [
+            open_step_object(checked(outline, results[o.id], goal), o)
+            for outline, o in selected
+            if o.id in results and not results[o.id].proved
+        ],
+        "explanations": [_object(e) for e in found.explanations],
+        "contradictory": list(found.contradictory),
+    }
+    left = [o.id for o in project.obligations if o.id not in answered]
+    if found.interrupted and not left:  # their contexts and the theorems that they cite come last
+        left = [t.outline.id for m in project.modules for t in m.theorems]
+    errors = ((r.id, r.verdict.reason) for r in found.results if isinstance(r.verdict, Error))
+    return Document(
+        schema="explain",
+        exit=explain_exit(found),
+        body=body,
+        diagnostics=(*project.diagnostics, *found.conditions),
+        next=next_steps(_hints(found)),
+        not_checked=(*unfinished(project, left), *errors),
+    )
+
+
+def _hints(found: ExplainResult) -> Iterator[str]:
+    for one in found.explanations:
+        hints = [line for line in advice_lines(one, WIDTH) if line.startswith("hint: ")]
+        if hints:
+            yield from (f"{one.obligation.step}: {hint.removeprefix('hint: ')}" for hint in hints)
+        elif one.claim is not None and one.claim.search.trace is not None:
+            yield f"{one.claim.claim.theorem.id} is false in a reachable state: fix the specification"
+        elif one.reading is not None:
+            yield f"{one.obligation.step} has a counterexample: add a fact or a conjunct that excludes it"
+    yield from (f"{name}: remove the contradiction among its facts" for name in found.contradictory)
+    yield from (hint for condition in found.conditions for hint in condition.hints)
+    yield from (find_proof(r.step) for r in found.results if isinstance(r.verdict, Omitted))
+
+
+def _object(e: Explanation) -> dict[str, Any]:
+    return {
+        "id": e.obligation.id,
+        "step": e.obligation.step,
+        "verdict": "refuted" if e.counterexample is not None else "unknown",
+        "counterexample": e.reading and counterexample_object(e.reading),
+        "condition": e.condition and condition_object(e.condition),
+        "claim": e.claim and e.claim.as_object(),
+        "parts": [{"holds": p.holds, "open": p.open, "uncited": p.uncited} for p in e.result.parts],
+        "missing": None
+        if e.missing is None
+        else {
+            "facts": list(e.missing.facts),
+            "definitions": list(e.missing.definitions),
+            "unproved": dict(e.missing.unproved),
+        },
+        "text": "\n".join([*found_lines(e, WIDTH), *advice_lines(e, WIDTH)]),
+    }

@@ -1,0 +1,121 @@
+"""The documents of ``verify infer``: one for a model, and one for several models."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import pairwise
+from typing import Final
+
+from tlaverify.api.documents.models import configured_checks
+from tlaverify.api.inferring import InferResult
+from tlaverify.check.session.exits import Exit, first_of, refusal_exit
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.models.modelcheck.results import CheckKind, Status
+from tlaverify.report.answers.answer_text import attempt_lines
+from tlaverify.report.answers.table import summary
+from tlaverify.report.document import INTERRUPTED, Document, Suggestion, unanswered
+from tlaverify.search.answers.answer import Conclusion, InferReport
+from tlaverify.search.answers.subject import Question
+
+_EXITS: Final = {
+    Conclusion.HOLDS: Exit.PROVED,
+    Conclusion.OPEN: Exit.INCOMPLETE,
+    Conclusion.VIOLATED: Exit.FAILED,
+    Conclusion.CONTRADICTORY: Exit.INTERNAL,
+    Conclusion.INTERRUPTED: Exit.INTERRUPTED,
+}
+_ONE_LINE: Final = 10_000
+
+
+def infer_exit(result: InferResult) -> Exit:
+    return refusal_exit(result.diagnostics) if result.report is None else _EXITS[result.report.conclusion]
+
+
+def infer_document(result: InferResult, written: str | None = None) -> Document:
+    """The answers about one model.  ``written`` is the file that has got the proofs."""
+    report = result.report
+    if report is None:
+        return unanswered_model(result.question, infer_exit(result), result.diagnostics)
+    from tlaverify.report.answers.json_object import report_object
+
+    body = {**report_object(report), "written": written, "models": []}
+    steps = tuple(_next(report, written is not None))
+    return Document(
+        schema="infer",
+        exit=infer_exit(result),
+        body=body,
+        diagnostics=report.warnings,
+        next=steps,
+        not_checked=tuple(_not_checked(report)),
+    )
+
+
+def unanswered_model(question: Question, code: Exit, diagnostics: Sequence[Diagnostic]) -> Document:
+    """The document of a model that was not read.  It lists the checks that its configuration names."""
+    file = question.configuration
+    names = question.properties or configured_checks(question.file, file, "properties")
+    document = unanswered("infer", code, diagnostics, names)
+    place = {"file": str(question.file), "configuration": file and str(file)}
+    return replace(document, body={**document.body, **place})
+
+
+def models_document(models: Sequence[Document]) -> Document:
+    """The answers about several models.  An unanswered check has the id ``CONFIGURATION:CHECK``."""
+    left = (
+        (f"{m.body['configuration'] or m.body['file']}:{name}", why)
+        for m in models
+        for name, why in m.not_checked
+    )
+    return Document(
+        schema="infer",
+        exit=first_of(m.exit for m in models) if models else Exit.NOTHING,
+        body={"checks": [], "models": [m.as_object() for m in models]},
+        diagnostics=(),
+        next=tuple(step for m in models for step in m.next),
+        not_checked=tuple(left),
+    )
+
+
+def infer_command(question: Question, name: str = "") -> str:
+    """The command line that repeats the question, for the property ``name`` if it was one of several."""
+    names = (name,) if name and len(question.properties) != 1 else question.properties
+    given = (
+        *(("property", n) for n in names),
+        ("spec", question.specification),
+        ("types", question.typing),
+        ("config", question.configuration),
+        *(("assume", f) for f in question.assumed),
+        *(("hint", f) for f in question.hints),
+    )
+    words = (word for flag, value in given if value for word in (f"--{flag}", str(value)))
+    return shlex.join(["verify", "infer", str(question.file), *words])
+
+
+def _not_checked(report: InferReport) -> Iterator[tuple[str, str]]:
+    """The checks without an answer.  After an interruption, these include the properties without a proof."""
+    for answer in report.answers:
+        undecided = not answer.holds and answer.status is not Status.VIOLATED
+        if answer.selected and undecided and report.interrupted:
+            yield answer.check.name, INTERRUPTED
+        elif answer.selected and answer.status is Status.NOT_CHECKED:
+            yield answer.check.name, answer.finding.reason or "no proof was found"
+
+
+def _next(report: InferReport, written: bool) -> Iterator[Suggestion]:
+    """The violations, the commands that the text output suggests, and the command that saves the proofs."""
+    answers = [a for a in report.answers if a.selected]
+    for answer in answers:
+        name, command = answer.check.name, infer_command(report.question, answer.check.name)
+        if answer.status is Status.VIOLATED:
+            yield Suggestion(f"{name} is violated: read its trace, and fix the specification or the property")
+        if answer.attempt and answer.check.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY):
+            for why, line in pairwise(attempt_lines(answer, command, _ONE_LINE)):
+                if line.startswith(f"  {command} "):
+                    yield Suggestion(f"{name}: {why.strip(' :').removeprefix('hint: ')}", line.strip())
+        if not answer.holds and answer.status is not Status.VIOLATED and not report.interrupted:
+            yield Suggestion(f"settle {name}, which is open: {summary(answer)}")
+    if not written and any(a.status is Status.PROVED and a.attempt for a in answers):
+        command = f"{infer_command(report.question)} --write"
+        yield Suggestion(f"{command} saves the proofs", command)

@@ -1,0 +1,68 @@
+"""The document of ``verify prove``."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterator
+from typing import Any, Final
+
+from tlaverify.api.documents.project import unread
+from tlaverify.api.proving import FoundProof, ProveResult
+from tlaverify.check.session.exits import Exit, exit_for
+from tlaverify.report.document import INTERRUPTED, Document, Suggestion
+from tlaverify.report.sequent import sequent_formula
+
+_WIDTH: Final = 100
+
+
+def prove_exit(result: ProveResult) -> Exit:
+    return exit_for(
+        result.project,
+        interrupted=result.interrupted,
+        failed=not all(proof.confirmed for proof in result.proofs),
+        incomplete=not all(proof.proved for proof in result.proofs),
+        nothing=not result.proofs,
+    )
+
+
+def prove_document(result: ProveResult) -> Document:
+    why = INTERRUPTED if result.interrupted else "an error has ended the search"
+    return Document(
+        schema="prove",
+        exit=prove_exit(result),
+        body={"proofs": [_object(proof) for proof in result.proofs]},
+        diagnostics=(*result.diagnostics, *(d for proof in result.proofs for d in proof.diagnostics)),
+        next=tuple(step for proof in result.proofs for step in _next(proof)),
+        not_checked=(*unread(result.project), *((step, why) for step in result.unsought)),
+    )
+
+
+def _next(proof: FoundProof) -> Iterator[Suggestion]:
+    if proof.confirmed and not proof.written and not proof.not_written:
+        command = shlex.join(["verify", "prove", proof.step, "--write"])
+        yield Suggestion(f"{command} inserts the proof", command)
+    yield from (Suggestion(f"prove {name}, which is {state}") for name, state in proof.unproved)
+    for step, refuted in () if proof.attempt.interrupted else proof.attempt.open(proof.step).items():
+        advice = "state a lemma for it" if refuted is None else "exclude its counterexample with another fact"
+        yield Suggestion(f"{step} is open: {advice}")
+
+
+def _object(proof: FoundProof) -> dict[str, Any]:
+    formulas = {o.step: sequent_formula(o) for o in proof.open}
+    return {
+        "theorem": proof.step,
+        "proved": proof.proved,
+        "unproved": dict(proof.unproved),
+        "written": proof.written,
+        "extends": list(proof.extends),
+        "proof": proof.text,
+        "open": [
+            {
+                "step": step,
+                "formula": formulas.get(step),
+                "counterexample": None if refuted is None else refuted.lines(_WIDTH),
+                "values": None if refuted is None else refuted.as_object(),
+            }
+            for step, refuted in proof.attempt.open(proof.step).items()
+        ],
+    }

@@ -1,0 +1,90 @@
+"""The document of ``verify repair``."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from tlaverify.api.documents.project import diff_lines
+from tlaverify.check.session.exits import Exit, first_of
+from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.transcribe import checked
+from tlaverify.explain.render.trace_text import trace_object
+from tlaverify.language.semantics.printing import show
+from tlaverify.report.document import INTERRUPTED, Document, Suggestion
+from tlaverify.report.json_report import open_step_object
+from tlaverify.search.repair.run import ModuleRepair
+
+
+def repair_document(results: Sequence[ModuleRepair], written: Sequence[ModuleRepair] = ()) -> Document:
+    """The repairs of the modules.  ``written`` are those whose files have been changed."""
+    code = first_of(map(repair_exit, results)) if results else Exit.NOTHING
+    saved = {result.path for result in written}
+    left = (
+        (shown_path(str(r.path)), INTERRUPTED if r.interrupted else "the module has errors")
+        for r in results
+        if r.interrupted or (r.run is None and not r.violations)
+    )
+    return Document(
+        schema="repair",
+        exit=code,
+        body={"modules": [_object(r, r.path in saved) for r in results]},
+        diagnostics=tuple(d for r in results for d in r.errors),
+        next=tuple(step for r in results for step in _next(r, r.path in saved)),
+        not_checked=tuple(left),
+    )
+
+
+def repair_exit(result: ModuleRepair) -> Exit:
+    if result.interrupted or (result.run is not None and result.run.interrupted):
+        return Exit.INTERRUPTED
+    if any(violation.decision.contradictory for violation in result.violations):
+        return Exit.INTERNAL
+    if result.violations or (result.run is not None and result.run.contradictory):
+        return Exit.FAILED
+    done = result.proved and not result.unfinished
+    if result.unreadable:
+        return Exit.UNREADABLE
+    return Exit.PROVED if done else Exit.INCOMPLETE
+
+
+def _next(result: ModuleRepair, written: bool) -> Iterator[Suggestion]:
+    for violation in result.violations:
+        yield Suggestion(f"{violation.check.name} is false: the specification needs a fix, not the proof")
+    if result.after != result.before and not written:
+        command = shlex.join(["verify", "repair", shown_path(str(result.path)), "--write"])
+        yield Suggestion(f"{command} makes these changes", command)
+    for step in _open(result):
+        command = shlex.join(["verify", "explain", step])
+        yield Suggestion(f"{command} shows why the step stays open", command)
+
+
+def _open(result: ModuleRepair) -> list[str]:
+    return list(dict.fromkeys(r.step for r in (result.run.results if result.run else ()) if not r.proved))
+
+
+def _object(result: ModuleRepair, written: bool) -> dict[str, Any]:
+    theorems = () if result.run is None else result.run.theorems
+    found = ((v.check.name, v.finding.violation) for v in result.violations)
+    stated = {o.id: o for o in result.open}
+
+    def goal(name: str) -> str:
+        return show(stated[name].goal, names=stated[name].names) if name in stated else ""
+
+    return {
+        "path": shown_path(str(result.path)),
+        "proved": result.proved,
+        "changes": list(result.changes),
+        "diff": "\n".join(diff_lines(result.path, result.before, result.after)),
+        "written": written,
+        "open": _open(result),
+        "open_steps": [
+            open_step_object(checked(t.outline, r, goal), stated.get(r.id))
+            for t in theorems
+            for r in t.results
+            if not r.proved
+        ],
+        "violations": [{"check": name, "trace": v and trace_object(v.trace)} for name, v in found],
+        "notes": list(result.notes),
+    }

@@ -1,0 +1,55 @@
+"""The document of ``api.try_proofs``."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+from tlaverify.api.documents.check import check_document
+from tlaverify.api.documents.project import diff_lines, unread
+from tlaverify.api.trying import NOT_CHECKED, TriedProof, TryResult
+from tlaverify.check.session.exits import exit_for
+from tlaverify.check.session.project import Project
+from tlaverify.report.document import Document, Suggestion, diagnostic_object
+
+
+def try_document(result: TryResult) -> Document:
+    """The exit code is 0 if a candidate proves the step, and the module has no errors with that candidate."""
+    numbered = list(enumerate(result.candidates, 1))
+    project, proved = _without_repaired_errors(result), [n for n, candidate in numbered if candidate.proved]
+    failed = bool(result.step and numbered and not proved)
+    code = exit_for(project, interrupted=result.interrupted, failed=failed, nothing=not numbered)
+    steps = [Suggestion(f"apply the diff of candidate {n}, then check the theorem") for n in proved[:1]]
+    if failed:
+        steps.append(Suggestion("read the open steps, and split the goal into smaller steps"))
+    left = ((f"candidate {n}", c.reason) for n, c in numbered if c.verdict == NOT_CHECKED)
+    body = {"step": result.step, "candidates": [_object(result, c) for c in result.candidates]}
+    return Document(
+        schema="try-proofs",
+        exit=code,
+        body=body,
+        diagnostics=project.diagnostics,
+        next=tuple(steps),
+        not_checked=(*unread(project), *left),
+    )
+
+
+def _without_repaired_errors(result: TryResult) -> Project:
+    """The project without the errors that disappear with the first candidate that proves the step."""
+    checked = next((c.checked for c in result.candidates if c.proved), None)
+    if checked is None:
+        return result.project
+    remaining = {(d.code, d.message) for d in checked.diagnostics}
+    kept = (d for d in result.diagnostics if d.severity != "error" or (d.code, d.message) in remaining)
+    return replace(result.project, diagnostics=tuple(kept))
+
+
+def _object(result: TryResult, tried: TriedProof) -> dict[str, Any]:
+    path = result.project.modules[0].path
+    return {
+        "verdict": tried.verdict,
+        "reason": tried.reason,
+        "diff": "\n".join(diff_lines(path, result.text, tried.text or result.text)),
+        "diagnostics": [diagnostic_object(d) for d in tried.diagnostics],
+        "open_steps": [] if tried.checked is None else check_document(tried.checked).body["open_steps"],
+    }

@@ -1,0 +1,220 @@
+"""Compute the dependencies of each theorem, each with the chain of citations that leads to it.
+
+Theorems are added after everything that their proofs can cite: in the order of the text, and a module after
+those that it extends or instantiates.  A theorem that was not added yet counts as not checked.  So no theorem
+can depend on itself.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cache
+from typing import Final, Protocol
+
+from tlaverify.kernel.identity import Identity, identity_of
+from tlaverify.kernel.sequent import Cited, Place
+from tlaverify.kernel.verdict import Omitted, Proved, is_temporal_encoding, word, worst
+from tlaverify.obligations.step_outline import StepOutline
+from tlaverify.solvers.schedule.result import Result
+
+KINDS: Final[Mapping[str, str]] = {
+    "assume": "an ASSUME of a module",
+    "axiom": "an AXIOM of a module",
+    "trusted-library": "a theorem of the package library, which is trusted without a proof",
+    "omitted": "a step or theorem whose proof is OMITTED or missing",
+    "unproved": "a step that is not proved",
+    "unchecked": "a theorem that was not checked in this run",
+    "ptl": "this program's translation of a step to propositional temporal logic",
+}
+"""The kinds of dependencies that a theorem can have, other than solvers."""
+
+
+@dataclass(frozen=True, slots=True)
+class Dependency:
+    """One unproved thing that a theorem depends on.
+
+    kind   one of ``KINDS``.
+    name   ``Module!Fact`` for a fact, else the id of a step or theorem.
+    chain  the ids of the theorems from the audited one to the one that uses it.
+    state  for the kind "unproved": "refuted", "unknown" or "error".
+    """
+
+    kind: str
+    name: str
+    chain: tuple[str, ...]
+    place: Place | None = None
+    state: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class OpenFact:
+    """An unproved theorem that another theorem depends on, or an assumption that cannot hold.
+
+    name   as the other theorem's proof cites it; ``Module!Theorem`` if the proof depends on it only
+           indirectly.
+    id     ``Module!Theorem``.
+    state  "refuted", "unknown", "error", "omitted" or "not checked"; "contradictory" for an assumption that
+           belongs to a contradictory set of assumptions.
+    place  where it is stated.
+    """
+
+    name: str
+    id: str
+    state: str
+    place: Place
+
+
+@dataclass(frozen=True, slots=True)
+class Dependencies:
+    """The dependencies of a theorem, direct ones and those of the theorems that it cites.
+
+    trusted   the assumptions and the library facts, as the proofs cite them, in the order of the text.
+    open      the unproved theorems, directly cited ones first.  If there are any, the theorem is proved only
+              if they hold.
+    all       all dependencies with their kinds, sorted, each once with a shortest chain, including those of
+              the ``open`` theorems.
+    solvers   the solvers that proved it and what it cites, with versions, sorted: ``z3 5.4.0``, ``ptl 1``.
+    assumed   the ASSUMEs and AXIOMs among ``trusted``.
+    """
+
+    trusted: tuple[str, ...] = ()
+    open: tuple[OpenFact, ...] = ()
+    all: tuple[Dependency, ...] = ()
+    solvers: tuple[str, ...] = ()
+    assumed: tuple[str, ...] = ()
+
+    def named(self, kinds: Collection[str]) -> tuple[Dependency, ...]:
+        """The dependencies of these kinds."""
+        return tuple(s for s in self.all if s.kind in kinds)
+
+
+class _Theorem(Protocol):
+    """A theorem with the results of its selected obligations."""
+
+    @property
+    def outline(self) -> StepOutline: ...
+    @property
+    def results(self) -> tuple[Result, ...]: ...
+    @property
+    def left_out(self) -> tuple[str, ...]: ...
+
+
+@dataclass(frozen=True, slots=True)
+class _Checked:
+    """A theorem that was added.
+
+    state               as in OpenFact; empty if its own steps are proved.
+    own_contradictions  the contradictory assumptions of its ASSUME/PROVE.  They do not matter to a proof that
+                        cites the theorem, because that proof must establish them.
+    """
+
+    dependencies: Dependencies
+    state: str
+    own_contradictions: tuple[OpenFact, ...]
+
+
+class DependencyGraph:
+    """The dependencies of theorems.  Call ``add`` for each theorem as soon as its results are known."""
+
+    def __init__(self) -> None:
+        self._known: Final[dict[Identity, _Checked]] = {}
+        self._identity: Final = cache(identity_of)
+
+    def add(self, theorem: _Theorem, absurd: Sequence[Cited] = ()) -> Dependencies:
+        """The dependencies of ``theorem``.
+
+        absurd  the contradictory assumptions of the theorem.
+        """
+        own = theorem.outline.id
+        by_key: dict[tuple[str, str, str], Dependency] = {}
+        open_: dict[Identity, OpenFact] = {}
+        for fact in absurd:
+            key = self._identity(f"{fact.fact}/{fact.name}" if fact.fact == own else fact.fact, fact.place)
+            open_[key] = OpenFact(fact.name, fact.fact, "contradictory", fact.place)
+        later: list[OpenFact] = []
+        trusted: list[str] = []
+        assumed: list[str] = []
+        solvers = {name for result in theorem.results for name in _solvers(result)}
+
+        def put(dependency: Dependency) -> None:
+            file = "" if dependency.place is None else self._identity("", dependency.place).file
+            key = dependency.kind, dependency.name, "" if dependency.kind == "ptl" else file
+            if key not in by_key or len(dependency.chain) < len(by_key[key].chain):
+                by_key[key] = dependency
+
+        for dependency in _own(theorem):
+            put(dependency)
+        for cited in dict.fromkeys(c for r in theorem.results for c in r.rests_on):
+            if cited.kind != "theorem":
+                put(Dependency(cited.kind, cited.fact, (own,), cited.place))
+                trusted.append(cited.name)
+                assumed += [cited.name] if cited.kind != "trusted-library" else []
+                continue
+            key = self._identity(cited.fact, cited.place)
+            known = self._known.get(key)
+            if known is None:
+                put(Dependency("unchecked", cited.fact, (own,), cited.place))
+            else:
+                solvers.update(known.dependencies.solvers)
+                for dependency in known.dependencies.all:
+                    put(replace(dependency, chain=(own, *dependency.chain)))
+            if known is None or known.state:
+                state = known.state if known else "not checked"
+                open_.setdefault(key, OpenFact(cited.name, cited.fact, state, cited.place))
+            else:
+                later += (f for f in known.dependencies.open if f not in known.own_contradictions)
+                trusted += known.dependencies.trusted
+                assumed += known.dependencies.assumed
+        for other in later:
+            open_.setdefault(self._identity(other.id, other.place), replace(other, name=other.id))
+        order = list(KINDS)
+        found = sorted(by_key.values(), key=lambda s: (order.index(s.kind), s.name))
+        dependencies = Dependencies(
+            tuple(dict.fromkeys(trusted)),
+            tuple(open_.values()),
+            tuple(found),
+            tuple(sorted(solvers)),
+            tuple(dict.fromkeys(assumed)),
+        )
+        local = tuple(OpenFact(f.name, f.fact, "contradictory", f.place) for f in absurd if f.fact == own)
+        identity = self._identity(own, theorem.outline.place)
+        self._known[identity] = _Checked(dependencies, _state(theorem), local)
+        return dependencies
+
+
+def _own(theorem: _Theorem) -> Iterator[Dependency]:
+    """The dependencies of the theorem's own steps, including "ptl" if the temporal procedure was used."""
+    outline = theorem.outline
+    chain = (outline.id,)
+    for result in theorem.results:
+        match result.verdict:
+            case Proved() as proof:
+                if is_temporal_encoding(proof.encoding):
+                    yield Dependency("ptl", f"ptl {proof.encoding.partition('/')[2]}", chain, result.place)
+            case Omitted():
+                yield Dependency("omitted", result.step, chain, result.place)
+            case failed:
+                yield Dependency("unproved", result.step, chain, result.place, word(failed))
+    if theorem.left_out:
+        yield Dependency("unchecked", outline.id, chain, outline.head)
+    elif not theorem.results:
+        yield Dependency("omitted", outline.id, chain, outline.head)
+
+
+def _solvers(result: Result) -> Iterator[str]:
+    """The solvers that proved it; none if the goal is one of the facts."""
+    if isinstance(result.verdict, Proved) and result.verdict.solver != "trivial":
+        versions = result.verdict.version.split("+")
+        for solver, version in zip(result.verdict.solver.split("+"), versions, strict=False):
+            yield f"{solver} {version}"
+
+
+def _state(theorem: _Theorem) -> str:
+    """The worst state of the theorem's own steps."""
+    found = worst([r.verdict for r in theorem.results])
+    if found is None or isinstance(found, Proved):
+        if theorem.left_out:
+            return "not checked"
+        return "omitted" if found is None else ""
+    return word(found)

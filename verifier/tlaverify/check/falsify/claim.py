@@ -1,0 +1,120 @@
+r"""Split the statement of a theorem into premises and a conclusion.
+
+``ASSUME NEW S PROVE \A x \in S : P => Q`` has the premises ``x \in S`` and ``P``, and the conclusion ``Q``.
+An interpretation in which all premises are TRUE and the conclusion is FALSE falsifies the theorem.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from tlaverify.explain.counterexample.skolemise import skolemise_goal
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.sequent import Definition, New, Sequent
+from tlaverify.kernel.term import Kind, Level, Symbol, Term, builtin, ref
+from tlaverify.language.semantics.program import AssumedUnit, ModuleInfo, NestedUnit, TheoremUnit
+from tlaverify.models.evaluate.library import NATIVE
+from tlaverify.models.systems.unfold import all_conjuncts
+
+
+@dataclass(frozen=True, slots=True)
+class StatedTheorem:
+    """A theorem with the ASSUMEs and AXIOMs in its scope, whether its proof cites them or not."""
+
+    unit: TheoremUnit
+    assumptions: tuple[Term | Sequent, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class TheoremClaim:
+    """A statement in parts.
+
+    symbols   the constants, variables and NEW symbols to interpret.  Any other symbol is Undefined.
+    premises  formulas that must hold in the first state of the behaviour.
+    fairness  further premises: those with WF or SF.  Few short lassos satisfy them.
+    rules     assumptions of the form ASSUME/PROVE.  They must hold in every state.
+    """
+
+    symbols: tuple[Symbol, ...]
+    premises: tuple[Term, ...]
+    fairness: tuple[Term, ...]
+    rules: tuple[Sequent, ...]
+    conclusion: Term
+    definitions: Mapping[Symbol, Definition]
+
+    @property
+    def terms(self) -> list[Term]:
+        """All formulas of the claim."""
+        inside = (term for rule in self.rules for term in _terms(rule))
+        return [*self.premises, *self.fairness, *inside, self.conclusion]
+
+
+def theorems_in(module: ModuleInfo, around: Sequence[Term | Sequent] = ()) -> Iterator[StatedTheorem]:
+    """The theorems of a module and of its nested modules.  ``around`` are the enclosing assumptions."""
+    own = [unit.entry for unit in module.units if isinstance(unit, AssumedUnit)]
+    assumptions = [*around, *(fact.statement for fact in module.assumes if fact not in own)]
+    for unit in module.units:
+        if isinstance(unit, AssumedUnit):
+            assumptions.append(unit.statement)
+        elif isinstance(unit, TheoremUnit):
+            yield StatedTheorem(unit, tuple(assumptions))
+        elif isinstance(unit, NestedUnit):
+            yield from theorems_in(unit.module, assumptions)
+
+
+def split_theorem(theorem: StatedTheorem) -> TheoremClaim:
+    """The claim that the theorem follows from the assumptions in its scope."""
+    statement, assumptions = theorem.unit.statement, theorem.assumptions
+    sequent = statement if isinstance(statement, Sequent) else Sequent((), statement)
+    symbols = list(theorem.unit.before.declared)
+    premises = [a for a in assumptions if isinstance(a, Term)]
+    rules = [a for a in assumptions if isinstance(a, Sequent)]
+    for element in sequent.context:
+        if isinstance(element, New):
+            symbols.append(element.symbol)
+        if isinstance(element, Sequent):
+            rules.append(element)
+        elif (formula := assumed_formula(element)) is not None:
+            premises.append(builtin("[]", formula) if sequent.boxed else formula)
+    # The evaluator computes some operators directly, because their definitions are not executable.
+    definitions = theorem.unit.inner.definitions
+    executable = {s: d for s, d in definitions.items() if (s.scope, s.name) not in NATIVE}
+    opened = skolemise_goal(sequent.goal, executable)
+    plain: list[Term] = []
+    fairness: list[Term] = []
+    for premise in (*premises, *opened.stated):
+        if not _mentions_fairness(premise, executable):
+            plain.append(premise)
+            continue
+        for part in all_conjuncts(premise, executable):
+            (fairness if _mentions_fairness(part, executable) else plain).append(part)
+    return TheoremClaim(
+        symbols=(*symbols, *opened.symbols),
+        premises=tuple(plain),
+        fairness=tuple(fairness),
+        rules=tuple(rules),
+        conclusion=opened.goal,
+        definitions=executable,
+    )
+
+
+def _mentions_fairness(term: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+    temporal = {s: d for s, d in definitions.items() if s.level is Level.TEMPORAL}
+    return any(s.kind is Kind.BUILTIN and s.name in ("WF_", "SF_") for s in symbols_in(term, temporal))
+
+
+def assumed_formula(element: New | Term) -> Term | None:
+    r"""What an element of an ASSUME states: ``x \in S`` for ``NEW x \in S``, and nothing for ``NEW x``."""
+    if isinstance(element, Term):
+        return element
+    return None if element.domain is None else builtin("\\in", ref(element.symbol), element.domain)
+
+
+def _terms(sequent: Sequent) -> Iterator[Term]:
+    for element in sequent.context:
+        if isinstance(element, Sequent):
+            yield from _terms(element)
+        elif (formula := assumed_formula(element)) is not None:
+            yield formula
+    yield sequent.goal

@@ -1,0 +1,322 @@
+"""Compare a run with the ledger, and decide which differences are regressions."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from tlaverify.check.ledger.model import Ledger, ModelLedger, ObligationLine, Recorded
+from tlaverify.kernel.sequent import Place
+
+MAX_NAMED: Final = 6
+
+
+@dataclass(frozen=True, slots=True)
+class Change:
+    """One difference between a run and the ledger.
+
+    code    the diagnostic's code if ``verify ledger check`` fails because of it; empty if it is only
+            reported.
+    name    the theorem, step, assumption or module concerned.
+    cause   the place of a changed definition that the theorem's statement uses.
+    """
+
+    code: str
+    name: str
+    message: str
+    notes: tuple[str, ...] = ()
+    place: Place | None = None
+    cause: Place | None = None
+    hints: tuple[str, ...] = ()
+
+    @property
+    def fails(self) -> bool:
+        """Whether ``verify ledger check`` fails for it."""
+        return bool(self.code)
+
+    @property
+    def restated(self) -> bool:
+        """Whether a theorem, an assumption or a model has a new meaning.
+
+        That is not a regression: only a person can decide whether the change is intended.
+        """
+        return self.code in ("ledger-statement", "ledger-model")
+
+    @property
+    def regression(self) -> bool:
+        """Whether the run is worse than the ledger."""
+        return self.fails and not self.restated
+
+
+def compare(old: Ledger, now: Recorded) -> list[Change]:
+    """The changes from ``old`` to the results of a run: regressions first, then in the ledger's order.
+
+    A regression is an assumption or a dependency that the ledger does not list, a theorem that is gone or no
+    longer proved, an obligation that is no longer proved, or an unproved one that is not listed.  A changed
+    proof of the same theorem is not a regression.
+    """
+    words = _Comparison(old, now)
+    changes = [*words.assumptions(), *words.theorems(), *words.obligations()]
+    changes += words.lost_theorems(changes)
+    return sorted(changes, key=lambda c: (not c.regression, not c.fails))
+
+
+def new_module(now: Recorded, others: Sequence[Ledger], modelled: Iterable[tuple[str, str]]) -> list[Change]:
+    """The changes if the module has no ledger.
+
+    Everything unproved is a regression, and a person must accept each assumption that no ledger knows.
+
+    others    the ledgers of the other modules.
+    modelled  the name and the digest of each assumption in the ledgers of TLC models.
+    """
+    ledger = now.ledger
+    empty = Ledger(ledger.module, ledger.path)
+    news = Change("", ledger.module, "the module has no ledger yet: verify ledger update writes one")
+    words = _Comparison(empty, now)
+    failing = [*words.open_steps(), *words.unconfirmed()]
+    assumed = (
+        Change("ledger-statement", name, f"new {keyword} {name}", (), now.places.get(name), hints=(ACCEPT,))
+        for name, keyword in _unlisted_assumptions(ledger, others, modelled).items()
+    )
+    return [*failing, *words.lost_theorems(failing), *assumed, news]
+
+
+def _unlisted_assumptions(
+    ledger: Ledger, others: Sequence[Ledger], modelled: Iterable[tuple[str, str]]
+) -> dict[str, str]:
+    """The keyword of each assumption, also of an instantiated module, that no ledger lists."""
+    listed = {*modelled, *((a.assumption, a.statement) for other in others for a in other.assumptions)}
+    names = {a.assumption for one in (ledger, *others) for a in one.assumptions}
+    names |= {rest.partition(" ")[2] for other in others for t in other.theorems for rest in t.rests_on}
+    used = (rest.partition(" ") for theorem in ledger.theorems for rest in theorem.rests_on)
+    return {
+        **{a.assumption: a.keyword for a in ledger.assumptions if (a.assumption, a.statement) not in listed},
+        **{name: kind.upper() for kind, _, name in used if kind in ("assume", "axiom") and name not in names},
+    }
+
+
+class _Comparison:
+    def __init__(self, old: Ledger, now: Recorded) -> None:
+        self.old: Final = old
+        self.now: Final = now
+        self.new: Final = now.ledger
+        self._changed: Final = changed_definitions(old, now.ledger)
+
+    def assumptions(self) -> Iterator[Change]:
+        before = {a.assumption: a for a in self.old.assumptions}
+        after = {a.assumption: a for a in self.new.assumptions}
+        for name, stated in after.items():
+            if name not in before:
+                yield self._bad("ledger-assumption", name, f"new {stated.keyword} {name}")
+            elif before[name].statement != stated.statement:
+                message = f"{stated.keyword} {name} differs from its entry in the ledger"
+                yield self._bad("ledger-statement", name, message, self._causes())
+            elif before[name].keyword != stated.keyword:
+                yield Change("", name, f"{name} is {stated.keyword} now, was {before[name].keyword}")
+        for name, stated in before.items():
+            if name not in after:
+                yield Change("", name, f"{stated.keyword} {name} is gone")
+
+    def theorems(self) -> Iterator[Change]:
+        before = {t.theorem: t for t in self.old.theorems}
+        after = {t.theorem: t for t in self.new.theorems}
+        for name, line in before.items():
+            if name in after:
+                continue
+            if line.role:  # the ledger of the model says whether its check is still covered
+                message = f"the generated theorem {name} is gone"
+                yield (
+                    self._bad("ledger-statement", name, message)
+                    if line.role == "generated"
+                    else Change("", name, message)
+                )
+                continue
+            fresh = (t for t in after.values() if t.theorem not in before)
+            same = [t.theorem for t in fresh if t.statement == line.statement != ""]
+            hint = (f"{same[0]} states the same: renamed?",) if same else ()
+            yield self._bad("ledger-missing", name, f"theorem {name} is gone", hint)
+        for name, line in after.items():
+            listed = before.get(name)
+            if listed is None:
+                yield Change("", name, f"new theorem {name}: {line.verdict}")
+                continue
+            if listed.role == line.role == "auxiliary":  # the theorems that cite it say what counts
+                if listed.statement != line.statement:
+                    yield Change("", name, f"the auxiliary lemma {name} has changed")
+                continue
+            if listed.statement != line.statement:
+                causes = self._causes(self.now.reaches.get(name, ()))
+                notes = causes or ("its own statement changed",)
+                message = f"theorem {name} differs from its entry in the ledger"
+                yield self._bad("ledger-statement", name, message, notes)
+            dependencies = {_without_state(rest) for rest in listed.rests_on}
+            for rest in line.rests_on:
+                if _without_state(rest) not in dependencies:
+                    chain = self.now.chains.get((name, rest), ())
+                    kind, _, what = rest.partition(" ")
+                    through = " -> ".join([*chain, *([what] if what not in chain else [])])
+                    known = kind == "trusted-library" or what in {a.assumption for a in self.old.assumptions}
+                    repaired = known and listed.statement != line.statement  # a person must accept it anyway
+                    yield self._bad(
+                        "ledger-statement" if repaired else "ledger-assumption",
+                        name,
+                        f"theorem {name} now rests on {what} ({kind})",
+                        (f"by way of {through}",),
+                    )
+            dependencies = {_without_state(rest) for rest in line.rests_on}
+            for rest in listed.rests_on:
+                if _without_state(rest) not in dependencies:
+                    kind, _, what = rest.partition(" ")
+                    yield Change("", name, f"theorem {name} no longer rests on {what} ({kind})")
+
+    def lost_theorems(self, changes: Iterable[Change]) -> list[Change]:
+        """Unproved theorems that the ledger lists as proved, or does not list.
+
+        Theorems for which ``changes`` already has a regression are left out.
+        """
+        failing = {theorem_of(c.name) for c in changes if c.regression}
+        before = {t.theorem: t.verdict for t in self.old.theorems}
+        out = []
+        for line in self.new.theorems:
+            name, listed = line.theorem, before.get(line.theorem)
+            if line.verdict == "proved" or name in failing or listed not in ("proved", None):
+                continue
+            code = "ledger-new" if listed is None else "ledger-unproved"
+            how = "and no ledger lists it" if listed is None else "but the ledger lists it as proved"
+            out.append(self._bad(code, name, f"theorem {name} is {line.verdict}, {how}"))
+        return out
+
+    def obligations(self) -> Iterator[Change]:
+        before = {o.step: o for o in self.old.obligations}
+        after = {o.step: o for o in self.new.obligations}
+        for name, line in after.items():
+            listed = before.get(name)
+            if listed is not None:
+                yield from self._obligation(listed, line)
+        yield from self.open_steps()
+        yield from self.unconfirmed()
+        yield from _counted("new and proved", (n for n, o in after.items() if n not in before and _proved(o)))
+        yield from _counted("gone", (n for n in before if n not in after))
+        yield from self._versions(before, after)
+
+    def open_steps(self) -> Iterator[Change]:
+        """Unproved obligations that the ledger does not list."""
+        listed = {o.step for o in self.old.obligations}
+        for line in self.new.obligations:
+            if line.step not in listed and not _proved(line):
+                yield self._bad(
+                    "ledger-new",
+                    line.step,
+                    f"{line.step} is {line.verdict}, and no ledger lists it",
+                    self._why(line.step),
+                )
+
+    def unconfirmed(self) -> Iterator[Change]:
+        """Proofs without the requested confirmation, unless the ledger lists them as unconfirmed."""
+        before = {o.step: _unconfirmed(o) for o in self.old.obligations}
+        for line in self.new.obligations:
+            missing = _unconfirmed(line) - before.get(line.step, frozenset())
+            if missing:
+                by = " and ".join(sorted(missing)).replace("no ", "no other ")
+                message = f"{line.step} is proved by {line.solver}, and {by} confirms it"
+                yield self._bad("ledger-unconfirmed", line.step, message, self._why(line.step))
+
+    def _obligation(self, listed: ObligationLine, line: ObligationLine) -> Iterator[Change]:
+        name = line.step
+        same = listed.statement == line.statement
+        if _proved(listed) and not _proved(line):
+            notes = [*self._why(name)]
+            if same:
+                notes.append("the obligation is the same as when the ledger was written")
+                notes.append(f"it was proved by {listed.solver} {listed.version} on {listed.encoding}")
+            else:
+                notes.append("the obligation has changed since the ledger was written")
+                notes.extend(self._causes(self._reached(name)) or self._causes())
+            message = f"{name} is {line.verdict}; the ledger lists it as proved"
+            yield self._bad("ledger-unproved", name, message, tuple(notes))
+        elif listed.verdict != line.verdict:
+            yield Change("", name, f"{name} is {line.verdict}, was {listed.verdict}")
+        elif not same:
+            yield Change("", name, f"{name} is another obligation now, and {line.verdict}")
+
+    def _versions(
+        self, before: dict[str, ObligationLine], after: dict[str, ObligationLine]
+    ) -> Iterator[Change]:
+        """Changes of the solver that proves an obligation: one line for each pair of solvers."""
+        moved: dict[tuple[str, str], list[str]] = {}
+        for name, line in after.items():
+            listed = before.get(name)
+            if listed is None or not _proved(listed) or not _proved(line):
+                continue
+            pair = (_prover(listed), _prover(line))
+            if pair[0] != pair[1]:
+                moved.setdefault(pair, []).append(name)
+        for (was, now), names in moved.items():
+            shown = f"{names[0]} is" if len(names) == 1 else f"{len(names)} obligations are"
+            yield Change("", self.new.module, f"{shown} proved by {now}, was {was}")
+
+    def _bad(self, code: str, name: str, message: str, notes: tuple[str, ...] = ()) -> Change:
+        changed = [n for n in self._changed if n in self._reached(name)]
+        cause = next((self.now.places[n] for n in changed if n in self.now.places), None)
+        hints = (ACCEPT,) if code == "ledger-statement" else ()
+        return Change(code, name, message, notes, place=self.now.places.get(name), cause=cause, hints=hints)
+
+    def _reached(self, name: str) -> tuple[str, ...]:
+        """The definitions that the statement of a theorem uses; for a step, those of its theorem."""
+        return self.now.reaches.get(theorem_of(name), ())
+
+    def _why(self, name: str) -> tuple[str, ...]:
+        reason = self.now.reasons.get(name, "")
+        return (reason,) if reason else ()
+
+    def _causes(self, among: Iterable[str] | None = None) -> tuple[str, ...]:
+        """The changed definitions among those in ``among``."""
+        names = self._changed if among is None else [n for n in self._changed if n in set(among)]
+        if not names:
+            return ()
+        more = f" and {len(names) - MAX_NAMED} more" if len(names) > MAX_NAMED else ""
+        return (f"changed definitions: {', '.join(names[:MAX_NAMED])}{more}",)
+
+
+def changed_definitions(old: Ledger | ModelLedger, new: Ledger | ModelLedger) -> list[str]:
+    """The definitions whose text changed, the new ones, and those that are gone."""
+    before = {d.definition: d.statement for d in old.definitions}
+    after = {d.definition: d.statement for d in new.definitions}
+    return [n for n in after if before.get(n) != after[n]] + [f"{n} (gone)" for n in before if n not in after]
+
+
+ACCEPT: Final = "if that is meant, verify ledger update accepts it"
+
+
+def theorem_of(name: str) -> str:
+    """The theorem of a step's or an obligation's name: ``M!T`` of ``M!T!<1>2/goal``."""
+    return "!".join(name.split("/")[0].split("!")[:2])
+
+
+def _without_state(rest: str) -> str:
+    """A dependency without its state, because the state of an unproved theorem may depend on budgets."""
+    kind, _, name = rest.partition(" ")
+    return f"unproved {name}" if kind in ("refuted", "unknown", "error") else rest
+
+
+def _proved(line: ObligationLine) -> bool:
+    return line.verdict == "proved"
+
+
+def _unconfirmed(line: ObligationLine) -> frozenset[str]:
+    """The parts of a requested confirmation that are missing."""
+    return frozenset(part for part in line.confirmed.split(", ") if part in ("no solver", "no encoding"))
+
+
+def _prover(line: ObligationLine) -> str:
+    return f"{line.solver} {line.version} on {line.encoding}"
+
+
+def _counted(what: str, names: Iterable[str]) -> Iterator[Change]:
+    """One line for many obligations with the same change."""
+    affected = list(names)
+    if affected:
+        first = ", ".join(affected[:3]) + (" ..." if len(affected) > 3 else "")
+        count = f"{len(affected)} obligation{'s' if len(affected) > 1 else ''}"
+        yield Change("", affected[0], f"{count} {what}: {first}")

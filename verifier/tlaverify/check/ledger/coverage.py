@@ -1,0 +1,238 @@
+"""Decide which checks of a TLC model a theorem covers, and test all of them in the model (ADR 038)."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property, lru_cache
+from pathlib import Path
+from typing import Final
+
+from tlaverify.check.session.certificate import Conjecture, mismatch
+from tlaverify.check.session.find_model import find_model
+from tlaverify.check.session.project import Project
+from tlaverify.check.session.results import Run, TheoremRun
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rewrite import expand_call, map_children
+from tlaverify.kernel.term import Apply, Kind, Term, builtin, is_builtin
+from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
+from tlaverify.models.modelcheck.decision import Decision, Proof, decide
+from tlaverify.models.modelcheck.exploration import MAX_STATES, Exploration, ExplorationListener
+from tlaverify.models.modelcheck.model import TlcModel
+from tlaverify.models.modelcheck.results import ASSUMPTIONS, DEADLOCK, Check, CheckKind, Finding, Status
+from tlaverify.models.modelcheck.warnings import question_warnings
+from tlaverify.models.states.tlc.find import module_for
+from tlaverify.models.systems.read import implication, read_claim, read_system
+from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
+
+_MAX_CACHED: Final = 512
+
+
+@dataclass(frozen=True, slots=True)
+class SpecTheorem:
+    """A theorem ``Spec => F`` of a run, with its module and its results."""
+
+    module: ModuleInfo
+    unit: TheoremUnit
+    run: TheoremRun
+
+    @property
+    def id(self) -> str:
+        return self.run.outline.id
+
+
+def theorems_of(project: Project, run: Run) -> list[SpecTheorem]:
+    """The theorems of the form ``A => B`` in the project's modules, proved or not."""
+    found = []
+    for module, results in zip(project.modules, run.modules, strict=True):
+        runs = {t.outline.id: t for t in results.theorems}
+        info = module.info
+        if info is None and module.record is not None and runs:  # its results came from the cache
+            program = project.workspace().snapshot(module.path, module.roots).program
+            info = None if program is None else program.main
+        for unit in () if info is None else info.theorems:
+            if info and implication(unit.statement) and (own := runs.get(f"{module.name}!{unit.id}")):
+                found.append(SpecTheorem(info, unit, own))
+    return found
+
+
+@dataclass(frozen=True, slots=True)
+class CheckOutcome:
+    """What is known of one check of a model.
+
+    finding   what the states have shown.
+    stating   a proved theorem that states the check, if possible one that covers the model; else None.
+    proof     what that theorem is worth for the model.
+    """
+
+    check: Check
+    finding: Finding
+    stating: SpecTheorem | None = None
+    proof: Proof | None = None
+
+    @property
+    def decision(self) -> Decision:
+        return decide(self.finding, self.proof)
+
+    @property
+    def theorem(self) -> SpecTheorem | None:
+        """The theorem that covers the check; None if the verdict is not ``proved``."""
+        return self.stating if self.decision.covered else None
+
+    @property
+    def obstacle(self) -> str:
+        """Why a proved theorem with the check's statement does not cover it; else empty."""
+        if self.stating is None or self.proof is None:
+            return ""
+        why = self.decision.explanation or self.proof.gap
+        return f"{self.stating.id} does not cover it: {why}" if why else ""
+
+    @property
+    def verdict(self) -> str:
+        """``proved``, ``tested`` (in all states of the model), ``violated`` or ``unfinished``."""
+        decision = self.decision
+        if decision.passed:
+            return "proved" if decision.covered else "tested"
+        return "violated" if decision.status is Status.VIOLATED else "unfinished"
+
+
+class ConfiguredModel:
+    """The model of the TLC configuration in ``file``.  The constructor raises DiagnosticError.
+
+    checks  what the configuration asks for.  A module without variables only has its ASSUMEs.
+    """
+
+    def __init__(self, workspace: Workspace, file: Path, roots: Sequence[Path]) -> None:
+        model = find_model(workspace, file if file.suffix == ".tla" else module_for(file), roots, file)
+        assert model is not None
+        self.file: Final = file
+        self.model: Final[TlcModel] = model
+        self.system: Final = model.system()
+        checks = model.checks(self.system)
+        self.checks: Final = checks if self.system.variables else (*checks, ASSUMPTIONS)
+
+    @cached_property
+    def _exploration(self) -> Exploration:
+        return Exploration(self.model, self.system, self.checks)
+
+    @property
+    def warnings(self) -> tuple[Diagnostic, ...]:
+        """The warnings about the model, as far as it has been explored."""
+        return (*question_warnings(self.model, self.system, self.checks), *self._exploration.warnings)
+
+    @property
+    def files(self) -> set[str]:
+        """The real paths of the user's modules in the model."""
+        return {os.path.realpath(m.path) for m in self.model.program.modules.values() if not m.library}
+
+    def formula(self, check: Check) -> Term | None:
+        """The temporal formula that the check claims of the specification; None if it has none."""
+        if check == DEADLOCK:
+            return builtin("[]", builtin("ENABLED", self.system.next))
+        if check.kind is CheckKind.INVARIANT and check.formula is not None:
+            return builtin("[]", check.formula)
+        return check.formula if check.kind is CheckKind.PROPERTY else None
+
+    def is_stated(self, check: Check, module: ModuleInfo, theorem: TheoremUnit) -> bool:
+        """Whether the theorem's statement implies the check, whatever its module assumes."""
+        if (formula := self.formula(check)) is None:
+            return False
+        wanted, bare = _vocabulary(formula, self.model.module), replace(module, assumes=())
+        return any(
+            mismatch(Conjecture(self.model.module, builtin("=>", given, formula)), bare, stated) is None
+            for stated, vocabulary in _consequences(module, theorem)
+            if vocabulary == wanted
+            for given in self._premises(module, theorem)
+        )
+
+    def _premises(self, module: ModuleInfo, theorem: TheoremUnit) -> Iterator[Term]:
+        """The specification; for INIT and NEXT also with the theorem's subscript, which allows more steps."""
+        yield self.system.specification
+        if not self.model.configuration.named("specification") and read_claim(module, theorem):
+            subscript = self._translated(read_system(module, theorem.id).subscript, module)
+            yield replace(self.system, subscript=subscript).formula
+
+    def uncovered(self, theorems: Iterable[SpecTheorem]) -> list[Check]:
+        """The checks that none of the theorems covers.  Nothing is explored."""
+        proofs = self._proofs(theorems)
+        return [check for check in self.checks if check not in proofs or proofs[check][1].gap]
+
+    def _proofs(self, theorems: Iterable[SpecTheorem]) -> dict[Check, tuple[SpecTheorem, Proof]]:
+        """For each check that proved theorems state, the first that covers the model, or else the first."""
+        proved = [t for t in theorems if t.run.verdict == "proved"]
+        found = {}
+        for check in self.checks:
+            stating = [(t, self._proof(check, t)) for t in proved if self.is_stated(check, t.module, t.unit)]
+            if stating:
+                found[check] = min(stating, key=lambda pair: bool(pair[1].gap))
+        return found
+
+    def _proof(self, check: Check, theorem: SpecTheorem) -> Proof:
+        """Express the theorem's assumptions in the model's module, and let the exploration judge them."""
+        stated = {a.place: a.statement for a in theorem.module.assumes if not a.library}
+        assumed: list[Term] = []
+        for used in theorem.run.dependencies.named(("assume", "axiom")):
+            statement = None if used.place is None else stated.get(used.place)
+            if not isinstance(statement, Term):
+                return Proof(f"it rests on {used.name}, which the model does not have")
+            assumed.append(own := self._translated(statement, theorem.module))
+            if mismatch(Conjecture(self.model.module, own), replace(theorem.module, assumes=()), statement):
+                return Proof(f"{used.name} means something else in the model")
+        return self._exploration.proof(check, assumed)
+
+    def _translated(self, term: Term, module: ModuleInfo) -> Term:
+        """The term of another module, without the definitions that the model's module lacks."""
+        term = map_children(term, lambda part: self._translated(part, module))
+        if not isinstance(term, Apply) or term.op in self.model.module.definitions:
+            return term
+        definition = module.definitions.get(term.op)
+        if definition is None or definition.recursive or term.op.scope == "FiniteSets":
+            return term
+        return self._translated(expand_call(definition, term.args), module)
+
+    def outcomes(
+        self,
+        theorems: Iterable[SpecTheorem],
+        max_states: int = MAX_STATES,
+        status: Callable[[str], None] = lambda _: None,
+    ) -> list[CheckOutcome]:
+        """Explore the model until soon after a violation.  Problems of the model come after the checks.
+
+        status  is called with a line about the progress.
+
+        A later call resumes the exploration.
+        """
+        exploration, proofs = self._exploration, self._proofs(theorems)
+        exploration.listener = ExplorationListener(status=status)
+        exploration.finish(max_states, {c: proof for c, (_, proof) in proofs.items()}, until_violated=True)
+        checks = dict.fromkeys((*self.checks, *exploration.problems()))
+        findings = {check: exploration.finding(check) for check in checks} | exploration.problems()
+        return [CheckOutcome(check, findings[check], *proofs.get(check, ())) for check in checks]
+
+
+@lru_cache(maxsize=_MAX_CACHED)
+def _consequences(module: ModuleInfo, theorem: TheoremUnit) -> list[tuple[Term, frozenset[str]]]:
+    """``Spec => F`` for each conjunct F of the theorem's conclusion, with the vocabulary of F."""
+    if (sides := implication(theorem.statement)) is None:
+        return []
+    parts = [sides[1], *all_conjuncts(sides[1], module.definitions)]
+    if (claim := read_claim(module, theorem)) is not None:
+        parts += (builtin("[]", p) for p in _conjuncts_at_all_depths(claim.invariant, module))
+    return [(builtin("=>", sides[0], part), _vocabulary(part, module)) for part in dict.fromkeys(parts)]
+
+
+@lru_cache(maxsize=_MAX_CACHED)
+def _vocabulary(formula: Term, module: ModuleInfo) -> frozenset[str]:
+    """The declared and built-in operators under a formula.  Formulas that differ in them are not compared."""
+    symbols = symbols_in(formula, module.definitions)
+    return frozenset(s.name for s in symbols if s.kind not in (Kind.DEFINED, Kind.BOUND))
+
+
+def _conjuncts_at_all_depths(formula: Term, module: ModuleInfo) -> Iterator[Term]:
+    yield formula
+    if is_builtin(inner := unfold_head(formula, module.definitions), "/\\"):
+        for part in inner.args:
+            yield from _conjuncts_at_all_depths(part, module)

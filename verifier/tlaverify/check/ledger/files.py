@@ -1,0 +1,246 @@
+"""Ledgers as JSON files.  Each entry has its own line, and the lines are sorted, so that diffs are readable.
+
+``ledger.schema.json`` in this folder describes format 1 (JSON Schema 2020-12) for modules.  The ledgers of
+TLC models are in the subfolder ``models``.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Collection, Mapping
+from contextlib import suppress
+from dataclasses import fields
+from pathlib import Path
+from typing import Any, Final, TypeVar
+
+from tlaverify.check.ledger.model import (
+    FORMAT,
+    AssumptionRecord,
+    CheckLine,
+    DefinitionRecord,
+    Ledger,
+    ModelLedger,
+    ObligationLine,
+    SettingLine,
+    TheoremLine,
+)
+from tlaverify.check.session.files import write_atomically
+from tlaverify.check.session.results import VERDICTS
+from tlaverify.solvers.schedule.hints import render_hints
+
+REWRITE: Final = "verify ledger update writes it anew: look at the diff before you commit it"
+
+_Line = TypeVar(
+    "_Line", AssumptionRecord, DefinitionRecord, TheoremLine, ObligationLine, SettingLine, CheckLine
+)
+_Ledger = TypeVar("_Ledger", Ledger, ModelLedger)
+
+
+class LedgerProblem(Exception):
+    """A ledger is unusable.  ``hint`` says what to do; ``newer``: a later version of the program wrote it."""
+
+    def __init__(self, message: str, hint: str = REWRITE, newer: bool = False) -> None:
+        super().__init__(message)
+        self.hint: Final = hint
+        self.newer: Final = newer
+
+
+def ledger_files(folder: Path) -> list[Path]:
+    """The ledgers in ``folder``, sorted by name."""
+    return sorted(folder.glob("*.json"))
+
+
+def model_ledger_files(folder: Path) -> list[Path]:
+    """The ledgers of TLC models that belong to the ledgers in ``folder``, sorted by name."""
+    return ledger_files(folder / "models")
+
+
+def ledger_file(folder: Path, module: str, path: str) -> Path:
+    """The file for the ledger of the module in ``path``, which is relative to the folder.
+
+    It is ``Queue.json``, unless that belongs to another module of this name: then ``b.Queue.tla.json``.
+    """
+    plain, qualified = folder / f"{module}.json", folder / _flat_name(path)
+    if qualified.is_file():
+        return qualified
+    with suppress(LedgerProblem):
+        owner = read_ledger(plain).path
+        if owner != path and (folder / owner).is_file():
+            return qualified
+    return plain
+
+
+def _flat_name(path: str) -> str:
+    return ".".join(part for part in path.split("/") if part != "..") + ".json"
+
+
+def model_ledger_file(folder: Path, ledger: ModelLedger) -> Path:
+    """The file for a model's ledger: ``models/specs.Queue.cfg.json`` for ``../specs/Queue.cfg``."""
+    return folder / "models" / _flat_name(ledger.path)
+
+
+def read_ledger(file: Path) -> Ledger:
+    """The ledger of a module in ``file``.  Raises LedgerProblem."""
+    return parse_ledger(_read(file))
+
+
+def read_model_ledger(file: Path) -> ModelLedger:
+    """The ledger of a TLC model in ``file``.  Raises LedgerProblem."""
+    return _parse(_read(file), _model_ledger)
+
+
+def definition_digests(folder: Path) -> dict[str, str]:
+    """The digests of the definitions in all readable ledgers of the folder, by ``Module!Name``."""
+    found: dict[str, str] = {}
+    for files, read in ((ledger_files(folder), read_ledger), (model_ledger_files(folder), read_model_ledger)):
+        for file in files:
+            with suppress(LedgerProblem):
+                found.update((d.definition, d.statement) for d in read(file).definitions)
+    return found
+
+
+def _read(file: Path) -> str:
+    try:
+        return file.read_text(encoding="utf-8")
+    except (OSError, UnicodeDecodeError) as error:
+        raise LedgerProblem(f"cannot be read: {error}") from None
+
+
+def parse_ledger(text: str) -> Ledger:
+    """Parse a ledger.  Raises LedgerProblem for anything but a complete ledger of this format."""
+    return _parse(text, _ledger)
+
+
+def _parse(text: str, build: Callable[[Mapping[str, Any]], _Ledger]) -> _Ledger:
+    try:
+        data = json.loads(text)
+    except ValueError as error:
+        raise LedgerProblem(f"is not JSON, or only a part of it: {error}") from None
+    except RecursionError:
+        raise LedgerProblem("is nested too deeply") from None
+    if not isinstance(data, dict):
+        raise LedgerProblem("is not a ledger: no JSON object")
+    number = data.get("format")
+    if isinstance(number, bool) or not isinstance(number, int):
+        raise LedgerProblem("is not a ledger: it has no format number")
+    if number > FORMAT:
+        raise LedgerProblem(
+            f"has format {number}; this version of verify reads format {FORMAT}",
+            "install the version that wrote it; or delete the file, and let verify ledger update write it",
+            newer=True,
+        )
+    if number < FORMAT:
+        raise LedgerProblem(f"has format {number}, which is older than this version's {FORMAT}")
+    try:
+        return build(data)
+    except (KeyError, TypeError, ValueError) as error:
+        raise LedgerProblem(f"does not fit format {FORMAT}: {error}") from None
+
+
+def _require_keys(data: Mapping[str, Any], kind: type[Ledger | ModelLedger]) -> None:
+    keys = {"format", *(f.name for f in fields(kind))}
+    if set(data) != keys:
+        raise ValueError(f"wrong or missing keys {sorted(set(data) ^ keys)}")
+
+
+def _model_ledger(data: Mapping[str, Any]) -> ModelLedger:
+    _require_keys(data, ModelLedger)
+    return ModelLedger(
+        _text(data["module"]),
+        _text(data["path"]),
+        _lines(SettingLine, data["settings"]),
+        _lines(DefinitionRecord, data["definitions"]),
+        _lines(CheckLine, data["checks"]),
+    )
+
+
+def _ledger(data: Mapping[str, Any]) -> Ledger:
+    _require_keys(data, Ledger)
+    ledger = Ledger(
+        module=_text(data["module"]),
+        path=_text(data["path"]),
+        assumptions=_lines(AssumptionRecord, data["assumptions"]),
+        definitions=_lines(DefinitionRecord, data["definitions"]),
+        theorems=_lines(TheoremLine, data["theorems"]),
+        obligations=_lines(ObligationLine, data["obligations"]),
+    )
+    if not ledger.module or not ledger.path:
+        raise ValueError("no module, or no path")
+    verdicts = {*(t.verdict for t in ledger.theorems), *(o.verdict for o in ledger.obligations)}
+    unknown = sorted(verdicts - {*VERDICTS, "conditional"})
+    if unknown:
+        raise ValueError(f"there is no verdict {unknown[0]!r}")
+    return ledger
+
+
+def _lines(kind: type[_Line], value: object) -> tuple[_Line, ...]:
+    if not isinstance(value, list):
+        raise TypeError(f"a list is needed, not {type(value).__name__}")
+    names = [f.name for f in fields(kind)]
+    optional = {f.name for f in fields(kind) if f.default == ""}
+    out: list[_Line] = []
+    for item in value:
+        if not isinstance(item, dict) or set(item) | optional != set(names):
+            raise ValueError(f"a line of {', '.join(names)} is needed, not {str(item)[:80]}")
+        out.append(kind(*(_texts(item[n]) if n == "rests_on" else _text(item.get(n, "")) for n in names)))  # type: ignore[arg-type]
+    first = [getattr(line, names[0]) for line in out]
+    twice = sorted({name for name in first if first.count(name) > 1}) if len(set(first)) < len(first) else []
+    if twice:
+        raise ValueError(f"{twice[0]} is listed twice")
+    return tuple(out)
+
+
+def _text(value: object) -> str:
+    if not isinstance(value, str):
+        raise TypeError(f"a text is needed, not {value!r}")
+    return value
+
+
+def _texts(value: object) -> tuple[str, ...]:
+    if not isinstance(value, list):
+        raise TypeError(f"a list is needed, not {value!r}")
+    return tuple(_text(v) for v in value)
+
+
+def render_ledger(ledger: Ledger | ModelLedger) -> str:
+    """The ledger as text.  Equal ledgers have the same text."""
+    head = [f'"format": {FORMAT}', f'"module": {_json(ledger.module)}', f'"path": {_json(ledger.path)}']
+    sections = []
+    for name in (f.name for f in fields(ledger)[2:]):
+        lines = [
+            "  {"
+            + ", ".join(
+                f"{_json(f.name)}: {_json(getattr(line, f.name))}"
+                for f in fields(line)
+                if f.default != "" or getattr(line, f.name)
+            )
+            + "}"
+            for line in getattr(ledger, name)
+        ]
+        sections.append(f'"{name}": [\n' + ",\n".join(lines) + "\n]" if lines else f'"{name}": []')
+    return "{\n" + ",\n".join([*head, *sections]) + "\n}\n"
+
+
+def _json(value: object) -> str:
+    return json.dumps(value, ensure_ascii=False)
+
+
+def write_ledger(file: Path, ledger: Ledger | ModelLedger) -> bool:
+    """Write the ledger atomically.  Returns whether the file changed.  Raises OSError."""
+    return _write(file, render_ledger(ledger).encode())
+
+
+def write_hints(file: Path, lines: Collection[str]) -> None:
+    """Write what the proofs of a module need, or remove the file if nothing is known.  Raises OSError."""
+    if lines:
+        _write(file, render_hints(lines).encode())
+    else:
+        file.unlink(missing_ok=True)
+
+
+def _write(file: Path, data: bytes) -> bool:
+    """Write ``data`` atomically.  Returns whether the file changed."""
+    if file.is_file() and file.read_bytes() == data:
+        return False
+    write_atomically(file, data)
+    return True

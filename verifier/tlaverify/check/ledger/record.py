@@ -1,0 +1,235 @@
+"""Create the ledger of a module from the results of a run."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import re
+from collections.abc import Callable, Collection, Iterator, Mapping
+from pathlib import Path
+from typing import Final
+
+from tlaverify.check.audit.dependencies import Dependencies
+from tlaverify.check.ledger.model import (
+    AssumptionRecord,
+    DefinitionRecord,
+    Ledger,
+    ObligationLine,
+    Recorded,
+    TheoremLine,
+)
+from tlaverify.check.proofs.recipe import THEOREMS, auxiliary_theorems, listed_after
+from tlaverify.check.session.results import ModuleRun, rank, reason
+from tlaverify.check.session.transcribe import checked, provenance
+from tlaverify.kernel.sequent import Definition, Obligation, Place
+from tlaverify.kernel.term import Symbol, free_name
+from tlaverify.kernel.verdict import word
+from tlaverify.language.semantics.meaning import (
+    definition_digest,
+    obligation_digest,
+    reached,
+    statement_digest,
+)
+from tlaverify.language.semantics.program import AssumedUnit, DefinedUnit, ModuleInfo, Program, TheoremUnit
+from tlaverify.solvers.schedule.result import Confirmation, Result
+
+_Lookup = Callable[[Symbol], Definition | None]
+
+RECORDED_KINDS: Final = ("assume", "axiom", "trusted-library", "omitted", "unproved", "unchecked")
+"""The kinds in a ledger's ``rests_on``; "unproved" is replaced by its state.  The use of the temporal
+decision procedure is recorded with the obligations."""
+
+
+def record(
+    run: ModuleRun, info: ModuleInfo, program: Program, obligations: Mapping[str, Obligation], folder: Path
+) -> Recorded:
+    """The ledger of one module of a run.
+
+    obligations  the module's obligations by id.
+    folder       the folder of the ledger.
+
+    Raises ValueError if the module's file has no path relative to ``folder``.
+    """
+    # a nested or appended module has definitions that the main module does not know
+    lookup = {s: d for module in reversed(info.in_file) for s, d in module.definitions.items()}.get
+    units = {f"{module.name}!{unit.id}": unit for module in info.in_file for unit in module.theorems}
+    digests = {r.id: obligation_digest(obligations[r.id]) for t in run.theorems for r in t.results}
+    names = _stable_names(run, units, lookup, digests)
+    roles = _roles(info)
+    places: dict[str, Place] = {}
+    reasons: dict[str, str] = {}
+    reaches: dict[str, tuple[str, ...]] = {}
+    chains: dict[tuple[str, str], tuple[str, ...]] = {}
+    theorems: list[TheoremLine] = []
+    lines: list[ObligationLine] = []
+    for theorem in run.theorems:
+        own = theorem.outline.id
+        name = names[own]
+        places[name] = theorem.outline.head
+        unit = units.get(own)
+        if unit is not None:
+            reaches[name] = tuple(_shown(s) for s in reached(unit.statement, lookup))
+        rests = []
+        for kind, support, chain in _rests_on(own, theorem.dependencies):
+            rest = f"{kind} {_renamed(support, names)}"
+            rests.append(rest)
+            chains[name, rest] = tuple(_renamed(c, names) for c in chain)
+        theorems.append(
+            TheoremLine(
+                name,
+                statement_digest(unit.statement, lookup) if unit is not None else "",
+                theorem.verdict,
+                tuple(sorted(rests, key=natural)),
+                roles.get(own, ""),
+            )
+        )
+        for result in theorem.results:
+            line = _line(_renamed(result.id, names), digests[result.id], result)
+            lines.append(line)
+            places[line.step] = result.place
+            second = result.confirmation
+            why = reason(result.verdict) or ("" if second is None else second.reason)
+            reasons[line.step] = "\n".join((why, *checked(theorem.outline, result).counterexample))
+    assumptions = assumption_records(info, program)
+    places.update((stated.assumption, place) for stated, place in assumptions.items())
+    definitions = definition_records(info, program)
+    places.update((name, unit.place) for name, (_, unit) in definitions.items())
+    ledger = Ledger(
+        module=run.name,
+        path=relative_path(Path(run.path), folder),
+        assumptions=tuple(sorted(assumptions, key=lambda a: natural(a.assumption))),
+        definitions=tuple(sorted((d for d, _ in definitions.values()), key=lambda d: natural(d.definition))),
+        theorems=tuple(sorted(theorems, key=lambda t: natural(t.theorem))),
+        obligations=tuple(sorted(lines, key=lambda o: natural(o.step))),
+    )
+    return Recorded(ledger, places, reasons, reaches, chains)
+
+
+def _roles(info: ModuleInfo) -> dict[str, str]:
+    """The roles of the generated theorems, by id.  A person's theorem has none."""
+    auxiliary = auxiliary_theorems(info.node, info.source.text)
+    generated = listed_after(THEOREMS, info.source.text)
+    return {f"{info.name}!{name}": "auxiliary" if name in auxiliary else "generated" for name in generated}
+
+
+def relative_path(file: Path, folder: Path) -> str:
+    """The path of ``file`` relative to ``folder``, with forward slashes.  Raises ValueError if impossible."""
+    return Path(os.path.relpath(file.resolve(), folder.resolve())).as_posix()
+
+
+def natural(text: str) -> tuple[tuple[int, int | str], ...]:
+    """A sort key that compares numbers by value: ``<2>10`` comes after ``<2>9``."""
+    return tuple((0, int(p)) if p.isdecimal() else (1, p) for p in re.split(r"(\d+)", text) if p)
+
+
+def _line(name: str, digest: str, result: Result) -> ObligationLine:
+    """The solver is recorded for proved obligations only: which others were tried depends on budgets."""
+    verdict = word(result.verdict)
+    solver, version, encoding, _ = provenance(result) if verdict == "proved" else (None, None, None, None)
+    second = "" if result.confirmation is None else _confirmed(result.confirmation)
+    return ObligationLine(
+        step=name,
+        statement=digest,
+        verdict=verdict,
+        encoding=encoding or "",
+        solver=solver or "",
+        version=version or "",
+        confirmed=second,
+    )
+
+
+def _confirmed(confirmation: Confirmation) -> str:
+    if confirmation.alike and not confirmation.reason and not confirmation.solver:
+        return "needs none"
+    encoding = confirmation.encoding or ("one text" if confirmation.alike else "no encoding")
+    return f"{confirmation.solver or 'no solver'}, {encoding}"
+
+
+def _rests_on(theorem: str, dependencies: Dependencies) -> Iterator[tuple[str, str, tuple[str, ...]]]:
+    """The kind, name and chain of each dependency that the ledger lists for a theorem.
+
+    Unproved steps of other theorems are combined: the ledger lists their theorem with its worst state.
+    Unproved steps of the theorem itself have entries of their own.
+    """
+    open_: dict[str, tuple[str, tuple[str, ...]]] = {}
+    for support in dependencies.named(RECORDED_KINDS):
+        if support.kind not in ("omitted", "unproved"):
+            yield support.kind, support.name, support.chain
+        elif support.chain[-1] != theorem:
+            state, other = support.state or support.kind, support.chain[-1]
+            if other not in open_ or rank(state) > rank(open_[other][0]):
+                open_[other] = state, support.chain
+    for other, (state, chain) in open_.items():
+        yield state, other, chain
+
+
+def _stable_names(
+    run: ModuleRun, units: Mapping[str, TheoremUnit], lookup: _Lookup, digests: Mapping[str, str]
+) -> dict[str, str]:
+    """The theorems' names in the ledger, by id.
+
+    An unnamed theorem is identified by its statement, ``Module!unnamed 1a2b3c4d``, not by its line.  So
+    adding a comment above it changes nothing.
+    """
+    names: dict[str, str] = {}
+    for theorem in run.theorems:
+        own = theorem.outline.id
+        unit = units.get(own)
+        if unit is not None and unit.name is not None:
+            names[own] = own
+            continue
+        digest = (
+            statement_digest(unit.statement, lookup)
+            if unit is not None
+            else hashlib.sha256(" ".join(digests[r.id] for r in theorem.results).encode()).hexdigest()
+        )
+        wanted = f"{own.partition('!')[0]}!{'unnamed' if unit is not None else 'USE'} {digest[:8]}"
+        names[own] = _unused(wanted, names.values())
+    return names
+
+
+def _unused(wanted: str, taken: Collection[str]) -> str:
+    """``wanted``, or ``wanted-2`` and so on if it is taken."""
+    return free_name(wanted, lambda n: n in taken, "-", first=2)
+
+
+def _renamed(name: str, names: Mapping[str, str]) -> str:
+    """The id of a theorem, step or obligation, with the theorem's name as in the ledger."""
+    module, _, rest = name.partition("!")
+    theorem, mark, inner = re.match(r"([^!/]*)([!/]?)(.*)", rest, re.DOTALL).groups()  # type: ignore[union-attr]
+    own = f"{module}!{theorem}"
+    return f"{names.get(own, own)}{mark}{inner}" if rest else name
+
+
+def _own_and_extended(info: ModuleInfo, program: Program) -> Iterator[ModuleInfo]:
+    """The module, its appended modules and the modules that they extend, without the package library."""
+    own = {top.name: top for top in (info, *info.appended)}
+    extended = {name: program.modules.get(name) for top in own.values() for name in top.all_extends}
+    return (module for module in (extended | own).values() if module is not None and not module.library)
+
+
+def assumption_records(info: ModuleInfo, program: Program) -> dict[AssumptionRecord, Place]:
+    """The assumptions of a module and of those that it extends, with their places."""
+    lookup = {s: d for module in reversed(info.in_file) for s, d in module.definitions.items()}.get
+    found: dict[AssumptionRecord, Place] = {}
+    for module in _own_and_extended(info, program):
+        for stated in (u for inner in module.with_nested for u in inner.units if isinstance(u, AssumedUnit)):
+            digest, taken = statement_digest(stated.statement, lookup), {a.assumption for a in found}
+            name = _unused(f"{module.name}!{stated.name or f'unnamed {digest[:8]}'}", taken)
+            found[AssumptionRecord(name, stated.keyword, digest)] = stated.place
+    return found
+
+
+def definition_records(info: ModuleInfo, program: Program) -> dict[str, tuple[DefinitionRecord, DefinedUnit]]:
+    """The definitions of a module and of those that it extends, by their names in the ledger."""
+    definitions: dict[str, tuple[DefinitionRecord, DefinedUnit]] = {}
+    for module in _own_and_extended(info, program):
+        for unit in module.units:
+            if isinstance(unit, DefinedUnit):
+                name = _unused(_shown(unit.definition.symbol), definitions)
+                definitions[name] = DefinitionRecord(name, definition_digest(unit.definition)), unit
+    return definitions
+
+
+def _shown(symbol: Symbol) -> str:
+    return f"{symbol.scope}!{symbol.name}" if symbol.scope else symbol.name

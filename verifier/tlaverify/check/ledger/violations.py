@@ -1,0 +1,202 @@
+"""Find behaviours that violate theorems, and report violations in a few lines."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+from typing import Final
+
+from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel
+from tlaverify.check.proofs.recipe import auxiliary_theorems
+from tlaverify.check.session.folders import is_inside
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.explain.layout import Layout
+from tlaverify.explain.render.text import action_text, changes
+from tlaverify.explain.render.trace_text import ValueNames, fields_of, loop_phrase
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.words import plural
+from tlaverify.language.semantics.naming import NamesAt
+from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.language.semantics.program import ModuleInfo, Program, TheoremUnit
+from tlaverify.models.modelcheck.exploration import Exploration
+from tlaverify.models.modelcheck.instances import check_small_instances
+from tlaverify.models.modelcheck.model import check_of
+from tlaverify.models.modelcheck.results import Check, CheckKind, Finding, Status
+from tlaverify.models.states.tlc.find import configurations_of
+from tlaverify.models.systems.read import implication, read_claim, read_system
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.traces.trace import Trace
+
+SMALL_STATES: Final = 10_000
+_MAX_STEP_LINES: Final = 10
+_WIDTH: Final = 104
+
+
+def falsified(
+    module: ModuleInfo, theorem: TheoremUnit, models: Iterable[ConfiguredModel], states: int = SMALL_STATES
+) -> CheckOutcome | None:
+    """A behaviour that violates the theorem ``Spec => F``; None if none is found.
+
+    models  their constants are tried after those of the small instances.
+    states  the number of states to explore in each instance.
+
+    A generated lemma is not a property.  If it is false, its proof needs repair, so the result is None.
+    """
+    auxiliary = theorem.name in auxiliary_theorems(module.node, module.source.text)
+    if auxiliary or (sides := implication(theorem.statement)) is None:
+        return None
+    claim, names = read_claim(module, theorem), NamesAt(module.scope)
+    try:
+        system = read_system(module, theorem.id)
+    except DiagnosticError:
+        return None
+    if claim is not None:
+        check = Check(CheckKind.INVARIANT, show(claim.invariant, ONE_LINE, names=names), claim.invariant)
+    else:
+        check = check_of(module, show(sides[1], ONE_LINE, names=names), sides[1], temporal=True)
+    findings = _findings(system, check, models, states)
+    return next((CheckOutcome(check, f) for f in findings if f.status is Status.VIOLATED), None)
+
+
+def _findings(
+    system: TransitionSystem, check: Check, models: Iterable[ConfiguredModel], states: int
+) -> Iterator[Finding]:
+    with suppress(DiagnosticError):
+        yield check_small_instances(system, check, states)
+    module = system.module
+    for model in (m.model for m in models if m.model.module.name in (module.name, *module.all_extends)):
+        program = replace(model.program, modules={**model.program.modules, module.name: module}, main=module)
+        exploration = Exploration(replace(model, program=program), system, [check])
+        if not exploration.proof(check, system.assumed).gap:  # otherwise a violation refutes no theorem
+            exploration.explore(states)
+            yield exploration.finding(check)
+
+
+def models_of(
+    program: Program,
+    workspace: Workspace,
+    roots: Sequence[Path],
+    skipped: Sequence[Path] = (),
+    dependents: Iterable[Path] = (),
+) -> tuple[dict[Path, ConfiguredModel], dict[Path, Diagnostic]]:
+    """The TLC models of the main module and of those that it extends, and the errors of unreadable ones.
+
+    skipped     configurations, or folders with them, to leave out.
+    dependents  modules that use the main one.  Their models are included.
+    """
+    modules = (program.modules.get(name) for name in (program.main.name, *program.main.all_extends))
+    files = (*(Path(m.path) for m in modules if m is not None and not m.library), *dependents)
+    roots = (*roots, Path(program.main.path).parent)
+    models, errors = {}, {}
+    for file in {c.resolve(): c for module in files for c in configurations_of(module)}.values():
+        if is_inside(file, skipped):
+            continue
+        try:
+            models[file] = ConfiguredModel(workspace, file, roots)
+        except DiagnosticError as error:
+            errors[file] = error.diagnostics[0]
+    return models, errors
+
+
+def find_violations(
+    models: Collection[ConfiguredModel],
+    module: ModuleInfo,
+    doubtful: Sequence[TheoremUnit],
+    states: int,
+    thorough: bool,
+    status: Callable[[str], None],
+) -> list[CheckOutcome]:
+    """Violations of the models' checks, or else of one of the module's unproved theorems ``doubtful``.
+
+    states    the number of states to explore in each model.
+    thorough  whether small instances are also explored for the theorems that a model checks.
+    status    is called with a line about the progress.
+    """
+    for model in models:
+        if false := [o for o in model.outcomes((), states, status) if o.verdict == "violated"]:
+            return false
+    for theorem in doubtful:
+        if thorough or not any(m.is_stated(c, module, theorem) for m in models for c in m.checks):
+            status(f"looking for a behaviour that violates {theorem.id}")
+            if outcome := falsified(module, theorem, models, min(states, SMALL_STATES)):
+                return [outcome]
+    return []
+
+
+def violation_diagnostic(
+    outcome: CheckOutcome, changed: Mapping[str, Place], hints: tuple[str, ...] = (), known: bool = True
+) -> Diagnostic:
+    """The violation with its behaviour, in at most 22 lines.  It stands at the last changed action in it.
+
+    changed  the places of the definitions that have changed, by name.
+    known    whether the check held before.
+    """
+    check, finding = outcome.check, outcome.finding
+    now = "now " if known else ""
+    if (violation := finding.violation) is None:
+        places = () if finding.place is None else (Annotation(finding.place),)
+        return Diagnostic("violated", f"{finding.reason} in {finding.coverage.model}", places, hints=hints)
+    trace, steps = violation.trace, len(violation.trace.actions)
+    when = f"after {plural(steps, 'step')}" if steps else "in an initial state"
+    when = when if trace.loop is None else f"in a behaviour that {loop_phrase(trace)}"
+    what = f"the property {check.name} is {now}false" if check.formula else f"there is {now}{trace.fault}"
+    if check.formula is None and check.kind is not CheckKind.DEADLOCK:
+        what = trace.fault or f"the check `{check.name}` {now}fails"
+    notes = [
+        "\n".join(_trace_lines(trace)),
+        *filter(None, [violation.cause, finding.hiding, outcome.obstacle]),
+    ]
+    annotation = Annotation(violation.place) if violation.place else _culprit(trace, changed)
+    if not finding.coverage.model and trace.instance.constants:
+        hints = (*hints, "if these constants are not meant, an ASSUME must exclude them")
+    message = f"{what}, {when} of {finding.coverage.model or 'a small instance'}"
+    return Diagnostic("violated", message, (annotation,), notes=tuple(notes), hints=hints)
+
+
+def _culprit(trace: Trace, changed: Mapping[str, Place]) -> Annotation:
+    system = trace.instance.system
+    actions = {action.name: action for action in system.actions}
+    taken = [actions[a.name] for a in reversed(trace.actions) if a.name in actions]
+    for term in (*(action.formula for action in taken), system.init, trace.goal, system.next):
+        for symbol in symbols_in(term, system.definitions):
+            if symbol.name in changed:
+                return Annotation(first_line(changed[symbol.name]), "this has changed")
+    return Annotation(first_line(taken[0].place), "the last step") if taken else Annotation(system.place)
+
+
+def first_line(place: Place) -> Place:
+    """The beginning of a place that spans several lines."""
+    if place.line == place.end_line:
+        return place
+    return Place(place.path, place.line, place.column, place.line, place.column + 1)
+
+
+def _trace_lines(trace: Trace) -> Iterator[str]:
+    """One line for each step with its changes; only the actions if the behaviour is long."""
+    layout, named = Layout(ONE_LINE, fields_of(trace)), ValueNames(trace)
+
+    def cut(text: str) -> str:
+        return text if len(text) <= _WIDTH else f"{text[: _WIDTH - 4]} ..."
+
+    for title, values in (("constants", trace.instance.constants), ("initial state", trace.states[0])):
+        if values:
+            yield cut(f"{title}: " + ", ".join(f"{n} = {layout.flat(v)}" for n, v in named(values)))
+    steps = [f"{number}. {action_text(action)}" for number, action in enumerate(trace.actions, 1)]
+    if len(steps) > _MAX_STEP_LINES:
+        lines = textwrap.wrap("  ".join(s.replace(" ", "\0") for s in steps), _WIDTH, break_long_words=False)
+        lines[_MAX_STEP_LINES - 3 : -2] = (
+            ["..."] if len(lines) > _MAX_STEP_LINES else lines[_MAX_STEP_LINES - 3 : -2]
+        )
+        yield from (line.replace("\0", " ") for line in lines)
+        return
+    for step, before, after in zip(steps, trace.states, trace.states[1:], strict=False):
+        parts = [
+            line.partition("   (was")[0].strip() for line in changes(layout, named(before), named(after))
+        ]
+        text = "".join(f"{' ' if p[0] in '+-' else ', '}{p}" for p in parts if not p.startswith("unchanged:"))
+        yield cut(f"{step}:{text.removeprefix(',')}".removesuffix(":"))

@@ -1,0 +1,250 @@
+"""Edit the text of a module in place.  No edit loses a comment or misaligns a bulleted list."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from itertools import accumulate
+from typing import Final
+
+from tlaverify.check.proofs.draft import Draft, StepsProof, lines
+from tlaverify.kernel.deep import deeply
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.recover import parse_readable
+from tlaverify.language.syntax.source import Source
+from tlaverify.language.syntax.walk import nodes
+
+_TOKEN: Final = re.compile(r'"(?:[^"\\\n]|\\.)*"|(?P<line>\\\*[^\n]*)|(?P<block>\(\*)')
+_EDGE: Final = re.compile(r"\(\*|\*\)")
+_WIDTH: Final = 100
+
+
+@dataclass(frozen=True, slots=True, order=True)
+class Edit:
+    """Replace the characters from offset ``start`` to before ``end`` by ``text``."""
+
+    start: int
+    end: int
+    text: str = ""
+
+
+class ModuleEditor:
+    """The text of a module with its syntax tree.  The methods make edits; ``apply`` returns the new text.
+
+    text  has plain line feeds.
+    tree  the parsed text, if the caller has it.  Otherwise the attribute ``tree`` may raise DiagnosticError.
+    """
+
+    def __init__(self, text: str, tree: ast.Module | None = None) -> None:
+        self.text: Final = text
+        self._tree = tree
+        self._starts: Final = [0, *accumulate(len(line) + 1 for line in text.split("\n"))]
+
+    @property
+    def tree(self) -> ast.Module:
+        if self._tree is None:
+            self._tree = deeply(lambda: parse_readable(Source("", self.text)))
+        return self._tree
+
+    @cached_property
+    def _comments(self) -> list[tuple[int, int]]:
+        found, at = [], 0
+        while token := _TOKEN.search(self.text, at):
+            at = token.end()
+            depth = int(bool(token["block"]))
+            while depth and (edge := _EDGE.search(self.text, at)):
+                depth, at = depth + (1 if edge[0] == "(*" else -1), edge.end()
+            if token["line"] or token["block"]:
+                found.append((token.start(), at))
+        return found
+
+    @property
+    def comments(self) -> list[str]:
+        """All comments, in the order of the text."""
+        return [self.text[start:end] for start, end in self._comments]
+
+    @cached_property
+    def code(self) -> str:
+        """The text with blanks in place of its comments."""
+        parts, at = [], 0
+        for start, end in self._comments:
+            parts += [self.text[at:start], re.sub(r"[^\n]", " ", self.text[start:end])]
+            at = end
+        return "".join(parts) + self.text[at:]
+
+    def offset(self, line: int, column: int = 1) -> int:
+        """The offset of a line and a column, both counted from 1."""
+        return self._starts[line - 1] + column - 1
+
+    def start(self, node: ast.Node) -> int:
+        return self.offset(node.span.line, node.span.column)
+
+    def end(self, node: ast.Node) -> int:
+        """The offset after the node's last token."""
+        start = self.start(node)
+        return start + len(self.code[start : self.offset(node.span.end_line, node.span.end_column)].rstrip())
+
+    def source(self, node: ast.Node) -> str:
+        """The node's text without comments.  Later lines are indented relative to its first column."""
+        first, *rest = self.code[self.start(node) : self.end(node)].split("\n")
+        margin = re.compile(f"^ {{0,{node.span.column - 1}}}")
+        return "\n".join([first.rstrip(), *(margin.sub("", line.rstrip()) for line in rest if line.strip())])
+
+    def replace(self, start: int, end: int, text: str = "") -> Edit:
+        """Replace a range.  Its comments move in front of the new text; lines that become empty go."""
+        line = self.text.rfind("\n", 0, start) + 1
+        pad = " " * (start - line)
+        kept = "".join(f"{self.text[a:b]}\n{pad}" for a, b in self._comments if start <= a < end)
+        stop = self._line_end(end)
+        if text or self.text[line:start].strip() or self.text[end:stop].strip():
+            return Edit(start, end, kept + text)
+        return Edit(start, stop, kept.rstrip()) if kept else Edit(line, stop + 1)
+
+    def remove(self, node: ast.Node) -> Edit:
+        """Remove a step or a unit. If it stood between two blank lines, remove one of them, too."""
+        edit = self.replace(self.start(node), self.end(node))
+        spare = self.text.endswith("\n\n", 0, edit.start) and self.text.startswith("\n", edit.end)
+        return Edit(edit.start, edit.end + spare, edit.text)
+
+    def remove_items(self, items: Sequence[ast.Node], gone: Collection[int]) -> Iterator[Edit]:
+        """Remove the items with these indices, and their separators.  At least one item must remain."""
+        first = next(i for i in range(len(items)) if i not in gone)
+        if first:
+            yield self.replace(self.start(items[0]), self.start(items[first]))
+        for i in (i for i in gone if i > first):
+            start, end = self.end(items[i - 1]), self.end(items[i])
+            separator = end - len(self.code[start:end].lstrip())
+            commented = self.text[start:end] != self.code[start:end]
+            yield self.replace(separator if commented else start, end)
+
+    def before(self, node: ast.Node, text: str) -> Edit:
+        """Insert lines above a step or a unit, at its column, and above the comments that introduce it."""
+        at, pad = self.offset(node.span.line), " " * (node.span.column - 1)
+        if self.code[at : self.start(node)].strip():
+            return Edit(self.start(node), self.start(node), f"{_indented(text, pad).lstrip()}\n{pad}")
+        for start, end in reversed(self._comments):
+            line = self.text.rfind("\n", 0, start) + 1
+            if (
+                end <= at
+                and re.fullmatch(r"[ \t]*\n", self.text[end:at])
+                and not self.code[line:start].strip()
+            ):
+                at = line
+        return Edit(at, at, f"{_indented(text, pad)}\n")
+
+    def after(self, node: ast.Node, text: str) -> Edit:
+        """Insert lines below a step or a unit, at its column."""
+        end = self.end(node)
+        stop = self._line_end(end)
+        while spanning := [b for a, b in self._comments if a < stop < b]:
+            stop = self._line_end(spanning[0])
+        at = end if self.code[end:stop].strip() else stop
+        return Edit(at, at, "\n" + _indented(text, " " * (node.span.column - 1)))
+
+    def cite(
+        self, proof: ast.By | ast.Obvious | ast.UseHide, facts: Sequence[str], definitions: Sequence[str]
+    ) -> list[Edit]:
+        """Add facts and definitions to a BY or a USE, or turn OBVIOUS into a BY."""
+        new_facts, new_definitions = ", ".join(facts), ", ".join(definitions)
+        if isinstance(proof, ast.Obvious):
+            words = ["BY", new_facts, f"DEF {new_definitions}" if definitions else ""]
+            return [self.replace(self.start(proof), self.end(proof), " ".join(filter(None, words)))]
+        edits = []
+        if facts and proof.facts:
+            edits.append(self._append(proof.facts, new_facts))
+        elif facts:
+            at = self._def_keyword(proof)
+            edits.append(Edit(at, at, f"{new_facts} "))
+        if definitions and proof.defs:
+            edits.append(self._append(proof.defs, new_definitions))
+        elif definitions:
+            edits.append(Edit(self.end(proof), self.end(proof), f" DEF {new_definitions}"))
+        return edits
+
+    def uncite(self, proof: ast.By | ast.UseHide, gone: Collection[int]) -> list[Edit]:
+        """Remove facts and definitions, given by their ``id``.  An empty BY becomes OBVIOUS."""
+        facts, defs = ([i for i, x in enumerate(part) if id(x) in gone] for part in (proof.facts, proof.defs))
+        no_facts, no_defs = len(facts) == len(proof.facts), len(defs) == len(proof.defs)
+        if no_facts and no_defs:
+            return [self.replace(self.start(proof), self.end(proof), "OBVIOUS")]
+        edits: list[Edit] = []
+        if facts and no_facts:
+            edits.append(self.replace(self.start(proof.facts[0]), self._def_keyword(proof)))
+        elif facts:
+            edits += self.remove_items(proof.facts, facts)
+        if defs and no_defs:
+            edits.append(self.replace(self.end(proof.facts[-1]), self.end(proof)))
+        elif defs:
+            edits += self.remove_items(proof.defs, defs)
+        return edits
+
+    def prove(self, node: ast.Theorem | ast.Step, draft: Draft) -> Edit:
+        """Give a theorem or step the draft as its proof."""
+        text = proof_text(node, draft)
+        if node.proof is None:
+            return Edit(self.end(node), self.end(node), f"\n{text}")
+        start, end = self.start(node.proof), self.end(node.proof)
+        pad = " " * (len(text) - len(text.lstrip()))
+        kept = "".join(f"\n{pad}{self.text[a:b]}" for a, b in self._comments if start <= a < end)
+        return Edit(len(self.text[:start].rstrip()), end, f"{kept}\n{text}")
+
+    def apply(self, edits: Iterable[Edit]) -> str:
+        """The text after the edits.  An edit inside another one is dropped; insertions keep their order."""
+        chosen: list[Edit] = []
+        for edit in sorted(edits, key=lambda e: (e.start, e.start < e.end, -e.end)):
+            reached = chosen[-1].end if chosen else 0
+            if edit.start >= reached or edit.end > reached:
+                chosen.append(Edit(max(edit.start, reached), edit.end, edit.text))
+        parts, at = [], 0
+        for edit in sorted((*self._realigned(chosen), *chosen), key=lambda e: e.start):
+            parts += [self.text[at : edit.start], edit.text]
+            at = max(at, edit.end)
+        return "".join(parts) + self.text[at:]
+
+    def _realigned(self, edits: Sequence[Edit]) -> Iterator[Edit]:
+        """Move the later lines of each bulleted list whose first bullet the edits move."""
+        lists = [n.span for n in nodes(self.tree) if isinstance(n, ast.Junction)]
+        shifts: dict[int, int] = {}
+        for edit in edits:
+            old, stop = self.text[edit.start : edit.end], self._line_end(edit.end)
+            before = self.text[self.text.rfind("\n", 0, edit.start) + 1 : edit.start]
+            shift = len((before + edit.text).rpartition("\n")[2]) - len((before + old).rpartition("\n")[2])
+            moved = (s for s in lists if edit.end <= self.offset(s.line, s.column) < stop)
+            for line in {n for s in moved for n in range(s.line + 1, s.end_line + (s.end_column > 1))}:
+                shifts[line] = shifts.get(line, 0) + shift
+        for line, shift in shifts.items():
+            at = self.offset(line)
+            text = self.text[at : self._line_end(at)]
+            inside = any(a < at < b for a, b in (*self._comments, *((e.start, e.end) for e in edits)))
+            if shift and text.strip() and not inside:
+                blanks = len(text) - len(text.lstrip(" "))
+                yield Edit(at, at + min(blanks, max(0, -shift)), " " * max(0, shift))
+
+    def _append(self, items: Sequence[ast.Node], text: str) -> Edit:
+        last = items[-1]
+        wrap = last.span.end_column + len(text) + 1 > _WIDTH
+        gap = "\n" + " " * (items[0].span.column - 1) if wrap else " "
+        return Edit(self.end(last), self.end(last), f",{gap}{text}")
+
+    def _def_keyword(self, proof: ast.By | ast.UseHide) -> int:
+        return self.code.rindex("DEF", self.start(proof), self.start(proof.defs[0]))
+
+    def _line_end(self, offset: int) -> int:
+        found = self.text.find("\n", offset)
+        return len(self.text) if found < 0 else found
+
+
+def proof_text(node: ast.Theorem | ast.Step, draft: Draft) -> str:
+    """The lines of the draft as the proof of a theorem or step, with their levels and their indentation."""
+    indent, level = node.span.column - 1, 1
+    if isinstance(node, ast.Step):
+        level = node.id.level + 1
+        if isinstance(draft, StepsProof):
+            indent += 2
+    return "\n".join(lines(draft, level, indent))
+
+
+def _indented(text: str, pad: str) -> str:
+    return "\n".join(pad + line if line else line for line in text.split("\n"))

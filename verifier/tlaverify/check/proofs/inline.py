@@ -1,0 +1,52 @@
+"""Turn a generated module into the proof of its last theorem.
+
+Before: ``Inv == ...  THEOREM A == ... BY DEF Inv  THEOREM B == ... BY A``.
+After:  ``<1> DEFINE Inv == ...  <1> HIDE DEF Inv  <1>1. ... BY DEF Inv  <1> QED BY <1>1``.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Final
+
+from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft, DraftStep, StepsProof
+from tlaverify.check.proofs.module import ProofModule
+
+_STEP_NAME: Final = re.compile(r"<(\d+)>(\w+)\Z")
+
+
+def as_one_proof(module: ProofModule) -> StepsProof:
+    """The module's units as steps. Each of its ASSUMEs must repeat an assumption that is in scope."""
+    steps: list[DraftStep] = []
+    labels: dict[str, str] = {}
+    for unit in module.units:
+        if not unit.keyword:
+            body = unit.statement.replace("\n", "\n  ")
+            is_instance = body.startswith("INSTANCE ")
+            steps.append(
+                DraftStep("", f"{unit.name} == {body}" if is_instance else f"DEFINE {unit.name} ==\n  {body}")
+            )
+            steps += [] if is_instance else [DraftStep("", f"HIDE DEF {unit.name}")]
+            continue
+        cited = ByProof((unit.statement.replace("\n", "\n     "),)) if unit.keyword == "ASSUME" else OBVIOUS
+        proof = cited if unit.proof is None else _deeper(unit.proof, labels)
+        last = unit is module.units[-1]
+        steps.append(
+            DraftStep("" if last else str(len(labels) + 1), "QED" if last else unit.statement, proof)
+        )
+        labels[unit.name] = f"<1>{len(labels) + 1}"
+    return StepsProof(tuple(steps))
+
+
+def _deeper(draft: Draft, labels: Mapping[str, str]) -> Draft:
+    """The proof one level down, citing steps in place of theorems."""
+
+    def cited(fact: str) -> str:
+        step = _STEP_NAME.match(fact)
+        return f"<{int(step[1]) + 1}>{step[2]}" if step else labels.get(fact, fact)
+
+    if isinstance(draft, StepsProof):
+        return StepsProof(tuple(replace(s, proof=s.proof and _deeper(s.proof, labels)) for s in draft.steps))
+    return replace(draft, facts=tuple(map(cited, draft.facts))) if isinstance(draft, ByProof) else draft

@@ -1,0 +1,100 @@
+"""Insert proofs into the text of a module."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Sequence
+
+from tlaverify.check.proofs.draft import Draft
+from tlaverify.check.proofs.edit import proof_text
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.sequent import Sequent
+from tlaverify.kernel.term import Kind, Level, Term, builtin
+from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.extends import extending
+from tlaverify.language.syntax.parse import parse_module
+from tlaverify.language.syntax.source import Source
+from tlaverify.obligations.outline import step_names
+
+
+def node_of(theorem: ast.Theorem, names: Sequence[str]) -> ast.Theorem | ast.Step | None:
+    """The step that a path of step names, such as ``<1>2`` and ``<2>QED``, leads to from the theorem."""
+    node: ast.Theorem | ast.Step | None = theorem
+    for name in names:
+        steps = node.proof.steps if node is not None and isinstance(node.proof, ast.Steps) else ()
+        node = next((s for n, s in zip(step_names(steps), steps, strict=True) if n == name), None)
+    return node
+
+
+def has_proof(node: ast.Theorem | ast.Step) -> bool:
+    """Whether there is a proof other than OBVIOUS or OMITTED, even one that cannot be parsed."""
+    return isinstance(node.proof, ast.By | ast.Steps | ast.Unreadable)
+
+
+def with_proof(source: Source, theorem: ast.Theorem | ast.Step, draft: Draft) -> str:
+    """The module's text with the draft in place of OBVIOUS, OMITTED or no proof; the rest is unchanged.
+
+    Raises ValueError if the theorem or step ``has_proof``.
+    """
+    if has_proof(theorem):
+        raise ValueError("the theorem or step already has a proof")
+    return _with_proof_text(source, theorem, proof_text(theorem, draft))
+
+
+def with_proof_module(module: ModuleInfo, theorem: TheoremUnit, generated: str, claimed: bool) -> str:
+    """Return the module's text with the contents of a printed ``ProofModule`` inserted at ``theorem``.
+
+    claimed  whether ``theorem`` states what the generated module's last theorem proves. If so, it gets that
+             proof in place of its own. Otherwise everything is inserted after it.
+
+    The caller must check the result: the proof may use a definition that comes after ``theorem``.
+    """
+    source, node = module.source, theorem.node
+    parsed = parse_module(proof := Source("", generated))
+    last = parsed.units[-1]
+    assert isinstance(last, ast.Theorem) and last.proof is not None
+    first, start = _offset(proof, parsed.units[0].span.line, 1), _offset(proof, last.span.line, 1)
+    middle = _offset(proof, last.proof.span.line, 1)
+    lemmas, statement = generated[first:start].strip(), generated[start:middle]
+    steps = generated[middle : _offset(proof, last.proof.span.end_line, last.proof.span.end_column)].rstrip()
+    if claimed:
+        own = (
+            u.name for u in parsed.units if isinstance(u, ast.OpDef) and statement.endswith(f"[]{u.name}\n")
+        )
+        _, keyword, unfolded = steps.rpartition("QED")[2].partition("DEF")
+        names = dict.fromkeys([*_temporal(module, theorem.statement), *own])
+        if new := [name for name in names if name not in unfolded.replace(",", " ").split()]:
+            steps += f"{',' if keyword else ' DEF'} {', '.join(new)}"
+        text = _with_proof_text(source, node, textwrap.indent(steps, " " * (node.span.column - 1)))
+        at, inserted = _offset(source, node.span.line, 1), f"{lemmas}\n\n"
+    else:
+        text, inserted = source.text, f"\n\n{lemmas}\n\n{statement}{steps}\n"
+        at = len(text[: _offset(source, node.span.end_line + 1, 1)].rstrip())
+    return extending(module.node, text[:at] + inserted + text[at:], [name for name, _ in parsed.extends])
+
+
+def _temporal(module: ModuleInfo, statement: Term | Sequent) -> list[str]:
+    """The temporal definitions that a statement mentions, such as ``Spec``; its proof must expand them."""
+    parts = (
+        [statement]
+        if isinstance(statement, Term)
+        else [*(part for part in statement.context if isinstance(part, Term)), statement.goal]
+    )
+    found = symbols_in(builtin("/\\", *parts), module.definitions)
+    return [s.name for s in found if s.kind is Kind.DEFINED and s.level is Level.TEMPORAL]
+
+
+def _with_proof_text(source: Source, theorem: ast.Theorem | ast.Step, proof: str) -> str:
+    if theorem.proof is None:
+        at = _offset(source, theorem.span.end_line, theorem.span.end_column)
+        return f"{source.text[:at]}\n{proof}{source.text[at:]}"
+    span = theorem.proof.span
+    start, end = _offset(source, span.line, span.column), _offset(source, span.end_line, span.end_column)
+    return f"{source.text[:start].rstrip()}\n{proof}{source.text[end:]}"
+
+
+def _offset(source: Source, line: int, column: int) -> int:
+    """The offset of a line and column, both counted from 1, in the text."""
+    before = source.text.split("\n", line - 1)[: line - 1]
+    return sum(len(text) + 1 for text in before) + column - 1

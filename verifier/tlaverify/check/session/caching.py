@@ -1,0 +1,193 @@
+"""Both levels of the cache for a run: the outcomes of solvers, and the results of whole modules."""
+
+from __future__ import annotations
+
+import os
+import sys
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from tlaverify.check.session.project import SelectedModule
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.verdict import Cause, Unknown, word
+from tlaverify.solvers.schedule.cache import DISAGREES
+from tlaverify.solvers.schedule.module_cache import ModuleCache
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.record import ModuleRecord, is_reproducible
+from tlaverify.solvers.schedule.result import Result
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
+
+if TYPE_CHECKING:
+    pass
+
+
+def user_cache_folder() -> Path:
+    """The user's cache folder on this platform.  ``XDG_CACHE_HOME`` overrides it on every platform."""
+    named = os.environ.get("XDG_CACHE_HOME", "")
+    if named and Path(named).is_absolute():
+        return Path(named) / "tlaverify"
+    if sys.platform == "win32":
+        return Path(os.environ.get("LOCALAPPDATA") or Path.home() / "AppData" / "Local") / "tlaverify"
+    if sys.platform == "darwin":
+        return Path.home() / "Library" / "Caches" / "tlaverify"
+    return Path.home() / ".cache" / "tlaverify"
+
+
+@dataclass(frozen=True)
+class Caches:
+    """Both levels of the cache for one run: the outcomes of solvers, and the results of whole modules.
+
+    Both are stored in the same database.
+    """
+
+    outcomes: SqliteCache
+    modules: ModuleCache
+
+    def find(self, path: Path, roots: Sequence[Path]) -> ModuleRecord | None:
+        """Return the cached record of a module, so that the module need not be parsed.
+
+        Returns None if the record has an unknown verdict, because suggestions need the module's obligations.
+        """
+        record = self.modules.find(path, roots)
+        if record is None:
+            return None
+        open_ = any(isinstance(r.verdict, Unknown) for rs in record.results.values() for r in rs)
+        return None if open_ else record
+
+    def keep(self, modules: Sequence[SelectedModule], results: Mapping[str, Result], finished: bool) -> None:
+        """Store the results of a run: the time of each obligation, and the results of whole modules.
+
+        finished  the run was not interrupted; only then were the modules checked for contradictory
+                  assumptions.  A module that has contradictions is not stored, and is read again each time.
+        """
+        for module in modules:
+            self._keep_figures(module, results)
+            obligations = [o for theorem in module.known for o in theorem.obligations]
+            if obligations:
+                self.modules.keep_verdicts(module.path, obligations, results)
+            if finished and module.whole and module.program is not None and not module.contradictions:
+                everything = [o for theorem in module.theorems for o in theorem.obligations]
+                self.modules.keep_whole(module.path, module.program.states, everything, results)
+                record = _record(module, results)
+                self.modules.keep(module.path, module.roots, module.program.states, record)
+        self.outcomes.close()
+
+    def expected(self, modules: Sequence[SelectedModule]) -> dict[str, float]:
+        """The seconds that each obligation took in its last run, by id."""
+        out: dict[str, float] = {}
+        for module in modules:
+            if module.record is None:
+                out |= self.modules.seconds(module.path)
+        return out
+
+    def _keep_figures(self, module: SelectedModule, results: Mapping[str, Result]) -> None:
+        names = [name for theorem in module.known for name in theorem.ids]
+        took = {
+            name: round(results[name].encode_seconds + results[name].solver_seconds, 4)
+            for name in names
+            if module.record is None and not any(a.cached for a in results[name].attempts)
+        }
+        if any(took.values()):
+            self.modules.keep_seconds(module.path, took)
+
+
+def _record(module: SelectedModule, results: Mapping[str, Result]) -> ModuleRecord:
+    from tlaverify.language.semantics.printing import show
+
+    groups = {t.outline.id: tuple(results[o.id] for o in t.obligations) for t in module.theorems}
+    goals = {
+        o.id: show(o.goal, names=o.names)
+        for t in module.theorems
+        for o in t.obligations
+        if not results[o.id].proved
+    }
+    return ModuleRecord(
+        module.name,
+        module.outlines,
+        results=groups,
+        diagnostics=module.warnings,
+        goals=goals,
+        files=module.files,
+    )
+
+
+def open_caches(folder: Path | None, options: Options) -> tuple[Caches | None, tuple[str, ...]]:
+    """Open the caches for runs with ``options``.  The second result lists problems of the cache on disk.
+
+    A damaged cache is replaced by a new one.
+    folder  the cache's folder; None for the user's cache folder.  The first result is None if there is no
+            folder.
+    """
+    try:
+        cache = SqliteCache(folder or user_cache_folder())
+    except RuntimeError:  # no home folder
+        return None, ()
+    cache.open()
+    return Caches(cache, ModuleCache(cache, options)), tuple(cache.warnings)
+
+
+def recheck_modules(modules: Sequence[SelectedModule], options: Options, caches: Caches) -> list[Diagnostic]:
+    """Prove a random share of the results in module records again (``--recheck``).
+
+    The solvers are called for all of that share, so that both levels of the cache are checked.
+    Returns an error for each contradiction.  A result that is cut short now (timeout, memory limit) is no
+    contradiction.
+    """
+    from random import random
+
+    out: list[Diagnostic] = []
+    recheck_all = replace(options, fail_fast=False, recheck=1.0, hints=False)
+    for module in modules:
+        kept = {r.id: r for t in module.known for r in t.results if random() < options.recheck}
+        if kept:
+            again = _proved_again(module, kept, recheck_all, caches)
+            out += disagreements(again.values(), caches)
+            out += [
+                _contradiction(result, again.get(name), caches)
+                for name, result in kept.items()
+                if _differs(result, again.get(name))
+            ]
+    return out
+
+
+def _proved_again(
+    module: SelectedModule, names: Collection[str], options: Options, caches: Caches
+) -> dict[str, Result]:
+    from tlaverify.language.semantics.load import load_module
+    from tlaverify.obligations.generate import obligations_of
+    from tlaverify.solvers.schedule.run import run
+
+    program = load_module(module.path, module.roots)
+    made = [o for group in obligations_of(program.main, program) for o in group.obligations]
+    return {r.id: r for r in run([o for o in made if o.id in names], options, cache=caches.outcomes).results}
+
+
+def _differs(kept: Result, now: Result | None) -> bool:
+    return now is None or (is_reproducible(now) and word(now.verdict) != word(kept.verdict))
+
+
+def _contradiction(kept: Result, now: Result | None, caches: Caches) -> Diagnostic:
+    current = "there is no such obligation" if now is None else f"it is {word(now.verdict)} now"
+    message = f"{DISAGREES}: the module's record says {word(kept.verdict)}, {current}"
+    return _disagreement(kept, message, caches)
+
+
+def disagreements(results: Iterable[Result], caches: Caches) -> list[Diagnostic]:
+    """An error for each cached outcome that the solver contradicts when it is asked again (``--recheck``)."""
+    return [
+        _disagreement(result, attempt.note, caches)
+        for result in results
+        for attempt in result.attempts
+        if attempt.cause is Cause.DISAGREES
+    ]
+
+
+def _disagreement(result: Result, note: str, caches: Caches) -> Diagnostic:
+    return Diagnostic(
+        "cache",
+        f"{result.id}: {note}",
+        notes=("other cached results in this run may be wrong, too",),
+        hints=(f"remove {caches.outcomes.folder}, and run again with --no-cache",),
+    )

@@ -1,0 +1,254 @@
+"""Check the assumptions of theorems, proofs and steps for contradictions (see ``session.consistency``)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from functools import cache
+from typing import TYPE_CHECKING, Final
+
+from tlaverify.check.session.consistency import (
+    CONTRADICTORY,
+    UNDECIDED,
+    Consistency,
+    ask_quickly,
+    check_consistency,
+    contradiction,
+    contradiction_budget_share,
+    contradictory_core,
+    fact_label,
+    possibly_vacuous,
+)
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+
+if TYPE_CHECKING:
+    from tlaverify.check.session.caching import Caches
+    from tlaverify.check.session.project import SelectedModule, SelectedTheorem
+    from tlaverify.kernel.sequent import Cited, Obligation
+    from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
+    from tlaverify.solvers.schedule.module_cache import ModuleCache
+    from tlaverify.solvers.schedule.options import Options
+    from tlaverify.solvers.schedule.result import Result
+    from tlaverify.solvers.schedule.worker_pool import WorkerPool
+
+CODES: Final = (CONTRADICTORY, UNDECIDED, "idle-action")
+"""The codes of the diagnostics that a run adds to the verdicts."""
+_CACHE_KIND: Final = "grounds"
+
+
+def with_consistency(
+    batch: Sequence[SelectedModule],
+    results: Sequence[Result],
+    options: Options,
+    pool: WorkerPool | None,
+    caches: Caches | None = None,
+) -> list[SelectedModule]:
+    """The modules, with the contradictory assumptions of their theorems, and diagnostics about them.
+
+    There is also a diagnostic for each theorem whose assumptions could not be decided.
+    results  the results of the run: the harder the proofs, the longer the search for a contradiction.
+    caches   earlier answers, which are not computed again.
+    """
+    work = {r.id: r.work for r in results}
+    memory = None if caches is None or options.recheck else caches.modules
+    out = []
+    for module in batch:
+        contexts = {} if module.info is None else dict(_contexts(module))
+        if not contexts:
+            out.append(module)
+            continue
+        hardest = {
+            contexts[t.outline.id].id: max((work.get(name, 0.0) for name in t.ids), default=0.0)
+            for t in module.known
+            if t.outline.id in contexts
+        }
+        depths = {name: contradiction_budget_share(most, options) for name, most in hardest.items()}
+        consistency = _cached_results(module, [*contexts.values()], memory, depths)
+        asked = [c for c in contexts.values() if c.id not in consistency]
+        computed = check_consistency(asked, options, pool, hardest)
+        if memory is not None and asked:
+            lasting = [c for c in asked if not computed[c.id].cut_short]
+            stored = [(c, [*_fact_indices(c, computed[c.id]), depths[c.id]]) for c in lasting]
+            memory.remember(_CACHE_KIND, module.path, stored)
+        consistency |= computed
+        problems = (_diagnostic(c, consistency[c.id]) for c in contexts.values())
+        diagnostics = dict.fromkeys(d for d in problems if d is not None)
+        absurd = {
+            name: _cited(c, consistency[c.id])
+            for name, c in contexts.items()
+            if consistency[c.id].contradictory
+        }
+        out.append(replace(module, warnings=(*module.warnings, *diagnostics), contradictions=absurd))
+    return out
+
+
+def known_contradictions(module: SelectedModule, memory: ModuleCache) -> dict[str, tuple[Cited, ...]]:
+    """Return the cached results of ``with_consistency``. No solver is called."""
+    contexts = dict(_contexts(module))
+    consistency = _cached_results(module, [*contexts.values()], memory, {})
+    return {
+        name: _cited(c, consistency[c.id])
+        for name, c in contexts.items()
+        if c.id in consistency and consistency[c.id].contradictory
+    }
+
+
+def consistency_of_proof(
+    info: ModuleInfo,
+    theorem: TheoremUnit,
+    obligations: Sequence[Obligation],
+    results: Sequence[Result],
+    options: Options,
+    pool: WorkerPool | None,
+) -> tuple[Consistency, Diagnostic | None]:
+    """Check the assumptions of one completely proved proof; the diagnostic reports a problem.
+
+    obligations  the proof's obligations; ``results`` are their results.
+    """
+    from tlaverify.explain.vacuity.contradiction import context_of_theorem
+
+    context = context_of_theorem(theorem, f"{info.name}!{theorem.id}", obligations, _assumed(info))
+    if context is None:
+        return Consistency(), None
+    work = {context.id: max((r.work for r in results), default=0.0)}
+    consistency = check_consistency([context], options, pool, work)[context.id]
+    return consistency, _diagnostic(context, consistency)
+
+
+def _cached_results(
+    module: SelectedModule,
+    contexts: Sequence[Obligation],
+    memory: ModuleCache | None,
+    depths: Mapping[str, float],
+) -> dict[str, Consistency]:
+    """Look up the cached results for these contexts, by id.
+
+    depths  the budget share that each context needs.  An undecided result of a shorter search is ignored.
+    """
+    if memory is None or not contexts:
+        return {}
+    out = {}
+    for context, stored in zip(contexts, memory.recall(_CACHE_KIND, module.path, contexts), strict=True):
+        match stored:
+            case [[*core], [*undecided], float(depth)] if not undecided or depth >= depths.get(
+                context.id, 0.0
+            ):
+                facts = tuple(enumerate(context.hypotheses))
+                absurd, open_ = (tuple(h for n, h in facts if n in chosen) for chosen in (core, undecided))
+                out[context.id] = Consistency(absurd, open_)
+    return out
+
+
+def _fact_indices(context: Obligation, consistency: Consistency) -> list[list[int]]:
+    """Encode the facts as indices into the context's hypotheses, for the cache."""
+    return [
+        [n for n, h in enumerate(context.hypotheses) if h in facts]
+        for facts in (consistency.contradictory, consistency.undecided)
+    ]
+
+
+def _cited(context: Obligation, consistency: Consistency) -> tuple[Cited, ...]:
+    """The contradictory facts, as reports name them."""
+    from tlaverify.kernel.sequent import Cited
+
+    known = {r.name: r for r in context.rests_on}
+    theorem = context.id.removesuffix("/context")
+    return tuple(
+        known.get(h.name) or Cited(fact_label(h), "assume", theorem, h.place or context.place)
+        for h in consistency.contradictory
+    )
+
+
+def contradictory_steps(
+    module: SelectedModule, obligations: Sequence[Obligation], options: Options, pool: WorkerPool | None
+) -> dict[str, Diagnostic]:
+    """Find the obligations whose facts are contradictory even without local assumptions such as a CASE.
+
+    Returns a diagnostic that names these facts, keyed by obligation id.
+    """
+    from tlaverify.explain.vacuity.contradiction import context_of_step
+
+    units = _theorems(module)
+    contexts = {}
+    for obligation in obligations:
+        found = units.get("!".join(obligation.step.split("!")[:2]))
+        context = None if found is None else context_of_step(found[1], obligation)
+        if context is not None:
+            contexts[obligation.id] = context
+    results = ask_quickly(list(contexts.values()), options, pool)
+    return {
+        name: contradiction(name, Annotation(context.place), contradictory_core(context, options, pool))
+        for name, context in contexts.items()
+        if results[context.id].proved
+    }
+
+
+def proves_anything(
+    module: SelectedModule, obligation: Obligation, options: Options, pool: WorkerPool | None
+) -> bool:
+    """Whether the obligation's facts, without local assumptions, would prove any goal of the same form.
+
+    They would if they are contradictory, or if they imply that the goal quantifies over nothing.
+    """
+    from tlaverify.explain.vacuity.contradiction import context_of_step, with_false_body
+
+    found = _theorems(module).get("!".join(obligation.step.split("!")[:2]))
+    context = None if found is None else context_of_step(found[1], obligation)
+    if context is None:
+        return False
+    other = replace(context, id=f"{context.id}/anything", goal=with_false_body(obligation.goal))
+    results = ask_quickly([context, other], options, pool)
+    return any(result.proved for result in results.values())
+
+
+def _theorems(module: SelectedModule) -> dict[str, tuple[ModuleInfo, TheoremUnit]]:
+    """The theorems in the module's file with their modules, by id."""
+    owners = () if module.info is None else module.info.in_file
+    return {f"{owner.name}!{unit.id}": (owner, unit) for owner in owners for unit in owner.theorems}
+
+
+def _contexts(module: SelectedModule) -> Iterator[tuple[str, Obligation]]:
+    """Each theorem's id with the context of its assumptions; theorems without assumptions are skipped."""
+    from tlaverify.explain.vacuity.contradiction import context_of_theorem
+
+    units = _theorems(module)
+    assumed = cache(_assumed)
+    for theorem in module.known:
+        if theorem.outline.id in units:
+            owner, unit = units[theorem.outline.id]
+            made = _obligations(module, theorem)
+            context = context_of_theorem(unit, theorem.outline.id, made, assumed(owner))
+            if context is not None:
+                yield theorem.outline.id, context
+
+
+def _assumed(info: ModuleInfo) -> set[str]:
+    """The names of the ASSUMEs and AXIOMs in scope."""
+    from tlaverify.language.semantics.scope import FactEntry
+
+    return {e.name for e in info.scope.names.values() if isinstance(e, FactEntry) and e.assumed}
+
+
+def _obligations(module: SelectedModule, theorem: SelectedTheorem) -> Sequence[Obligation]:
+    """The theorem's obligations, even if its results are already known."""
+    if theorem.obligations or module.snapshot is None or not theorem.results:
+        return theorem.obligations
+    return module.snapshot.obligations(theorem.outline.id)
+
+
+def _diagnostic(context: Obligation, consistency: Consistency) -> Diagnostic | None:
+    name = context.id.removesuffix("/context").partition("!")[2]
+    place = Annotation(context.place)
+    if consistency.contradictory:
+        return contradiction(name, place, consistency.contradictory)
+    if consistency.undecided:
+        return replace(possibly_vacuous(place, consistency.undecided), severity="note")
+    if consistency.cut_short:
+        return Diagnostic(
+            UNDECIDED,
+            f"it is not known whether the assumptions of {name} contradict one another",
+            (place,),
+            severity="note",
+            notes=(f"the search was cut short: {consistency.cut_short}",),
+        )
+    return None

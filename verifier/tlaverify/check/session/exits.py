@@ -1,0 +1,99 @@
+"""The exit codes and their priorities."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+from enum import IntEnum
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from tlaverify.check.session.project import Project
+    from tlaverify.check.session.results import Run
+    from tlaverify.kernel.diagnostic import Diagnostic
+
+
+class Exit(IntEnum):
+    """The exit codes of ``verify``; 3, 10, 11 and 12 are the same as for tlapm's ``--strict``."""
+
+    PROVED = 0
+    USAGE = 2  # also configuration
+    INTERNAL = 3
+    UNREADABLE = 4  # a module has a syntax or semantic error, or cannot be read
+    FAILED = 10  # an obligation failed or stayed unknown
+    INCOMPLETE = 11  # a proof is omitted or missing, or a theorem is conditional
+    NOTHING = 12  # nothing was selected
+    REGRESSED = 13  # the ledger
+    INTERRUPTED = 130  # Ctrl-C, as shells count it
+
+
+_ORDER = (
+    Exit.INTERRUPTED,
+    Exit.USAGE,
+    Exit.INTERNAL,
+    Exit.UNREADABLE,
+    Exit.REGRESSED,
+    Exit.FAILED,
+    Exit.INCOMPLETE,
+    Exit.NOTHING,
+)
+
+
+def first_of(codes: Iterable[Exit]) -> Exit:
+    """The exit code with the highest priority: the first of 130, 2, 3, 4, 13, 10, 11, 12 in ``codes``, or
+    0."""
+    held = set(codes)
+    return next((code for code in _ORDER if code in held), Exit.PROVED)
+
+
+def exit_for(
+    project: Project,
+    *,
+    nothing: bool,
+    failed: bool = False,
+    incomplete: bool = False,
+    internal: bool = False,
+    interrupted: bool = False,
+) -> Exit:
+    """The exit code for the results of the selected steps; it is never 0 if nothing was checked.
+
+    nothing     whether there was nothing to check.
+    failed      whether a result is false, unknown, or an error.
+    incomplete  whether a proof is missing, or depends on an unproved theorem.
+    internal    whether a defect of this program occurred, apart from those found while reading the modules.
+    """
+    held = {
+        Exit.INTERRUPTED: interrupted,
+        Exit.INTERNAL: internal or project.internal,
+        Exit.UNREADABLE: project.unreadable,
+        Exit.FAILED: failed,
+        Exit.INCOMPLETE: incomplete,
+        Exit.NOTHING: nothing or bool(project.unmatched),
+    }
+    return first_of(code for code, holds in held.items() if holds)
+
+
+def exit_code(run: Run, project: Project, strict: bool = False) -> Exit:
+    """The exit code for the results of a run; it is never 0 if nothing was checked.
+
+    strict  whether an unconfirmed proof counts as incomplete.
+
+    A proof from contradictory assumptions counts as failed.
+    """
+    counts = run.summary().verdicts
+    unconfirmed = strict and any(r.confirmation and r.confirmation.reason for r in run.results)
+    return exit_for(
+        replace(project, diagnostics=run.diagnostics),
+        interrupted=run.interrupted,
+        failed=run.contradictory or counts["refuted"] + counts["unknown"] + counts["error"] > 0,
+        incomplete=unconfirmed or counts["omitted"] > 0 or any(t.open for t in run.theorems),
+        nothing=not run.results,
+    )
+
+
+def refusal_exit(diagnostics: Iterable[Diagnostic]) -> Exit:
+    """The exit code for the errors that have kept a question about a model from being answered."""
+    codes = {d.code for d in diagnostics if d.severity == "error"}
+    if "usage" in codes:
+        return Exit.USAGE
+    return Exit.FAILED if "contradictory" in codes else Exit.UNREADABLE

@@ -1,0 +1,182 @@
+"""Explain why steps fail: counterexamples, their conditions, missing citations, false theorems."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import TYPE_CHECKING, Final
+
+from tlaverify.check.session.fact_checker import FactChecker
+from tlaverify.solvers.schedule.options import REFUTER
+from tlaverify.solvers.schedule.run import run_or_raise
+
+if TYPE_CHECKING:  # most of these imports are needed only after a failure
+    from tlaverify.check.session.project import Project
+    from tlaverify.check.session.results import Run
+    from tlaverify.explain.citations.missing import MissingCitations
+    from tlaverify.explain.citations.stuttering import Stuttering
+    from tlaverify.explain.claim import ClaimSearch
+    from tlaverify.explain.conditions.condition import Condition
+    from tlaverify.explain.counterexample.finite_search import Counterexample
+    from tlaverify.explain.counterexample.reading import Reading
+    from tlaverify.kernel.sequent import Obligation
+    from tlaverify.language.semantics.program import TheoremUnit
+    from tlaverify.solvers.schedule.options import Options
+    from tlaverify.solvers.schedule.result import Result
+    from tlaverify.solvers.schedule.worker_pool import WorkerPool
+
+
+@dataclass(frozen=True, slots=True)
+class Explanation:
+    """The explanation of one unproved obligation.
+
+    reading    the interpretation of the counterexample.
+    condition  the condition under which the obligation fails.
+    missing    citations that make it provable.
+    stuttering  cited facts that leave out stuttering steps.
+    claim      whether its theorem is false in a reachable state; only for the first failure of each theorem.
+    """
+
+    obligation: Obligation
+    result: Result
+    counterexample: Counterexample | None = None
+    reading: Reading | None = None
+    condition: Condition | None = None
+    missing: MissingCitations | None = None
+    stuttering: Stuttering | None = None
+    claim: ClaimSearch | None = None
+
+
+class Explainer:
+    """Explains the unproved obligations of a project, one at a time.
+
+    options  for proving obligations.  They have no refuter, because a wider search for counterexamples
+             follows.
+    """
+
+    def __init__(self, project: Project, options: Options, pool: WorkerPool) -> None:
+        self._project: Final = project
+        self._options: Final = options
+        self._pool: Final = pool
+        self._claimed: Final[list[TheoremUnit]] = []
+
+    def results(self) -> tuple[Result, ...]:
+        """The results of the selected obligations, in order.  Raises KeyboardInterrupt."""
+        chosen = self._project.obligations
+        if not chosen:
+            return ()
+        return run_or_raise(chosen, replace(self._options, refuter=REFUTER, parts=True), pool=self._pool)
+
+    def quickly(self, obligation: Obligation, result: Result) -> MissingCitations | None:
+        """Find one of the most relevant citations that makes an unknown obligation provable, if any does."""
+        from tlaverify.explain.citations.missing import first_hints
+        from tlaverify.kernel.verdict import Unknown
+
+        if not isinstance(result.verdict, Unknown):
+            return None
+        return first_hints([obligation], self._proved, self._standing).get(obligation.id)
+
+    def refuted(self, obligation: Obligation, result: Result) -> Explanation:
+        """The explanation with a counterexample, if there is one."""
+        from tlaverify.explain.counterexample.finite_search import find_counterexample
+        from tlaverify.explain.counterexample.names import with_short_names
+        from tlaverify.explain.counterexample.reading import read_counterexample
+        from tlaverify.explain.refute import Refutation
+        from tlaverify.kernel.verdict import Refuted
+
+        if isinstance(result.verdict, Refuted) and isinstance(result.verdict.counterexample, Refutation):
+            known = result.verdict.counterexample
+            return Explanation(obligation, result, known.counterexample, known.reading)
+        counterexample = find_counterexample(obligation, where=self._pool.open_context)
+        if counterexample is None:
+            return Explanation(obligation, result)
+        counterexample = with_short_names(obligation, counterexample)
+        reading = read_counterexample(obligation, counterexample)
+        return Explanation(obligation, result, counterexample, reading)
+
+    def advised(self, one: Explanation) -> Explanation:
+        """Complete the explanation with the analyses that are slower than the counterexample search."""
+        one = self._with_citations_or_condition(one)
+        claim = self.claim(one.obligation, one.counterexample)
+        if claim is not None:
+            self._claimed.append(claim.claim.theorem)
+        return replace(one, claim=claim)
+
+    def claim(
+        self, obligation: Obligation, counterexample: Counterexample | None = None
+    ) -> ClaimSearch | None:
+        """Whether the step's theorem is false in a reachable state; None if that was explained before."""
+        from tlaverify.explain.claim import search_claim, theorem_of
+
+        for module in self._project.modules:
+            theorem = None if module.info is None else theorem_of(module.info, obligation.step)
+            if module.info is None or theorem is None:
+                continue
+            if any(theorem is known for known in self._claimed):
+                return None
+            return search_claim(module.info, theorem, counterexample)
+        return None
+
+    def contradictory(self) -> list[str]:
+        """The ids of the obligations whose facts are contradictory."""
+        from tlaverify.check.session.contexts import contradictory_steps
+
+        return [
+            name
+            for m in self._project.modules
+            for name in contradictory_steps(
+                m, [o for t in m.theorems for o in t.obligations], self._options, self._pool
+            )
+        ]
+
+    def run_dependencies(self, results: Sequence[Result]) -> Run:
+        """A run over the theorems on which the selected ones depend; ``results`` are known already."""
+        from tlaverify.check.session.cited import add_cited
+        from tlaverify.check.session.run import run_project
+
+        by_id = {r.id: r for r in results}
+        modules = tuple(
+            replace(
+                m,
+                theorems=tuple(
+                    replace(t, obligations=(), results=tuple(by_id[name] for name in t.ids))
+                    for t in m.theorems
+                ),
+            )
+            for m in self._project.modules
+        )
+        project = add_cited(replace(self._project, modules=modules))
+        return run_project(project, replace(self._options, refuter=REFUTER), self._pool)
+
+    def _proved(self, obligations: Sequence[Obligation]) -> list[bool]:
+        """Whether quick queries prove the obligations."""
+        from tlaverify.solvers.schedule.portfolio import probing
+
+        return [r.proved for r in run_or_raise(obligations, probing(self._options), pool=self._pool)]
+
+    @cached_property
+    def _standing(self) -> FactChecker:
+        return FactChecker(self._project, self._options, self._pool)
+
+    def _with_citations_or_condition(self, one: Explanation) -> Explanation:
+        """Add the missing citations; if there are none, the condition under which the obligation fails."""
+        from tlaverify.explain.citations.missing import may_be_missing, missing_citations
+        from tlaverify.explain.citations.stuttering import left_out_stuttering
+        from tlaverify.explain.conditions.condition import Provers, find_condition
+
+        def proved_at_length(obligations: Sequence[Obligation]) -> list[bool]:
+            options = replace(self._options, fail_fast=False)
+            return [r.proved for r in run_or_raise(obligations, options, pool=self._pool)]
+
+        obligation, counterexample, proved = one.obligation, one.counterexample, self._proved
+        if one.missing is None and may_be_missing(obligation, counterexample):
+            one = replace(one, missing=missing_citations(obligation, proved, self._standing))
+        if one.missing is None and counterexample is None:
+            one = replace(one, stuttering=left_out_stuttering(obligation, proved))
+        if counterexample is None or one.missing or (one.reading is not None and one.reading.forgotten):
+            return one
+        condition = find_condition(
+            obligation, counterexample, Provers(proved_at_length, proved), self._pool.open_context
+        )
+        return replace(one, condition=condition)

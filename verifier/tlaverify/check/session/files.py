@@ -1,0 +1,41 @@
+"""Write files atomically or without overwriting, and shorten their paths for messages."""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+
+
+def write_atomically(file: Path, data: bytes) -> None:
+    """Write ``file`` atomically, and create its folder if necessary.  Raises OSError."""
+    file.parent.mkdir(parents=True, exist_ok=True)
+    part = file.with_name(f".{file.name}.{os.getpid()}.part")
+    try:
+        part.write_bytes(data)
+        part.replace(file)
+    finally:
+        part.unlink(missing_ok=True)
+
+
+def write_new(file: Path, text: str) -> bool:
+    """Create ``file`` and its folder, unless the file exists. Returns whether it was written.
+
+    An existing file or dangling link is never replaced. Raises OSError.
+    """
+    if os.path.lexists(file):
+        return False
+    file.parent.mkdir(parents=True, exist_ok=True)
+    try:
+        with file.open("xb") as new:
+            new.write(text.encode())
+    except FileExistsError:
+        return False
+    return True
+
+
+def shown_path(path: str) -> str:
+    """``path`` relative to the working directory, if it is inside."""
+    try:
+        return Path(path).resolve().relative_to(Path.cwd().resolve()).as_posix()
+    except (ValueError, OSError, RuntimeError):  # a symbolic link that points to itself raises RuntimeError
+        return path

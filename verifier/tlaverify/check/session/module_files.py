@@ -1,0 +1,119 @@
+"""Write module files atomically, and never overwrite somebody else's changes."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import re
+import tempfile
+from collections.abc import Iterator
+from contextlib import suppress
+from difflib import SequenceMatcher
+from pathlib import Path
+from typing import Final
+
+from tlaverify.check.session.usage import UsageProblem
+
+_BOM: Final = b"\xef\xbb\xbf"
+_LINE: Final = re.compile(r"[^\r\n]*(\r\n|\r|\n|\Z)")
+_MARK: Final = "\\* Written by verify, which replaces this file only while nobody has changed it: "
+"""The last line of a generated file: a comment in TLA+ and in a TLC configuration.  A digest follows it."""
+
+
+def edited(before: bytes, text: str) -> bytes:
+    """The content of a module file with a new text; unchanged lines keep their bytes.
+
+    text  has plain line feeds; new lines get the line ending that most lines of the file have.
+    """
+    mark = _BOM if before.startswith(_BOM) else b""
+    old = [*_lines(before.removeprefix(_BOM).decode("utf-8"))]
+    new = [*_lines(text)]
+    ends = [end for _, end in old if end]
+    usual = max(dict.fromkeys(ends), key=ends.count, default="\n")
+    out: list[str] = []
+    matcher = SequenceMatcher(None, [line for line, _ in old], [line for line, _ in new], False)
+    for kind, first, last, start, stop in matcher.get_opcodes():
+        if kind == "equal":
+            out += (
+                line + (end if following else "")
+                for (line, end), (_, following) in zip(old[first:last], new[start:stop], strict=True)
+            )
+        else:
+            out += (line + (usual if end else "") for line, end in new[start:stop])
+    return mark + "".join(out).encode("utf-8")
+
+
+def replace_file(path: Path, before: bytes, after: bytes) -> None:
+    """Replace the content of a file, and keep its permissions.
+
+    before  the expected content.
+
+    Raises UsageProblem if the file has another content, or cannot be written.
+    """
+    real = Path(os.path.realpath(path))
+    try:
+        if real.read_bytes() != before:
+            raise UsageProblem(f"{path} was changed in the meantime: nothing was written", "run it again")
+        _write_atomically(real, after, real.stat().st_mode & 0o7777)
+    except OSError as problem:
+        raise UsageProblem(f"cannot write {path}: {problem.strerror}", "make it writable") from None
+
+
+def require_generated(path: Path) -> None:
+    """Raise UsageProblem if the file exists and was written or changed by somebody else."""
+    try:
+        data = path.read_bytes()
+    except FileNotFoundError:
+        return
+    except OSError as problem:
+        raise UsageProblem(f"cannot write {path}: {problem.strerror}", "name another file") from None
+    head, mark, digest = data.decode("utf-8", "replace").rpartition(_MARK)
+    if not mark or digest.strip() != _digest(head):
+        what = "was changed since verify wrote it" if mark else "was not written by verify"
+        raise UsageProblem(f"{path} {what}: it is not replaced", "name another file, or move that one away")
+
+
+def write_generated(path: Path, text: str) -> None:
+    """Write a generated module or configuration.  A later call may replace it.
+
+    Raises UsageProblem.
+    """
+    require_generated(path)
+    try:
+        mode = path.stat().st_mode & 0o7777 if path.exists() else None
+        _write_atomically(Path(os.path.realpath(path)), f"{text}{_MARK}{_digest(text)}\n".encode(), mode)
+    except OSError as problem:
+        raise UsageProblem(f"cannot write {path}: {problem.strerror}", "name another file") from None
+
+
+def _write_atomically(path: Path, data: bytes, mode: int | None) -> None:
+    """Write all data, or leave the file unchanged.  mode: permissions; None for the default of new files."""
+    handle, name = tempfile.mkstemp(prefix=f".{path.name}.", dir=path.parent)
+    try:
+        with os.fdopen(handle, "wb") as file:
+            file.write(data)
+            file.flush()
+            os.fsync(file.fileno())
+        if mode is None:
+            mask = os.umask(0)
+            os.umask(mask)
+            mode = 0o666 & ~mask
+        Path(name).chmod(mode)
+        Path(name).replace(path)
+    except BaseException:
+        with suppress(OSError):
+            Path(name).unlink()
+        raise
+
+
+def _lines(text: str) -> Iterator[tuple[str, str]]:
+    """Each line with its line ending, which is empty for the last line."""
+    for match in _LINE.finditer(text):
+        line, end = match.group(), match.group(1)
+        yield line.removesuffix(end) if end else line, end
+        if not end:
+            return
+
+
+def _digest(text: str) -> str:
+    return hashlib.sha256(text.encode("utf-8")).hexdigest()[:16]

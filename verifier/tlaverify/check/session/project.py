@@ -1,0 +1,321 @@
+"""Read the selected modules and generate their obligations; an unreadable module does not stop others."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import field, replace
+from functools import cache
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from tlaverify.check.session.find_modules import ModuleFile, ModuleFiles, find_modules, unmatched_diagnostics
+from tlaverify.check.session.folders import Folders
+from tlaverify.check.session.internal import internal_error
+from tlaverify.check.session.keywords import parse_keywords
+from tlaverify.check.session.selectors import (
+    IdSelector,
+    LineSelector,
+    PathSelector,
+    innermost,
+    matching,
+    parse_selector,
+    select,
+)
+from tlaverify.check.session.usage import UsageProblem
+from tlaverify.kernel.dataclass import dataclass
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.sequent import Cited, Obligation
+
+if TYPE_CHECKING:
+    from tlaverify.check.session.snapshot import Snapshot
+    from tlaverify.check.session.workspace import Workspace
+    from tlaverify.language.semantics.program import ModuleInfo, Program
+    from tlaverify.obligations.step_outline import StepOutline
+    from tlaverify.solvers.schedule.record import ModuleRecord
+    from tlaverify.solvers.schedule.result import Result
+
+
+@dataclass(frozen=True)
+class SelectedTheorem:
+    """A theorem with its selected obligations.
+
+    obligations  the selected ones; empty if the module's results came from the cache,
+    results      which then contains them.
+    left_out     the steps of the obligations that were not selected.
+    """
+
+    outline: StepOutline
+    obligations: tuple[Obligation, ...]
+    left_out: tuple[str, ...]
+    results: tuple[Result, ...] = ()
+
+    @property
+    def ids(self) -> tuple[str, ...]:
+        return tuple(o.id for o in self.obligations or self.results)
+
+
+@dataclass(frozen=True)
+class SelectedModule:
+    """A module file that was selected.
+
+    info, program  None if it could not be read (``name`` is then the file's), or was not read because
+    record         the cache had its results.
+    roots          the folders that are searched for the modules it EXTENDS or INSTANCEs, after its own
+                   folder.
+    outlines       all its theorems, selected or not.
+    warnings       warnings about its text.
+    whole          all its obligations were selected.
+    cited          theorems that were not selected, but on which selected ones depend (``session.cited``).
+    contradictions  by a theorem's id, the contradictory ones among its assumptions (``session.consistency``).
+    """
+
+    path: Path
+    name: str
+    theorems: tuple[SelectedTheorem, ...] = ()
+    info: ModuleInfo | None = None
+    program: Program | None = None
+    record: ModuleRecord | None = None
+    roots: tuple[Path, ...] = ()
+    outlines: tuple[StepOutline, ...] = ()
+    warnings: tuple[Diagnostic, ...] = ()
+    whole: bool = False
+    cited: tuple[SelectedTheorem, ...] = ()
+    snapshot: Snapshot | None = None
+    contradictions: Mapping[str, tuple[Cited, ...]] = field(default_factory=dict)
+
+    @property
+    def readable(self) -> bool:
+        """Whether it could be read, now or when the record was created."""
+        return self.info is not None or self.record is not None
+
+    @property
+    def known(self) -> tuple[SelectedTheorem, ...]:
+        """The selected and the cited theorems, in the order of the text."""
+        if not self.cited:
+            return self.theorems
+        place = {outline.id: n for n, outline in enumerate(self.outlines)}
+        return tuple(sorted((*self.theorems, *self.cited), key=lambda t: place[t.outline.id]))
+
+    @property
+    def files(self) -> tuple[str, ...]:
+        """The module files that were read for it, without the package library."""
+        if self.program is not None:
+            return tuple(i.source.path for i in self.program.modules.values() if not i.library)
+        return self.record.files if self.record is not None else (str(self.path),)
+
+
+_OTHER_ERRORS: Final = ("nothing-selected", "contradictory")
+"""Codes of errors in what was read."""
+_DEFECTS: Final = ("internal", "cache", "solvers-disagree")
+"""Codes of errors that are defects of this program, of a cache or of a solver."""
+
+
+def _lazy_workspace() -> Callable[[], Workspace]:
+    """Return a function that creates a workspace on its first call and reuses it afterwards."""
+
+    def create() -> Workspace:
+        from tlaverify.check.session.workspace import Workspace
+
+        return Workspace()
+
+    return cache(create)
+
+
+@dataclass(frozen=True)
+class Project:
+    """The modules and theorems that a command works on.
+
+    partial      the selection left something out.
+    diagnostics  errors and warnings about the modules.
+    unmatched    selectors that select nothing.
+    cited        other modules with theorems on which the selected ones depend; they are not reported.
+    workspace    returns the workspace that reads the modules.
+    """
+
+    modules: tuple[SelectedModule, ...]
+    partial: bool = False
+    diagnostics: tuple[Diagnostic, ...] = ()
+    unmatched: tuple[str, ...] = ()
+    cited: tuple[SelectedModule, ...] = ()
+    workspace: Callable[[], Workspace] = field(default_factory=_lazy_workspace)
+
+    @property
+    def internal(self) -> bool:
+        """Whether a defect was found."""
+        return any(d.severity == "error" and d.code in _DEFECTS for d in self.diagnostics)
+
+    @property
+    def obligations(self) -> list[Obligation]:
+        return [o for m in self.modules for t in m.theorems for o in t.obligations]
+
+    @property
+    def unreadable(self) -> bool:
+        return any(d.severity == "error" and d.code not in _OTHER_ERRORS for d in self.diagnostics)
+
+
+Find = Callable[[Path, Sequence[Path]], "ModuleRecord | None"]
+"""Returns the stored record of a module, given its file and the folders to search for other modules."""
+
+
+def open_project(
+    texts: Sequence[str], folders: Folders, keywords: str | None = None, find: Find | None = None
+) -> Project:
+    """Read the modules that the selectors ``texts`` and ``-k keywords`` select.
+
+    find  if given, modules whose record it returns are not read.
+
+    Raises UsageProblem if an expression is malformed.
+    """
+    selectors = [parse_selector(text) for text in texts]
+    test: Callable[[str], bool] | None = None
+    if keywords is not None:
+        try:
+            test = parse_keywords(keywords)
+        except ValueError as error:
+            raise UsageProblem(
+                f"-k {keywords!r}: {error}", "words with and, or, not and parentheses"
+            ) from None
+    project = open_files(find_modules(selectors, folders), test, find)
+    return replace(
+        project, partial=test is not None or any(not isinstance(s, PathSelector) for s in selectors)
+    )
+
+
+def open_files(
+    files: ModuleFiles,
+    test: Callable[[str], bool] | None = None,
+    find: Find | None = None,
+    workspace: Workspace | None = None,
+) -> Project:
+    """Read the selected parts of the files.
+
+    test       selects obligations by their ids.
+    workspace  may have texts in place of files; by default, a new one reads them all from the disk.
+    """
+    opener = _Opener(test, find, files.diagnostics)
+    if workspace is not None:
+        opener.workspace = lambda: workspace
+    modules = tuple(map(opener.open, files.files))
+    readable = {m.path for m in modules if m.readable}
+    asked = (s.text for file in files.files if file.path in readable for s in file.selectors)
+    unmatched = tuple(dict.fromkeys((*files.unmatched, *(text for text in asked if text not in opener.used))))
+    if unmatched:
+        names = [*files.modules, *(name for m in modules for name in _names(m.outlines))]
+        names += [name.partition("!")[2] for name in names if "!" in name]
+        opener.diagnostics.extend(unmatched_diagnostics(unmatched, names))
+    return Project(
+        modules,
+        not all(m.whole for m in modules),
+        tuple(opener.diagnostics),
+        unmatched,
+        workspace=opener.workspace,
+    )
+
+
+def _names(steps: Iterable[StepOutline]) -> Iterator[str]:
+    for step in steps:
+        yield step.id
+        yield from _names(step.children)
+
+
+class _Opener:
+    """Opens one module file after the other.
+
+    used         the selectors that have selected something.
+    diagnostics  the problems in all files.
+    """
+
+    def __init__(
+        self, test: Callable[[str], bool] | None, find: Find | None, diagnostics: Iterable[Diagnostic]
+    ) -> None:
+        self.used: set[str] = set()
+        self.diagnostics = list(diagnostics)
+        self.workspace = _lazy_workspace()
+        self._test, self._find = test, find
+
+    def open(self, file: ModuleFile) -> SelectedModule:
+        """The module with its selected parts."""
+        record = self._find(file.path, file.roots) if self._find is not None else None
+        return self._read(file) if record is None else self._restored(file, record)
+
+    def _restored(self, file: ModuleFile, record: ModuleRecord) -> SelectedModule:
+        self._report(record.diagnostics)
+        names = [r.id for results in record.results.values() for r in results]
+        chosen = self._chosen(file, record.outlines, names)
+        theorems = []
+        for outline in record.outlines:
+            results = record.results.get(outline.id, ())
+            kept = tuple(r for r in results if r.id in chosen)
+            if kept:
+                left_out = tuple(r.step for r in results if r.id not in chosen)
+                theorems.append(SelectedTheorem(outline, (), left_out, kept))
+        return SelectedModule(
+            file.path,
+            record.name,
+            tuple(theorems),
+            record=record,
+            roots=tuple(file.roots),
+            outlines=record.outlines,
+            whole=len(chosen) == len(names),
+        )
+
+    def _report(self, diagnostics: Iterable[Diagnostic]) -> None:
+        """Add new diagnostics. Skip duplicates, which arise when modules extend one another."""
+        self.diagnostics.extend(d for d in dict.fromkeys(diagnostics) if d not in self.diagnostics)
+
+    def _read(self, file: ModuleFile) -> SelectedModule:
+        unread = SelectedModule(file.path, file.path.stem)
+        try:
+            snapshot = self.workspace().snapshot(file.path, file.roots)
+            made = {theorem.id: theorem.obligations for theorem in snapshot.theorems.values()}
+            self._report((*snapshot.diagnostics, *snapshot.warnings))
+        except Exception as error:  # a defect here must not stop the other modules
+            self.diagnostics.append(internal_error(error, f"while reading {file.path}"))
+            return unread
+        program = snapshot.program
+        if program is None:
+            return unread
+        names = [o.id for obligations in made.values() for o in obligations]
+        chosen = self._chosen(file, snapshot.outline, names)
+        theorems = []
+        for name, obligations in made.items():
+            kept = tuple(o for o in obligations if o.id in chosen)
+            if kept:
+                left_out = tuple(o.step for o in obligations if o.id not in chosen)
+                theorems.append(SelectedTheorem(snapshot.theorems[name].outline, kept, left_out))
+        return SelectedModule(
+            file.path,
+            program.main.name,
+            tuple(theorems),
+            program.main,
+            program,
+            roots=tuple(file.roots),
+            outlines=snapshot.outline,
+            warnings=snapshot.warnings,
+            whole=len(chosen) == len(names),
+            snapshot=snapshot,
+        )
+
+    def _chosen(
+        self, file: ModuleFile, outlines: Sequence[StepOutline], names: Sequence[str]
+    ) -> frozenset[str]:
+        """The ids of the obligations that the selectors and keywords choose."""
+        chosen = frozenset(names) if file.whole else self._selected(file, outlines, names)
+        return frozenset(n for n in chosen if self._test is None or self._test(n))
+
+    def _selected(
+        self, file: ModuleFile, outlines: Sequence[StepOutline], names: Sequence[str]
+    ) -> frozenset[str]:
+        ids: set[str] = set()
+        for selector in file.selectors:
+            hit: set[str] = set()
+            match selector:
+                case LineSelector():
+                    step = innermost(outlines, selector.line)
+                    hit = {step.id} if step is not None else set()
+                case IdSelector():
+                    hit = matching(selector, outlines, names)
+            if hit:
+                self.used.add(selector.text)
+            ids |= hit
+        return select(ids, names)

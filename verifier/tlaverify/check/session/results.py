@@ -1,0 +1,230 @@
+"""The results of a run, by module, theorem, step and obligation, as every report shows them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import field
+from functools import cached_property
+
+from tlaverify.check.audit.dependencies import Dependencies, OpenFact
+from tlaverify.kernel.dataclass import dataclass
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.verdict import Error, Omitted, Proved, Refuted, Unknown, Verdict, word, worst
+from tlaverify.obligations.step_outline import StepOutline
+from tlaverify.solvers.schedule.result import Result
+
+VERDICTS = ("proved", "refuted", "unknown", "omitted", "error")
+"""The possible verdicts of an obligation, as words."""
+
+
+def reason(verdict: Verdict) -> str:
+    """The reason why an obligation is not proved; empty for a proved one."""
+    match verdict:
+        case Unknown() | Omitted() | Error():
+            return verdict.reason
+        case Refuted():
+            return "a counterexample was found and checked"
+        case Proved():
+            return ""
+
+
+def rank(verdict: str) -> int:
+    """The severity of a verdict: error > refuted > unknown > omitted > proved."""
+    return ("proved", "omitted", "unknown", "refuted", "error").index(verdict)
+
+
+def covers(step: str, item: str) -> bool:
+    """Whether ``item``, a step or an obligation, is the step or theorem ``step`` or belongs to it.
+
+    >>> covers("M!T!<1>2", "M!T!<1>2!<2>1/goal"), covers("M!T!<1>2", "M!T!<1>21")
+    (True, False)
+    """
+    return item.startswith(step) and (len(item) == len(step) or item[len(step)] in "!/")
+
+
+@dataclass(frozen=True, slots=True)
+class StepFigures:
+    """The combined result of a step and everything below it.
+
+    verdict      the worst verdict of its obligations; ``partial`` if some were not selected.
+    obligations  how many were checked.
+    """
+
+    verdict: str
+    obligations: int
+    solver_s: float
+
+
+@dataclass(frozen=True)
+class TheoremRun:
+    """A theorem with the results of its selected obligations.
+
+    left_out    for each obligation that was not selected, the step that it belongs to.
+    dependencies  its dependencies, direct ones and those of the theorems that it cites.
+    """
+
+    outline: StepOutline
+    results: tuple[Result, ...]
+    left_out: tuple[str, ...] = ()
+    dependencies: Dependencies = field(default_factory=Dependencies)
+
+    @property
+    def partial(self) -> bool:
+        """Whether only some of its obligations were checked."""
+        return bool(self.left_out)
+
+    @property
+    def total(self) -> int:
+        """The number of its obligations, selected or not."""
+        return len(self.results) + len(self.left_out)
+
+    @cached_property
+    def verdict(self) -> str:
+        """``partial``, or the worst verdict of its obligations; ``omitted`` if it has none.
+
+        ``conditional`` if all its own steps are proved, but it depends on something unproved.
+        """
+        if self.partial:
+            return "partial"
+        verdict = worst([r.verdict for r in self.results])
+        own = "omitted" if verdict is None else word(verdict)
+        return "conditional" if own == "proved" and self.open else own
+
+    @property
+    def open(self) -> tuple[OpenFact, ...]:
+        """The unproved theorems that it depends on.
+
+        If the theorem is ``partial``, those that were not checked are left out, because that is expected.
+        """
+        open_facts = self.dependencies.open
+        return tuple(f for f in open_facts if f.state != "not checked") if self.partial else open_facts
+
+    @cached_property
+    def steps(self) -> dict[str, StepFigures]:
+        """The combined results of the theorem and of each checked step, by id."""
+        by_step: dict[str, list[Result]] = {}
+        for result in self.results:
+            for name in self._around(result.step):
+                by_step.setdefault(name, []).append(result)
+        cut = {name for step in self.left_out for name in self._around(step)}
+        return {name: _figures(results, name in cut) for name, results in by_step.items()}
+
+    def _around(self, step: str) -> Iterator[str]:
+        """The step, its enclosing steps, and the theorem, from the inside out."""
+        while covers(self.outline.id, step):
+            yield step
+            if step == self.outline.id:
+                return
+            step = step.rpartition("!")[0]
+
+
+def _figures(results: list[Result], partial: bool) -> StepFigures:
+    verdict = "partial" if partial else max((word(r.verdict) for r in results), key=rank)
+    return StepFigures(verdict, len(results), sum(r.solver_seconds for r in results))
+
+
+@dataclass(frozen=True)
+class ModuleRun:
+    """A module that was selected; ``readable`` is false if its text has errors."""
+
+    name: str
+    path: str
+    theorems: tuple[TheoremRun, ...] = ()
+    readable: bool = True
+
+    @property
+    def refused(self) -> bool:
+        """Whether a proof in it could not be read, so that some steps were not checked."""
+        verdicts = (r.verdict for t in self.theorems for r in t.results)
+        return any(isinstance(v, Error) and v.reported for v in verdicts)
+
+
+@dataclass(frozen=True)
+class Summary:
+    """The counts at the end of a report.  The verdicts count obligations.
+
+    ``steps_proved`` and ``theorems_proved`` count steps and theorems.  ``partial`` counts theorems of which
+    only a part was selected; partial steps are not counted.  ``conditional`` counts theorems that are proved
+    only if something unproved holds.
+    """
+
+    modules: int
+    partial: int
+    theorems: int
+    theorems_proved: int
+    steps: int
+    steps_proved: int
+    obligations: int
+    verdicts: dict[str, int]
+    wall_s: float
+    solver_s: float
+    conditional: int = 0
+
+
+@dataclass(frozen=True)
+class Run:
+    """The results of everything that was selected.
+
+    partial      the selection left out a theorem, a step or a module.
+    diagnostics  errors and warnings about the input, without those for unproved obligations.
+    interrupted  Ctrl-C stopped the run; unfinished obligations are unknown.
+    tested       the ids of the proved theorems that could be tested; None if no test was requested.
+    """
+
+    modules: tuple[ModuleRun, ...]
+    diagnostics: tuple[Diagnostic, ...] = ()
+    partial: bool = False
+    wall_s: float = 0.0
+    interrupted: bool = False
+    stopped: bool = False
+    notes: tuple[str, ...] = field(default=())
+    tested: tuple[str, ...] | None = None
+
+    @property
+    def theorems(self) -> tuple[TheoremRun, ...]:
+        return tuple(t for m in self.modules for t in m.theorems)
+
+    @property
+    def results(self) -> tuple[Result, ...]:
+        return tuple(r for t in self.theorems for r in t.results)
+
+    @property
+    def contradictory(self) -> bool:
+        """Whether a theorem was proved from contradictory assumptions."""
+        return any(fact.state == "contradictory" for t in self.theorems for fact in t.open)
+
+    def summary(self) -> Summary:
+        """The counts at the end of every report."""
+        results = self.results
+        steps = [
+            figures.verdict
+            for theorem in self.theorems
+            for name, figures in theorem.steps.items()
+            if name != theorem.outline.id and figures.verdict != "partial"
+        ]
+        return Summary(
+            modules=len(self.modules),
+            partial=sum(t.partial for t in self.theorems),
+            theorems=len(self.theorems),
+            theorems_proved=sum(t.verdict == "proved" for t in self.theorems),
+            conditional=sum(t.verdict == "conditional" for t in self.theorems),
+            steps=len(steps),
+            steps_proved=steps.count("proved"),
+            obligations=len(results),
+            verdicts=count_verdicts(results),
+            wall_s=self.wall_s,
+            solver_s=sum(r.solver_seconds for r in results),
+        )
+
+
+def count_verdicts(results: Iterable[Result]) -> dict[str, int]:
+    """The number of results for each of ``VERDICTS``."""
+    out = dict.fromkeys(VERDICTS, 0)
+    for result in results:
+        out[word(result.verdict)] += 1
+    return out
+
+
+def failing(results: Sequence[Result]) -> tuple[Result, ...]:
+    """The results that are neither proved nor omitted."""
+    return tuple(r for r in results if not isinstance(r.verdict, Proved | Omitted))

@@ -1,0 +1,228 @@
+"""Prove the selected obligations of a project, module by module, using the caches."""
+
+from __future__ import annotations
+
+import os
+import time
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import AbstractContextManager, contextmanager, nullcontext
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from tlaverify.check.audit.dependencies import DependencyGraph
+from tlaverify.check.session.caching import Caches, disagreements, recheck_modules
+from tlaverify.check.session.contexts import CODES, with_consistency
+from tlaverify.check.session.idle import with_idle_actions
+from tlaverify.check.session.project import Project, SelectedModule
+from tlaverify.check.session.results import ModuleRun, Run, TheoremRun
+from tlaverify.check.session.usage import UsageProblem
+from tlaverify.kernel.verdict import Unknown
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.result import Result, WorkerSpan, result_for
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
+
+if TYPE_CHECKING:
+    from tlaverify.kernel.diagnostic import Diagnostic
+
+INTERRUPTED: Final = "interrupted"
+STOPPED: Final = "not run: an earlier obligation was not proved"
+
+
+class Observer:
+    """Receives the events of a run.  This class ignores them; subclasses display them."""
+
+    def watch(self, batch: Sequence[SelectedModule]) -> AbstractContextManager[Callable[[Result], None]]:
+        """Returns a function that is called with each result of the next modules, cached ones included.
+
+        Modules come after those that their proofs can cite.
+        """
+        return nullcontext(lambda result: None)
+
+    def warn(self, diagnostics: Iterable[Diagnostic]) -> None:
+        """A run found new problems, which are not in the project's original diagnostics."""
+
+
+@contextmanager
+def usage_problems() -> Iterator[None]:
+    """Report a ValueError of the scheduler as a mistake of the user."""
+    try:
+        yield
+    except ValueError as error:
+        raise UsageProblem(str(error)) from None
+
+
+def run_project(
+    project: Project,
+    options: Options,
+    pool: WorkerPool,
+    caches: Caches | None = None,
+    observer: Observer | None = None,
+    started: float | None = None,
+    known: Mapping[str, Result] | None = None,
+) -> Run:
+    """Prove the selected obligations, and those of the theorems that they depend on.
+
+    caches   the caches that were used for reading the modules; ``pool`` uses their solver outcomes.
+    started  the start of the run, from ``time.perf_counter``; by default, now.
+    known    earlier results under the same options, by id.  A proof is reused only for an equal obligation.
+
+    The run has the project's diagnostics and new ones, such as errors for wrong cache entries that
+    ``options.recheck`` finds.
+    """
+    observer = observer or Observer()
+    started = time.perf_counter() if started is None else started
+    modules: dict[Path, ModuleRun] = {}
+    dependency_graph = DependencyGraph()
+    diagnostics = list(project.diagnostics)
+    halted = ""
+    for batch in _batches(in_dependency_order([*project.cited, *project.modules])):
+        results = [r for m in batch for t in m.known for r in t.results]
+        with observer.watch(batch) as show:
+            for result in results:
+                show(result)
+            if options.fail_fast and not halted and not all(r.proved for r in results):
+                halted = STOPPED
+            before = time.perf_counter() - started
+            found, halted = _run(batch, options, show, caches, pool, halted=halted, known=known or {})
+        results += (_shifted(r, before) for r in found)
+        cache_errors: list[Diagnostic] = []
+        if caches is not None:
+            cache_errors += disagreements(results, caches)
+            if options.recheck and halted != INTERRUPTED:
+                cache_errors += recheck_modules(batch, options, caches)
+        if cache_errors:
+            diagnostics += cache_errors
+            observer.warn(cache_errors)
+        if not halted:
+            try:
+                batch = with_idle_actions(with_consistency(batch, results, options, pool, caches))
+            except KeyboardInterrupt:
+                halted = INTERRUPTED
+            new = [d for m in batch for d in m.warnings if d.code in CODES and m.record is None]
+            diagnostics += new
+            observer.warn(new)
+        by_id = {r.id: r for r in results}
+        if len(by_id) < len(results):  # two obligations would share a verdict
+            raise AssertionError("two obligations have one id")
+        if caches is not None and not cache_errors:
+            caches.keep(batch, by_id, finished=not halted)
+        modules |= {m.path: _with_results(m, by_id, dependency_graph) for m in batch}
+    return Run(
+        tuple(modules[m.path] for m in project.modules),
+        tuple(diagnostics),
+        project.partial,
+        time.perf_counter() - started,
+        interrupted=halted == INTERRUPTED,
+        stopped=halted == STOPPED,
+    )
+
+
+def _run(
+    batch: Sequence[SelectedModule],
+    options: Options,
+    show: Callable[[Result], None],
+    caches: Caches | None,
+    pool: WorkerPool,
+    halted: str,
+    known: Mapping[str, Result],
+) -> tuple[list[Result], str]:
+    """The results of the obligations, cached or new, and the reason if the run has stopped."""
+    obligations = [o for m in batch for t in m.known for o in t.obligations]
+    if halted:
+        results = [result_for(o, Unknown(halted)) for o in obligations]
+        for result in results:
+            show(result)
+        return results, halted
+    if not obligations:
+        return [], ""
+    from tlaverify.solvers.schedule.run import run as run_obligations
+
+    given = ((o, known[o.id]) for o in obligations if o.id in known)
+    cached = _cached_results(batch, options, caches)
+    cached |= {o.id: result_for(o, r.verdict, r.attempts, work=r.work) for o, r in given}
+    for result in cached.values():
+        show(result)
+    outcomes, expected = None, {}
+    if caches is not None:
+        outcomes, expected = caches.outcomes, caches.expected(batch)
+        caches.outcomes.close()  # the workers open it again
+    with usage_problems():
+        asked = [o for o in obligations if o.id not in cached]
+        outcome = run_obligations(
+            asked, options=options, on_result=show, cache=outcomes, expected=expected, pool=pool
+        )
+    halted = STOPPED if outcome.stopped else ""
+    if outcome.interrupted:
+        halted = INTERRUPTED
+    found = cached | {result.id: result for result in outcome.results}
+    return [found[o.id] for o in obligations], halted
+
+
+def _cached_results(
+    batch: Sequence[SelectedModule], options: Options, caches: Caches | None
+) -> dict[str, Result]:
+    """The cached results, by id.  After an edit, most of a module's obligations are unchanged.
+
+    Empty with ``--recheck``, because the solvers must be asked again.
+    """
+    results: dict[str, Result] = {}
+    if caches is not None and not options.recheck:
+        for module in batch:
+            results |= caches.modules.results(module.path, [o for t in module.known for o in t.obligations])
+    return results
+
+
+def _shifted(result: Result, seconds: float) -> Result:
+    """The result with its span shifted by ``seconds``, to be relative to an earlier start."""
+    span = result.span
+    if span is None:
+        return result
+    return replace(result, span=WorkerSpan(span.worker, span.began + seconds, span.ended + seconds))
+
+
+def _with_results(
+    module: SelectedModule, results: Mapping[str, Result], dependency_graph: DependencyGraph
+) -> ModuleRun:
+    """The results of the module.  Unselected cited theorems are only added to ``dependency_graph``."""
+    selected = {t.outline.id for t in module.theorems}
+    theorems = []
+    for part in module.known:
+        theorem = TheoremRun(part.outline, tuple(results[name] for name in part.ids), part.left_out)
+        absurd = module.contradictions.get(part.outline.id, ())
+        theorem = replace(theorem, dependencies=dependency_graph.add(theorem, absurd))
+        if theorem.outline.id in selected:
+            theorems.append(theorem)
+    return ModuleRun(module.name, str(module.path), tuple(theorems), readable=module.readable)
+
+
+def in_dependency_order(modules: Sequence[SelectedModule]) -> list[SelectedModule]:
+    """Sort the modules topologically by EXTENDS and INSTANCE, keeping the given order otherwise."""
+    by_file = {os.path.realpath(m.path): m for m in modules}
+    out: dict[str, SelectedModule] = {}
+
+    def place(file: str, module: SelectedModule, around: frozenset[str]) -> None:
+        for used in map(os.path.realpath, module.files):
+            if used in by_file and used not in out and used not in around:
+                place(used, by_file[used], around | {used})
+        out[file] = module
+
+    for file, module in by_file.items():
+        if file not in out:
+            place(file, module, frozenset({file}))
+    return list(out.values())
+
+
+def _batches(modules: Sequence[SelectedModule]) -> Iterator[list[SelectedModule]]:
+    """Split the modules into groups with unique ids, because two files may contain modules of one name."""
+    batch: list[SelectedModule] = []
+    taken: set[str] = set()
+    for module in modules:
+        names = {module.name, *(t.outline.id for t in module.known)}
+        if not taken.isdisjoint(names):
+            yield batch
+            batch, taken = [], set()
+        batch.append(module)
+        taken |= names
+    if batch:
+        yield batch

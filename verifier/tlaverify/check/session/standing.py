@@ -1,0 +1,83 @@
+"""Find out whether the theorems that a proof cites are proved themselves."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING, Final
+
+from tlaverify.check.session.cited import add_cited, module_at
+from tlaverify.check.session.project import Project, SelectedModule, SelectedTheorem
+from tlaverify.solvers.schedule.options import REFUTER
+
+if TYPE_CHECKING:
+    from tlaverify.kernel.sequent import Cited, Obligation, Place
+    from tlaverify.obligations.step_outline import StepOutline
+    from tlaverify.solvers.schedule.options import Options
+    from tlaverify.solvers.schedule.worker_pool import WorkerPool
+
+
+@dataclass(frozen=True, slots=True)
+class Stated:
+    """A theorem or step with its obligations."""
+
+    module: SelectedModule
+    outline: StepOutline
+    obligations: tuple[Obligation, ...]
+
+
+class Standing:
+    """Proves cited theorems when it is asked about them, and remembers the results."""
+
+    def __init__(self, project: Project, options: Options, pool: WorkerPool) -> None:
+        self._project: Final = project
+        self._options: Final = replace(options, refuter=REFUTER, parts=False, fail_fast=False)
+        self._pool: Final = pool
+        self._states: Final[dict[tuple[str, str], str]] = {}
+
+    def unproved(self, module: SelectedModule, obligations: Sequence[Obligation]) -> dict[Cited, str]:
+        """The unproved theorems that these obligations of ``module`` depend on, with their states.
+
+        A proved theorem that depends on an unproved one has the state of that dependency.
+        """
+        cited = dict.fromkeys(c for o in obligations for c in o.rests_on if c.kind == "theorem")
+        stated = {c: self._stated(module, c.place) for c in cited}
+        states = {c: "not checked" if s is None else self._state_of(s) for c, s in stated.items()}
+        return {c: state for c, state in states.items() if state}
+
+    def learn(self, module: SelectedModule, theorem: str, state: str) -> None:
+        """Record a new proof. ``state`` is that of an unproved dependency, or "" if there is none."""
+        self._states[str(module.path), theorem] = state
+
+    def _state_of(self, stated: Stated | None) -> str:
+        """The state of a theorem or step; empty for library facts and for assumptions of the proof."""
+        if stated is None:
+            return ""
+        key = str(stated.module.path), stated.outline.id
+        if key not in self._states:
+            self._states[key] = self._proved(stated.module, stated.outline, stated.obligations)
+        return self._states[key]
+
+    def _proved(
+        self, module: SelectedModule, theorem: StepOutline, obligations: tuple[Obligation, ...]
+    ) -> str:
+        """The combined state of these obligations; empty if they are proved."""
+        from tlaverify.check.session.run import run_project
+
+        own = replace(module, theorems=(SelectedTheorem(theorem, obligations, ()),), cited=(), whole=False)
+        (run,) = run_project(add_cited(Project((own,))), self._options, self._pool).theorems
+        if run.verdict == "conditional":
+            states = [fact.state for fact in run.dependencies.open]
+            return "refuted" if "refuted" in states else states[0]
+        return "" if run.verdict == "proved" else run.verdict
+
+    def _stated(self, module: SelectedModule, place: Place) -> Stated | None:
+        """The theorem at a place in ``module`` or in a module that it can cite."""
+        other = module_at(self._project, place.path, module)
+        if other is None or other.snapshot is None:
+            return None
+        start = place.line, place.column
+        for outline in other.outlines:
+            if (outline.place.line, outline.place.column) == start:
+                return Stated(other, outline, other.snapshot.obligations(outline.id))
+        return None

@@ -1,0 +1,53 @@
+"""Find the theorems that a change of their module does not affect."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from tlaverify.language.semantics.program import ModuleInfo, NestedUnit, Program, TheoremUnit
+from tlaverify.language.syntax import ast
+
+
+def unchanged_theorems(before: Program, now: Program) -> frozenset[str]:
+    """The ids of the theorems whose obligations are unchanged, with their places in the text.
+
+    Everything that they could use is unchanged: other modules, earlier definitions and statements, and their
+    own lines.  Changes in other proofs do not matter.
+    """
+    if _imported_modules(before) != _imported_modules(now):
+        return frozenset()
+    return frozenset(_unchanged(before.main, now.main))
+
+
+def _imported_modules(program: Program) -> dict[str, ModuleInfo]:
+    """All modules except the main module. Two entries are equal only if they come from the same parse."""
+    return {name: info for name, info in program.modules.items() if info is not program.main}
+
+
+def _unchanged(before: ModuleInfo, now: ModuleInfo) -> Iterator[str]:
+    old, new = before.node, now.node
+    if (old.name, old.extends) != (new.name, new.extends):
+        return
+    old_lines, new_lines = before.source.text.split("\n"), now.source.text.split("\n")
+    named = {id(node): names for node, names in _theorems(now)}
+    for was, unit in zip(old.units, new.units, strict=False):
+        here = slice(unit.span.line - 1, unit.span.end_line)
+        if was.span == unit.span and old_lines[here] == new_lines[here] and was == unit:
+            yield from named.get(id(unit), ())
+        elif was.span.line != unit.span.line or _interface(was) != _interface(unit):
+            return
+
+
+def _theorems(module: ModuleInfo) -> Iterator[tuple[ast.Unit, tuple[str, ...]]]:
+    """Each theorem's node with its id, and each nested module's node with the ids of all its theorems."""
+    for unit in module.units:
+        if isinstance(unit, TheoremUnit):
+            yield unit.node, (f"{module.name}!{unit.id}",)
+        elif isinstance(unit, NestedUnit):
+            yield unit.module.node, tuple(name for _, names in _theorems(unit.module) for name in names)
+
+
+def _interface(unit: ast.Unit) -> ast.Unit:
+    """The part of a unit that other theorems can use: for a theorem, everything except its proof."""
+    return replace(unit, proof=None) if isinstance(unit, ast.Theorem) else unit

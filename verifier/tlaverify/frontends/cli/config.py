@@ -1,0 +1,325 @@
+"""The settings.  The command line overrides the environment, which overrides the configuration file."""
+
+from __future__ import annotations
+
+import os
+import re
+import tomllib
+from collections.abc import Callable, Mapping
+from dataclasses import fields, replace
+from pathlib import Path
+from typing import Any
+
+from tlaverify.check.session.folders import Folders
+from tlaverify.check.session.usage import UsageProblem
+from tlaverify.kernel.dataclass import dataclass
+
+__all__ = ["FORMATS", "Settings", "UsageProblem", "find_configuration", "read_settings"]
+
+FORMATS = ("text", "json", "jsonl", "github", "junit", "sarif", "markdown")
+"""The values of ``--output-format``."""
+_PATH_LISTS = ("paths", "roots", "skip_models")
+
+
+@dataclass(frozen=True, slots=True)
+class Settings:
+    """The settings of a command.
+
+    paths          the modules and folders to verify if the command line names none.
+    roots          more folders in which EXTENDS and INSTANCE look for modules (``-I``).
+    base           the folder of the configuration file, or else the working directory.
+    jobs           the number of worker processes; None for the number of cores.
+    budget         multiplies the portfolio's budgets of solver resources, which do not depend on time.
+    timeout        an additional time limit for each query, in seconds; None for the portfolio's own limit.
+    memory         the memory limit of a worker in MiB.
+    seed           the solvers' random seed.
+    solver         the solvers to use, by driver name.
+    encoding       the encodings to use, by strategy name; empty for all.
+    portfolio      the name of a portfolio, or the path of a TOML file.
+    cache          whether to use the cache of solver results.
+    cache_dir      the folder of the cache; None for the user's cache folder.
+    hints          whether to use hints: what earlier proofs needed, which makes new ones faster.
+    recheck        the share (0 to 1) of the cached results that are computed again.
+    cluster        the address of a Dask scheduler whose workers prove; empty for local workers.
+    ledgers        the folder of the committed ledgers; None for ``ledgers`` in ``base``.
+    max_states     the number of states that the gate and a repair explore in a TLC model.
+    skip_models    TLC configurations, or folders with them, that the gate ignores.
+    strict         whether an unconfirmed proof fails the run; for the gate, also any unproved theorem.
+    confirm        whether to prove each obligation a second time, with another solver and another encoding.
+    """
+
+    paths: tuple[Path, ...] = ()
+    roots: tuple[Path, ...] = ()
+    base: Path = Path()
+    jobs: int | None = None
+    budget: float = 1.0
+    timeout: float | None = None
+    memory: int = 2048
+    seed: int = 0
+    solver: tuple[str, ...] = ("z3", "cvc5")
+    encoding: tuple[str, ...] = ()
+    portfolio: str = "default"
+    cache: bool = True
+    cache_dir: Path | None = None
+    hints: bool = True
+    recheck: float = 0.0
+    cluster: str = ""
+    ledgers: Path | None = None
+    max_states: int = 1_000_000
+    skip_models: tuple[Path, ...] = ()
+    fail_fast: bool = False
+    strict: bool = False
+    confirm: bool = False
+    output_format: str = "text"
+    quiet: bool = False
+    color: bool = True
+
+    @property
+    def ledger_folder(self) -> Path:
+        return self.ledgers if self.ledgers is not None else self.base / "ledgers"
+
+    @property
+    def folders(self) -> Folders:
+        """Where to look for modules."""
+        return Folders(self.paths, self.roots)
+
+
+def find_configuration(folder: Path, confined: bool = False) -> tuple[Path, Mapping[str, Any]] | None:
+    """Find the nearest ``tlaverify.toml``, or ``pyproject.toml`` with ``[tool.tlaverify]``, from ``folder``
+    upwards.
+
+    confined  whether to read only a file in ``folder`` itself, and no link that leads out of it.
+
+    Returns the file and its table; None if there is none.  Raises UsageProblem if the file cannot be read.
+    """
+
+    def counts(file: Path) -> bool:
+        return file.is_file() and (not confined or file.resolve().is_relative_to(folder))
+
+    for place in (folder,) if confined else (folder, *folder.parents):
+        own = place / "tlaverify.toml"
+        if counts(own):
+            return own, _read_toml(own)
+        project = place / "pyproject.toml"
+        if counts(project):
+            table = _read_toml(project).get("tool", {}).get("tlaverify")
+            if table is not None:
+                return project, table
+    return None
+
+
+def read_settings(
+    given: Mapping[str, Any],
+    environment: Mapping[str, str] | None = None,
+    folder: Path | None = None,
+    confined: bool = False,
+) -> Settings:
+    """The settings of one run.
+
+    given        the values from the command line; None for flags that were not given.
+    environment  the environment variables, such as ``TLAVERIFY_JOBS``; by default ``os.environ``.
+    folder       where the search for a configuration file starts; by default the working directory.
+    confined     as for ``find_configuration``.
+
+    Raises UsageProblem for an invalid key, value or path.
+    """
+    environment = os.environ if environment is None else environment
+    folder = (folder or Path.cwd()).resolve()
+    settings = Settings(base=folder)
+    found = find_configuration(folder, confined)
+    if found is not None:
+        file, table = found
+        settings = _from_file(replace(settings, base=file.parent), file, table)
+    settings = _from_environment(settings, environment)
+    said = {key: value for key, value in given.items() if value is not None}
+    return _apply(settings, said, lambda key: f"--{key.replace('_', '-')}")
+
+
+def _read_toml(file: Path) -> dict[str, Any]:
+    try:
+        return tomllib.loads(file.read_text(encoding="utf-8"))
+    except (OSError, UnicodeDecodeError) as error:
+        raise UsageProblem(f"cannot read {file}: {error}", code="configuration") from None
+    except tomllib.TOMLDecodeError as error:
+        raise UsageProblem(f"{file} is not TOML: {error}", code="configuration") from None
+
+
+def _from_file(settings: Settings, file: Path, table: Mapping[str, Any]) -> Settings:
+    if not isinstance(table, Mapping):
+        raise UsageProblem(f"{file}: tool.tlaverify is not a table", code="configuration")
+    values = {key.replace("-", "_"): value for key, value in table.items()}
+    for key in _PATH_LISTS:
+        if key in values:
+            values[key] = _inside(file, key, values[key])
+    for key in ("cache_dir", "ledgers"):
+        if key in values:
+            values[key] = _inside(file, key, [values[key]])[0]
+    return _apply(settings, values, lambda key: f"{file.name}: {key}", "configuration")
+
+
+def _inside(file: Path, key: str, value: object) -> list[str]:
+    """The paths in the configuration file.  They are relative to the file, and must be inside its folder."""
+    if not isinstance(value, list) or not all(isinstance(v, str) for v in value):
+        raise UsageProblem(f"{file.name}: {key}: a list of paths is needed", code="configuration")
+    base = file.parent.resolve()
+    out = []
+    for text in value:
+        path = base / text
+        if not path.resolve().is_relative_to(base):
+            raise UsageProblem(
+                f"{file.name}: {key}: {text} leaves the project",
+                f"name it on the command line, or put the configuration above it (it is in {base})",
+                code="configuration",
+            )
+        out.append(str(path))
+    return out
+
+
+def _from_environment(settings: Settings, environment: Mapping[str, str]) -> Settings:
+    values: dict[str, Any] = {}
+    for field in fields(Settings):
+        text = environment.get(f"TLAVERIFY_{field.name.upper()}", "")
+        if text and field.name != "base":
+            values[field.name] = text.split(os.pathsep) if field.name in _PATH_LISTS else text
+    return _apply(settings, values, lambda key: f"TLAVERIFY_{key.upper()}")
+
+
+def _apply(
+    settings: Settings, values: Mapping[str, Any], named: Callable[[str], str], code: str = "usage"
+) -> Settings:
+    for key, value in values.items():
+        convert = _CONVERT.get(key)
+        if convert is None:
+            raise UsageProblem(
+                f"{named(key)}: there is no such setting",
+                f"settings: {', '.join(sorted(_CONVERT))}",
+                code=code,
+            )
+        try:
+            changes: dict[str, Any] = {key: convert(value)}
+        except (ValueError, TypeError) as error:
+            raise UsageProblem(f"{named(key)}: {error}", code=code) from None
+        settings = replace(settings, **changes)
+    return settings
+
+
+def _integer(least: int) -> Callable[[object], int]:
+    def convert(value: object) -> int:
+        if isinstance(value, bool) or not isinstance(value, int | str):
+            raise ValueError(f"a whole number is needed, not {value!r}")
+        try:
+            number = int(value)
+        except ValueError:
+            raise ValueError(f"a whole number is needed, not {value!r}") from None
+        if number < least:
+            raise ValueError(f"must be at least {least}, not {number}")
+        return number
+
+    return convert
+
+
+def _positive(value: object) -> float:
+    if isinstance(value, bool) or not isinstance(value, int | float | str):
+        raise ValueError(f"a number is needed, not {value!r}")
+    try:
+        number = float(value)
+    except ValueError:
+        raise ValueError(f"a number is needed, not {value!r}") from None
+    if not 0 < number < float("inf"):
+        raise ValueError(f"must be positive, not {value}")
+    return number
+
+
+def _share(value: object) -> float:
+    """A share, given as ``5%`` or 0.05."""
+    text = value.strip() if isinstance(value, str) else value
+    percent = isinstance(text, str) and text.endswith("%")
+    if isinstance(text, str) and percent:
+        text = text[:-1]
+    try:
+        if isinstance(text, bool) or not isinstance(text, int | float | str):
+            raise ValueError
+        share = float(text) / (100 if percent else 1)
+    except ValueError:
+        raise ValueError(f"a share is needed, such as 5%, not {value!r}") from None
+    if not 0 <= share <= 1:
+        raise ValueError(f"a share between 0% and 100% is needed, not {value}")
+    return share
+
+
+def _path(value: object) -> Path:
+    if not isinstance(value, str | Path) or not str(value):
+        raise ValueError(f"a path is needed, not {value!r}")
+    return Path(value)
+
+
+def _flag(value: object) -> bool:
+    if isinstance(value, bool):
+        return value
+    if isinstance(value, str) and value.lower() in ("1", "true", "yes", "on"):
+        return True
+    if isinstance(value, str) and value.lower() in ("0", "false", "no", "off"):
+        return False
+    raise ValueError(f"true or false is needed, not {value!r}")
+
+
+def _names(value: object) -> tuple[str, ...]:
+    parts = value.split(",") if isinstance(value, str) else value
+    if not isinstance(parts, list | tuple) or not all(isinstance(p, str) for p in parts):
+        raise ValueError(f"names with commas between them are needed, not {value!r}")
+    names = tuple(dict.fromkeys(p.strip() for p in parts if p.strip()))
+    if not names:
+        raise ValueError("at least one name is needed")
+    return names
+
+
+def _format(value: object) -> str:
+    if value not in FORMATS:
+        raise ValueError(f"there is no format {value!r}; there are {', '.join(FORMATS)}")
+    return str(value)
+
+
+def _text(value: object) -> str:
+    if not isinstance(value, str) or not value:
+        raise ValueError(f"a name is needed, not {value!r}")
+    return value
+
+
+def _address(value: object) -> str:
+    if not isinstance(value, str) or not re.fullmatch(r"(tcp|tls)://[^\s/]+:\d+", value):
+        raise ValueError(f"the address of a Dask scheduler is needed, tcp://HOST:PORT, not {value!r}")
+    return value
+
+
+def _paths(value: object) -> tuple[Path, ...]:
+    if not isinstance(value, list | tuple):
+        raise ValueError("a list of paths is needed")
+    return tuple(Path(v) for v in value)
+
+
+_CONVERT: dict[str, Callable[[Any], object]] = {
+    "paths": _paths,
+    "roots": _paths,
+    "jobs": _integer(1),
+    "budget": _positive,
+    "timeout": _positive,
+    "memory": _integer(64),
+    "seed": _integer(0),
+    "solver": _names,
+    "encoding": _names,
+    "portfolio": _text,
+    "cache": _flag,
+    "cache_dir": _path,
+    "hints": _flag,
+    "recheck": _share,
+    "cluster": _address,
+    "ledgers": _path,
+    "max_states": _integer(1),
+    "skip_models": _paths,
+    "fail_fast": _flag,
+    "strict": _flag,
+    "confirm": _flag,
+    "output_format": _format,
+    "quiet": _flag,
+    "color": _flag,
+}

@@ -1,0 +1,42 @@
+"""Find the TLC configurations that a command is about."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Sequence
+from pathlib import Path
+
+from tlaverify.check.session.folders import is_inside
+from tlaverify.frontends.cli.config import Settings
+
+
+def configurations(texts: Sequence[str], settings: Settings) -> dict[Path, Path]:
+    """The TLC configurations in the paths, or else in the configured ones, by real path."""
+    paths = [*map(Path, texts)] or settings.paths or (Path(),)
+    if not any(map(_may_have_configuration, paths)):
+        return {}  # the next import is slow
+    from tlaverify.models.states.tlc.find import configurations_in, configurations_of, is_model
+
+    found: dict[Path, Path] = {}
+    for path in paths:
+        if path.is_dir():
+            own = configurations_in(path)
+        else:
+            own = [path] if path.suffix == ".cfg" else list(configurations_of(path))
+        found.update((c.resolve(), c) for c in own if is_model(c) and not is_inside(c, settings.skip_models))
+    return found
+
+
+def _may_have_configuration(path: Path) -> bool:
+    if not path.is_dir():
+        return any(path.parent.glob("*.cfg")) or any(path.parent.glob("*/*.cfg")) or _has_config_part(path)
+    for folder, folders, names in os.walk(path):
+        folders[:] = [name for name in folders if not name.startswith(".")]
+        if any(n.endswith(".cfg") or _has_config_part(Path(folder, n)) for n in names):
+            return True
+    return False
+
+
+def _has_config_part(file: Path) -> bool:
+    readable = file.suffix == ".tla" and file.is_file() and os.access(file, os.R_OK)
+    return readable and b"CONFIG" in file.read_bytes()

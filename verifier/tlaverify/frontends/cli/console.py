@@ -1,0 +1,145 @@
+"""The output streams: standard output for results, standard error for everything else."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import sys
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from functools import cache
+from typing import TYPE_CHECKING, TextIO
+
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.report.diagnostics import Lines, render_diagnostic, source_lines
+
+if TYPE_CHECKING:
+    from tlaverify.frontends.cli.waiting import Waiting
+
+
+@dataclass
+class Console:
+    """Writes to the two streams.
+
+    machine  whether standard output contains a single machine-readable document; text then goes to standard
+             error.
+    colour   whether to use colours for text.
+    width    the width of the terminal; None if text goes to a file or pipe.
+    """
+
+    machine: bool = False
+    quiet: bool = False
+    colour: bool = False
+    width: int | None = None
+    _closed: set[int] = field(default_factory=set)
+    _waiting: Waiting | None = None
+
+    @property
+    def text_stream(self) -> TextIO:
+        return sys.stderr if self.machine else sys.stdout
+
+    @property
+    def live(self) -> bool:
+        """Whether text goes to a terminal that can redraw itself."""
+        return self.width is not None and os.environ.get("TERM", "") != "dumb" and not self.quiet
+
+    def text(self, line: str = "") -> None:
+        self._write(self.text_stream, line)
+
+    def lines(self, lines: Iterable[str]) -> None:
+        for line in lines:
+            self.text(line)
+
+    def progress(self, line: str) -> None:
+        """Print a progress message on standard error, so that a pipe contains only the result."""
+        if self._waiting is not None:
+            self._waiting.print(line)
+        elif not self.quiet:
+            self._write(sys.stderr, line)
+
+    def status(self, line: str = "") -> None:
+        """Show on a terminal what a search does now, and for how long; an empty line ends that.
+
+        The cursor is hidden until then, also after an error.
+        """
+        if not line:
+            if self._waiting is not None:
+                self._waiting.end()
+            self._waiting = None
+        elif not self.quiet and sys.stderr.isatty() and os.environ.get("TERM", "") != "dumb":
+            if self._waiting is None:
+                from tlaverify.frontends.cli.waiting import Waiting
+
+                self._waiting = Waiting()
+            self._waiting.show(line)
+
+    @contextmanager
+    def during(self, what: str) -> Iterator[None]:
+        """Show this as the status inside the ``with``."""
+        self.status(what)
+        try:
+            yield
+        finally:
+            self.status()
+
+    def document(self, text: str) -> None:
+        """Print the machine-readable document on standard output."""
+        self._write(sys.stdout, text)
+
+    def diagnostics(self, diagnostics: Iterable[Diagnostic]) -> None:
+        """Print diagnostics on standard error, each followed by an empty line."""
+        for text in self.rendered(diagnostics, sys.stderr):
+            self._write(sys.stderr, text)
+
+    def rendered(
+        self, diagnostics: Iterable[Diagnostic], stream: TextIO | None = None, source: Lines = source_lines
+    ) -> list[str]:
+        """Render diagnostics as text for ``stream``, each followed by an empty line.
+
+        By default, this is the stream for text.
+
+        source  returns the lines of a file.
+        """
+        lines = cache(source)
+        terminal = (stream or self.text_stream).isatty()
+        width = self.width if terminal else None
+        return [render_diagnostic(d, lines, width, self.colour and terminal) + "\n" for d in diagnostics]
+
+    def _write(self, stream: TextIO, text: str) -> None:
+        """Write and flush.  A closed pipe, as in ``verify all | head``, does not change the exit code."""
+        if id(stream) in self._closed:
+            return
+        try:
+            stream.write(text + "\n")
+            stream.flush()
+        except BrokenPipeError:
+            self._closed.add(id(stream))
+            _silence(stream)
+
+
+def _silence(stream: TextIO) -> None:
+    """Redirect a broken stream to the null device, so that closing it at exit causes no error."""
+    nowhere = os.open(os.devnull, os.O_WRONLY)
+    os.dup2(nowhere, stream.fileno())
+    os.close(nowhere)
+
+
+def make_console(machine: bool = False, quiet: bool = False, colour: bool = True) -> Console:
+    """The console for this process.
+
+    colour  whether colours are allowed.  They are used on a terminal, unless NO_COLOR is set.
+    """
+    for stream in (sys.stdout, sys.stderr):
+        reconfigure = getattr(stream, "reconfigure", None)
+        if reconfigure is not None:
+            reconfigure(errors="replace")
+    target = sys.stderr if machine else sys.stdout
+    terminal = target.isatty()
+    wanted = colour and not os.environ.get("NO_COLOR") and os.environ.get("TERM", "") != "dumb"
+    return Console(
+        machine=machine,
+        quiet=quiet,
+        colour=terminal and wanted,
+        width=max(20, shutil.get_terminal_size().columns) if terminal else None,
+    )

@@ -1,0 +1,109 @@
+"""``verify explain STEP``: explain why a step fails, with a checked counterexample or a missing citation
+if possible."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Final
+
+import typer
+
+from tlaverify.frontends.cli.flags import ProofFlags, with_flags
+from tlaverify.frontends.cli.traces import check_module_file, write_file, write_module, write_trace
+
+if TYPE_CHECKING:
+    from tlaverify.check.session.explanation import Explanation
+    from tlaverify.frontends.cli.console import Console
+
+
+@dataclass(frozen=True, slots=True)
+class ExplainFlags(ProofFlags):
+    """The flags of ``verify explain``."""
+
+    itf: Annotated[
+        Path | None,
+        typer.Option("--itf", metavar="FILE", help="Write the first counterexample as an ITF trace."),
+    ] = None
+    tla: Annotated[
+        Path | None,
+        typer.Option(
+            "--tla",
+            metavar="FILE",
+            help="Write the first counterexample as a module for TLC, and its .cfg beside it.",
+        ),
+    ] = None
+
+
+_WIDTH: Final = 80
+_MAX_WIDTH: Final = 100
+"""The default width if there is no terminal, and the largest width that is easy to read."""
+
+
+def verify_explain(selectors: Sequence[str], flags: ExplainFlags) -> int:
+    """Explain why the selected steps are not proved."""
+    from tlaverify.api.documents.explain import explain_document, explain_exit
+    from tlaverify.api.explaining import explain_project
+    from tlaverify.frontends.cli.prove import options_of
+    from tlaverify.frontends.cli.reply import reply
+    from tlaverify.frontends.cli.selected import open_selected
+    from tlaverify.frontends.cli.shown_findings import ShownFindings
+    from tlaverify.solvers.schedule.worker_pool import WorkerPool
+
+    check_module_file(flags.tla, "--tla")
+    example = "a theorem, a step, an obligation or FILE:LINE"
+    settings, console, project = open_selected(selectors, flags, example)
+    width = min(console.width or _WIDTH, _MAX_WIDTH)
+    shown = ShownFindings(
+        console, project, width, settings.quiet, lambda one: _write_files(flags, [one], console)
+    )
+    options = replace(options_of(settings), refuter="")  # the search is wider than that of the workers
+    with WorkerPool(options) as pool, console.during(""):
+        found = explain_project(project, options, pool, shown, quick_citations=not console.machine)
+    explained = found.explanations
+    for name in found.contradictory:
+        console.text(f"warning: {name}: FALSE follows from what it may use, so anything does")
+    console.diagnostics(found.conditions)
+    if console.machine:
+        reply(explain_document(found))
+    if found.interrupted:
+        console.text("interrupted: nothing is said about the other steps")
+    elif any(e.claim and e.claim.search.trace for e in explained) or not any(e.reading for e in explained):
+        _write_files(flags, explained, console)
+    return explain_exit(found)
+
+
+command = with_flags(
+    ExplainFlags, verify_explain, "SELECTOR", "MODULE!THEOREM!<1>2, one obligation's id, FILE:LINE ..."
+)
+
+
+def _write_files(flags: ExplainFlags, explained: Sequence[Explanation], console: Console) -> None:
+    """Write the first counterexample to the requested files.
+
+    If a theorem is violated in a reachable state, write the behaviour that leads there.  It says more than a
+    single step.
+    """
+    import json
+
+    from tlaverify.explain.render.itf import itf_object
+    from tlaverify.explain.render.tlc import tlc_module
+
+    if flags.itf is None and flags.tla is None:
+        return
+    way = next((e.claim.search.trace for e in explained if e.claim and e.claim.search.trace), None)
+    one = next((e for e in explained if e.counterexample is not None), None)
+    if way is None and (one is None or one.counterexample is None):
+        console.text("no counterexample was found: no file was written")
+        return
+    if way is not None:
+        write_trace(way, flags.itf, flags.tla, console)
+        return
+    if one is None or one.counterexample is None:
+        return
+    if flags.itf is not None:
+        found = itf_object(one.obligation, one.counterexample)
+        write_file(flags.itf, json.dumps(found, indent=1, ensure_ascii=False) + "\n")
+    if flags.tla is not None:
+        write_module(flags.tla, tlc_module(one.obligation, one.counterexample, flags.tla.stem), console)

@@ -1,0 +1,165 @@
+"""The flags that several commands share.  Each command gets a single ``Flags`` value."""
+
+from __future__ import annotations
+
+import inspect
+import typing
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, fields
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Any
+
+from tlaverify.frontends.cli.reply import asked_for
+
+if TYPE_CHECKING:  # ``with_flags`` evaluates the annotations with typer, ``quick`` without it
+    import typer
+
+
+@dataclass(frozen=True, slots=True)
+class Flags:
+    """The flags of all commands that read modules; None for a flag that was not given."""
+
+    keywords: Annotated[
+        str | None,
+        typer.Option("-k", metavar="EXPR", help="Filter ids by words, with and, or, not and parentheses."),
+    ] = None
+    roots: Annotated[
+        list[Path] | None,
+        typer.Option("-I", metavar="DIR", help="Look for modules here too; may be given several times."),
+    ] = None
+    json: Annotated[bool, typer.Option("--json", help="The same as --output-format json.")] = False
+    quiet: Annotated[
+        bool | None, typer.Option("--quiet", "-q", help="Print only unproved steps and the summary.")
+    ] = None
+    no_color: Annotated[bool, typer.Option("--no-color", help="No colours (NO_COLOR does the same).")] = False
+
+    def settings(self) -> dict[str, Any]:
+        """The given flags, by the names of the settings that they override.  Raises UsageProblem."""
+        from tlaverify.frontends.cli.config import Settings, UsageProblem
+
+        known = {f.name for f in fields(Settings)}
+        said = {f.name: getattr(self, f.name) for f in fields(self) if f.name in known}
+        said["roots"] = [str(r) for r in self.roots] if self.roots else None
+        if self.json and said.get("output_format") not in (None, "json"):
+            raise UsageProblem(f"--json contradicts --output-format {said['output_format']}", "give only one")
+        if self.json:
+            said["output_format"] = "json"
+        for name in ("color", "cache", "hints"):
+            said[name] = False if getattr(self, f"no_{name}", False) else None
+        return said
+
+
+@dataclass(frozen=True, slots=True)
+class ProofFlags(Flags):
+    """The flags of commands that prove obligations."""
+
+    jobs: Annotated[
+        int | None,
+        typer.Option("--jobs", "-j", metavar="N", help="Worker processes (default: one for each core)."),
+    ] = None
+    budget: Annotated[
+        float | None,
+        typer.Option(
+            metavar="FACTOR",
+            help="Multiply every budget of solver resources, which are counts and not seconds (default 1).",
+        ),
+    ] = None
+    timeout: Annotated[
+        float | None,
+        typer.Option(metavar="SECONDS", help="Time limit for a query that hangs (budgets end all others)."),
+    ] = None
+    memory: Annotated[
+        int | None, typer.Option(metavar="MIB", help="The memory limit of a worker process (default 2048).")
+    ] = None
+    seed: Annotated[int | None, typer.Option(metavar="N", help="The solvers' random seed (default 0).")] = (
+        None
+    )
+    solver: Annotated[
+        str | None, typer.Option(metavar="NAMES", help="Solvers to use, with commas (default z3,cvc5).")
+    ] = None
+    encoding: Annotated[
+        str | None, typer.Option(metavar="NAMES", help="Encodings to use, with commas (default: all).")
+    ] = None
+    fail_fast: Annotated[
+        bool | None,
+        typer.Option("--fail-fast", "-x", help="Stop at the first obligation that is not proved."),
+    ] = None
+    cache_dir: Annotated[
+        str | None,
+        typer.Option(metavar="DIR", help="Keep the cache here (default: the user's cache folder)."),
+    ] = None
+    no_cache: Annotated[bool, typer.Option("--no-cache", help="Neither use nor fill the cache.")] = False
+    no_hints: Annotated[
+        bool, typer.Option("--no-hints", help="Ignore the hints from earlier proofs: slower, same verdicts.")
+    ] = False
+    recheck: Annotated[
+        str | None,
+        typer.Option(metavar="SHARE", help="Prove this share of the cached results again, such as 5%."),
+    ] = None
+    cluster: Annotated[
+        str | None,
+        typer.Option(
+            metavar="ADDRESS", help="Prove on the workers of the Dask scheduler at tcp://HOST:PORT."
+        ),
+    ] = None
+    output_format: Annotated[
+        str | None,
+        typer.Option(
+            "--output-format", metavar="FORMAT", help="text, json, jsonl, github, junit, sarif or markdown."
+        ),
+    ] = None
+
+
+@dataclass(frozen=True, slots=True)
+class ConfirmFlags(ProofFlags):
+    """The flags of commands that can confirm results with a second solver."""
+
+    confirm: Annotated[
+        bool | None,
+        typer.Option(
+            "--confirm", help="Prove again with another solver and encoding, and test each theorem."
+        ),
+    ] = None
+
+
+@dataclass(frozen=True, slots=True)
+class RunFlags(ConfirmFlags):
+    """The flags of commands that run proofs and report the results."""
+
+    reports: Annotated[
+        list[Path] | None,
+        typer.Option(
+            "--report",
+            metavar="FILE",
+            help="Write a report too: .html, .xml (JUnit), .sarif, .json, .jsonl or .md; may be repeated.",
+        ),
+    ] = None
+    strict: Annotated[
+        bool | None,
+        typer.Option("--strict", help="With --confirm: exit with 11 if a proof is not confirmed."),
+    ] = None
+
+
+def with_flags(
+    kind: type[Flags], command: Callable[[Sequence[str], Any], int], metavar: str, help: str
+) -> Callable[..., int]:
+    """Make a function for typer from ``command(selectors, flags)``; the texts describe the selectors."""
+
+    import typer
+
+    def call(**given: Any) -> int:
+        words = given.pop("selectors", None) or ()
+        asked_for(words)
+        return command(tuple(words), kind(**given))
+
+    selectors = Annotated[list[str] | None, typer.Argument(metavar=metavar, help=help, show_default=False)]
+    hints = typing.get_type_hints(kind, localns={"typer": typer}, include_extras=True)
+    keyword = inspect.Parameter.KEYWORD_ONLY
+    parameters = [inspect.Parameter("selectors", keyword, annotation=selectors, default=None)]
+    parameters += [
+        inspect.Parameter(f.name, keyword, annotation=hints[f.name], default=f.default) for f in fields(kind)
+    ]
+    call.__signature__ = inspect.Signature(parameters)  # type: ignore[attr-defined]
+    call.__annotations__ = {p.name: p.annotation for p in parameters}
+    call.__doc__ = command.__doc__
+    return call

@@ -1,0 +1,83 @@
+"""Run a command such that errors become diagnostics and exit codes, never stack traces."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from tlaverify.check.session.exits import Exit
+from tlaverify.frontends.cli.reply import has_reply, take_reply
+
+if TYPE_CHECKING:
+    from tlaverify.kernel.diagnostic import Diagnostic
+    from tlaverify.report.document import Document
+
+
+def guarded(command: Callable[[], int], schema: Callable[[], str | None]) -> int:
+    """Run ``command``, print its JSON document if it has one, and return its exit code.
+
+    schema  returns the name of the schema if standard output must contain a document even after an error.
+    """
+    from tlaverify.check.session.usage import UsageProblem
+    from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+
+    try:
+        code = command()
+        if code == Exit.INTERRUPTED and not has_reply() and schema() is not None:
+            raise KeyboardInterrupt  # typer turns Ctrl-C into this code
+        print_reply(code)
+        return code
+    except DiagnosticError as problem:
+        found = problem.diagnostics
+        ended = Exit.USAGE if isinstance(problem, UsageProblem) else Exit.UNREADABLE
+    except KeyboardInterrupt:
+        found, ended = (Diagnostic("interrupted", "interrupted before there was a result"),), Exit.INTERRUPTED
+    except Exception as error:
+        from tlaverify.check.session.internal import internal_error
+
+        cluster = sys.modules.get("tlaverify.solvers.schedule.cluster")  # loaded only with --cluster
+        if cluster is not None and isinstance(error, cluster.ClusterProblem):
+            found, ended = UsageProblem(str(error)).diagnostics, Exit.USAGE
+        else:
+            found, ended = (internal_error(error, "while running verify"),), Exit.INTERNAL
+    try:
+        return _failed(found, ended, schema())
+    except OSError:  # the output cannot be written, as on a full disk
+        return Exit.INTERNAL
+
+
+def print_reply(code: int) -> None:
+    """Print the command's document, if it has one, with this exit code."""
+    if (document := take_reply()[0]) is not None:
+        _print(replace(document, exit=Exit(code)))
+
+
+def report_problem(diagnostics: Sequence[Diagnostic], code: Exit) -> int:
+    """Print a problem that ended the command, and return ``code``."""
+    from tlaverify.frontends.cli.console import make_console
+
+    make_console(colour="--no-color" not in sys.argv).diagnostics(diagnostics)
+    return code
+
+
+def _failed(diagnostics: Sequence[Diagnostic], code: Exit, schema: str | None) -> int:
+    document, asked = take_reply()
+    report_problem(diagnostics, code)
+    if document is not None:
+        _print(replace(document, exit=code, diagnostics=(*document.diagnostics, *diagnostics)))
+    elif schema is not None:
+        from tlaverify.report.document import unanswered
+
+        if not asked and code is Exit.INTERRUPTED:
+            asked = (".",)
+        _print(unanswered(schema, code, diagnostics, asked))
+    return code
+
+
+def _print(document: Document) -> None:
+    from tlaverify.frontends.cli.console import make_console
+    from tlaverify.report.document import to_json
+
+    make_console(machine=True).document(to_json(document.as_object()))

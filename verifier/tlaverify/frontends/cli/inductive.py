@@ -1,0 +1,14 @@
+"""``verify inductive MODULE``: check a candidate invariant for each of its conjuncts and each action."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from tlaverify.frontends.cli.inductive_flags import InductiveFlags
+
+
+def verify_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
+    """Check a candidate invariant: a proof or a counterexample for each conjunct and each action."""
+    from tlaverify.frontends.cli.inductive_run import run_inductive
+
+    return run_inductive(selectors, flags)

@@ -1,0 +1,72 @@
+"""The flags of ``verify inductive``."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
+
+from tlaverify.frontends.cli.flags import ProofFlags
+
+if TYPE_CHECKING:
+    import typer
+
+
+@dataclass(frozen=True, slots=True)
+class InductiveFlags(ProofFlags):
+    """The flags of ``verify inductive``."""
+
+    invariant: Annotated[
+        list[str] | None,
+        typer.Option(
+            "--invariant",
+            metavar="NAME",
+            help="A state predicate; may be given several times (default: the configuration's invariants).",
+        ),
+    ] = None
+    lemma: Annotated[
+        list[str] | None,
+        typer.Option(
+            "--lemma",
+            metavar="FORMULA",
+            help="A further conjunct, optionally as 'Name == formula'; may be given several times.",
+        ),
+    ] = None
+    spec: Annotated[
+        str | None, typer.Option("--spec", metavar="NAME", help="The specification (default: the one found).")
+    ] = None
+    config: Annotated[
+        Path | None,
+        typer.Option("--config", metavar="FILE", help="TLC's configuration (default: the one found)."),
+    ] = None
+    assume: Annotated[
+        list[str] | None,
+        typer.Option(
+            "--assume", metavar="FORMULA", help="An additional assumption; may be given several times."
+        ),
+    ] = None
+    write: Annotated[
+        Path | None,
+        typer.Option(
+            "--write",
+            metavar="[FILE]",
+            help="Write the proof if the invariant is inductive (default: MODULEInductive.tla).",
+        ),
+    ] = None
+    reports: Annotated[
+        list[Path] | None,
+        typer.Option(
+            "--report", metavar="FILE", help="Write the table as .html or .json too; may be repeated."
+        ),
+    ] = None
+    verbose: Annotated[
+        bool, typer.Option("--verbose", "-v", help="Explain every open cell, not only the first three.")
+    ] = False
+    max_states: Annotated[
+        int | None,
+        typer.Option(
+            "--max-states",
+            metavar="N",
+            help="Explore this many states (default: 5,000, or a million once all cells are proved).",
+        ),
+    ] = None

@@ -1,0 +1,143 @@
+"""Run ``verify inductive``: print the table, write the requested files, and give the exit code."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from tlaverify.api.documents.inductive import inductive_document
+from tlaverify.api.documents.models import configured_checks
+from tlaverify.api.induction import InductiveResult, inductive
+from tlaverify.api.job import Job
+from tlaverify.check.session.caching import user_cache_folder
+from tlaverify.check.session.exits import Exit
+from tlaverify.check.session.module_files import require_generated, write_generated
+from tlaverify.check.session.run import usage_problems
+from tlaverify.frontends.cli.config import Settings, UsageProblem, read_settings
+from tlaverify.frontends.cli.console import Console, make_console
+from tlaverify.frontends.cli.prove import options_of
+from tlaverify.frontends.cli.reply import reply
+from tlaverify.frontends.cli.reports import write_text
+from tlaverify.frontends.cli.signals import stopped_by_limits
+from tlaverify.frontends.cli.traces import check_module_file
+from tlaverify.report.document import Document, to_json
+from tlaverify.report.inductive.text import next_step_lines, table_text
+from tlaverify.search.inductive.earlier_proof import lost_claim
+
+if TYPE_CHECKING:
+    from tlaverify.frontends.cli.inductive_flags import InductiveFlags
+
+_WIDTH: Final = 96
+_REPORTS: Final = (".html", ".json")
+
+
+def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
+    """Answer the question of the command line. Raises UsageProblem."""
+    settings = read_settings(flags.settings())
+    file, target = _checked_files(selectors, flags, settings)
+    console = make_console(settings.output_format == "json", settings.quiet, settings.color)
+    job = Job(options_of(settings), settings.folders.roots, on_progress=console.status)
+    try:
+        with stopped_by_limits(), usage_problems():
+            result = inductive(
+                file,
+                flags.invariant or (),
+                flags.lemma or (),
+                specification=flags.spec or "",
+                assume=flags.assume or (),
+                configuration=flags.config,
+                max_states=flags.max_states,
+                cache=(settings.cache_dir or user_cache_folder()) if settings.cache else None,
+                proof_file=target,
+                job=job,
+            )
+    finally:
+        console.status()
+    console.diagnostics(result.diagnostics)
+    asked = [*(flags.invariant or ()), *(flags.lemma or ())] or configured_checks(file, flags.config)
+    if console.machine:
+        reply(inductive_document(result, asked))  # it stays, even if a file cannot be written
+    document = inductive_document(result, asked, _print_and_write(result, target, flags, console))
+    if console.machine:
+        reply(document)
+    _write_reports(flags.reports or (), result, document)
+    return result.exit_code
+
+
+def _checked_files(
+    selectors: Sequence[str], flags: InductiveFlags, settings: Settings
+) -> tuple[Path, Path | None]:
+    """The module, and the file for its proof. Raises UsageProblem for flags that cannot be obeyed."""
+    if len(selectors) != 1 or not selectors[0].endswith(".tla"):
+        raise UsageProblem("one module's file is wanted", "verify inductive specs/Lock.tla --invariant Inv")
+    file, target = Path(selectors[0]), flags.write
+    if not file.is_file():
+        raise UsageProblem(f"{file}: no such file")
+    if flags.keywords is not None:
+        raise UsageProblem("-k selects steps of proofs", "select an invariant with --invariant NAME")
+    if flags.max_states is not None and flags.max_states < 1:
+        raise UsageProblem("--max-states must be at least 1")
+    if settings.output_format not in ("text", "json"):
+        raise UsageProblem(
+            f"verify inductive has no output format {settings.output_format}", "use text or json"
+        )
+    for report in flags.reports or ():
+        if report.suffix.lower() not in _REPORTS:
+            raise UsageProblem(
+                f"--report {report}: unknown format", f"names end with {' or '.join(_REPORTS)}"
+            )
+    if target is not None and target.is_dir():
+        target = (file.parent if target == Path() else target) / f"{file.stem}Inductive.tla"
+    check_module_file(target, "--write")
+    return file, target
+
+
+def _print_and_write(
+    result: InductiveResult, target: Path | None, flags: InductiveFlags, console: Console
+) -> str | None:
+    """Print the table and write the proof. Returns the file that was written."""
+    if (table := result.table) is None:
+        if result.interrupted:
+            console.lines(["interrupted before there was a result"])
+        return None
+    width = console.width or _WIDTH
+    console.lines(table_text(table, width, flags.verbose, console.quiet))
+    if target is None or table.proof is None:
+        console.lines([f"{target} is not written, because the invariant is not proved"] if target else [])
+        console.lines(next_step_lines(table, width))
+        return None
+    _require_nothing_lost(target, table.proof)
+    write_generated(target, table.proof)
+    console.text(f"written to {target}")
+    return str(target)
+
+
+def _require_nothing_lost(target: Path, proof: str) -> None:
+    """Raise UsageProblem if the file has a claim that the proof lacks. No other file has its lemmas."""
+    require_generated(target)
+    if target.exists() and (lost := lost_claim(target.read_text(encoding="utf-8"), proof)):
+        message = f"{target} is not replaced: it proves {lost}, and the new proof does not"
+        raise UsageProblem(message, "name another file with --write FILE, or delete that one")
+
+
+def _write_reports(files: Sequence[Path], result: InductiveResult, document: Document) -> None:
+    """Write the reports. If one fails, the earlier ones get that error and its exit code."""
+    for number, file in enumerate(files):
+        try:
+            _write_report(file, result, document)
+        except UsageProblem as problem:
+            diagnostics = (*document.diagnostics, *problem.diagnostics)
+            failed = replace(document, exit=Exit.USAGE, diagnostics=diagnostics)
+            _write_reports(files[:number], result, failed)
+            raise
+
+
+def _write_report(file: Path, result: InductiveResult, document: Document) -> None:
+    from tlaverify.report.inductive.page import table_page
+
+    if file.suffix.lower() == ".json":
+        write_text(file, to_json(document.as_object()))
+    else:
+        write_text(file, table_page(result.table, result.diagnostics))

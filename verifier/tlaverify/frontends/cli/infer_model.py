@@ -1,0 +1,220 @@
+"""Run ``verify infer`` on one model: print what happens, write the requested files, give the exit code."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Final, Literal
+
+from tlaverify.api.documents.infer import (
+    infer_command,
+    infer_document,
+    infer_exit,
+    models_document,
+    unanswered_model,
+)
+from tlaverify.api.inferring import infer_question
+from tlaverify.check.session.exits import Exit, first_of, refusal_exit
+from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.explain.render.trace_text import trace_lines
+from tlaverify.frontends.cli.config import Settings, UsageProblem
+from tlaverify.frontends.cli.console import Console
+from tlaverify.frontends.cli.infer_write import proof_file, proofs_of, write_partial_proofs, write_proofs
+from tlaverify.frontends.cli.prove import options_of
+from tlaverify.frontends.cli.reply import reply
+from tlaverify.frontends.cli.traces import write_trace
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.term import Apply, Term
+from tlaverify.models.modelcheck.results import CheckKind, Status
+from tlaverify.report.answers.answer_text import attempt_lines, violation_lines
+from tlaverify.report.answers.table import summary, table_lines, title
+from tlaverify.report.checks import CheckRow, CheckTable
+from tlaverify.report.document import Document
+from tlaverify.search.answers.answer import CheckAnswer, InferReport
+from tlaverify.search.answers.run import InferOptions, Listener
+from tlaverify.search.answers.subject import Question
+
+if TYPE_CHECKING:
+    from tlaverify.frontends.cli.infer_flags import InferFlags
+
+_WIDTH: Final = 96
+
+
+@dataclass(frozen=True, slots=True)
+class ModelResult:
+    """What is left of one model's run.  It is plain data, so that another process can send it.
+
+    document  its JSON document; None unless that format is wanted.
+    """
+
+    code: Exit
+    table: CheckTable
+    document: Document | None = None
+
+
+def question_of(file: Path, flags: InferFlags) -> Question:
+    return Question(
+        file,
+        properties=tuple(flags.property or ()),
+        specification=flags.spec or "",
+        typing=flags.types or "",
+        assumed=tuple(flags.assume or ()),
+        hints=tuple(flags.hint or ()),
+        configuration=flags.config,
+    )
+
+
+def answer_model(file: Path, flags: InferFlags, settings: Settings, console: Console) -> ModelResult:
+    """Answer the question that the flags ask about ``file``.  Raises UsageProblem."""
+    question = question_of(file, flags)
+    printer, workspace = _Printer(question, flags.verbose, console), Workspace()
+    target, report = proof_file(file, flags), None
+    try:
+        with Prover(options_of(settings)) as prover:
+            options = InferOptions(
+                settings.folders.roots, settings.budget, flags.max_states, target, partial=flags.partial
+            )
+            result = infer_question(question, prover, options, printer.listener(), workspace)
+            if (report := result.report) is None:
+                raise DiagnosticError(result.diagnostics)
+            printer.section(table_lines(report, printer.width))
+            if settings.output_format == "json":
+                reply(infer_document(result))  # it stays, even if a file cannot be written
+            _write_trace(report, flags, console)
+            written = None if target is None else write_proofs(report, target, prover, settings, console)
+            if target is not None:
+                write_partial_proofs(report, target, console)
+    except KeyboardInterrupt:
+        if report is not None:
+            raise
+        said = (Diagnostic("interrupted", f"{flags.config or file}: interrupted before there was a result"),)
+        console.diagnostics(said)
+        return failed_model(file, flags, Exit.INTERRUPTED, said)
+    except DiagnosticError as error:
+        if isinstance(error, UsageProblem) and report is not None:
+            raise
+        console.status()
+        console.diagnostics(error.diagnostics)
+        code = refusal_exit(error.diagnostics)
+        return failed_model(file, flags, code, tuple(error.diagnostics))
+    finally:
+        console.status()
+    code = infer_exit(result)
+    if target is not None and written is None and code is Exit.PROVED and proofs_of(report):
+        code = Exit.INCOMPLETE
+    if flags.reports:
+        from tlaverify.frontends.cli.infer_report import write_reports
+
+        write_reports(
+            flags.reports,
+            report=report,
+            table=check_table(report),
+            settings=settings,
+            code=code,
+            console=console,
+            command=printer.command(),
+        )
+    if settings.output_format != "json":
+        return ModelResult(code, check_table(report))
+    return ModelResult(code, check_table(report), replace(infer_document(result, written), exit=code))
+
+
+def failed_model(file: Path, flags: InferFlags, code: Exit, problems: tuple[Diagnostic, ...]) -> ModelResult:
+    """The result of a model whose checks have no answers."""
+    table = CheckTable(str(flags.config or file), (), problems)
+    return ModelResult(code, table, unanswered_model(question_of(file, flags), code, problems))
+
+
+def check_table(report: InferReport) -> CheckTable:
+    """The table as plain data, for the other output formats."""
+    system = report.subject.system
+
+    def row(answer: CheckAnswer) -> CheckRow:
+        formula, violation = answer.check.formula, answer.violation
+        defined = system.definitions.get(formula.op) if isinstance(formula, Apply) else None
+        places = (
+            violation.place if violation else None,
+            answer.finding.place,
+            defined.place if defined else None,
+        )
+        effect: Literal["holds", "violated", "open", "skipped"] = "holds" if answer.holds else "open"
+        effect = "violated" if answer.status is Status.VIOLATED else effect
+        return CheckRow(
+            answer.check.name,
+            status=answer.status.value,
+            summary=summary(answer),
+            effect=effect if answer.selected else "skipped",
+            place=next((p for p in places if p is not None), system.place),
+            trace="" if violation is None else "\n".join(trace_lines(violation.trace)),
+        )
+
+    return CheckTable(title(report), tuple(map(row, report.answers)), report.warnings)
+
+
+class _Printer:
+    """Prints violations and proofs as they are found."""
+
+    def __init__(self, question: Question, verbose: bool, console: Console) -> None:
+        self._question, self._console = question, console
+        self.width: Final = min(console.width or _WIDTH, _WIDTH)
+        self._lemmas: set[Term] | None = None if verbose else set()
+        self._printed = False
+
+    def listener(self) -> Listener:
+        console = self._console
+        return Listener(
+            console.progress,
+            console.status,
+            lambda warning: console.diagnostics([warning]),
+            lambda answer: self.section(violation_lines(answer, self.width)),
+            self._attempt,
+        )
+
+    def _attempt(self, answer: CheckAnswer) -> None:
+        if answer.check.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY):
+            command = self.command(answer.check.name)
+            self.section(attempt_lines(answer, command, self.width, self._console.quiet, self._lemmas))
+
+    def section(self, lines: Iterable[str]) -> None:
+        """Print lines, after an empty one if they are not the first."""
+        text = list(lines)
+        self._console.status()
+        needs_blank_line = self._printed and text and text[0]
+        self._console.lines(["", *text] if needs_blank_line else text)
+        self._printed = self._printed or bool(text)
+
+    def command(self, name: str = "") -> str:
+        """The command line that repeats the question, for the property ``name`` if it was one of several."""
+        return infer_command(self._question, name)
+
+
+def _write_trace(report: InferReport, flags: InferFlags, console: Console) -> None:
+    """Write the first violation, if that is requested."""
+    if flags.itf is not None or flags.tla is not None:
+        if (violation := report.first_violation) is None:
+            console.text("the property is not refuted: no trace was written")
+        else:
+            module = violation.trace.instance.system.module
+            extended = "" if Path(module.path).is_file() else report.subject.system.module.name
+            write_trace(violation.trace, flags.itf, flags.tla, console, extended)
+
+
+def print_document(
+    results: Sequence[ModelResult], several: bool, settings: Settings, console: Console
+) -> Exit:
+    """Print the results in the output format, unless that is text.  Returns the exit code.
+
+    several  whether the command was about a folder or several files; JSON then has a list of models.
+    """
+    code = first_of(r.code for r in results) if results else Exit.NOTHING
+    if settings.output_format == "text":
+        return code
+    if settings.output_format != "json":
+        from tlaverify.frontends.cli.infer_report import checks_document
+
+        console.document(checks_document(settings.output_format, [r.table for r in results], settings, code))
+        return code
+    documents = [result.document for result in results if result.document is not None]
+    return reply(models_document(documents) if several else documents[0])

@@ -1,0 +1,164 @@
+"""``verify infer --write``: write the proof module of a model, or update it in place."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Mapping
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from tlaverify.check.session.module_files import edited, replace_file, require_generated, write_generated
+from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.frontends.cli.config import Settings, UsageProblem
+from tlaverify.frontends.cli.console import Console
+from tlaverify.language.syntax.source import read_source
+from tlaverify.models.modelcheck.results import CheckKind, Status
+from tlaverify.models.states.tlc.find import configurations_of
+from tlaverify.search.answers.answer import InferReport
+
+if TYPE_CHECKING:
+    from tlaverify.frontends.cli.infer_flags import InferFlags
+
+
+def proof_file(module: Path, flags: InferFlags) -> Path | None:
+    """The file to write.  The default is ``QueueProof.tla`` beside ``Queue.cfg``, unless that is taken."""
+    if flags.write is None or not flags.write.is_dir():
+        return flags.write
+    model = flags.config or next(configurations_of(module), module)
+    stem = re.sub(r"\W", "_", model.stem)
+    file = model.with_name(f"{stem}Proof.tla")
+    return file if not file.exists() or is_generated_file(file) else file.with_name(f"{stem}ModelProof.tla")
+
+
+def is_generated_file(file: Path) -> bool:
+    from tlaverify.check.proofs.recipe import is_generated
+
+    return file.is_file() and is_generated(file.read_text(encoding="utf-8", errors="replace"))
+
+
+def proofs_of(report: InferReport) -> dict[str, str]:
+    """The module with the proof of each proved check, by the check's name."""
+    return {a.check.name: a.attempt.proof for a in report.answers if a.attempt and a.attempt.proof}
+
+
+def write_proofs(
+    report: InferReport, file: Path, prover: Prover, settings: Settings, console: Console
+) -> str | None:
+    """Write one module with all proofs, after checking it.  Returns its path, or None.  Raises UsageProblem.
+
+    A generated module that has been edited, or has theorems for checks that are not selected, is repaired in
+    place, and gets the theorems that it lacks.  An interrupted run replaces no module.
+    """
+    from tlaverify.check.proofs.recipe import Recipe
+    from tlaverify.search.repair.generate import checked_module
+    from tlaverify.search.repair.workbench import Workbench
+
+    proofs = proofs_of(report)
+    if not proofs:
+        console.text(f"{file} is not written, because the property is not proved")
+        return None
+    if report.interrupted and file.exists():
+        console.text(f"{file} is not replaced, because the run was interrupted")
+        return None
+    roots = (Path(report.subject.program.main.path).parent, report.question.file.parent, *settings.roots)
+    try:
+        require_generated(file)
+    except UsageProblem:
+        if not is_generated_file(file):
+            raise
+        return _update(report, file, roots, prover, settings, console=console)
+    if report.question.properties and _has_other_theorems(file, proofs):
+        return _update(report, file, roots, prover, settings, console=console)
+    bench = Workbench(file, roots, Workspace(), prover, status=console.status)
+    for answer in report.answers:
+        if (checked := getattr(answer.attempt and answer.attempt.outcome, "checked", None)) is not None:
+            bench.learn(checked.obligations, checked.results)
+    failed = (a.check for a in report.answers if a.selected and a.status is not Status.VIOLATED)
+    unproved = {c.name for c in failed if c.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY)} - proofs.keys()
+    text = checked_module(bench, proofs, Recipe(_command(report, file), frozenset(unproved)))
+    console.status()
+    if text is None:
+        console.text(f"{file} is not written, because the proofs fail in one module; --property selects one")
+        return None
+    write_generated(file, text)
+    console.text(
+        f"written to {file}" + (f", with theorems for {', '.join(proofs)}" if len(proofs) > 1 else "")
+    )
+    return str(file)
+
+
+def write_partial_proofs(report: InferReport, file: Path, console: Console) -> None:
+    """Write each unfinished proof to a module of its own, so that no finished proof is replaced."""
+    for answer in report.answers:
+        if answer.attempt is not None and answer.attempt.partial and answer.status is not Status.VIOLATED:
+            name = re.sub(r"\W", "_", f"{file.stem}_{answer.check.name}")
+            head, _, rest = answer.attempt.partial.partition("\n")
+            own = file.with_name(f"{name}.tla")
+            write_generated(own, f"{head.replace(f'MODULE {file.stem}', f'MODULE {name}')}\n{rest}")
+            console.text(f"the unfinished proof of {answer.check.name} is in {own}; next: verify prove {own}")
+
+
+def _has_other_theorems(file: Path, proofs: Mapping[str, str]) -> bool:
+    """Whether the generated module in ``file`` has theorems for checks without a new proof."""
+    from tlaverify.check.proofs.recipe import THEOREMS, listed_after
+    from tlaverify.search.repair.generate import theorem_name
+
+    listed = listed_after(THEOREMS, read_source(file).text) if file.is_file() else ()
+    return bool({name for name in listed if name.endswith("Holds")} - set(map(theorem_name, proofs)))
+
+
+def _update(
+    report: InferReport,
+    file: Path,
+    roots: tuple[Path, ...],
+    prover: Prover,
+    settings: Settings,
+    console: Console,
+) -> str | None:
+    from tlaverify.check.ledger.files import definition_digests
+    from tlaverify.search.repair.run import Repairer, RepairOptions
+
+    before = file.read_bytes()
+    options = RepairOptions(
+        assumed=report.question.assumed,
+        digests=definition_digests(settings.ledger_folder),
+        proofs=proofs_of(report),
+        max_states=0,
+        skipped=settings.skip_models,
+    )
+    result = Repairer(Workspace(), prover, options, status=console.status).repair(
+        file, read_source(file).text, roots
+    )
+    console.status()
+    console.lines([f"note: {note}" for note in result.notes])
+    if not result.proved:
+        console.text(f"{file} is not written, because its other theorems stay unproved: verify repair {file}")
+        return None
+    if result.after != result.before:
+        replace_file(file, before, edited(before, result.after))
+    console.lines(
+        [f"{'updated' if result.changes else 'unchanged:'} {file}", *(f"  {c}" for c in result.changes)]
+    )
+    return str(file)
+
+
+def _command(report: InferReport, file: Path) -> tuple[str, ...]:
+    """The command that writes the module again, in its folder."""
+
+    def near(path: Path | str) -> str:
+        return Path(os.path.relpath(path, file.parent)).as_posix()
+
+    question, model = report.question, report.subject.model
+    given = (
+        ("config", model and near(model.place.path)),
+        *(("property", name) for name in question.properties),
+        ("spec", question.specification),
+        ("types", question.typing),
+        *(("assume", f) for f in question.assumed),
+        *(("hint", f) for f in question.hints),
+        ("write", file.name),
+    )
+    words = (word for flag, value in given if value for word in (f"--{flag}", value))
+    return "verify", "infer", near(question.file), *words

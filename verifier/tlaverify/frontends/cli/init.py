@@ -1,0 +1,104 @@
+"""``verify init``: set up a repository so that its proofs are checked after each change."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Annotated, Final
+
+import typer
+
+_SKILLS: Final = ".agents/skills"
+_WORKFLOW: Final = ".github/workflows/proofs.yml"
+_UNSAID: Final = "PATH/tlaverify@COMMIT"
+"""A placeholder in the workflow, which the user replaces by the repository and commit of this program."""
+
+
+def command(
+    skill: Annotated[
+        bool, typer.Option("--skill", help=f"Also install the instructions for assistants in {_SKILLS}.")
+    ] = False,
+    skill_dir: Annotated[
+        Path | None,
+        typer.Option(metavar="DIR", help="Install them in this folder of skills, such as .claude/skills."),
+    ] = None,
+    json: Annotated[bool, typer.Option("--json", help="Print a JSON document.")] = False,
+) -> int:
+    """Set up a repository: settings, folder of the ledgers, GitHub workflow, pre-commit hook.
+
+    No file is replaced.
+    """
+    from importlib import resources
+
+    from tlaverify.check.session.exits import Exit
+    from tlaverify.check.session.files import write_new
+    from tlaverify.frontends.cli.config import UsageProblem, read_settings
+    from tlaverify.frontends.cli.configurations import configurations
+    from tlaverify.frontends.cli.console import make_console
+    from tlaverify.frontends.cli.reply import reply
+    from tlaverify.report.document import Document, Suggestion
+
+    console = make_console(json)
+    here = Path.cwd()
+    top = next((folder for folder in (here, *here.parents) if (folder / ".git").exists()), here)
+    if top != here:
+        console.text(f"in {top}, where the repository begins:")
+    texts: dict[str, str] = {}
+    files: list[dict[str, str]] = []
+    skills = top / _SKILLS if skill else None
+    if skill_dir is not None:
+        skills = skill_dir.absolute()
+    for starter, file, purpose in _files(top, skills):
+        text = (
+            resources.files("tlaverify.frontends.cli")
+            .joinpath(f"starters/{starter}")
+            .read_text(encoding="utf-8")
+        )
+        name = (file.relative_to(top) if file.is_relative_to(top) else file).as_posix()
+        try:
+            written = write_new(file, text)
+            texts[name] = file.read_text(encoding="utf-8", errors="replace")
+        except OSError as problem:
+            raise UsageProblem(f"cannot write {file}: {problem.strerror}") from None
+        console.text(f"{'wrote' if written else 'kept '} {name}: {purpose}")
+        files.append({"path": name, "action": "written" if written else "unchanged"})
+        if "verify" not in texts[name]:
+            console.text("      it does not mention verify yet; what to add:\n")
+            console.text("".join(f"    {line}\n" for line in text.splitlines()))
+    steps = [
+        ("verify ledger update", "as soon as there is a theorem or a .cfg; commit what it writes"),
+        ("pre-commit install", "turns the hook on, once in each clone"),
+    ]
+    if models := len(configurations([str(top)], read_settings({}, {}, top))):
+        steps[:1] = [
+            ("verify infer . --write", f"writes a proof beside each TLC model ({models} found); optional"),
+            ("verify ledger update", "records the models and the proofs; commit what it writes"),
+        ]
+    edits = [f"in {_WORKFLOW}, say where tlaverify's own repository is: {_UNSAID}"]
+    edits *= _UNSAID in texts[_WORKFLOW]
+    console.text("\nnext:")
+    console.lines([*(f"  {line:<22} {why}" for line, why in steps), *(f"  {edit}" for edit in edits)])
+    if json:
+        following = (*(Suggestion(f"{line}: {why}", line) for line, why in steps), *map(Suggestion, edits))
+        reply(Document("init", Exit.PROVED, {"files": files}, (), following))
+    return 0
+
+
+def _files(top: Path, skills: Path | None) -> Iterator[tuple[str, Path, str]]:
+    """The files to write below ``top``: for each, its template, its path and its purpose.
+
+    skills  the folder in which assistants look for skills; None: install no skill.
+
+    The settings come first: they say where the ledgers are.  Raises UsageProblem if they cannot be read.
+    """
+    from tlaverify.frontends.cli.config import find_configuration, read_settings
+
+    found = find_configuration(top)
+    own = found[0] if found is not None and found[0].parent == top else top / "tlaverify.toml"
+    yield "tlaverify.toml", own, "where the modules and the ledgers are"
+    ledgers = read_settings({}, {}, top).ledgers or top / "ledgers"
+    yield "ledgers.md", ledgers / "README.md", "the folder of the ledgers, which record what is proved"
+    yield "proofs.yml", top / _WORKFLOW, "GitHub checks the proofs after each push"
+    yield "pre-commit.yaml", top / ".pre-commit-config.yaml", "pre-commit checks them before each commit"
+    if skills is not None:
+        yield "tlaverify/SKILL.md", skills / "tlaverify" / "SKILL.md", "instructions for coding assistants"

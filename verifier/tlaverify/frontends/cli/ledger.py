@@ -1,0 +1,19 @@
+"""``verify ledger update|diff|check``: the committed record of what is proved."""
+
+from __future__ import annotations
+
+import typer
+
+from tlaverify.frontends.cli import ledger_check, ledger_diff, ledger_update
+from tlaverify.frontends.cli.flags import with_flags
+from tlaverify.frontends.cli.ledger_flags import PATHS, CheckFlags
+
+app = typer.Typer(
+    help="The committed record of what is proved: update it, see what changed, check against it in CI.",
+    no_args_is_help=True,
+    rich_markup_mode=None,
+    add_completion=False,
+)
+app.command("check")(with_flags(CheckFlags, ledger_check.ledger_check, *PATHS))
+app.command("diff")(ledger_diff.command)
+app.command("update")(ledger_update.command)

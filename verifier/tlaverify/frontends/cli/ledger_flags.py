@@ -1,0 +1,97 @@
+"""The flags of the ledger commands."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Any, Final
+
+from tlaverify.frontends.cli.flags import ConfirmFlags
+
+if TYPE_CHECKING:
+    import typer
+
+    from tlaverify.frontends.cli.config import Settings
+
+PATHS: Final = (
+    "PATH", "Modules and folders; without any, the configured paths and all that the ledgers list."
+)  # fmt: skip
+"""The description of the ledger commands' selectors."""
+
+
+@dataclass(frozen=True, slots=True)
+class LedgerFlags(ConfirmFlags):
+    """The flags of ``diff``."""
+
+    ledgers: Annotated[
+        str | None,
+        typer.Option(metavar="DIR", help="The folder of the ledgers (default: the setting ledgers)."),
+    ] = None
+
+    max_states: Annotated[
+        int | None, typer.Option("--max-states", metavar="N", help="Explore this many states of a model.")
+    ] = None
+
+    def settings(self) -> dict[str, Any]:
+        return ConfirmFlags.settings(self) | {"ledgers": self.ledgers}
+
+
+@dataclass(frozen=True, slots=True)
+class CheckFlags(LedgerFlags):
+    """The flags of ``check``, which does not use the cache by default."""
+
+    trust_cache: Annotated[
+        bool, typer.Option("--trust-cache", help="Use cached results (default: prove everything again).")
+    ] = False
+
+    strict: Annotated[
+        bool | None,
+        typer.Option("--strict", help="Fail if anything is unproved, even if the ledgers allow it."),
+    ] = None
+
+    def settings(self) -> dict[str, Any]:
+        given = LedgerFlags.settings(self) | {"strict": self.strict}
+        return given if self.trust_cache else given | {"cache": False}
+
+
+@dataclass(frozen=True, slots=True)
+class UpdateFlags(LedgerFlags):
+    """The flags of ``update``."""
+
+    accept_regressions: Annotated[
+        bool,
+        typer.Option(
+            "--accept-regressions", help="Also record lost proofs, removed theorems and new assumptions."
+        ),
+    ] = False
+
+
+def refuse_keywords(flags: LedgerFlags, formats: Sequence[str], chosen: str) -> None:
+    """Raise UsageProblem for flags and formats that the ledger commands do not support."""
+    from tlaverify.frontends.cli.config import UsageProblem
+
+    if flags.keywords is not None:
+        raise UsageProblem("-k: a ledger is of whole modules", "name files or folders, or nothing for all")
+    if chosen not in formats:
+        raise UsageProblem(f"there is no {chosen} here", f"formats: {', '.join(formats)}")
+
+
+def gate_settings(flags: LedgerFlags) -> Settings:
+    """The settings of a ledger command.
+
+    Raises UsageProblem if the repository's own settings name a solver's program or another machine.  Such a
+    prover could call anything proved.
+    """
+    from tlaverify.frontends.cli.config import UsageProblem, find_configuration, read_settings
+
+    settings, found = read_settings(flags.settings()), find_configuration(Path.cwd().resolve())
+    for key in ("portfolio", "solver", "cluster"):
+        if found is not None and re.search(r"[./\\]", str(found[1].get(key, ""))):
+            raise UsageProblem(
+                f"{found[0].name}: {key}: the gate does not take a prover from the repository that it checks",
+                f"set TLAVERIFY_{key.upper()} instead",
+                code="configuration",
+            )
+    return settings

@@ -1,0 +1,167 @@
+"""The TLC models of the ledger commands: find them, establish their checks, and look for violations."""
+
+from __future__ import annotations
+
+import os
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Final
+
+from tlaverify.check.ledger.compare import ACCEPT, Change
+from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel, theorems_of
+from tlaverify.check.ledger.files import LedgerProblem, model_ledger_files, read_model_ledger
+from tlaverify.check.ledger.model import ModelLedger
+from tlaverify.check.ledger.models import RecordedModel, compare_models, record_model
+from tlaverify.check.ledger.outcomes import unfinished_diagnostic
+from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.folders import is_inside
+from tlaverify.check.session.project import Project
+from tlaverify.check.session.results import Run
+from tlaverify.frontends.cli.config import Settings
+from tlaverify.frontends.cli.configurations import configurations
+from tlaverify.frontends.cli.console import Console
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
+from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.words import plural
+from tlaverify.models.states.tlc.find import module_for
+
+SKIP: Final = "if this model is not meant to be checked, name it in the setting skip_models"
+
+
+@dataclass
+class ModelSelection:
+    """The selected TLC configurations with their ledgers, by real path, and later their results.
+
+    damaged     the changes for ledgers that cannot be read.
+    unreadable  the errors of the configurations that cannot be read.
+    """
+
+    files: dict[Path, Path] = field(default_factory=dict)
+    listed: dict[Path, tuple[Path, ModelLedger]] = field(default_factory=dict)
+    damaged: list[Change] = field(default_factory=list)
+    unreadable: dict[Path, Diagnostic] = field(default_factory=dict)
+    recorded: dict[Path, RecordedModel] = field(default_factory=dict)
+
+    def __bool__(self) -> bool:
+        return bool(self.files or self.listed or self.damaged)
+
+    @property
+    def provers(self) -> set[str]:
+        """The modules whose theorems cover checks, according to the ledgers."""
+        return {
+            c.theorem.partition("!")[0] for _, old in self.listed.values() for c in old.checks if c.theorem
+        }
+
+    @property
+    def gone(self) -> list[tuple[Path, ModelLedger]]:
+        """The ledgers whose configurations no longer exist or are skipped, with their files."""
+        return [pair for real, pair in self.listed.items() if real not in self.files]
+
+    def with_verdict(self, verdict: str) -> Iterator[tuple[RecordedModel, list[CheckOutcome]]]:
+        for model in self.recorded.values():
+            if outcomes := [o for o in model.outcomes if o.verdict == verdict]:
+                yield model, outcomes
+
+    def changes(self) -> Iterator[Change]:
+        yield from self.damaged
+        for real, problem in self.unreadable.items():
+            name, place = shown_path(str(real)), next((a.place for a in problem.annotations), None)
+            yield Change(
+                "ledger-missing",
+                name,
+                f"the model {name} cannot be read",
+                (problem.message,),
+                place,
+                hints=(SKIP,),
+            )
+        for real, now in self.recorded.items():
+            yield from compare_models(self.listed[real][1] if real in self.listed else None, now)
+        for file, old in self.gone:
+            name = shown_path(str(file.parent.parent / old.path))
+            notes = (f"its checks were: {', '.join(c.check for c in old.checks)}",)
+            yield Change("ledger-model", name, f"the model {name} is gone", notes, hints=(ACCEPT,))
+
+    def summary(self) -> list[str]:
+        """One line that counts the checks by their verdicts; none without models."""
+        counts = Counter(o.verdict for model in self.recorded.values() for o in model.outcomes)
+        verdicts = (v for v in ("proved", "tested", "violated", "unfinished") if counts[v])
+        parts = ", ".join(f"{counts[v]} {v}{' in all states' if v == 'tested' else ''}" for v in verdicts)
+        head = f"{plural(len(self.recorded), 'model')}, {plural(counts.total(), 'check')}"
+        return [f"{head}: {parts}"] if counts else []
+
+    def warnings(self) -> list[Diagnostic]:
+        return [warning for recorded in self.recorded.values() for warning in recorded.model.warnings]
+
+    def unfinished(self) -> list[Diagnostic]:
+        """An error for each model with an unfinished test, unless a violation has ended it."""
+        violated = {model.name for model, _ in self.with_verdict("violated")}
+        return [
+            unfinished_diagnostic(model.name, outcomes, Annotation(model.model.model.place))
+            for model, outcomes in self.with_verdict("unfinished")
+            if model.name not in violated
+        ]
+
+
+def select_models(texts: Sequence[str], settings: Settings) -> ModelSelection:
+    """The models in the paths; without paths, those in the configured ones and all that the ledgers list."""
+    folder = settings.ledger_folder
+    selection = ModelSelection(configurations(texts, settings))
+    for file in model_ledger_files(folder):
+        try:
+            ledger = read_model_ledger(file)
+        except LedgerProblem as problem:
+            message, place = f"the ledger {shown_path(str(file))} {problem}", Place(str(file), 1, 1, 1, 1)
+            selection.damaged.append(Change("ledger", file.stem, message, (), place, hints=(problem.hint,)))
+            continue
+        real = (folder / ledger.path).resolve()
+        paths = [*map(Path, texts)]
+        if (
+            not texts
+            or real in selection.files
+            or is_inside(real, paths)
+            or is_inside(module_for(real), paths)
+        ):
+            selection.listed[real] = file, ledger
+            if real.is_file() and not is_inside(real, settings.skip_models):
+                selection.files.setdefault(real, real)
+    return selection
+
+
+def check_models(
+    selection: ModelSelection, project: Project, run: Run, settings: Settings, console: Console
+) -> None:
+    """Cover and test each check of each model.  Raises KeyboardInterrupt."""
+    theorems = theorems_of(project, run) if selection.files else []
+    known = {os.path.realpath(m.path): m for m in project.modules}
+    for real, file in selection.files.items():
+        beside = (m for path, m in known.items() if Path(path).parent == real.parent)
+        try:
+            model = ConfiguredModel(
+                project.workspace(), file, next((m.roots for m in beside), settings.roots)
+            )
+        except DiagnosticError as error:
+            selection.unreadable[real] = error.diagnostics[0]
+            continue
+        with console.during(f"testing {file}"):
+            outcomes = model.outcomes(theorems, settings.max_states, console.status)
+        console.diagnostics(model.warnings)
+        selection.recorded[real] = record_model(model, outcomes, settings.ledger_folder)
+
+
+def uncovered_line(files: Sequence[Path], project: Project, run: Run, settings: Settings) -> list[str]:
+    """One line with the checks that no theorem covers; none if there are none.  Nothing is explored."""
+    theorems, parts = theorems_of(project, run), []
+    for file in files:
+        try:
+            model = ConfiguredModel(project.workspace(), file, settings.roots)
+            names = ", ".join(check.name for check in model.uncovered(theorems))
+        except DiagnosticError:
+            names = "all, because it cannot be read"
+        parts += [f"{shown_path(str(file))}: {names}"] if names else []
+    return (
+        [f"no theorem covers these checks, which verify ledger check tests: {'; '.join(parts)}"]
+        if parts
+        else []
+    )

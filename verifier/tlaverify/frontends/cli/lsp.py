@@ -1,0 +1,37 @@
+"""``verify lsp``: the language server that editors start."""
+
+from __future__ import annotations
+
+import logging
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+
+def command(
+    stdio: Annotated[
+        bool, typer.Option("--stdio", help="Use standard input and output (the only mode).")
+    ] = True,
+    log_to: Annotated[Path | None, typer.Option(metavar="FILE", help="Write a log to this file.")] = None,
+    log_io: Annotated[bool, typer.Option("--log-io", help="Write all messages to the log, too.")] = False,
+) -> int:
+    """Run the language server: verdicts, diagnostics and quick fixes in your editor (docs/editors.md)."""
+    from tlaverify.check.session.caching import user_cache_folder
+    from tlaverify.check.session.internal import version
+    from tlaverify.frontends.cli.config import read_settings
+    from tlaverify.frontends.cli.prove import options_of
+    from tlaverify.frontends.lsp.lsp import Setup
+    from tlaverify.frontends.lsp.serve import serve
+
+    log = logging.getLogger()
+    log.addHandler(logging.NullHandler() if log_to is None else logging.FileHandler(log_to, encoding="utf-8"))
+    log.setLevel(logging.DEBUG if log_io else logging.WARNING)
+    settings = read_settings({})
+    cache = (settings.cache_dir or user_cache_folder()) if settings.cache else None
+    serve(
+        Setup(
+            options_of(settings, parts=True), cache, settings.folders.roots, settings.ledger_folder, version()
+        )
+    )
+    return 0

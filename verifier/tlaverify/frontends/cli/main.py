@@ -1,0 +1,151 @@
+"""All commands, for typer.
+
+Only typer and the flags are imported here, so that ``verify --help`` is fast.  Each command imports what it
+needs when it runs.
+"""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Sequence
+from typing import Annotated, Any
+
+import typer
+
+from tlaverify.check.session.exits import Exit
+from tlaverify.frontends.cli import (
+    audit,
+    explain,
+    find_proof,
+    inductive,
+    inductive_flags,
+    infer,
+    infer_flags,
+    init,
+    ledger,
+    list,
+    lsp,
+    mcp,
+    minimise,
+    new,
+    repair,
+    repair_flags,
+    report,
+    schema,
+    show,
+    stability,
+    watch,
+)
+from tlaverify.frontends.cli import version as versions
+from tlaverify.frontends.cli.flags import RunFlags, with_flags
+from tlaverify.frontends.cli.verify import verify_all, verify_check
+
+app = typer.Typer(
+    name="verify",
+    rich_markup_mode=None,
+    pretty_exceptions_enable=False,
+    no_args_is_help=True,
+    context_settings={"help_option_names": ["-h", "--help"]},
+    epilog="Exit codes: 0 all proved; 2 usage or configuration; 3 internal error; 4 a module could not be "
+    "read; 10 failed or unknown; 11 a proof is omitted or missing, or rests on what is not proved; "
+    "12 nothing selected; 13 the ledger regressed; 130 Ctrl-C.",
+)
+app.command("new")(new.command)
+app.command("init")(init.command)
+app.command("all")(
+    with_flags(
+        RunFlags,
+        verify_all,
+        "PATH",
+        "Modules and folders; without any, the configured paths, else the working directory.",
+    )
+)
+app.command("check")(
+    with_flags(
+        RunFlags,
+        verify_check,
+        "SELECTOR",
+        "MODULE!THEOREM, MODULE!THEOREM!<1>2, FILE:LINE, FILE, or a pattern with *.",
+    )
+)
+app.command("list")(list.command)
+app.command("show")(show.command)
+app.command("explain")(explain.command)
+app.command("prove")(
+    with_flags(
+        find_proof.FindFlags,
+        find_proof.verify_find,
+        "THEOREM",
+        "MODULE!THEOREM, FILE:LINE, a module for all its theorems ...",
+    )
+)
+app.command("infer")(
+    with_flags(infer_flags.InferFlags, infer.verify_infer, "MODULE.tla", "The module with the specification.")
+)
+app.command("inductive")(
+    with_flags(
+        inductive_flags.InductiveFlags,
+        inductive.verify_inductive,
+        "MODULE.tla",
+        "The module with the specification.",
+    )
+)
+app.command("repair")(
+    with_flags(
+        repair_flags.RepairFlags,
+        repair.verify_repair,
+        "PATH",
+        "Modules and folders; without any, the configured paths, else the working directory.",
+    )
+)
+app.command("minimise")(minimise.command)
+app.command("audit")(audit.command)
+app.command("stability")(stability.command)
+app.command("report")(report.command)
+app.command("lsp")(lsp.command)
+app.command("mcp")(mcp.command)
+app.command("watch")(watch.command)
+app.add_typer(ledger.app, name="ledger")
+app.command("schema")(schema.command)
+app.command("version")(versions.command)
+
+
+@app.callback(invoke_without_command=True)
+def _verify(
+    version: Annotated[bool, typer.Option("--version", "-V", help="Print the version and exit.")] = False,
+) -> None:
+    """Check TLA+ proofs with SMT solvers, one proof step at a time."""
+    if version:
+        from tlaverify.check.session.internal import version as installed
+
+        print(f"verify {installed()}")
+        raise typer.Exit
+
+
+def dispatch(arguments: Sequence[str]) -> int:
+    """Parse the arguments with typer and run the command; returns its exit code.  Raises UsageProblem."""
+    usage_error: Any = typer.BadParameter.__bases__[0]  # typer exports its UsageError only as this base class
+    try:
+        code = typer.main.get_command(app).main([*arguments], prog_name="verify", standalone_mode=False)
+    except usage_error as error:
+        return _usage(error, arguments)
+    except typer.Exit as leave:
+        return int(leave.exit_code)
+    except typer.Abort:
+        raise KeyboardInterrupt from None
+    return int(code or 0)
+
+
+def _usage(error: Exception, arguments: Sequence[str]) -> int:
+    from tlaverify.check.session.usage import UsageProblem
+    from tlaverify.frontends.cli.habits import instead
+
+    context = getattr(error, "ctx", None)
+    message = getattr(error, "format_message", error.__str__)()
+    if not message or "\n" in message:  # without a command, the message is the help text
+        print(message or (context.get_help() if context else ""), file=sys.stderr)
+        return Exit.USAGE
+    path = context.command_path if context is not None else "verify"
+    meant = instead(arguments, [c.name for c in app.registered_commands if c.name])
+    hints = (*([f"type: {meant}"] if meant else []), f"{path} --help")
+    raise UsageProblem(message.rstrip("."), *hints)

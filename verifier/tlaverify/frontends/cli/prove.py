@@ -1,0 +1,329 @@
+"""``verify all`` and ``verify check``: prove the selected steps, print the results, and choose the exit
+code."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import fields, replace
+from pathlib import Path
+from typing import Any
+
+from tlaverify.api.checking import check_project
+from tlaverify.api.documents.project import goals, selected_ids
+from tlaverify.check.audit.dependencies import DependencyGraph
+from tlaverify.check.session import run as session
+from tlaverify.check.session.caching import Caches, open_caches
+from tlaverify.check.session.cited import Verdicts, add_cited
+from tlaverify.check.session.exits import exit_code
+from tlaverify.check.session.project import Find, Project, SelectedModule, open_project
+from tlaverify.check.session.results import ModuleRun, Run, TheoremRun
+from tlaverify.check.session.transcribe import checked, checked_theorem
+from tlaverify.check.session.transcript import Transcript
+from tlaverify.frontends.cli.advice import Advice
+from tlaverify.frontends.cli.config import Settings
+from tlaverify.frontends.cli.configurations import configurations
+from tlaverify.frontends.cli.console import Console, make_console
+from tlaverify.frontends.cli.flags import Flags
+from tlaverify.frontends.cli.last_run import keep_record, transcript_of
+from tlaverify.frontends.cli.reply import asked_for, reply
+from tlaverify.frontends.cli.reports import formats_of, sequents_of, write_report
+from tlaverify.frontends.cli.suggest_infer import without_theorems
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.report.confirmed import confirmation_lines, tested_lines
+from tlaverify.report.diagnostics import Lines, source_lines
+from tlaverify.report.failures import failure
+from tlaverify.report.formats import document
+from tlaverify.report.json_lines import result_line, summary_json_line
+from tlaverify.report.json_report import run_document
+from tlaverify.report.not_proved import not_proved
+from tlaverify.report.progress import LiveProgress, PlainProgress, Plan, Progress, View
+from tlaverify.report.tree import rests_on_lines, should_fold, summary_line
+from tlaverify.solvers.schedule.options import REFUTER, Options
+from tlaverify.solvers.schedule.record import ModuleRecord
+from tlaverify.solvers.schedule.result import Result
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
+
+
+def prove(
+    texts: Sequence[str],
+    flags: Flags,
+    settings: Settings,
+    reports: Sequence[Path] = (),
+    with_cited: bool = False,
+) -> int:
+    """Verify the selected steps and report the results; returns the exit code.
+
+    texts       the selectors; if empty, everything in the configured paths, or else in the working directory.
+    reports     the report files; their extensions determine the formats.
+    with_cited  whether to prove also the cited theorems of other modules.  If not, their cached results are
+                used.
+    """
+    started = time.perf_counter()
+    wanted = formats_of(reports)
+    console = make_console(settings.output_format not in ("text", "github"), settings.quiet, settings.color)
+    options = options_of(settings, parts=True)
+    caches = caches_of(settings, options, console)
+    with WorkerPool(options, None if caches is None else caches.outcomes) as pool:
+        known = None if with_cited and flags.keywords is None else _verdicts(caches)
+
+        def opened(find: Find) -> Project:
+            return add_cited(open_project(texts, settings.folders, flags.keywords, find=find), find, known)
+
+        advice = Advice(caches, (str(Path.cwd()), str(with_cited), flags.keywords or "", *texts))
+        readers = settings.output_format in ("text", "json")
+        plain = readers and known is None and not (settings.confirm or settings.fail_fast)
+        unchanged = advice.unchanged(opened) if plain else None
+        project = unchanged or opened(_finding(None if settings.confirm else caches, pool))
+        project = replace(project, diagnostics=(*project.diagnostics, *_nothing(project, flags.keywords)))
+        console.diagnostics(project.diagnostics)
+        run = run_project(project, settings, console, started, caches, pool=pool)
+        project = replace(project, diagnostics=run.diagnostics)
+        code = exit_code(run, project, settings.strict)
+        transcript = transcript_of(run, project, settings, code)
+        hints = advice.lines(run, project, options, pool) if readers else []
+        if readers and not (run.interrupted or project.unreadable or project.unmatched):
+            hints += [f"hint: {command}" for command in without_theorems(project.modules)]
+            if known is None and run.results and not project.partial:
+                hints += _uncovered(texts, project, run, settings, caches)
+    if caches is not None:
+        caches.outcomes.checkpoint()
+    transcript = replace(transcript, advice=tuple(hints))
+    if settings.output_format == "json":
+        reply(run_document(transcript, lambda: sequents_of(project, settings)))
+    _conclude(run, transcript, settings, console, hints)
+    keep_record(transcript, settings, console)
+    for name, file in wanted:
+        write_report(name, file, transcript, lambda: sequents_of(project, settings), console.document)
+    return code
+
+
+def _uncovered(
+    texts: Sequence[str], project: Project, run: Run, settings: Settings, caches: Caches | None
+) -> list[str]:
+    """The line about the checks of TLC models that no theorem covers.  It is cached, like the results."""
+    if not (files := configurations(texts, settings)):
+        return []
+    from tlaverify.language.semantics.files import state_of
+
+    verdicts = (t.outline.id + t.verdict for t in run.theorems)
+    question = ("uncovered", str(Path.cwd()), *map(str, files), *verdicts)
+    beside = (m for file in files for m in file.parent.glob("*.tla"))
+    paths = [*files, *beside, *(Path(f) for m in project.modules for f in m.files)]
+    state = "" if caches is None else " ".join(state_of(path) for path in dict.fromkeys(paths))
+    if caches is not None and (kept := caches.modules.advice(question)) is not None and kept[0] == state:
+        return kept[1]
+    from tlaverify.frontends.cli.ledger_models import uncovered_line
+
+    lines = uncovered_line(list(files.values()), project, run, settings)
+    if caches is not None:
+        caches.modules.keep_advice(question, state, lines)
+    return lines
+
+
+def _finding(caches: Caches | None, pool: WorkerPool) -> Find:
+    """Look up modules in the caches.  If a module must be read and proved, the workers are started at the
+    same time."""
+
+    def find(path: Path, roots: Sequence[Path]) -> ModuleRecord | None:
+        record = None if caches is None else caches.find(path, roots)
+        if record is None:
+            with session.usage_problems():
+                pool.ahead()
+        return record
+
+    return find
+
+
+def _verdicts(caches: Caches | None) -> Verdicts:
+    """Look up the cached results of single obligations."""
+    return (lambda path, obligations: {}) if caches is None else caches.modules.verdicts
+
+
+def _nothing(project: Project, keywords: str | None) -> Iterator[Diagnostic]:
+    """An error if there is nothing to prove, so that such a report does not look like a success."""
+    has_errors = any(d.severity == "error" for d in project.diagnostics)
+    if not has_errors and not any(theorem.ids for module in project.modules for theorem in module.theorems):
+        what = f"no theorem or step fits -k {keywords!r}" if keywords else "there is nothing to prove here"
+        yield Diagnostic("nothing-selected", what)
+
+
+def run_project(
+    project: Project,
+    settings: Settings,
+    console: Console,
+    started: float,
+    caches: Caches | None = None,
+    pool: WorkerPool | None = None,
+    silent: bool = False,
+    known: Mapping[str, Result] | None = None,
+    *,
+    test: bool = False,
+) -> Run:
+    """Prove the selected steps and show the progress; see ``api.checking.check_project``.
+
+    caches  the caches in which the modules were looked up; by default those of the settings.
+    pool    workers with the settings' options and these caches; by default they are started for this run.
+    silent  whether to show nothing of the results.
+    known   results that are not computed again, by id.
+    test    whether to test the statements of proved theorems even without ``--confirm``.
+    """
+    options = options_of(settings, parts=True)
+    asked_for(selected_ids(project))
+    caches = caches or caches_of(settings, options, console)
+    if pool is None:
+        with WorkerPool(options, None if caches is None else caches.outcomes) as own:
+            run = run_project(
+                project, settings, console, started, caches, pool=own, silent=silent, known=known, test=test
+            )
+        if caches is not None:
+            caches.outcomes.checkpoint()
+        return run
+    shown = _Warnings(console) if silent else _Shown(settings, console, should_fold(project.modules))
+    result = check_project(
+        project,
+        options,
+        pool,
+        observer=shown,
+        caches=caches,
+        confirm=settings.confirm,
+        started=started,
+        known=known,
+        test=test,
+    )
+    return result.run
+
+
+def caches_of(settings: Settings, options: Options, console: Console) -> Caches | None:
+    """The caches according to ``settings``; None with ``--no-cache``."""
+    if not settings.cache:
+        return None
+    caches, warnings = open_caches(settings.cache_dir, options)
+    messages = (w.removeprefix("cache: ") for w in warnings)
+    console.diagnostics(Diagnostic("cache", text, severity="warning") for text in messages)
+    return caches
+
+
+def options_of(settings: Settings, parts: bool = False) -> Options:
+    """The options for the scheduler.  For ``parts`` see ``Options``; it is set if people read the results.
+
+    A second opinion (``--confirm``) and a check of the cache (``--recheck``) are on the whole queries, so no
+    hints are used then.
+
+    Raises UsageProblem for a solver, an encoding or a portfolio that cannot be used.
+    """
+    names = {f.name for f in fields(Options)} & {f.name for f in fields(Settings)}
+    shared: dict[str, Any] = {name: getattr(settings, name) for name in names}
+    encodings = settings.encoding or None
+    shared["hints"] = settings.hints and not settings.confirm and not settings.recheck
+    options = Options(
+        **shared,
+        solvers=settings.solver,
+        encodings=encodings,
+        refuter=REFUTER,
+        parts=parts,
+        hint_files=(str(settings.ledger_folder),),
+    )
+    usual = Options()
+    if (options.solvers, options.encodings, options.portfolio) != (usual.solvers, None, usual.portfolio):
+        from tlaverify.solvers.schedule.tools import plan_of
+
+        with session.usage_problems():
+            plan_of(options)
+    return options
+
+
+class _Warnings(session.Observer):
+    """Shows only the new diagnostics of a run."""
+
+    def __init__(self, console: Console) -> None:
+        self._console = console
+
+    def warn(self, diagnostics: Iterable[Diagnostic]) -> None:
+        self._console.diagnostics(diagnostics)
+
+
+class _Shown(_Warnings):
+    """Shows a run on the console."""
+
+    def __init__(self, settings: Settings, console: Console, folded: bool) -> None:
+        self._settings, self._console, self._folded = settings, console, folded
+        self._dependency_graph = DependencyGraph()
+
+    def watch(self, batch: Sequence[SelectedModule]) -> Progress:
+        return _progress(batch, self._settings, self._console, self._dependency_graph, self._folded)
+
+
+def _progress(
+    batch: Sequence[SelectedModule],
+    settings: Settings,
+    console: Console,
+    dependency_graph: DependencyGraph,
+    folded: bool,
+) -> Progress:
+    plan: Plan = [
+        (ModuleRun(m.name, str(m.path)), [(TheoremRun(t.outline, (), t.left_out), t.ids) for t in m.known])
+        for m in batch
+    ]
+    goal = goals(batch)
+    outlines = {name: t.outline for m in batch for t in m.theorems for name in t.ids}
+    selected = {(str(m.path), t.outline.id) for m in batch for t in m.theorems}
+
+    def judged(module: ModuleRun, theorem: TheoremRun) -> TheoremRun | None:
+        theorem = replace(theorem, dependencies=dependency_graph.add(theorem))
+        return theorem if (module.path, theorem.outline.id) in selected else None
+
+    def details(theorem: TheoremRun) -> list[str]:
+        result = checked_theorem(theorem, goal, console.width)
+        found = map(failure, result.obligations)  # dependent theorems are reported once, in the last lines
+        shown = [d for d in found if d is not None and d.code != "omitted"]
+        return ["", *console.rendered(shown, source=_sources(batch))] if shown else []
+
+    def stream(result: Result) -> None:
+        if settings.output_format == "jsonl" and result.id in outlines:
+            console.document(result_line(checked(outlines[result.id], result)))
+
+    live = console.live and any(t.obligations for m in batch for t in m.known)
+    view = View(
+        console.width,
+        console.colour,
+        failing_only=settings.quiet and not live,
+        folded=folded,
+        details=details,
+        stream=stream,
+        judged=judged,
+    )
+    return LiveProgress(plan, view, console.machine) if live else PlainProgress(plan, console.text, view)
+
+
+def _sources(batch: Sequence[SelectedModule]) -> Lines:
+    """The texts of the modules as they were read, because a file may have changed during the run."""
+    read = {m.info.source.path: m.info.source for m in batch if m.info is not None}
+    return lambda path: read[path].text.split("\n") if path in read else source_lines(path)
+
+
+def _conclude(
+    run: Run, transcript: Transcript, settings: Settings, console: Console, hints: Sequence[str]
+) -> None:
+    """Print the end of the output: the requested document, the dependencies, the unproved steps, and the
+    summary."""
+    if settings.output_format == "jsonl":
+        console.document(summary_json_line(transcript))
+    elif settings.output_format not in ("text", "json"):
+        console.document(document(settings.output_format, transcript))
+    if not run.results:
+        console.text("nothing was checked")
+        console.lines(hints)
+        return
+    if not settings.quiet:
+        console.lines(rests_on_lines(run, should_fold(run.modules)))
+    if run.interrupted:
+        console.text("interrupted: what was not finished counts as unknown")
+    elif run.stopped:
+        console.text("stopped at the first obligation that is not proved (--fail-fast)")
+    console.lines(hints)
+    console.lines(confirmation_lines(transcript.obligations))
+    console.lines(tested_lines(transcript))
+    for failed in not_proved(transcript):
+        console.text(failed.text(console.width, console.colour))
+    console.text(summary_line(transcript.summary, transcript.modules))

@@ -1,0 +1,100 @@
+"""Parse the command lines of the everyday commands without typer.
+
+On a small module, these commands take less time than typer needs to parse their flags.
+Typer still handles everything else: other commands, help, errors and completion.
+"""
+
+from __future__ import annotations
+
+import typing
+from collections.abc import Callable, Sequence
+from dataclasses import MISSING, fields
+from importlib import import_module
+from types import NoneType, SimpleNamespace
+from typing import Any, Final, TypeVar
+
+from tlaverify.frontends.cli.flags import Flags
+from tlaverify.frontends.cli.reply import asked_for
+
+
+class _Declared:
+    """Replaces typer's ``Option`` in the declarations of flags; only the flags' names are needed here."""
+
+    def __init__(self, *names: str, **_: object) -> None:
+        self.names: Final = names
+
+
+_TYPER: Final = SimpleNamespace(Option=_Declared)
+_COMMANDS: Final = {
+    ("all",): ("verify", "verify_all"),
+    ("check",): ("verify", "verify_check"),
+    ("inductive",): ("inductive", "verify_inductive"),
+    ("infer",): ("infer", "verify_infer"),
+    ("prove",): ("find_proof", "verify_find"),
+    ("repair",): ("repair", "verify_repair"),
+    ("ledger", "check"): ("ledger_check", "ledger_check"),
+}
+"""The module and the function of each command.  These modules must not import typer."""
+
+F = TypeVar("F", bound=Flags)
+
+
+def run_quickly(arguments: Sequence[str]) -> int | None:
+    """Run the command and return its exit code; None if typer must parse the arguments."""
+    for words, (module, name) in _COMMANDS.items():
+        if tuple(arguments[: len(words)]) == words:
+            command: Callable[..., int] = getattr(import_module(f"tlaverify.frontends.cli.{module}"), name)
+            parsed = read_flags(arguments[len(words) :], typing.get_type_hints(command)["flags"])
+            if parsed is None:
+                return None
+            asked_for(parsed[0])
+            return command(*parsed)
+    return None
+
+
+def read_flags(words: Sequence[str], kind: type[F]) -> tuple[tuple[str, ...], F] | None:
+    """The selectors and flags in ``words``; None if typer must parse them."""
+    hints = typing.get_type_hints(kind, localns={"typer": _TYPER}, include_extras=True)
+    names = {name: f for f in fields(kind) for name in _names(f.name, hints[f.name])}
+    selectors: list[str] = []
+    given: dict[str, Any] = {}
+    todo = list(words)[::-1]
+    while todo:
+        word = todo.pop()
+        if not word.startswith("-"):
+            selectors.append(word)
+            continue
+        name, equals, value = word.partition("=") if word.startswith("--") else (word, "", "")
+        field = names.get(name)
+        if field is None:
+            return None
+        several, read = _kind(typing.get_args(hints[field.name])[0])
+        if read is bool:
+            if equals:
+                return None
+            given[field.name] = True
+            continue
+        if not equals:
+            if not todo or todo[-1].startswith("-"):
+                return None
+            value = todo.pop()
+        try:
+            found = read(value)
+        except ValueError:
+            return None
+        given[field.name] = [*given.get(field.name, ()), found] if several else found
+    rest = {f.name: f.default for f in fields(kind) if f.default is not MISSING}
+    return tuple(selectors), kind(**rest | given)
+
+
+def _names(field: str, hint: Any) -> Sequence[str]:
+    option = typing.get_args(hint)[1]
+    return option.names or (f"--{field.replace('_', '-')}",)
+
+
+def _kind(kind: Any) -> tuple[bool, Callable[[str], Any]]:
+    """Whether the flag may be repeated, and the function that parses its value."""
+    if typing.get_origin(kind) is list:
+        return True, typing.get_args(kind)[0]
+    parts = [p for p in typing.get_args(kind) if p is not NoneType]
+    return _kind(parts[0]) if parts else (False, kind)

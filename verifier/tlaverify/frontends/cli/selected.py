@@ -1,0 +1,34 @@
+"""What most commands begin with: the settings, the console, and the selected modules."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from tlaverify.api.documents.project import selected_ids
+from tlaverify.check.session.project import Project, open_project
+from tlaverify.check.session.usage import UsageProblem
+from tlaverify.frontends.cli.config import Settings, read_settings
+from tlaverify.frontends.cli.console import Console, make_console
+from tlaverify.frontends.cli.flags import Flags
+from tlaverify.frontends.cli.reply import asked_for
+
+
+def open_selected(
+    selectors: Sequence[str], flags: Flags, example: str = ""
+) -> tuple[Settings, Console, Project]:
+    """Read the selected modules, and print what is wrong with them.
+
+    example  what can be selected, if an empty selection does not mean everything.
+
+    Raises UsageProblem.
+    """
+    if example and not selectors and flags.keywords is None:
+        raise UsageProblem("nothing is selected", f"name {example}")
+    settings = read_settings(flags.settings())
+    if (given := getattr(flags, "output_format", None)) not in (None, "text", "json", "github"):
+        raise UsageProblem(f"there is no {given} here", "formats: text, json")
+    console = make_console(settings.output_format not in ("text", "github"), settings.quiet, settings.color)
+    project = open_project(selectors, settings.folders, flags.keywords)
+    asked_for(selected_ids(project))
+    console.diagnostics(project.diagnostics)
+    return settings, console, project

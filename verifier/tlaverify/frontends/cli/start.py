@@ -1,0 +1,78 @@
+"""The entry point of the installed ``verify``."""
+
+from __future__ import annotations
+
+import os
+import sys
+from collections.abc import Sequence
+from contextlib import suppress
+from itertools import pairwise
+from pathlib import Path
+
+from tlaverify.frontends.cli.guard import guarded
+from tlaverify.frontends.cli.quick import run_quickly
+from tlaverify.kernel.deep import more_recursion
+from tlaverify.kernel.garbage import rarely_collected
+
+
+def main() -> None:
+    """Run the command line, and end the process with the exit code."""
+    more_recursion()
+    _open_streams()
+    with rarely_collected():
+        sys.exit(run(sys.argv[1:]))
+
+
+def run(arguments: Sequence[str]) -> int:
+    """Run a command and return its exit code.  It prints errors instead of raising them."""
+    return guarded(lambda: _dispatch(arguments), lambda: _wanted_schema(arguments))
+
+
+def _dispatch(arguments: Sequence[str]) -> int:
+    arguments = _with_default_file(arguments)
+    code = run_quickly(arguments)
+    if code is not None:
+        return code
+    from tlaverify.frontends.cli.main import dispatch
+
+    return dispatch(arguments)
+
+
+def _with_default_file(arguments: Sequence[str]) -> Sequence[str]:
+    """``--write`` may lack its value, which typer cannot express.  A folder stands for the default."""
+    if [*arguments[:1]] not in (["infer"], ["inductive"]) or "--write" not in arguments:
+        return arguments
+    at = arguments.index("--write")
+    value = arguments[at + 1] if at + 1 < len(arguments) else "-"
+    others = (*arguments[1:at], *arguments[at + 2 :])
+    bare = value.startswith("-") or not any(w.endswith((".tla", ".cfg")) or Path(w).is_dir() for w in others)
+    return [*arguments[:at], "--write=.", *arguments[at + 1 :]] if bare else arguments
+
+
+def _open_streams() -> None:
+    """Open standard streams that are closed.  Otherwise the next opened file would take their place."""
+    while (descriptor := os.open(os.devnull, os.O_RDWR)) <= 2:
+        os.set_inheritable(descriptor, True)  # the workers' streams too
+    os.close(descriptor)
+    sys.stdout = sys.stdout or os.fdopen(1, "w", encoding="utf-8", closefd=False)
+    sys.stderr = sys.stderr or os.fdopen(2, "w", encoding="utf-8", closefd=False)
+
+
+def _wanted_schema(arguments: Sequence[str]) -> str | None:
+    """The schema of the command's document; None unless a flag or a setting asks for JSON."""
+    from tlaverify.frontends.cli.config import UsageProblem, read_settings
+    from tlaverify.report.schemas import schema_name
+
+    commands = [w for w in arguments if not w.startswith("-")]
+    command = " ".join(commands[: 1 + (commands[:1] == ["ledger"])])
+    if command == "report":  # its --json takes a file
+        return None
+    name = schema_name(command)
+    words = [part for w in arguments for part in (w.split("=", 1) if w.startswith("--") else (w,))]
+    formats = [value for flag, value in pairwise(words) if flag == "--output-format"]
+    if "--json" in words or formats[-1:] == ["json"]:
+        return name or "error"
+    with suppress(UsageProblem):
+        if not formats and command not in ("new", "init") and read_settings({}).output_format == "json":
+            return name
+    return None

@@ -1,0 +1,65 @@
+"""Write a behaviour that violates a property to files for Apalache and TLC."""
+
+from __future__ import annotations
+
+import json
+import re
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from tlaverify.check.session.module_files import require_generated, write_generated
+
+if TYPE_CHECKING:
+    from tlaverify.explain.render.tlc import TlcModule
+    from tlaverify.frontends.cli.console import Console
+    from tlaverify.models.traces.trace import Trace
+
+_MODULE_NAME: Final = re.compile(r"[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*\Z")
+
+
+def check_module_file(path: Path | None, flag: str) -> None:
+    """Check that a module can be written to this path, before a long search begins.
+
+    Raises UsageProblem for an invalid module name, and if the module or its configuration would replace a
+    file that this program did not write.
+    """
+    from tlaverify.frontends.cli.config import UsageProblem
+
+    if path is None:
+        return
+    if path.suffix != ".tla" or not _MODULE_NAME.match(path.stem):
+        raise UsageProblem(f"{flag} {path}: no name for a module's file", "name it Counterexample.tla")
+    for file in (path, path.with_suffix(".cfg")) if flag == "--tla" else (path,):
+        require_generated(file)
+
+
+def write_trace(
+    trace: Trace, itf: Path | None, tla: Path | None, console: Console, extended: str = ""
+) -> None:
+    """Write the trace to the requested files.  Raises UsageProblem if this is impossible."""
+    from tlaverify.explain.render.trace_text import trace_itf
+    from tlaverify.explain.render.trace_tlc import trace_module
+
+    if itf is not None:
+        write_file(itf, json.dumps(trace_itf(trace), indent=1, ensure_ascii=False) + "\n")
+    if tla is not None:
+        write_module(tla, trace_module(trace, tla.stem, extended), console)
+
+
+def write_module(path: Path, module: TlcModule, console: Console) -> None:
+    """Write a module for TLC with its configuration.  Raises UsageProblem if this would replace another
+    file."""
+    for file, text in ((path, module.module), (path.with_suffix(".cfg"), module.configuration)):
+        write_generated(file, text)
+    if module.warning:
+        console.text(f"warning: {path}: {module.warning}")
+
+
+def write_file(path: Path, text: str) -> None:
+    """Write the file.  Raises UsageProblem if this is impossible."""
+    from tlaverify.frontends.cli.config import UsageProblem
+
+    try:
+        path.write_text(text, encoding="utf-8")
+    except OSError as problem:
+        raise UsageProblem(f"cannot write {path}: {problem.strerror}", "name another file") from None

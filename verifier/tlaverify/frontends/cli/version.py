@@ -1,0 +1,35 @@
+"""``verify version``: print the versions of this program, Python and the solvers."""
+
+from __future__ import annotations
+
+import platform
+from importlib import metadata
+from typing import Annotated
+
+import typer
+
+from tlaverify.frontends.cli.reply import reply
+
+
+def command(json: Annotated[bool, typer.Option("--json", help="Print a JSON document.")] = False) -> int:
+    """Print the versions of verify, Python and the solvers."""
+    from tlaverify.check.session.exits import Exit
+    from tlaverify.check.session.internal import version
+    from tlaverify.report.document import Document
+
+    solvers = {"Z3": _installed("z3-solver"), "cvc5": _installed("cvc5")}
+    if json:
+        body = {"version": version(), "python": platform.python_version(), "solvers": solvers}
+        return reply(Document("version", Exit.PROVED, body))
+    print(f"verify {version()}")
+    print(f"Python {platform.python_version()}")
+    for name, found in solvers.items():
+        print(f"{name} {found or 'is not installed'}")
+    return 0
+
+
+def _installed(package: str) -> str | None:
+    try:
+        return metadata.version(package)
+    except metadata.PackageNotFoundError:
+        return None

@@ -1,0 +1,69 @@
+"""``verify watch [PATH...]``: check the module that was saved last, and again after each save."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from tlaverify.frontends.cli.flags import ProofFlags, with_flags
+
+if TYPE_CHECKING:
+    from tlaverify.frontends.cli.config import Settings
+
+_POLL_SECONDS: Final = 0.2
+"""The interval in seconds at which the files are checked."""
+
+
+def verify_watch(selectors: Sequence[str], flags: ProofFlags) -> int:
+    """Check the module that was saved last, and then each one that is saved, until Ctrl-C."""
+    from tlaverify.check.session.exits import Exit
+    from tlaverify.frontends.cli.config import UsageProblem, read_settings
+    from tlaverify.frontends.cli.console import make_console
+    from tlaverify.frontends.cli.guard import print_reply
+    from tlaverify.frontends.cli.prove import prove
+
+    settings = replace(read_settings(flags.settings()), quiet=True)
+    saved = _saved(selectors, settings)
+    if not saved:
+        raise UsageProblem("there is no module to watch", "name a module or a folder")
+    console = make_console(settings.output_format not in ("text", "github"))
+    due = max(saved, key=lambda path: saved[path])
+    code = int(Exit.NOTHING)
+    try:
+        while True:
+            console.text(f"{due}:")
+            code = prove([str(due)], flags, settings)
+            if code == Exit.INTERRUPTED:
+                return code
+            print_reply(code)
+            console.text("waiting for a module to be saved (Ctrl-C ends this)")
+            while (now := _saved(selectors, settings)) == saved:
+                time.sleep(_POLL_SECONDS)
+            changed = [path for path in now if now[path] != saved.get(path)]
+            due = max(changed, key=lambda path: now[path]) if changed else due
+            saved = now
+    except KeyboardInterrupt:
+        return code
+
+
+def _saved(selectors: Sequence[str], settings: Settings) -> dict[Path, int]:
+    """The watched module files, with their modification times."""
+    from tlaverify.check.session.find_modules import find_modules
+    from tlaverify.check.session.selectors import parse_selector
+
+    out = {}
+    found = find_modules([parse_selector(text) for text in selectors], settings.folders)
+    for file in found.files:
+        try:
+            out[file.path] = file.path.stat().st_mtime_ns
+        except OSError:  # the file is being replaced
+            continue
+    return out
+
+
+command = with_flags(
+    ProofFlags, verify_watch, "PATH", "Modules and folders; without any, the configured paths."
+)

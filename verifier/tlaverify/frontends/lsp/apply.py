@@ -1,0 +1,81 @@
+"""Send edits to the editor, always for its current text."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from lsprotocol import types
+
+from tlaverify.frontends.lsp.arguments import path_of
+from tlaverify.frontends.lsp.fixes import changed_lines
+from tlaverify.frontends.lsp.merge import merged
+from tlaverify.frontends.lsp.text import TextLines, text_of
+
+if TYPE_CHECKING:
+    from tlaverify.frontends.lsp.lsp import Server
+
+__all__ = ["TextChange", "apply_change", "edit_of", "edits_of"]
+
+
+@dataclass(frozen=True, slots=True)
+class TextChange:
+    """A new text for a module.
+
+    read     the text for which it was computed.
+    wanted   the new text.
+    theorem  the lines of the theorem concerned, from 0.
+    """
+
+    title: str
+    read: TextLines
+    wanted: str
+    theorem: range
+
+
+def edit_of(ls: Server, uri: str, version: int, edits: Sequence[types.TextEdit]) -> types.WorkspaceEdit:
+    """Edits for one version of a module.  An editor that supports versions applies them to no other
+    version."""
+    return edits_of(ls, {uri: (version, edits)})
+
+
+def edits_of(
+    ls: Server, edits: Mapping[str, tuple[int | None, Sequence[types.TextEdit]]]
+) -> types.WorkspaceEdit:
+    """Edits for several modules.  Modules that are not open have no version."""
+    workspace = ls.client_capabilities.workspace
+    capability = None if workspace is None else workspace.workspace_edit
+    if capability is None or not capability.document_changes:
+        return types.WorkspaceEdit({uri: own for uri, (_, own) in edits.items()})
+    return types.WorkspaceEdit(
+        document_changes=[
+            types.TextDocumentEdit(types.OptionalVersionedTextDocumentIdentifier(uri, version), own)
+            for uri, (version, own) in edits.items()
+        ]
+    )
+
+
+async def apply_change(ls: Server, uri: str, change: TextChange) -> None:
+    """Apply the change to the editor's current text, or report that the theorem has changed.
+
+    An editor refuses an edit if its text has changed in the meantime.  The edit is then computed again for
+    the new text.
+    """
+    path = path_of(uri)
+    while path in ls.uris:
+        document = ls.workspace.get_text_document(uri)
+        # the text can change during the next request
+        now, version = text_of(document.source), document.version or 0
+        text = merged(change.read, change.wanted, now, change.theorem)
+        if text is None:
+            ls.say("this theorem has changed in the meantime: nothing was edited")
+            return
+        edit = edit_of(ls, uri, version, changed_lines(now, text))
+        answer = await ls.workspace_apply_edit_async(types.ApplyWorkspaceEditParams(edit, change.title))
+        if answer is None or answer.applied:
+            return
+        if answer.failure_reason:
+            ls.say(f"nothing was edited: {answer.failure_reason}")
+            return
+        await ls.newer_text(path, version)

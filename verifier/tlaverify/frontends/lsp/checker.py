@@ -1,0 +1,467 @@
+"""Keep the state of open modules' proofs up to date, and prove what the editor asks for.
+
+There are two threads besides the one for the protocol: one reads modules, the other proves.
+"""
+
+from __future__ import annotations
+
+import gc
+import logging
+import threading
+from collections.abc import Callable, Collection, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import Final
+
+from tlaverify.check.session.prove import Cancellation, Prover
+from tlaverify.check.session.snapshot import Snapshot
+from tlaverify.frontends.lsp.checks import ModuleTask, hints_for
+from tlaverify.frontends.lsp.glance import first_state
+from tlaverify.frontends.lsp.grounds import Contradictions, find_contradictions
+from tlaverify.frontends.lsp.reading import ModuleReader, ReadText, keep_whole, whole_module
+from tlaverify.frontends.lsp.repair import outcomes_of
+from tlaverify.frontends.lsp.results import RememberingProver, Results
+from tlaverify.frontends.lsp.state import Known, ModuleState, States
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.verdict import Unknown
+from tlaverify.obligations.step_outline import StepOutline
+from tlaverify.solvers.schedule.job import CANCELLED
+from tlaverify.solvers.schedule.module_cache import LastVerdict, ModuleCache
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.result import Result
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
+
+_LOG: Final = logging.getLogger(__name__)
+
+Task = Callable[[Prover, Cancellation], None]
+"""Work that needs solvers.  Cancelling the token ends its queries."""
+
+
+@dataclass
+class _Document:
+    """An open module: the editor's text, and the last reading.
+
+    first  the state from the text alone, until there is a better one.
+    due    whether the module must be read again.
+    outcomes  what the gate would say, and the snapshot of which it is said.
+    """
+
+    text: str
+    version: int
+    due: bool = True
+    reading: ReadText | None = None
+    first: ModuleState | None = None
+    states: States = field(default_factory=States)
+    outcomes: tuple[Snapshot | None, tuple[Diagnostic, ...]] = (None, ())
+
+
+class Checker:
+    """The proofs of the open modules.
+
+    publish  called from the threads with the path of a module whose ``state`` has changed.
+    """
+
+    def __init__(
+        self,
+        publish: Callable[[Path], None],
+        options: Options,
+        cache: Path | None,
+        roots: Sequence[Path] = (),
+        ledgers: Path = Path("ledgers"),
+    ) -> None:
+        """Start the threads.
+
+        cache  the folder of the cache; None for no cache.
+        roots  folders in which to look for modules, in addition to those that the editor names.
+        ledgers  the folder of the ledgers.
+        """
+        self._publish: Final = publish
+        self.ledgers: Final = ledgers
+        self._options: Final = options
+        self._cache: Final = cache
+        self._changed: Final = threading.Condition()
+        self._documents: Final[dict[Path, _Document]] = {}
+        self._asked: tuple[Path, int, int] | None = None
+        self._known: Final = Results()
+        self._run: ModuleTask | None = None
+        self._next: tuple[ModuleTask, Task] | None = None
+        self._own_roots: Final = tuple(roots)
+        self._roots = self._own_roots
+        self._gone: list[Path] = []
+        self._ungrounded: list[Result] = []
+        self._reading = False
+        self._renewed = False
+        self._closed = False
+        self._threads: Final = [
+            threading.Thread(target=work, name=name, daemon=True)
+            for name, work in (("reader", self._read), ("prover", self._prove))
+        ]
+        for thread in self._threads:
+            thread.start()
+
+    def change(self, path: Path, text: str, version: int) -> None:
+        """Set the editor's text of the module in ``path``."""
+        with self._changed:
+            document = self._documents.setdefault(path, _Document(text, version))
+            document.text, document.version, document.due = text, version, True
+            self._changed.notify_all()
+
+    def forget(self, path: Path) -> None:
+        """The module in ``path`` was closed; from now on, the saved file counts."""
+        with self._changed:
+            if self._documents.pop(path, None) is not None:
+                self._gone.append(path)
+                self._read_again()
+
+    def look_in(self, roots: Sequence[Path]) -> None:
+        """Also look for modules in these folders."""
+        with self._changed:
+            self._roots = (*self._own_roots, *roots)
+            self._read_again()
+
+    def _read_again(self) -> None:
+        """Mark all modules to be read again, although their own texts have not changed."""
+        for document in self._documents.values():
+            document.due = True
+        self._changed.notify_all()
+
+    def check(self, path: Path, first: int, last: int) -> None:
+        """Prove the innermost steps at these lines (from 1) with all steps below them.
+
+        If there is no step at these lines, prove the whole module.  This ends a previous check.
+        """
+        with self._changed:
+            self._asked = path, first, last
+            self._changed.notify_all()
+
+    def work(self, path: Path, task: Task) -> None:
+        """Run another task with the solvers; this ends the current one."""
+        with self._changed:
+            self._hand_over(ModuleTask(path), task)
+
+    def found_lemmas(self, digests: Sequence[str], lemmas: Sequence[str]) -> None:
+        """Record the lemmas with which the given obligations could be proved."""
+        with self._changed:
+            known = self._known
+            known.lemmas.update((digest, tuple(lemmas)) for digest in digests if digest in known.results)
+
+    @property
+    def texts(self) -> dict[Path, str]:
+        with self._changed:
+            return {path: document.text for path, document in self._documents.items()}
+
+    @property
+    def roots(self) -> tuple[Path, ...]:
+        """The folders in which to look for modules, after the module's own folder."""
+        with self._changed:
+            return self._roots
+
+    def stop(self) -> None:
+        """End the current task."""
+        with self._changed:
+            self._asked = None
+            self._next = None
+            run = self._run
+            if run is not None:
+                run.token.cancel()
+            self._changed.notify_all()
+        if run is not None:
+            self._publish(run.path)
+
+    def close(self) -> None:
+        """End the threads and wait for them."""
+        self.stop()
+        with self._changed:
+            self._closed = True
+            self._changed.notify_all()
+        for thread in self._threads:
+            thread.join()
+
+    @property
+    def busy(self) -> bool:
+        """Whether a task is running or about to start."""
+        with self._changed:
+            run = self._run if self._next is None else self._next[0]
+            return self._asked is not None or (run is not None and not run.token.cancelled)
+
+    @property
+    def progress(self) -> tuple[int, int]:
+        """The number of finished obligations, and of all obligations; 0 and 0 if the task is not a check."""
+        with self._changed:
+            return (0, 0) if self._run is None else (self._run.total - len(self._run.tokens), self._run.total)
+
+    def is_read(self, path: Path) -> bool:
+        """Whether ``state`` is up to date with the newest text; True for a module that is not open."""
+        with self._changed:
+            document = self._documents.get(path)
+            return document is None or not (document.due or self._reading)
+
+    def state(self, path: Path) -> ModuleState | None:
+        """The state of the module at its last reading; None if it has not been read."""
+        with self._changed:
+            document = self._documents.get(path)
+            if document is None or document.reading is None:
+                return None if document is None else document.first
+            state, (snapshot, outcomes) = self._state(document.states, document.reading), document.outcomes
+            current = outcomes and snapshot is state.snapshot
+            return replace(state, problems=(*state.problems, *outcomes)) if current else state
+
+    def at_first(self, path: Path) -> ModuleState | None:
+        """The state from the module's text alone, when it was opened; None if this was skipped."""
+        with self._changed:
+            document = self._documents.get(path)
+            return None if document is None else document.first
+
+    def _state(self, states: States, reading: ReadText) -> ModuleState:
+        running = {} if self._run is None or self._run.token.cancelled else self._run.tokens
+        results = self._known
+        known = Known(results.results, running, results.missing, results.lemmas, results.absurd)
+        return states.state(
+            reading.snapshot,
+            reading.text,
+            reading.version,
+            known,
+            cited=reading.cited,
+            renamed=reading.renamed,
+        )
+
+    def _read(self) -> None:
+        reader = ModuleReader(self._options, self._cache)
+        idle = True
+        while True:
+            with self._changed:
+                if not idle:
+                    self._changed.wait_for(lambda: self._closed or self._asked or self._is_due())
+                if self._closed:
+                    return
+                gone, self._gone = self._gone, []
+                due = [p for p, d in self._documents.items() if d.due]
+                self._reading = bool(due)
+                for path in due:
+                    self._documents[path].due = False
+                texts = {p: (d.text, d.version) for p, d in self._documents.items()}
+                first = [p for p, d in self._documents.items() if d.reading is None]
+                roots, renewed, self._renewed = self._roots, self._renewed, False
+                if not due:
+                    self._begin()
+            try:
+                for path in gone:
+                    reader.forget(path)
+                if renewed:
+                    reader.look_again()
+                if due:
+                    due += self._take(reader, texts, first, roots)
+                else:
+                    idle = reader.prepare()
+            except Exception as problem:  # after a defect, the thread must go on reading
+                _LOG.error("%s", problem, exc_info=problem)
+            with self._changed:
+                self._reading = False
+            for path in dict.fromkeys(due):
+                self._publish(path)
+
+    def _is_due(self) -> bool:
+        return any(d.due for d in self._documents.values())
+
+    def _take(
+        self,
+        reader: ModuleReader,
+        texts: Mapping[Path, tuple[str, int]],
+        first: Sequence[Path],
+        roots: tuple[Path, ...],
+    ) -> list[Path]:
+        """Read the open modules; return those whose state has changed.
+
+        For new modules, the places of their steps are published first.
+        """
+        for path in first:
+            self._place(path, texts[path], *reader.glance(path, texts))
+            self._publish(path)
+        found = reader.read(texts, roots)
+        for path in first:
+            # a module that cannot be read only has the places of its steps
+            if found[path].snapshot.program is None:
+                self._place(path, texts[path], reader.outline(path, texts[path][0]), {})
+        recorded = [reader.recorded(path, found[path].snapshot) for path in first]
+        absurd = [reader.contradictions(found[path].snapshot, roots) for path in first]
+        with self._changed:
+            for results in recorded:
+                self._known.restore(results)
+            for contradictions in absurd:
+                self._known.absurd.update(contradictions)
+            unsaved = {path: self._known.unsaved(reading.snapshot) for path, reading in found.items()}
+            news = []
+            for path, reading in found.items():
+                document = self._documents.get(path)
+                if document is not None and document.reading != reading:
+                    document.reading = reading
+                    news.append(path)
+            self._drop_unwanted()
+        for path, proved in unsaved.items():
+            reader.save(path, proved)
+            self._look_soon(path, [result for _, result in proved])
+        return news
+
+    def _look_soon(self, path: Path, proved: Sequence[Result]) -> None:
+        """Check the presuppositions of theorems that were proved before their text was inserted."""
+        with self._changed:
+            self._ungrounded += proved
+            if proved and self._run is None and self._next is None:
+                self._hand_over(ModuleTask(path), lambda *given: self._look(path, *given))
+
+    def _look(self, path: Path, prover: Prover, token: Cancellation) -> None:
+        self._end(prover, path, token, [])
+
+    def _place(
+        self,
+        path: Path,
+        text: tuple[str, int],
+        theorems: Sequence[StepOutline],
+        known: Mapping[str, LastVerdict],
+    ) -> None:
+        """Keep the places of a module's steps until there is a better state."""
+        with self._changed:
+            document = self._documents.get(path)
+            if theorems and document is not None and document.first is None:
+                document.first = first_state(path, *text, theorems, known)
+
+    def _drop_unwanted(self) -> None:
+        """Cancel the obligations that occur in no open module any more."""
+        if self._run is None:
+            return
+        wanted: set[str] = set()
+        for reading in (d.reading for d in self._documents.values() if d.reading is not None):
+            wanted.update(digest for t in reading.snapshot.theorems.values() for digest in t.digests)
+            wanted.update(first for first, _ in reading.renamed.values())
+        for digest, token in self._run.tokens.items():
+            if digest not in wanted:
+                token.cancel()
+
+    def _begin(self) -> None:
+        """Start the requested check in the other thread, in place of the current task."""
+        if self._asked is None:
+            return
+        path, first, last = self._asked
+        self._asked = None
+        document = self._documents.get(path)
+        if document is None or document.reading is None:
+            return
+        chosen = self._state(document.states, document.reading).selected(first, last)
+        goals = [
+            (digest, obligation)
+            for theorem in document.reading.snapshot.theorems.values()
+            for obligation, digest in zip(theorem.obligations, theorem.digests, strict=True)
+            if _is_below(obligation.step, chosen) and not self._is_known(digest, obligation, document.reading)
+        ]
+        run = ModuleTask(path, len(goals))
+        self._hand_over(run, lambda prover, _: self._go_through(prover, run, goals))
+
+    def _hand_over(self, run: ModuleTask, task: Task) -> None:
+        if self._run is not None:
+            self._run.token.cancel()
+        self._next = run, task
+        self._changed.notify_all()
+
+    def _is_known(self, digest: str, obligation: Obligation, reading: ReadText) -> bool:
+        """Whether the obligation needs no check."""
+        first, _ = reading.renamed.get(digest, (digest, obligation))
+        known = self._known.results.get(digest) or self._known.results.get(first)
+        return obligation.omitted or bool(obligation.refused) or (known is not None and known.proved)
+
+    def _prove(self) -> None:
+        cache = None if self._cache is None else SqliteCache(self._cache)
+        with RememberingProver(self._options, cache, self._proved) as prover:
+            while True:
+                with self._changed:
+                    self._changed.wait_for(lambda: self._closed or self._next is not None)
+                    if self._closed or self._next is None:
+                        return
+                    self._run, task = self._next
+                    self._next, run = None, self._run
+                prover.pool.token = run.token
+                self._publish(run.path)
+                try:
+                    task(prover, run.token)
+                except Exception as problem:  # after a defect, the thread must go on proving
+                    _LOG.error("%s", problem, exc_info=problem)
+                finally:
+                    with self._changed:
+                        self._run = None
+                    self._publish(run.path)
+
+    def _go_through(self, prover: Prover, run: ModuleTask, goals: Sequence[tuple[str, Obligation]]) -> None:
+        """Prove the obligations, keep the results, and look for missing citations."""
+        with self._changed:
+            run.tokens.update((digest, Cancellation(run.token)) for digest, _ in goals)
+        self._publish(run.path)
+        found: dict[str, Result] = {}
+        for number, result in prover.results(run.goals(goals)):
+            digest, obligation = goals[number]
+            with self._changed:
+                run.tokens.pop(digest, None)
+                if result.verdict != Unknown(CANCELLED):
+                    found[obligation.id] = result
+                    self._known.keep(digest, result)
+            self._publish(run.path)
+        if isinstance(prover.cache, SqliteCache):
+            cache = ModuleCache(prover.cache, self._options)
+            cache.keep_verdicts(run.path, [o for _, o in goals if o.id in found], found)
+        reading, roots = self._end(prover, run.path, run.token, [*found.values()])
+        if reading is not None and not run.token.cancelled:
+            self._compare_with_ledger(run)
+            failed = [(d, o) for d, o in goals if o.id in found and not found[o.id].proved]
+            hints = hints_for(failed, reading, roots, prover)
+            with self._changed:
+                self._known.missing.update(hints)
+            if failed:
+                # modules that were read for hints contain reference cycles, and would stay in memory
+                gc.collect()
+
+    def _compare_with_ledger(self, run: ModuleTask) -> None:
+        """Find out whether a property is false, a proof needs repair, or only a meaning has changed."""
+        if (state := self.state(run.path)) is None:
+            return
+        with suppress(KeyboardInterrupt):
+            outcomes = tuple(outcomes_of(state, self.texts, self.ledgers, run.token))
+            with self._changed:
+                if (document := self._documents.get(run.path)) is not None:
+                    document.outcomes = state.snapshot, outcomes
+
+    def _end(
+        self, prover: Prover, path: Path, token: Cancellation, results: Sequence[Result]
+    ) -> tuple[ReadText | None, tuple[Path, ...]]:
+        """Check whether the theorems' presuppositions are consistent, and save the module's state.
+
+        results  the new results.
+
+        Returns the module's reading and the folders in which to look for other modules.
+        """
+        with self._changed:
+            document, roots = self._documents.get(path), self._roots
+            reading, known = None if document is None else document.reading, dict(self._known.results)
+            results, self._ungrounded = [*results, *self._ungrounded], []
+        absurd: Contradictions = {}
+        if reading is not None and not token.cancelled:
+            absurd = find_contradictions(whole_module(reading.snapshot, roots), known, results, prover)
+            with self._changed:
+                self._known.absurd.update(absurd)
+        if isinstance(prover.cache, SqliteCache):
+            if reading is not None and not absurd:
+                keep_whole(ModuleCache(prover.cache, self._options), reading.snapshot, known)
+            prover.cache.close()
+            with self._changed:  # theorems of other modules may depend on these
+                self._renewed = True
+                self._read_again()
+        return reading, roots
+
+    def _proved(self, digest: str, result: Result) -> None:
+        """Keep a proof, even if it is for a text that is not yet in the module."""
+        with self._changed:
+            self._known.keep(digest, result, saved=False)
+
+
+def _is_below(step: str, chosen: Collection[str]) -> bool:
+    """Whether the step is, or is below, one of the chosen steps; True if none is chosen."""
+    return not chosen or any(f"{step}!".startswith(f"{one}!") for one in chosen)

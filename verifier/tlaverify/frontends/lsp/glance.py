@@ -1,0 +1,93 @@
+"""The first state of a module that is opened, before it has been read completely."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import Final
+
+from tlaverify.frontends.lsp.state import EditorStatus, ModuleState, StepState
+from tlaverify.obligations.step_outline import StepOutline
+from tlaverify.solvers.schedule.module_cache import LastVerdict
+
+_SAYS_NOTHING: Final = ("DEFINE", "USE", "INSTANCE")
+"""Keywords of steps without obligations; a USE that cites facts is an exception."""
+
+_STATUS: Final = {
+    "proved": EditorStatus.PROVED,
+    "omitted": EditorStatus.OMITTED,
+    "failed": EditorStatus.FAILED,
+}
+
+
+def first_state(
+    path: Path, text: str, version: int, theorems: Sequence[StepOutline], known: Mapping[str, LastVerdict]
+) -> ModuleState:
+    """The state of a module from the places of its steps.
+
+    known  the verdicts of its obligations in the last run, by id.  If empty, every step that may have an
+           obligation is pending.
+    """
+    if not known:
+        return ModuleState(path, text, version, theorems=tuple(map(_pending, theorems)))
+    own: dict[str, list[LastVerdict]] = {}
+    for name, verdict in known.items():
+        own.setdefault(name.rpartition("/")[0], []).append(verdict)
+    found = {theorem.id: step for theorem in theorems if (step := _step(theorem, own)) is not None}
+    cited = {
+        name: {fact for s in step.walk() for one in own.get(s.outline.id, ()) for fact in one.cited}
+        for name, step in found.items()
+    }
+    states = [_with(step, _open(name, found, cited)) for name, step in found.items()]
+    return ModuleState(path, text, version, theorems=tuple(states))
+
+
+def _pending(outline: StepOutline) -> StepState:
+    children = (_pending(child) for child in outline.children if child.keyword not in _SAYS_NOTHING)
+    return StepState(outline, EditorStatus.PENDING, (), tuple(children))
+
+
+def _step(outline: StepOutline, own: Mapping[str, Sequence[LastVerdict]]) -> StepState | None:
+    """The state of a step; None if it has no obligations."""
+    children = tuple(step for child in outline.children if (step := _step(child, own)) is not None)
+    every = [child.status for child in children]
+    for verdict in own.get(outline.id, ()):
+        missing = verdict.word == "omitted" and outline.head == outline.place
+        every.append(EditorStatus.MISSING if missing else _STATUS.get(verdict.word, EditorStatus.PENDING))
+    return StepState(outline, _worst(every), (), children) if every else None
+
+
+def _worst(statuses: Iterable[EditorStatus]) -> EditorStatus:
+    return max(statuses, key=tuple(EditorStatus).index)
+
+
+def _open(
+    theorem: str, found: Mapping[str, StepState], cited: Mapping[str, set[str]]
+) -> Iterator[EditorStatus]:
+    """The states of the unproved theorems on which this one depends.  Theorems of other modules count as
+    pending."""
+    todo, seen = [*cited[theorem]], {theorem}
+    while todo:
+        name = todo.pop()
+        if name in seen:
+            continue
+        seen.add(name)
+        if name not in found:
+            yield EditorStatus.PENDING
+        elif found[name].status is not EditorStatus.PENDING:
+            yield found[name].status
+            todo += cited[name]
+
+
+def _with(step: StepState, others: Iterable[EditorStatus]) -> StepState:
+    """Adjust the status of a proved theorem to the theorems on which it depends; see
+    ``state.ModuleState``."""
+    states = {EditorStatus.OMITTED if s is EditorStatus.MISSING else s for s in others} - {
+        EditorStatus.PROVED
+    }
+    if step.status is not EditorStatus.PROVED or not states:
+        return step
+    named = next(
+        (s for s in (EditorStatus.FAILED, EditorStatus.OMITTED) if s in states), EditorStatus.PENDING
+    )
+    return StepState(step.outline, named, (), step.children)

@@ -1,0 +1,53 @@
+"""Check whether the presuppositions of an open module's theorems are consistent (``session.consistency``)."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from tlaverify.check.session.caching import Caches
+from tlaverify.check.session.contexts import known_contradictions, with_consistency
+from tlaverify.check.session.project import SelectedModule
+from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.snapshot import Snapshot
+from tlaverify.kernel.sequent import Cited
+from tlaverify.solvers.schedule.module_cache import ModuleCache
+from tlaverify.solvers.schedule.result import Result
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
+
+Contradictions = dict[tuple[str, ...], tuple[Cited, ...]]
+"""For each theorem, by the digests of its obligations: the presuppositions that imply FALSE."""
+
+
+def find_contradictions(
+    module: SelectedModule, known: Mapping[str, Result], results: Sequence[Result], prover: Prover
+) -> Contradictions:
+    """Find contradictions in the presuppositions of the proved theorems.
+
+    module   the whole module, as from ``reading.whole_module``.
+    known    all results, by digest.
+    results  the new results.
+    """
+    snapshot = module.snapshot
+    assert snapshot is not None
+    proved = {
+        t.id
+        for t in snapshot.theorems.values()
+        if all((result := known.get(digest)) is not None and result.proved for digest in t.digests)
+    }
+    module = replace(module, theorems=tuple(t for t in module.theorems if t.outline.id in proved))
+    caches = None
+    if isinstance(prover.cache, SqliteCache):
+        caches = Caches(prover.cache, ModuleCache(prover.cache, prover.options))
+    (module,) = with_consistency([module], results, prover.options, prover.pool, caches)
+    return _by_digests(snapshot, module.contradictions)
+
+
+def recall_contradictions(module: SelectedModule, memory: ModuleCache) -> Contradictions:
+    """The contradictions that earlier runs have found for the module's theorems."""
+    snapshot = module.snapshot
+    return {} if snapshot is None else _by_digests(snapshot, known_contradictions(module, memory))
+
+
+def _by_digests(snapshot: Snapshot, found: Mapping[str, tuple[Cited, ...]]) -> Contradictions:
+    return {snapshot.theorems[name].digests: facts for name, facts in found.items()}

@@ -1,0 +1,201 @@
+"""The quick fix that finds an inductive invariant."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from tlaverify.api.job import Job, ModuleText
+from tlaverify.check.proofs.write import with_proof_module
+from tlaverify.check.session.prove import Cancellation, Prover
+from tlaverify.check.session.snapshot import Snapshot
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.frontends.lsp.behaviour import behaviour_text
+from tlaverify.frontends.lsp.proposals import NothingFound, Proposal
+from tlaverify.frontends.lsp.state import EditorStatus, ModuleState, StepState
+from tlaverify.kernel.term import Apply, Kind, Term, is_builtin
+from tlaverify.language.semantics.program import TheoremUnit
+from tlaverify.language.syntax import ast
+from tlaverify.models.systems.read import read_claim
+from tlaverify.obligations.generate import ProofContext
+
+if TYPE_CHECKING:
+    from tlaverify.models.traces.trace import Trace
+
+
+@dataclass(frozen=True, slots=True)
+class InvariantRequest:
+    """What to find an invariant for.
+
+    name     a theorem ``Spec => []P`` if ``claimed`` is set; else a state predicate that some step does not
+             preserve.
+    failing  the digests of the unproved obligations that state that it is preserved.
+    """
+
+    theorem: TheoremUnit
+    name: str
+    claimed: bool
+    failing: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Surroundings:
+    """What a search needs.
+
+    texts    the texts of the open modules.
+    roots    the folders in which to look for modules.
+    lemmas   called with the digests of obligations and the lemmas found for them, as definitions.
+    """
+
+    texts: Mapping[Path, str]
+    roots: Sequence[Path]
+    lemmas: Callable[[Sequence[str], Sequence[str]], None] = field(default=lambda digests, lemmas: None)
+
+    def job(
+        self, state: ModuleState, prover: Prover, token: Cancellation, on_progress: Callable[[str], None]
+    ) -> tuple[ModuleText, Job]:
+        """The module and the job for a function of ``tlaverify.api``."""
+        others = [ModuleText(path, text) for path, text in self.texts.items() if path != state.path]
+        options = replace(prover.options, parts=False)
+        return ModuleText(state.path, state.text), Job(options, self.roots, others, on_progress, token)
+
+
+def question_at(state: ModuleState, theorem: ProofContext, step: StepState) -> InvariantRequest | None:
+    """The question for an unproved theorem ``Spec => []P``, or for a step that fails to prove that an
+    invariant is preserved."""
+    unit = theorem.unit
+    if not isinstance(unit, TheoremUnit) or unit not in theorem.module.theorems:
+        return None
+    if isinstance(unit.node.proof, ast.Unreadable):  # the proof is being typed
+        return None
+    whole = next((t for t in state.theorems if t.outline.id == theorem.id), step)
+    if whole.status in (EditorStatus.PROVED, EditorStatus.PROGRESS):
+        return None
+    kept = [*_kept(whole)]
+    if read_claim(theorem.module, unit) is not None:
+        missing = whole.status in (EditorStatus.MISSING, EditorStatus.OMITTED) and not whole.children
+        if missing or kept:
+            return InvariantRequest(unit, unit.id, True, tuple(digest for _, digest in kept))
+        return None
+    here = [*_kept(step)]
+    if not here:
+        return None
+    name = here[0][0]
+    return InvariantRequest(unit, name, False, tuple(digest for n, digest in kept if n == name))
+
+
+def _kept(step: StepState) -> Iterator[tuple[str, str]]:
+    """The names of the invariants that failing steps should preserve, with the digests of the obligations."""
+    for one in step.walk():
+        for found in one.obligations:
+            name = _invariant(found.obligation.goal) if found.status is EditorStatus.FAILED else ""
+            if name:
+                yield name, found.digest
+
+
+def _invariant(goal: Term) -> str:
+    r"""``Inv`` for ``Inv /\ Next => Inv'``; empty if the goal is not a primed state predicate."""
+    while is_builtin(goal, "=>"):
+        goal = goal.args[1]
+    if not is_builtin(goal, "'"):
+        return ""
+    inner = goal.args[0]
+    named = isinstance(inner, Apply) and inner.op.kind is Kind.DEFINED and not inner.args
+    return inner.op.name if isinstance(inner, Apply) and named else ""
+
+
+def found_invariant(state: ModuleState, question: InvariantRequest, around: Surroundings) -> Proposal:
+    """A proposal that adds an inductive invariant and its checked proof to the module."""
+
+    def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
+        assert state.snapshot is not None and state.snapshot.program is not None
+        answer, trace = _ask(question.name, *around.job(state, prover, token, on_progress))
+        lemmas = [f"{lemma['name']} == {lemma['formula']}" for lemma in answer["lemmas"]]
+        around.lemmas(question.failing, lemmas)
+        if answer["result"] != "proved":
+            if answer["result"] != "false" or trace is None:
+                raise NothingFound(_why(answer))
+            raise shown_behaviour(_why(answer), trace, state.path, "--property", question.name)
+        main = state.snapshot.program.main
+        text = with_proof_module(main, question.theorem, answer["proof"]["text"], question.claimed)
+        on_progress("checking the proof where it will stand")
+        _demand_proved(state, text, around, prover)
+        return text
+
+    return Proposal("Invariant found", work)
+
+
+def _demand_proved(state: ModuleState, text: str, around: Surroundings, prover: Prover) -> None:
+    """Raise NothingFound unless all new theorems, and all theorems with a new proof, are proved."""
+    workspace = Workspace()
+    for path, other in around.texts.items():
+        workspace.edit(path, other)
+    assert state.snapshot is not None
+    snapshot = workspace.change(state.path, text, around.roots)
+    if snapshot.program is None or len(snapshot.diagnostics) > len(state.snapshot.diagnostics):
+        raise NothingFound("an invariant was found, but what it needs is defined below the theorem")
+    known = {*_texts(state.snapshot, state.text)}
+    parts = zip(snapshot.theorems.values(), _texts(snapshot, text), strict=True)
+    new = [o for theorem, said in parts if said not in known for o in theorem.obligations]
+    if not new or not all(prover.proved(new)):
+        raise NothingFound("an invariant was found, but not all of its proof holds here")
+
+
+def _texts(snapshot: Snapshot, text: str) -> Iterator[str]:
+    """The text of each theorem with its proof."""
+    lines = text.splitlines()
+    for theorem in snapshot.theorems.values():
+        place = theorem.outline.place
+        yield "\n".join(lines[place.line - 1 : place.end_line]).strip()
+
+
+def _ask(name: str, module: ModuleText, job: Job) -> tuple[dict[str, Any], Trace | None]:
+    """The answer of ``verify infer`` as in its JSON, and the violating behaviour if there is one.
+
+    Raises NothingFound if there is no answer.
+    """
+    from tlaverify import api
+    from tlaverify.report.answers.json_object import report_object
+
+    result = api.infer(module, name, job=job)
+    if result.interrupted:
+        raise NothingFound("the search for an invariant was stopped")
+    if result.report is None or "result" not in (answer := report_object(result.report)):
+        problems = (problem.message for problem in result.diagnostics)
+        raise NothingFound("\n".join(problems) or "the search for an invariant failed")
+    violation = result.report.first_violation
+    return answer, None if violation is None else violation.trace
+
+
+def shown_behaviour(why: str, trace: Trace, path: Path, *flags: str) -> NothingFound:
+    """The refusal for a false property, with its behaviour as text and as a page.
+
+    path, flags  the arguments with which ``verify infer`` finds the behaviour.
+    """
+    from tlaverify.check.session.internal import version
+    from tlaverify.check.session.transcript import Circumstances
+    from tlaverify.explain.render.picture import picture_of
+    from tlaverify.explain.render.trace_text import trace_object
+    from tlaverify.report.behaviour import behaviour_transcript
+    from tlaverify.report.formats import document
+
+    picture = picture_of(trace)
+    made = Circumstances(version(), shlex.join(["verify", "infer", path.name, *flags]), exit=10)
+    page = document("html", behaviour_transcript(trace, picture, made, 0.0), dict, None, picture)
+    return NothingFound(why, behaviour_text(trace_object(trace)), page)
+
+
+def _why(answer: Mapping[str, Any]) -> str:
+    """The reason why there is no proof."""
+    if answer["result"] == "false":
+        way = ", ".join(action["name"] for action in answer["trace"]["actions"])
+        unsaid = "".join(f"; no assumption says that {formula}" for formula in answer["unsaid"])
+        return f"{answer['trace']['headline']}{f' ({way})' if way else ''}{unsaid}"
+    found = ", ".join(lemma["name"] for lemma in answer["lemmas"])
+    lemmas = f"; lemmas found so far: {found}" if found else ""
+    if answer["result"] == "not proved":
+        return f"an invariant was found, but not all of its proof holds{lemmas}"
+    return f"no invariant was found{lemmas}"

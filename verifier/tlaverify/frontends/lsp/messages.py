@@ -1,0 +1,250 @@
+"""Convert the state of proofs to messages for editors.
+
+Marks and ``details`` are those of the TLA+ extension of VS Code (``tlaplus/tlaps/...``).
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import Any, Final
+
+from lsprotocol import types
+
+from tlaverify.check.session.transcribe import checked
+from tlaverify.explain.refute import Refutation
+from tlaverify.frontends.lsp.state import EditorStatus, ModuleState, ObligationState, StepState
+from tlaverify.frontends.lsp.text import TextLines, range_of, text_of
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.verdict import Refuted
+from tlaverify.language.semantics.printing import show
+from tlaverify.obligations.step_outline import StepOutline
+from tlaverify.report.failures import conditional_message, failure
+from tlaverify.report.sequent import sequent_lines
+
+_SEVERITY = {
+    "error": types.DiagnosticSeverity.Error,
+    "warning": types.DiagnosticSeverity.Warning,
+    "note": types.DiagnosticSeverity.Information,
+}
+
+
+class Messages:
+    """The marks and diagnostics of a module; those of unchanged steps are reused.
+
+    uri  the editor's name for the module.
+    """
+
+    def __init__(self, uri: str) -> None:
+        self._uri: Final = uri
+        self._made: dict[int, _Made] = {}
+
+    def of(self, state: ModuleState) -> tuple[list[Mark], list[types.Diagnostic]]:
+        """The marks and the diagnostics.
+
+        There is a mark for each theorem and step, from its name to the end of its statement.  There are
+        diagnostics for errors in the text and for steps whose proofs have failed.
+        """
+        text = text_of(state.text)
+        before, self._made = self._made, {}
+        for step in state.steps():
+            made = before.get(id(step))
+            if made is None or made.step is not step:
+                where = plain_range(text.range(step.outline.head))
+                mark = {"status": str(step.status), "range": where, "hover": _status(step)}
+                made = _Made(step, mark, tuple(_failures(state, step, text, self._uri)))
+            self._made[id(step)] = made
+        every = self._made.values()
+        return [m.mark for m in every], [*_problems(state, text), *(d for m in every for d in m.diagnostics)]
+
+
+Mark = dict[str, Any]
+
+
+@dataclass(frozen=True, slots=True)
+class _Made:
+    """The messages for a step.  They keep a reference to the step, so that its id stays unique."""
+
+    step: StepState
+    mark: Mark
+    diagnostics: tuple[types.Diagnostic, ...]
+
+
+def plain_range(where: types.Range) -> dict[str, dict[str, int]]:
+    """A range as plain JSON, because hundreds of them are sent frequently."""
+    return {
+        name: {"line": at.line, "character": at.character}
+        for name, at in (("start", where.start), ("end", where.end))
+    }
+
+
+def _status(step: StepState) -> str:
+    """The step's status in a few words; the reason is in the diagnostic."""
+    counts = Counter(o.status for s in step.walk() for o in s.obligations)
+    tally = ", ".join(f"{counts[status]} {status}" for status in EditorStatus if counts[status])
+    return f"{step.outline.name}: {step.status}" + (f" ({tally})" if sum(counts.values()) > 1 else "")
+
+
+def hover(step: StepState) -> str:
+    """The status, with the reason if the step is not proved."""
+    lines = [_status(step)]
+    lines += [conditional_message(step.outline.name, step.open)] if step.open else []
+    for one in step.obligations:
+        lines += [said(one).message] if one.status is EditorStatus.FAILED else []
+        lines += _advice(one)
+    return "\n".join(lines)
+
+
+def _advice(one: ObligationState) -> list[str]:
+    cite = [] if one.missing is None else [one.missing.advice()]
+    return [*cite, *(f"an inductive invariant has this lemma too: {lemma}" for lemma in one.lemmas)]
+
+
+def said(one: ObligationState) -> Diagnostic:
+    """The diagnostic of an unproved obligation, as the command line reports it."""
+    obligation = one.obligation
+    if one.result is None:
+        return Diagnostic("error", obligation.refused or "it is not proved yet")
+    nowhere = Place("", 1, 1, 1, 1)
+    step = StepOutline(obligation.step, "", "", nowhere, nowhere)
+    checked_step = checked(step, one.result, lambda _: show(obligation.goal, names=obligation.names))
+    found = failure(replace(checked_step, solver=None))  # only the command line lists the encodings
+    return found or Diagnostic("error", obligation.refused or "it could not be read")
+
+
+def _problems(state: ModuleState, text: TextLines) -> Iterator[types.Diagnostic]:
+    for problem in state.problems:
+        here = next((a.place for a in problem.annotations if a.place.path == str(state.path)), None)
+        said, where = _with_hints(problem), text.range(here or Place("", 1, 1, 1, 1))
+        if here is None and problem.annotations:  # the error is in an imported module
+            place = problem.annotations[0].place
+            said = f"{Path(place.path).name}, line {place.line}: {said}"
+        yield types.Diagnostic(where, said, _SEVERITY[problem.severity], code=problem.code, source="verify")
+
+
+def _failures(state: ModuleState, step: StepState, text: TextLines, uri: str) -> Iterator[types.Diagnostic]:
+    if step.open:
+        yield types.Diagnostic(
+            text.range(step.outline.head),
+            conditional_message(step.outline.name, step.open),
+            _SEVERITY["error" if step.status is EditorStatus.FAILED else "warning"],
+            code="conditional",
+            source="verify",
+        )
+    for one in step.obligations:
+        if one.status is not EditorStatus.FAILED or one.result is None:
+            continue
+        finding = said(one)
+        yield types.Diagnostic(
+            text.range(one.obligation.place),
+            "\n".join((_with_hints(finding), *_advice(one))),
+            _SEVERITY[finding.severity],
+            code=finding.code,
+            source="verify",
+            related_information=[*_violated(state, one, text, uri)] or None,
+        )
+
+
+def _violated(
+    state: ModuleState, one: ObligationState, text: TextLines, uri: str
+) -> Iterator[types.DiagnosticRelatedInformation]:
+    """The conjuncts that a counterexample violates, at their places in the definitions; innermost
+    definitions first."""
+    verdict = None if one.result is None else one.result.verdict
+    found = verdict.counterexample if isinstance(verdict, Refuted) else None
+    places = None if state.snapshot is None else state.snapshot.places
+    if not isinstance(found, Refutation) or places is None:
+        return
+    after = " after the step" if found.reading.inductive else ""
+    for symbol, part in reversed(found.reading.violated):
+        place = places.of(part, symbol)
+        if place is None:
+            continue
+        here = place.path == str(state.path)
+        where = text.range(place) if here else range_of(place)
+        file = uri if here else Path(place.path).resolve().as_uri()
+        yield types.DiagnosticRelatedInformation(
+            types.Location(file, where), f"{symbol.name} requires this, but it is false{after}"
+        )
+
+
+def _with_hints(problem: Diagnostic) -> str:
+    return "\n".join((problem.message, *problem.notes, *problem.hints))
+
+
+def details(state: ModuleState, uri: str, line: int) -> dict[str, Any] | None:
+    """The step at a line (from 1) for the view "Current Proof Step"; if there is none, the module."""
+    text = text_of(state.text)
+    step = state.at(line)
+    if step is None:
+        if not state.theorems:
+            return None
+        start = types.Position(0, 0)
+        return _details(
+            "module",
+            status=state.status,
+            uri=uri,
+            where=types.Range(start, start),
+            obligations=[],
+            below=state.theorems,
+        )
+    kind = "struct" if step.children else "leaf"
+    bare = all(one.obligation.omitted for one in step.obligations)
+    if step.status in (EditorStatus.OMITTED, EditorStatus.MISSING) and bare and not step.children:
+        kind = "omitted"
+    own = [_obligation(one, text, number == 0) for number, one in enumerate(step.obligations)]
+    return _details(
+        kind, step.status, uri, where=text.range(step.outline.head), obligations=own, below=step.children
+    )
+
+
+def _details(
+    kind: str,
+    status: EditorStatus,
+    uri: str,
+    where: types.Range,
+    obligations: list[dict[str, Any]],
+    below: tuple[StepState, ...],
+) -> dict[str, Any]:
+    counts = Counter(step.status for step in below)
+    return {
+        "kind": kind,
+        "status": str(status),
+        "location": {"uri": uri, "range": where},
+        "obligations": obligations,
+        "sub_count": {str(s): counts[s] for s in EditorStatus},
+    }
+
+
+def _obligation(one: ObligationState, text: TextLines, main: bool) -> dict[str, Any]:
+    notes = []
+    results = []
+    if one.status is EditorStatus.FAILED:
+        finding = said(one)
+        lines = (line for note in (finding.message, *finding.notes) for line in note.splitlines())
+        # the extension joins the lines of a single note
+        notes = [{"level": "error", "text": line} for line in lines]
+        notes += [{"level": "info", "text": hint} for hint in finding.hints]
+    notes += [{"level": "info", "text": advice} for advice in _advice(one)]
+    if one.result is not None:
+        last = next((a for a in reversed(one.result.attempts) if a.solver), None)
+        results.append(
+            {
+                "prover": last.solver if last is not None else "verify",
+                "meth": None,
+                "status": str(one.status),
+                "reason": None,
+                "obligation": None,
+            }
+        )
+    return {
+        "role": "main" if main else "aux",
+        "range": text.range(one.obligation.place),
+        "status": str(one.status),
+        "normalized": "\n".join(sequent_lines(one.obligation)),
+        "results": results,
+        "notes": notes,
+    }

@@ -1,0 +1,186 @@
+"""Compute new texts for a theorem or step with solvers."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+from typing import Final, Literal
+
+from tlaverify.api.proving import BUDGET_S, ProofRequest
+from tlaverify.check.proofs.draft import Draft, OpenLeaf, level_below, replaced
+from tlaverify.check.proofs.elaborate import obligations_of_draft
+from tlaverify.check.proofs.write import node_of, with_proof
+from tlaverify.check.session.contexts import consistency_of_proof
+from tlaverify.check.session.fact_checker import FactChecker
+from tlaverify.check.session.project import Project, SelectedModule
+from tlaverify.check.session.prove import Cancellation, Prover
+from tlaverify.check.session.shorter_proofs import ShorterProofs
+from tlaverify.frontends.lsp.state import ModuleState
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.language.semantics.program import TheoremUnit
+from tlaverify.obligations.generate import ProofContext
+from tlaverify.search.proof_search.citations import SufficientPremises, cite
+from tlaverify.search.proof_search.decompose import decompositions
+from tlaverify.search.proof_search.facts import citable_facts
+from tlaverify.search.proof_search.minimisation import Minimiser
+from tlaverify.search.proof_search.problem import Subgoal
+from tlaverify.search.proof_search.prover import BudgetedProver, OutOfBudget
+from tlaverify.solvers.schedule.job import Goal
+
+
+class NothingFound(Exception):
+    """There is no edit to offer; the text says why.
+
+    shown  a longer text for the editor to open.
+    page   the same as an HTML page.
+    kind   what the text and the page show.
+    """
+
+    def __init__(
+        self, why: str, shown: str = "", page: str = "", kind: Literal["behaviour", "table"] = "behaviour"
+    ) -> None:
+        super().__init__(why)
+        self.shown: Final = shown
+        self.page: Final = page
+        self.kind: Final = kind
+
+
+@dataclass(frozen=True, slots=True)
+class Proposal:
+    """An edit to compute.
+
+    work  returns the module's new text, or raises NothingFound.  It gets a function to report its progress.
+          If it runs for long without a solver, it must check the token.
+    """
+
+    title: str
+    work: Callable[[Prover, Cancellation, Callable[[str], None]], str]
+
+
+def found_proof(state: ModuleState, theorem: ProofContext, step: str, depth: int) -> Proposal:
+    """Find a proof for a theorem or step without one.
+
+    All its obligations are proved, except in a split.
+
+    step   the id of the step or theorem.
+    depth  the nesting depth of steps; 1 for a split, which may leave steps open.
+    """
+
+    def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
+        snapshot = state.snapshot
+        assert snapshot is not None
+        module = SelectedModule(
+            state.path,
+            theorem.module.name,
+            (),
+            theorem.module,
+            snapshot.program,
+            outlines=snapshot.outline,
+            snapshot=snapshot,
+            roots=snapshot.roots,
+        )
+        standing = FactChecker(Project((module,)), prover.options, prover.pool)
+        request = ProofRequest(module, step, prover.options, prover.pool, standing, prover=_searcher(prover))
+        try:
+            found = request.run(theorem, depth)
+        except DiagnosticError as error:
+            raise NothingFound(error.diagnostics[0].message) from None
+        draft, left = found.attempt.draft, found.attempt.open(step)
+        split = depth == 1 and left and step not in left
+        # The editor's prover checks the leaves again, so that their results are known after the edit.
+        if (split or found.confirmed) and _prove_leaves(prover, theorem, step, draft):
+            return written(state, theorem, step, draft)
+        reasons = (text for d in found.diagnostics for text in (d.message, *d.notes))
+        raise NothingFound("; ".join(["no proof was found", *reasons]))
+
+    return Proposal("Proof found", work)
+
+
+def decomposed(state: ModuleState, theorem: ProofContext, step: str, title: str) -> Proposal:
+    """Decompose a step or theorem by the method of ``proof_search.decompose`` with this title.
+
+    A part is proved if citations suffice for it; else it stays open.
+    """
+
+    def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
+        searcher, facts = _searcher(prover), citable_facts(theorem.context)
+        obligation = next(o for o in obligations_of_draft(theorem, OpenLeaf(), step) if o.omitted)
+        way = next((d for d in decompositions(obligation) if d.title == title), None)
+        if way is None:
+            raise NothingFound("the step has changed in the meantime")
+        problem = Subgoal(theorem, obligation, facts, searcher, level_below(step))
+        draft: Draft = way.steps(problem)
+        try:
+            for part in obligations_of_draft(theorem, draft, step):
+                found = cite(part, facts, searcher) if part.omitted else None
+                if isinstance(found, SufficientPremises):
+                    by = replace(problem, obligation=part).by(Minimiser(searcher).minimal(found))
+                    draft = replaced(draft, {part.step: by}, step)
+        except OutOfBudget:
+            on_progress("the rest is left open")
+        _prove_leaves(prover, theorem, step, draft)
+        return written(state, theorem, step, draft)
+
+    return Proposal(title, work)
+
+
+def _searcher(prover: Prover) -> BudgetedProver:
+    return BudgetedProver(prover.options, prover.pool, BUDGET_S * prover.options.budget, prover.cache)
+
+
+def _prove_leaves(prover: Prover, theorem: ProofContext, step: str, draft: Draft) -> bool:
+    """Whether all parts of the draft that are not open are proved, in the form in which they will be checked.
+
+    Raises NothingFound if the proof depends on a contradiction in the presuppositions.
+    """
+    own = [o for o in obligations_of_draft(theorem, draft, step) if not o.omitted]
+    found = dict(prover.results(Goal(o) for o in own))
+    results = [found[number] for number in range(len(own))]
+    if not all(result.proved for result in results):
+        return False
+    assert isinstance(theorem.unit, TheoremUnit)
+    grounds, _ = consistency_of_proof(
+        theorem.module,
+        theorem=theorem.unit,
+        obligations=own,
+        results=results,
+        options=prover.options,
+        pool=prover.pool,
+    )
+    if grounds.contradictory:
+        names = " and ".join(dict.fromkeys(h.name or "an assumption" for h in grounds.contradictory))
+        raise NothingFound(f"only a proof from a contradiction was found: {names} cannot hold together")
+    return True
+
+
+def written(state: ModuleState, theorem: ProofContext, step: str, draft: Draft) -> str:
+    """Insert the draft into the module's text.
+
+    The theorem's own source may be older than the module's text (``session.unchanged``).
+    """
+    assert isinstance(theorem.unit, TheoremUnit) and state.snapshot is not None
+    node = node_of(theorem.unit.node, step.removeprefix(theorem.id).split("!")[1:])
+    assert node is not None and state.snapshot.program is not None
+    return with_proof(state.snapshot.program.main.source, node, draft)
+
+
+def shorter_proofs(state: ModuleState, theorem: ProofContext) -> Proposal:
+    """Remove unneeded citations from a theorem's proof; a second run confirms the result."""
+
+    def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
+        from tlaverify.explain.citations.needed import needed_citations
+        from tlaverify.explain.citations.shorten import shortened
+
+        snapshot = state.snapshot
+        assert snapshot is not None and snapshot.program is not None
+        proofs = ShorterProofs(replace(prover.options, fail_fast=False), prover.pool, prover.cache)
+        own = snapshot.obligations(theorem.id)
+        bad = {o.step for o, proved in zip(own, proofs.thorough(own), strict=True) if not proved}
+        steps = {o.step for o in own} - bad
+        program = snapshot.program
+        found = needed_citations(program.main, program, steps, proofs.quick, proofs.thorough)
+        if not any(n.unused for n in found):
+            raise NothingFound("this proof needs all that it cites")
+        return shortened(program.main.source, found)
+
+    return Proposal("Citations dropped", work)

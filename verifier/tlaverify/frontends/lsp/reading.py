@@ -1,0 +1,205 @@
+"""Read the open modules, and look up the results of earlier runs."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import closing, contextmanager
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import Final
+
+from tlaverify.check.session.cited import add_cited
+from tlaverify.check.session.contexts import known_contradictions
+from tlaverify.check.session.project import Project, SelectedModule, SelectedTheorem
+from tlaverify.check.session.run import in_dependency_order
+from tlaverify.check.session.snapshot import Snapshot
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.frontends.lsp.grounds import Contradictions, recall_contradictions
+from tlaverify.frontends.lsp.renamed import Renamed, renamed
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.language.semantics.files import Files
+from tlaverify.obligations.step_outline import StepOutline
+from tlaverify.solvers.schedule.module_cache import LastVerdict, ModuleCache
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.result import Result, result_for
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
+
+_OFTEN: Final = (
+    "Integers",
+    "TLAPS",
+    "FiniteSets",
+    "Sequences",
+    "FunctionTheorems",
+    "FiniteSetTheorems",
+    "NaturalsInduction",
+    "SequenceTheorems",
+    "WellFoundedInduction",
+)
+"""Modules of the package library that most proofs use."""
+
+
+@dataclass(frozen=True, slots=True)
+class ReadText:
+    """A text that was read.
+
+    cited    the state of the other modules' theorems on which its own theorems depend.
+    renamed  obligations that had another id before.
+    """
+
+    text: str
+    version: int
+    snapshot: Snapshot
+    cited: tuple[SelectedModule, ...]
+    renamed: Renamed
+
+
+class ModuleReader:
+    """Reads modules; for use in a single thread.
+
+    cache  the folder of the cache; None for no cache.
+    """
+
+    def __init__(self, options: Options, cache: Path | None) -> None:
+        self._options: Final = options
+        self._cache: Final = cache
+        self._workspace: Final = Workspace()
+        self._ahead = list(_OFTEN)
+        self._last: Final[dict[Path, ReadText]] = {}
+        self._stale = False
+
+    def prepare(self) -> bool:
+        """Read one library module in advance; False if there is none left."""
+        if self._ahead:
+            self._workspace.read_library(self._ahead.pop(0))
+        return bool(self._ahead)
+
+    def glance(
+        self, path: Path, texts: Mapping[Path, tuple[str, int]]
+    ) -> tuple[tuple[StepOutline, ...], Mapping[str, LastVerdict]]:
+        """The theorems of a module from its text alone, with the last verdicts of its obligations.
+
+        Empty if the cache has more information, which takes longer to read.
+        """
+        known: Mapping[str, LastVerdict] = {}
+        with self._memory() as memory:
+            if memory is not None:
+                files = Files({os.path.realpath(p): text for p, (text, _) in texts.items()})
+                known = memory.whole(path, files)
+                if not known and memory.knows(path):
+                    return (), {}
+        return self.outline(path, texts[path][0]), known
+
+    @contextmanager
+    def _memory(self) -> Iterator[ModuleCache | None]:
+        """The results of earlier runs; None without a cache."""
+        if self._cache is None:
+            yield None
+            return
+        with closing(SqliteCache(self._cache)) as kept:
+            yield ModuleCache(kept, self._options)
+
+    def outline(self, path: Path, text: str) -> tuple[StepOutline, ...]:
+        """The theorems of a module from its text alone."""
+        return self._workspace.outline(path, text)
+
+    def read(self, texts: Mapping[Path, tuple[str, int]], roots: tuple[Path, ...]) -> dict[Path, ReadText]:
+        """Read all open modules; ``texts`` has their texts with the editor's version numbers.
+
+        This also generates their obligations, so that later requests need not wait for them.
+        """
+        for path, (text, _) in texts.items():
+            self._workspace.edit(path, text)
+        for path, (text, version) in texts.items():
+            snapshot = self._workspace.snapshot(path, roots)
+            for theorem in snapshot.theorems.values():
+                _ = theorem.digests
+            last = self._last.get(path)
+            if last is None:
+                self._last[path] = ReadText(text, version, snapshot, self._cited(snapshot, roots), {})
+                continue
+            same = last.snapshot is snapshot
+            cited = last.cited if same and not self._stale else self._cited(snapshot, roots)
+            others = last.renamed if same else renamed(last.snapshot, last.renamed, snapshot)
+            self._last[path] = ReadText(text, version, snapshot, cited, others)
+        self._stale = False
+        return dict(self._last)
+
+    def look_again(self) -> None:
+        """From now on, look up the theorems of other modules again, because their results may have
+        changed."""
+        self._stale = True
+
+    def forget(self, path: Path) -> None:
+        """From now on, use the saved file of the module."""
+        self._last.pop(path, None)
+        self._workspace.forget(path)
+
+    def recorded(self, path: Path, snapshot: Snapshot) -> dict[str, Result]:
+        """The results of earlier runs for the present obligations, by digest."""
+        every = [
+            (obligation, digest)
+            for theorem in snapshot.theorems.values()
+            for obligation, digest in zip(theorem.obligations, theorem.digests, strict=True)
+        ]
+        with self._memory() as memory:
+            verdicts = {} if memory is None else memory.verdicts(path, (o for o, _ in every))
+        return {digest: result_for(o, verdicts[o.id]) for o, digest in every if o.id in verdicts}
+
+    def contradictions(self, snapshot: Snapshot, roots: tuple[Path, ...]) -> Contradictions:
+        """The contradictions that earlier runs have found in the presuppositions of the module's theorems."""
+        with self._memory() as memory:
+            return {} if memory is None else recall_contradictions(whole_module(snapshot, roots), memory)
+
+    def save(self, path: Path, proved: Sequence[tuple[Obligation, Result]]) -> None:
+        """Save proofs of the module's obligations, so that ``recorded`` finds them."""
+        with self._memory() as memory:
+            if memory is not None and proved:
+                memory.keep_verdicts(path, [o for o, _ in proved], {r.id: r for _, r in proved})
+
+    def _cited(self, snapshot: Snapshot, roots: tuple[Path, ...]) -> tuple[SelectedModule, ...]:
+        """The state of the other modules' theorems on which this module depends, from earlier runs."""
+        if snapshot.program is None:
+            return ()
+        project = Project((whole_module(snapshot, roots),), workspace=lambda: self._workspace)
+        with self._memory() as memory:
+            if memory is None:
+                return tuple(
+                    in_dependency_order(add_cited(project, verdicts=lambda path, obligations: {}).cited)
+                )
+            cited = in_dependency_order(add_cited(project, verdicts=memory.verdicts).cited)
+            return tuple(replace(m, contradictions=known_contradictions(m, memory)) for m in cited)
+
+
+def keep_whole(cache: ModuleCache, snapshot: Snapshot, results: Mapping[str, Result]) -> None:
+    """Save the state of a module, so that ``glance`` finds it when the module is opened again.
+
+    results  the results by digest.
+    """
+    if snapshot.program is None:
+        return
+    every = [
+        (o, results.get(digest))
+        for t in snapshot.theorems.values()
+        for o, digest in zip(t.obligations, t.digests, strict=True)
+    ]
+    known = {o.id: result for o, result in every if result is not None}
+    cache.keep_whole(snapshot.path, snapshot.program.states, (o for o, _ in every), known)
+
+
+def whole_module(snapshot: Snapshot, roots: Sequence[Path]) -> SelectedModule:
+    """The module with all its obligations selected."""
+    theorems = tuple(SelectedTheorem(t.outline, t.obligations, ()) for t in snapshot.theorems.values())
+    program = snapshot.program
+    info = None if program is None else program.main
+    name = snapshot.path.stem if info is None else info.name
+    return SelectedModule(
+        snapshot.path,
+        name,
+        theorems,
+        info,
+        program,
+        roots=tuple(roots),
+        outlines=snapshot.outline,
+        snapshot=snapshot,
+    )

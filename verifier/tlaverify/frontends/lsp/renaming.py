@@ -1,0 +1,179 @@
+"""Rename steps, and symbols and facts of a module, at all their occurrences."""
+
+from __future__ import annotations
+
+import asyncio
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from lsprotocol import types
+from pygls.exceptions import JsonRpcInvalidParams
+
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.frontends.lsp.apply import edit_of, edits_of
+from tlaverify.frontends.lsp.fixes import edited, edits_of_names
+from tlaverify.frontends.lsp.names import Word, occurrences, step_list, word_at, words
+from tlaverify.frontends.lsp.state import ModuleState
+from tlaverify.frontends.lsp.text import TextLines, text_of
+from tlaverify.language.semantics.scope import Declared, Defined, FactEntry
+
+if TYPE_CHECKING:
+    from tlaverify.frontends.lsp.lsp import Server
+
+_NAME: Final = re.compile(r"[A-Za-z0-9_]*[A-Za-z][A-Za-z0-9_]*")
+
+
+def register_renaming(server: Server) -> None:
+    @server.feature(types.TEXT_DOCUMENT_PREPARE_RENAME)
+    async def prepared(
+        ls: Server, params: types.PrepareRenameParams
+    ) -> types.PrepareRenamePlaceholder | None:
+        state = await ls.newest(params.text_document.uri)
+        if state is None or state.snapshot is None:
+            return None
+        word = _named(state, params.position)
+        return types.PrepareRenamePlaceholder(word.range(text_of(state.text)), word.text)
+
+    @server.feature(types.TEXT_DOCUMENT_RENAME, types.RenameOptions(prepare_provider=True))
+    async def renamed(ls: Server, params: types.RenameParams) -> types.WorkspaceEdit | None:
+        uri = params.text_document.uri
+        state = await ls.newest(uri)
+        if state is None or state.snapshot is None:
+            return None
+        word = _named(state, params.position)
+        if word.is_step:
+            new = _name_for_step(state, word, params.new_name)
+            uses = occurrences(text_of(state.text), word, state.snapshot.outline)
+            edits = edits_of_names(text_of(state.text), dict.fromkeys(uses, new))
+            return edit_of(ls, uri, state.version, edits)
+        texts = {**_beside(state.path), **ls.checker.texts}
+        rename = partial(_changed, state, word.text, params.new_name, texts=texts, roots=ls.checker.roots)
+        found = await asyncio.get_running_loop().run_in_executor(None, rename)
+        versions = {path: ls.workspace.get_text_document(own).version for path, own in ls.uris.items()}
+        return edits_of(
+            ls,
+            {ls.uris.get(path, path.as_uri()): (versions.get(path), edits) for path, edits in found.items()},
+        )
+
+
+def _refused(why: str) -> JsonRpcInvalidParams:
+    return JsonRpcInvalidParams(why)
+
+
+def _named(state: ModuleState, position: types.Position) -> Word:
+    """The name at a position, if it can be renamed.  Raises an error for the editor if it cannot."""
+    word = word_at(text_of(state.text), position)
+    program = None if state.snapshot is None else state.snapshot.program
+    if word is not None and program is not None:
+        if word.is_step:
+            return word
+        entry = program.main.scope.lookup(word.text)
+        place = entry.place if isinstance(entry, Declared | FactEntry) else None
+        if isinstance(entry, Defined):
+            place = entry.definition.place
+        if place is not None and place.path == str(state.path):
+            return word
+    raise _refused("only steps, and what this module defines, declares or states, can be given another name")
+
+
+def _name_for_step(state: ModuleState, word: Word, given: str) -> str:
+    assert state.snapshot is not None
+    proof = step_list(state.snapshot.outline, word)
+    level = word.text[: word.text.index(">") + 1]
+    name = given if given.startswith("<") else level + given
+    if proof is None or not re.fullmatch(rf"{re.escape(level)}\w+", name):
+        raise _refused(f"{given} is not a name for a step of this proof")
+    if any(name in (step.name, step.alias) for step in proof.children):
+        raise _refused(f"there is already a step {name} in this proof")
+    return name
+
+
+def _beside(path: Path) -> dict[Path, str]:
+    """The module files in the same folder."""
+    files = (file for file in path.parent.glob("*.tla") if file != path)
+    return {file: file.read_text(encoding="utf-8", errors="surrogateescape") for file in files}
+
+
+def _changed(
+    state: ModuleState, old: str, new: str, texts: Mapping[Path, str], roots: Sequence[Path]
+) -> dict[Path, list[types.TextEdit]]:
+    """The edits that rename something in this module and in all modules that use it.
+
+    The new texts are checked.  Raises an error for the editor if one of them has new errors.
+    """
+    assert state.snapshot is not None and state.snapshot.program is not None
+    main = state.snapshot.program.main
+    if not _NAME.fullmatch(new) or main.scope.lookup(new) is not None:
+        raise _refused(f"{new} is not a name, or means something here already")
+    before, after = Workspace(), Workspace()
+    found: dict[Path, list[types.TextEdit]] = {}
+    concerned = [path for path, said in texts.items() if any(w.text == old for w in words(text_of(said)))]
+    same = _extending(texts, main.name)
+    for path, said in texts.items():
+        text = text_of(said)
+        uses = [*_uses(text, old, main.name, path.stem in same)]
+        if uses and any(w.text == new for w in words(text)):
+            raise _refused(f"{path.name} has a name {new} already")
+        if uses:
+            found[path] = edits_of_names(text, dict.fromkeys(uses, new))
+        before.edit(path, said)
+        after.edit(path, edited(text, found.get(path, ())))
+    for path in concerned:
+        problems = after.snapshot(path, roots).diagnostics
+        if len(problems) > len(before.snapshot(path, roots).diagnostics):
+            raise _refused(f"{path.name} could not be read then: {problems[0].message}")
+    return found
+
+
+def _extending(texts: Mapping[Path, str], module: str) -> set[str]:
+    """The module and all modules that import it, directly or not, by EXTENDS or an unnamed INSTANCE."""
+    found = {module}
+    for _ in texts:
+        more = {
+            path.stem
+            for path, said in texts.items()
+            if path.stem not in found
+            and any(set(re.findall(r"\w+", " ".join(m))) & found for m in _EXTENDS.findall(said))
+        }
+        if not more:
+            break
+        found |= more
+    return found
+
+
+_EXTENDS: Final = re.compile(
+    r"\bEXTENDS\s+((?:\w+\s*,\s*)*\w+)|^\s*(?:LOCAL\s+)?INSTANCE\s+(\w+)", re.MULTILINE
+)
+
+
+def _uses(text: TextLines, name: str, module: str, bare: bool) -> Iterator[Word]:
+    """The occurrences of the name that refer to the module's symbol.
+
+    bare  whether the name without a prefix refers to it.
+    """
+    whole = "\n".join(text.lines)
+    instances = set(re.findall(rf"(\w+)(?:\([^()]*\))?\s*==\s*INSTANCE\s+{module}\b", whole))
+    for word in words(text):
+        if word.text != name:
+            continue
+        line = text.lines[word.line - 1]
+        before, after = line[: word.column - 1], line[word.column - 1 + len(name) :].lstrip()
+        if after.startswith("<-"):  # the left-hand side belongs to the instantiated module
+            above = "\n".join((*text.lines[: word.line - 1], before))
+            if re.findall(r"\bINSTANCE\s+(\w+)", above)[-1:] == [module]:
+                yield word
+        elif before.endswith("!"):
+            qualifier = re.search(r"(\w+)(?:\([^()]*\))?!\Z", before)
+            if qualifier is not None and qualifier[1] in instances:
+                yield word
+        elif bare and not _is_field(text, word, before, after):
+            yield word
+
+
+def _is_field(text: TextLines, word: Word, before: str, after: str) -> bool:
+    """Whether the word is a field name, as ``a`` in ``[a : S, b : T]``."""
+    above = before.rstrip() or "\n".join(text.lines[: word.line - 1]).rstrip()
+    return above.endswith(("[", ",")) and bool(re.match(r":(?![:=>])", after))

@@ -1,0 +1,115 @@
+"""The gate's three outcomes in the editor, and the quick fix that repairs a module."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
+from pathlib import Path
+from typing import Final
+
+from tlaverify.check.ledger.files import LedgerProblem, definition_digests, ledger_file, read_ledger
+from tlaverify.check.ledger.record import definition_records, relative_path
+from tlaverify.check.session.prove import Cancellation, Prover
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.frontends.lsp.invariants import Surroundings, shown_behaviour
+from tlaverify.frontends.lsp.proposals import NothingFound, Proposal
+from tlaverify.frontends.lsp.state import EditorStatus, ModuleState
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.language.semantics.meaning import statement_digest
+
+_STATES: Final = 20_000
+"""The states of a model that are explored after a check; the quick fix explores more."""
+
+
+def can_repair(state: ModuleState, line: int) -> bool:
+    """Whether a written proof fails at the line, or a name there is unknown."""
+    step = state.at(line)
+    if step is not None and any(o.status is EditorStatus.FAILED for s in step.walk() for o in s.obligations):
+        return True
+    unknown = (a.place for d in state.problems if d.code == "unknown-identifier" for a in d.annotations[:1])
+    return any(place.path == str(state.path) and place.line == line for place in unknown)
+
+
+def repaired(state: ModuleState, around: Surroundings, ledgers: Path) -> Proposal:
+    """A proposal with the text that ``verify repair`` gives the module."""
+
+    def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
+        from tlaverify import api
+
+        module, job = around.job(state, prover, token, on_progress)
+        result = api.repair(module, ledgers=ledgers, job=job)
+        for outcome in result.violations:
+            violation = outcome.finding.violation
+            why = f"nothing was repaired, because the check `{outcome.check.name}` is false"
+            raise (
+                NothingFound(why) if violation is None else shown_behaviour(why, violation.trace, state.path)
+            )
+        if result.after == result.before:
+            why = "all proofs hold" if result.proved else "no repair was found"
+            raise NothingFound("; ".join((why, *result.notes)))
+        return result.after
+
+    return Proposal("Proofs repaired", work)
+
+
+def outcomes_of(
+    state: ModuleState, texts: Mapping[Path, str], ledgers: Path, token: Cancellation
+) -> Iterator[Diagnostic]:
+    """For the theorems that the ledger lists as proved: what the gate would say of them now."""
+    program = None if state.snapshot is None else state.snapshot.program
+    try:
+        ledger = read_ledger(ledger_file(ledgers, state.path.stem, relative_path(state.path, ledgers)))
+    except (LedgerProblem, ValueError):
+        return
+    if state.snapshot is None or program is None or (ledgers / ledger.path).resolve() != state.path.resolve():
+        return
+    from tlaverify.check.ledger.outcomes import NEEDS_REPAIR, RESTATED
+    from tlaverify.check.ledger.violations import find_violations, models_of, violation_diagnostic
+
+    module = program.main
+    listed = {t.theorem: t for t in ledger.theorems if t.verdict == "proved"}
+    own = [t for t in state.theorems if t.outline.id in listed]
+    broken = [t for t in own if any(o.status is EditorStatus.FAILED for s in t.walk() for o in s.obligations)]
+    units = {f"{module.name}!{unit.id}": unit for unit in module.theorems}
+    if not broken:
+        for theorem in own if all(t.status is EditorStatus.PROVED for t in own) else ():
+            old, unit = listed[theorem.outline.id], units.get(theorem.outline.id)
+            new = "" if unit is None else statement_digest(unit.statement, module.definitions.get)
+            if old.role != "auxiliary" and new != old.statement:
+                message = f"{RESTATED}: verify ledger update accepts that"
+                yield Diagnostic("ledger-statement", message, (Annotation(theorem.outline.head),), "note")
+        return
+    workspace = Workspace()
+    for path, text in texts.items():
+        workspace.edit(path, text)
+
+    def stop_if_cancelled(_: str) -> None:
+        if token.cancelled:
+            raise KeyboardInterrupt
+
+    doubtful = [
+        units[t.outline.id] for t in own if t.status is not EditorStatus.PROVED and t.outline.id in units
+    ]
+    models = models_of(program, workspace, state.snapshot.roots)[0]
+    before = definition_digests(ledgers)
+    records = definition_records(module, program).items()
+    changed = {n.partition("!")[2]: unit.place for n, (d, unit) in records if before.get(n) != d.statement}
+    false = find_violations(
+        models.values(),
+        module=module,
+        doubtful=doubtful,
+        states=_STATES,
+        thorough=True,
+        status=stop_if_cancelled,
+    )
+    for outcome in false:
+        found = violation_diagnostic(outcome, changed)
+        where = tuple(
+            f"{a.label or 'see'}: {Path(a.place.path).name}, line {a.place.line}" for a in found.annotations
+        )
+        annotations = (*found.annotations, Annotation(broken[0].outline.head))
+        yield replace(found, annotations=annotations, notes=(*where, *found.notes))
+    for theorem in () if false else broken:
+        yield Diagnostic(
+            "ledger-unproved", f"{NEEDS_REPAIR}: verify repair", (Annotation(theorem.outline.head),)
+        )

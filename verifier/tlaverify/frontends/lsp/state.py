@@ -1,0 +1,308 @@
+"""The state of a module's proofs, with a status for each theorem and step."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from enum import StrEnum
+from pathlib import Path
+
+from tlaverify.check.audit.dependencies import DependencyGraph, OpenFact
+from tlaverify.check.session.project import SelectedModule, SelectedTheorem
+from tlaverify.check.session.snapshot import Snapshot, TheoremSnapshot
+from tlaverify.explain.citations.missing import MissingCitations
+from tlaverify.frontends.lsp.renamed import Renamed
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.sequent import Cited, Obligation
+from tlaverify.kernel.verdict import Omitted, Proved
+from tlaverify.obligations.step_outline import StepOutline
+from tlaverify.solvers.schedule.result import Result, result_for
+from tlaverify.solvers.schedule.run import immediate_verdict
+
+
+class EditorStatus(StrEnum):
+    """The status that editors show.  The status of a step is the highest one below it in this order."""
+
+    PROVED = "proved"
+    OMITTED = "omitted"
+    MISSING = "missing"
+    PENDING = "pending"
+    FAILED = "failed"
+    PROGRESS = "progress"
+
+
+_ORDER = tuple(EditorStatus)
+
+
+@dataclass(frozen=True, slots=True)
+class ObligationState:
+    """An obligation with its current result, if there is one.
+
+    digest   the digest of its content (``kernel.statement.obligation_digest``).
+    missing  citations with which it is proved, if they were found.
+    lemmas   if the obligation does not preserve an invariant: definitions that make it inductive, if they
+             were found.
+    judged   the result that counts for dependent theorems; it also exists if no solver is needed.
+    """
+
+    obligation: Obligation
+    status: EditorStatus
+    digest: str
+    result: Result | None = None
+    missing: MissingCitations | None = None
+    lemmas: tuple[str, ...] = ()
+    judged: Result | None = field(default=None, repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class StepState:
+    """A theorem or step.
+
+    status       the status, including all steps below it.
+    obligations  its own obligations.
+    open         for a theorem whose own steps are proved, the unproved facts on which it depends.
+    """
+
+    outline: StepOutline
+    status: EditorStatus
+    obligations: tuple[ObligationState, ...]
+    children: tuple[StepState, ...] = ()
+    open: tuple[OpenFact, ...] = ()
+
+    def walk(self) -> Iterator[StepState]:
+        """This step and all steps below it, in the order of the text."""
+        yield self
+        for child in self.children:
+            yield from child.walk()
+
+
+@dataclass(frozen=True)
+class ModuleState:
+    """The state of a module's proofs.
+
+    text      the text that was read.
+    version   the editor's version number of the text.
+    snapshot  the module as read; None if only the places of its steps are known.
+    problems  the errors in the text itself.
+    theorems  the theorems with obligations.
+    """
+
+    path: Path
+    text: str
+    version: int
+    snapshot: Snapshot | None = None
+    problems: tuple[Diagnostic, ...] = ()
+    theorems: tuple[StepState, ...] = field(default_factory=tuple)
+
+    def steps(self) -> Iterator[StepState]:
+        """All theorems and steps, in the order of the text."""
+        for theorem in self.theorems:
+            yield from theorem.walk()
+
+    @property
+    def status(self) -> EditorStatus:
+        return max((t.status for t in self.theorems), key=_ORDER.index, default=EditorStatus.PROVED)
+
+    def selected(self, first: int, last: int) -> frozenset[str]:
+        """The ids of the innermost steps at these lines; empty if there are none."""
+        found: dict[int, str] = {}
+        for step in self.steps():
+            lines = range(max(first, step.outline.place.line), min(last, step.outline.last_line) + 1)
+            found.update(dict.fromkeys(lines, step.outline.id))
+        return frozenset(found.values())
+
+    def at(self, line: int) -> StepState | None:
+        """The innermost theorem or step whose text or proof contains the line (from 1)."""
+        found = None
+        for step in self.steps():
+            if step.outline.place.line <= line <= step.outline.last_line:
+                found = step
+        return found
+
+
+@dataclass(frozen=True, slots=True)
+class Known:
+    """The results of obligations, by digest.
+
+    running  the obligations that are being proved.
+    missing  citations that suffice.
+    lemmas   as for ``ObligationState``.
+    absurd   for each theorem, by its obligations' digests, its contradictory presuppositions.
+    """
+
+    results: Mapping[str, Result]
+    running: Collection[str]
+    missing: Mapping[str, MissingCitations]
+    lemmas: Mapping[str, tuple[str, ...]]
+    absurd: Mapping[tuple[str, ...], tuple[Cited, ...]] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True)
+class _Proof:
+    """The states of a theorem's obligations, in order, and of its steps, by id."""
+
+    states: tuple[ObligationState, ...]
+    steps: Mapping[str, StepState]
+    selected: SelectedTheorem
+
+
+class States:
+    """Computes the states of a module's proofs while results arrive.
+
+    A step whose state has not changed is represented by the same object.
+    """
+
+    def __init__(self) -> None:
+        self._proofs: dict[str, _Proof] = {}
+
+    def state(
+        self,
+        snapshot: Snapshot,
+        text: str,
+        version: int,
+        known: Known,
+        cited: Sequence[SelectedModule] = (),
+        renamed: Renamed | None = None,
+    ) -> ModuleState:
+        """The present state.
+
+        cited    the state of cited theorems of other modules; a module comes after those that it cites.
+        renamed  obligations whose results are stored under their first digests.
+        """
+        dependency_graph = DependencyGraph()
+        for module in cited:
+            for theorem in module.known:
+                absurd = module.contradictions.get(theorem.outline.id, ())
+                dependency_graph.add(theorem, absurd)
+        proofs, theorems = {}, []
+        for name, proof in snapshot.theorems.items():
+            if proof.obligations:
+                made = proofs[name] = _proof(proof, known, renamed or {}, self._proofs.get(name))
+                absurd = known.absurd.get(proof.digests, ())
+                open_ = dependency_graph.add(made.selected, absurd).open
+                theorems.append(_conditional(made.steps[name], open_))
+        self._proofs = proofs
+        return ModuleState(
+            snapshot.path, text, version, snapshot, problems=snapshot.diagnostics, theorems=tuple(theorems)
+        )
+
+
+def _proof(proof: TheoremSnapshot, known: Known, renamed: Renamed, before: _Proof | None) -> _Proof:
+    """The state of a theorem's proof; unchanged parts are objects from ``before``."""
+    old = {} if before is None else {state.digest: state for state in before.states}
+    own: dict[str, list[ObligationState]] = {}
+    states = []
+    for obligation, digest in zip(proof.obligations, proof.digests, strict=True):
+        step = obligation.step
+        if digest in renamed and digest not in known.results and digest not in known.running:
+            digest, obligation = renamed[digest]
+        states.append(
+            _state(
+                proof.outline,
+                step=step,
+                obligation=obligation,
+                digest=digest,
+                known=known,
+                before=old.get(digest),
+            )
+        )
+        own.setdefault(step, []).append(states[-1])
+    if before is not None and before.selected.outline is proof.outline and _same(before.states, states):
+        return before
+    steps: dict[str, StepState] = {}
+    _add_step(steps, proof.outline, own, {} if before is None else before.steps)
+    results = tuple(s.judged for s in states if s.judged is not None)
+    left_out = tuple(s.obligation.step for s in states if s.judged is None)
+    return _Proof(tuple(states), steps, SelectedTheorem(proof.outline, (), left_out, results))
+
+
+def _add_step(
+    steps: dict[str, StepState],
+    outline: StepOutline,
+    own: Mapping[str, list[ObligationState]],
+    before: Mapping[str, StepState],
+) -> StepState | None:
+    """Add the state of a step and of all steps below it, unless there are no obligations."""
+    found = (_add_step(steps, child, own, before) for child in outline.children)
+    children = tuple(child for child in found if child is not None)
+    obligations = tuple(own.get(outline.id, ()))
+    if not children and not obligations:
+        return None
+    old = before.get(outline.id)
+    if (
+        old is None
+        or old.outline is not outline
+        or not _same((*old.obligations, *old.children), (*obligations, *children))
+    ):
+        every = [*(o.status for o in obligations), *(c.status for c in children)]
+        old = StepState(outline, max(every, key=_ORDER.index), obligations, children)
+    steps[outline.id] = old
+    return old
+
+
+def _same(old: Sequence[object], new: Sequence[object]) -> bool:
+    """Whether both sequences consist of the same objects."""
+    return len(old) == len(new) and all(a is b for a, b in zip(old, new, strict=True))
+
+
+def _state(
+    theorem: StepOutline,
+    step: str,
+    obligation: Obligation,
+    digest: str,
+    known: Known,
+    before: ObligationState | None,
+) -> ObligationState:
+    """The state of an obligation; the object ``before`` if nothing has changed."""
+    found, running = known.results.get(digest), digest in known.running
+    hints = known.missing.get(digest), known.lemmas.get(digest, ())
+    if (
+        before is not None
+        and _same((before.obligation, before.result), (obligation, found))
+        and ((before.status is EditorStatus.PROGRESS) == running and (before.missing, before.lemmas) == hints)
+    ):
+        return before
+    status = EditorStatus.PROGRESS if running else _status(theorem, step, obligation, found)
+    return ObligationState(
+        obligation, status, digest, found, *hints, judged=_judged(obligation, digest, found)
+    )
+
+
+def _judged(obligation: Obligation, digest: str, found: Result | None) -> Result | None:
+    """The result with the obligation's present dependencies, or the result of an obligation that needs no
+    solver."""
+    if found is None:
+        verdict = immediate_verdict(obligation)
+        return None if verdict is None else result_for(obligation, verdict)
+    if isinstance(found.verdict, Proved) and (found.id, found.verdict.digest) != (obligation.id, digest):
+        return result_for(obligation, found.verdict)  # this reports an error
+    return replace(found, place=obligation.place, rests_on=obligation.rests_on)
+
+
+def _conditional(step: StepState, open_: Sequence[OpenFact]) -> StepState:
+    """The status of a theorem that is proved only under the condition that others are.
+
+    Unchecked theorems of the same module are left out, because they have their own mark.
+    """
+    path = step.outline.place.path
+    known = tuple(fact for fact in open_ if fact.state != "not checked" or fact.place.path != path)
+    if step.status is not EditorStatus.PROVED or not known:
+        return step
+    states = {fact.state for fact in known}
+    if states == {"not checked"}:
+        return replace(step, status=EditorStatus.PENDING, open=known)
+    omitted = states <= {"omitted", "not checked"}
+    return replace(step, status=EditorStatus.OMITTED if omitted else EditorStatus.FAILED, open=known)
+
+
+def _status(theorem: StepOutline, name: str, obligation: Obligation, result: Result | None) -> EditorStatus:
+    if obligation.refused:
+        return EditorStatus.FAILED
+    if obligation.omitted:
+        step = next((s for s in theorem.walk() if s.id == name), theorem)
+        return EditorStatus.MISSING if step.head == step.place else EditorStatus.OMITTED
+    if result is None:
+        return EditorStatus.PENDING
+    if result.proved:
+        return EditorStatus.PROVED
+    return EditorStatus.OMITTED if isinstance(result.verdict, Omitted) else EditorStatus.FAILED

@@ -1,0 +1,201 @@
+"""Answer one call of a tool.  This runs in the call's own process, and does not import the SDK."""
+
+from __future__ import annotations
+
+import _thread
+import json
+import os
+import pickle
+import signal
+import sys
+import time
+from collections.abc import Callable
+from dataclasses import replace
+from pathlib import Path
+from typing import Any, Final
+
+from tlaverify import api
+from tlaverify.api.job import Module
+from tlaverify.check.session.exits import Exit
+from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.internal import internal_error
+from tlaverify.check.session.usage import UsageProblem
+from tlaverify.frontends.mcp.confine import confine, is_below
+from tlaverify.frontends.mcp.request import ServedFolder, ToolCall
+from tlaverify.kernel.deep import more_recursion
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.garbage import rarely_collected
+from tlaverify.report.document import Document, unanswered
+
+_NOTICE_SECONDS: Final = 1.0
+"""The time that the work gets to notice its cancelled token, before it is interrupted as by Ctrl-C."""
+
+
+def serve() -> None:
+    """Read a pickled ``ToolCall``, and write lines of JSON: a string for each progress report, then the
+    document.
+
+    Another byte on standard input asks for a partial result.  The end of the input ends all work at once.
+    """
+    call: ToolCall = pickle.load(sys.stdin.buffer)
+    token, replies = api.Cancellation(), os.fdopen(os.dup(1), "w", encoding="utf-8", buffering=1)
+    os.dup2(2, 1)
+    signal.signal(signal.SIGINT, signal.default_int_handler)
+    more_recursion()
+    os.chdir(call.folders[0].path)
+    confine([folder.path for folder in call.folders])
+
+    def send(message: object) -> None:
+        replies.write(json.dumps(message) + "\n")
+
+    # ``threading`` does not count this thread, which holds no lock.  So the workers are still forked.
+    _thread.start_new_thread(_watch, (token,))
+    send("started")  # the server sends nothing more before this, so the buffer of the input is empty
+    with rarely_collected():
+        document = _guarded(call, api.Job(on_progress=send, token=token))
+    signal.signal(signal.SIGINT, signal.SIG_IGN)
+    send(document.as_object())
+
+
+def _watch(token: api.Cancellation) -> None:
+    if os.read(0, 1):
+        token.cancel()
+        time.sleep(_NOTICE_SECONDS)
+        _thread.interrupt_main()
+        os.read(0, 1)
+    if sys.platform != "win32":
+        os.killpg(os.getpid(), signal.SIGKILL)  # this process leads the group of its workers
+    os._exit(1)
+
+
+def _guarded(call: ToolCall, job: api.Job) -> Document:
+    try:
+        return _answer(call, job)
+    except DiagnosticError as problem:
+        found = problem.diagnostics
+        code = Exit.USAGE if isinstance(problem, UsageProblem) else Exit.UNREADABLE
+    except PermissionError as error:
+        said = f"cannot read {error.filename}: {error.strerror}"
+        found, code = (Diagnostic("unreadable-file", said),), Exit.UNREADABLE
+    except KeyboardInterrupt:
+        found, code = (), Exit.INTERRUPTED
+    except Exception as error:
+        found, code = (internal_error(error, f"in the tool {call.schema}"),), Exit.INTERNAL
+    return unanswered(call.schema, code, found, call.asked)
+
+
+def _answer(call: ToolCall, job: api.Job) -> Document:
+    given = dict(call.arguments)
+    path, folder = _located(given.pop("path"), call)
+    if path.suffix != ".tla":
+        raise UsageProblem(f"{path} is not a module's file", "name a file that ends with .tla")
+    if "configuration" in given:
+        given["configuration"] = _located(given["configuration"], call)[0] if given["configuration"] else None
+    text = given.pop("text")
+    module = path if text is None else api.ModuleText(path, text)
+    tops = (top for top in folder.paths or (folder.path,) if top.is_dir() and is_below(path, [top.resolve()]))
+    roots = [Path(shown_path(str(root))) for root in (*folder.roots, *tops)]
+    options = api.Options(jobs=call.jobs, budget=folder.budget, seed=folder.seed)
+    return _TOOLS[call.schema](module, replace(job, options=options, roots=roots), folder, **given)
+
+
+def _located(text: str, call: ToolCall) -> tuple[Path, ServedFolder]:
+    """The path, and the innermost served folder that contains it.  Raises UsageProblem if there is none."""
+    around = [] if "\0" in text else [folder for folder in call.folders if is_below(text, [folder.path])]
+    if not around:
+        served = ", ".join(str(folder.path) for folder in call.folders)
+        raise UsageProblem(f"{text} is outside the folders of the MCP server", f"they are: {served}")
+    return Path(text), max(around, key=lambda folder: len(folder.path.parts))
+
+
+def _check(module: Module, job: api.Job, _: ServedFolder, selector: str) -> Document:
+    """Proved steps are only counted, because a large proof would fill the assistant's context."""
+    from tlaverify.api.documents.check import check_document
+
+    document = check_document(api.check(module, selector, advise=True, job=job))
+    for theorem in (t for m in document.body["modules"] for t in m["theorems"]):
+        for key in ("steps", "obligations"):
+            theorem[key] = [part for part in theorem[key] if part["verdict"] != "proved"]
+    return document
+
+
+def _show(module: Module, job: api.Job, _: ServedFolder, selector: str) -> Document:
+    from tlaverify.api.documents.show import show_document
+
+    return show_document(job.project(module, selector))
+
+
+def _explain(module: Module, job: api.Job, _: ServedFolder, selector: str) -> Document:
+    from tlaverify.api.documents.explain import explain_document
+
+    return explain_document(api.explain(module, selector, job=job))
+
+
+def _audit(module: Module, job: api.Job, _: ServedFolder, selector: str) -> Document:
+    from tlaverify.api.documents.audit import audit_document
+
+    return audit_document(api.check(module, selector, job=job))
+
+
+def _try(module: Module, job: api.Job, _: ServedFolder, step: str, proofs: list[str]) -> Document:
+    from tlaverify.api.documents.try_proofs import try_document
+
+    return try_document(api.try_proofs(module, step, proofs, job=job))
+
+
+def _prove(module: Module, job: api.Job, _: ServedFolder, selector: str, depth: int) -> Document:
+    from tlaverify.api.documents.prove import prove_document
+
+    return prove_document(api.prove(module, selector, depth=depth, job=job))
+
+
+def _infer(
+    module: Module, job: api.Job, folder: ServedFolder, properties: list[str], **rest: Any
+) -> Document:
+    from tlaverify.api.documents.infer import infer_document
+
+    return infer_document(api.infer(module, *properties, max_states=folder.max_states, job=job, **rest))
+
+
+def _inductive(module: Module, job: api.Job, _: ServedFolder, **given: Any) -> Document:
+    from tlaverify.api.documents.inductive import inductive_document
+    from tlaverify.api.documents.models import configured_checks
+
+    path = job.workspace(module)[0]
+    asked = [*given["invariants"], *given["lemmas"]] or configured_checks(path, given["configuration"])
+    return inductive_document(api.inductive(module, job=job, **given), asked)
+
+
+def _repair(module: Module, job: api.Job, folder: ServedFolder, **rest: Any) -> Document:
+    from tlaverify.api.documents.repair import repair_document
+    from tlaverify.check.session.find_modules import find_modules
+    from tlaverify.check.session.folders import Folders
+
+    others = [file.path for file in find_modules([], Folders(folder.paths or (folder.path,), ())).files]
+    return repair_document(
+        [
+            api.repair(
+                module,
+                max_states=folder.max_states,
+                ledgers=folder.ledgers,
+                others=others,
+                skip_models=folder.skip_models,
+                job=job,
+                **rest,
+            )
+        ]
+    )
+
+
+_TOOLS: Final[dict[str, Callable[..., Document]]] = {
+    "check": _check,
+    "show": _show,
+    "explain": _explain,
+    "audit": _audit,
+    "try-proofs": _try,
+    "prove": _prove,
+    "inductive": _inductive,
+    "infer": _infer,
+    "repair": _repair,
+}
+"""The function of each tool, by the name of its schema."""

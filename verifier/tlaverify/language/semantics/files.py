@@ -1,0 +1,70 @@
+"""Access to module files.  Changes of files are detected without a parser."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+from typing import Final
+
+from tlaverify.language.syntax.source import Source, read_source, source_of
+
+
+def file_state(digest: str, resolved: Path) -> str:
+    """The state of a path to the file ``resolved``; digest: sha256 of the file's bytes, hexadecimal."""
+    return f"{digest} {resolved}"
+
+
+def state_of(path: Path) -> str:
+    """The state of ``path`` on the disk: its content and the target of links; "" if it is not readable."""
+    return DISK.state(path)
+
+
+class Files:
+    """The files on the disk.  ``texts`` replace some of them, for instance with unsaved texts of an editor.
+
+    texts  by the path with links resolved (``os.path.realpath``); the file need not exist on the disk.
+    """
+
+    def __init__(self, texts: Mapping[str, str] | None = None) -> None:
+        self._texts: Final = dict(texts or {})
+
+    def is_file(self, path: Path) -> bool:
+        """Whether the file exists, readable or not."""
+        return self._text(path) is not None or path.is_file()
+
+    def state(self, path: Path) -> str:
+        """A string that changes with the file's content and the target of links; "" if it is not readable."""
+        text = self._text(path)
+        try:
+            if text is not None:
+                return file_state(_digest(text), path.resolve())
+            if not path.is_file():
+                return ""
+            return file_state(hashlib.sha256(path.read_bytes()).hexdigest(), path.resolve())
+        except (OSError, ValueError):
+            return ""
+
+    def read(self, path: Path) -> Source:
+        """The file's text.  Raises DiagnosticError, see ``syntax.source.read_source``."""
+        text = self._text(path)
+        return read_source(path) if text is None else source_of(path, text, _digest(text))
+
+    def modules(self, folder: Path) -> Iterator[str]:
+        """The names of the modules with files in a folder."""
+        if folder.is_dir():
+            yield from sorted(f.stem for f in folder.glob("*.tla") if f.is_file())
+        top = os.path.realpath(folder)
+        yield from sorted(Path(p).stem for p in self._texts if os.path.dirname(p) == top)  # noqa: PTH120
+
+    def _text(self, path: Path) -> str | None:
+        return self._texts.get(os.path.realpath(path)) if self._texts else None
+
+
+def _digest(text: str) -> str:
+    return hashlib.sha256(text.encode("utf-8", "surrogatepass")).hexdigest()
+
+
+DISK: Final = Files()
+"""The files on the disk, without replacements."""

@@ -1,0 +1,141 @@
+"""Write terms as TLA+ text on several lines if one line would be too long.
+
+Conjunctions and disjunctions become bulleted lists.  The body of a quantifier, IF or LET gets its own lines.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from typing import Final
+
+from tlaverify.kernel.sequent import Path
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term
+from tlaverify.language.semantics.one_line import PREFIX, SEVERAL, Names, OneLine, field_name, range_of
+
+_SHORT: Final = 30
+_INSIDE: Final = frozenset({Binder.FILTER, Binder.MAP, Binder.FUNCTION})
+
+
+class ManyLines(OneLine):
+    """Writes terms in lines of up to ``width`` columns (longer if a term cannot be broken)."""
+
+    def __init__(self, path: Callable[[Symbol], Path], taken: Callable[[str], bool], width: int) -> None:
+        super().__init__(path, taken)
+        self._width = width
+
+    def lines(self, term: Term, names: Names, indent: int) -> list[str]:
+        """The lines of the term if it starts in column ``indent``.  The first line is not indented."""
+        flat = self.flat(term, names)
+        if indent + len(flat) <= self._width or len(flat) <= _SHORT:
+            return [flat]
+        if isinstance(term, Apply) and term.op.kind is Kind.BUILTIN and self._named(term.op, names)[1:] == ():
+            return self._long(term, names, indent) or [flat]
+        if isinstance(term, Bind) and term.binder not in _INSIDE:
+            inner, shown = self.fresh([b.symbol for b in term.bounds], names)
+            return [self.quantifier(term, shown, names), *self._below(term.body, inner, indent + 3)]
+        if isinstance(term, Let):
+            inner, defs = self.definitions(term, names)
+            pad = " " * (indent + 4)
+            return [
+                f"LET {defs[0]}",
+                *(pad + d for d in defs[1:]),
+                " " * indent + "IN",
+                *self._below(term.body, inner, indent + 3),
+            ]
+        return [flat]
+
+    def _long(self, term: Apply, names: Names, indent: int) -> list[str] | None:
+        """A built-in operator on several lines; None if it cannot be broken."""
+        op, args = term.op.name, term.args
+        if op in ("/\\", "\\/") and args:
+            return self._bullets(op, args, names, indent)
+        if op in ("=>", "<=>") and len(args) == 2:
+            return self._arrow(op, args, names, indent)
+        if op == "IF":
+            return self._branches(args, names, indent)
+        if op in SEVERAL and len(args) == 2:
+            return self._chain(term, names, indent)
+        if op in ("=", "\\in", "<", "<=", "\\subseteq") and len(args) == 2:
+            left = self.flat(args[0], names, 5)
+            right = self._enclosed(args[1], names, indent + 3, 5)
+            return [f"{left} {op}", " " * (indent + 3) + right[0], *right[1:]]
+        if op in ("~", "[]", "<>", "ENABLED"):
+            head = "ENABLED " if op == "ENABLED" else op
+            inner = self._enclosed(args[0], names, indent + len(head), PREFIX[op][1])
+            return [head + inner[0], *inner[1:]]
+        if op in ("REC", "RECSET"):
+            sign = "|->" if op == "REC" else ":"
+            out = []
+            for i in range(0, len(args), 2):
+                head = f"{field_name(args[i])} {sign} "
+                first, *rest = self.lines(args[i + 1], names, indent + 1 + len(head))
+                out += [f"{' ' * (indent + 1) if i else '['}{head}{first}", *rest]
+                out[-1] += "," if i + 2 < len(args) else "]"
+            return out
+        return None
+
+    def _chain(self, term: Apply, names: Names, indent: int) -> list[str]:
+        """``a \\cup b \\cup c`` with one operand on each line."""
+        op, operands = term.op.name, [term.args[1]]
+        left = term.args[0]
+        while isinstance(left, Apply) and left.op == term.op:
+            operands.append(left.args[1])
+            left = left.args[0]
+        high = range_of(op)[1]
+        out = self._enclosed(left, names, indent, high)
+        for operand in reversed(operands):
+            first, *rest = self._enclosed(operand, names, indent + len(op) + 1, high)
+            out += [f"{' ' * indent}{op} {first}", *rest]
+        return out
+
+    def _enclosed(self, term: Term, names: Names, indent: int, least: int) -> list[str]:
+        """The lines of an operand, in parentheses if its precedence is not higher than ``least``."""
+        if self.one(term, names)[1] > least:
+            return self.lines(term, names, indent)
+        found = self.lines(term, names, indent + 1)
+        found[0] = f"({found[0]}"
+        found[-1] += ")"
+        return found
+
+    def _below(self, term: Term, names: Names, indent: int) -> list[str]:
+        first, *rest = self.lines(term, names, indent)
+        return [" " * indent + first, *rest]
+
+    def _bullets(self, op: str, items: Sequence[Term], names: Names, indent: int) -> list[str]:
+        out: list[str] = []
+        for item in items:
+            first, *rest = self.lines(item, names, indent + 3)
+            out += [f"{'' if not out else ' ' * indent}{op} {first}", *rest]
+        return out
+
+    def _arrow(self, op: str, args: Sequence[Term], names: Names, indent: int) -> list[str]:
+        left = self._operand(args[0], names, indent, op)
+        right = self._operand(args[1], names, indent + len(op) + 1, op)
+        return [*left, f"{' ' * indent}{op} {right[0]}", *right[1:]]
+
+    def _operand(self, term: Term, names: Names, indent: int, op: str) -> list[str]:
+        """One side of an arrow.  A list needs no parentheses, because the indentation ends it."""
+        high = range_of(op)[1]
+        _, low = self.one(term, names)
+        if low > high and not isinstance(term, Bind):
+            found = self.lines(term, names, indent + 2)
+            if len(found) == 1:
+                return found
+        first, *rest = self.lines(term, names, indent + 1)
+        whole = [f"({first}", *rest]
+        whole[-1] += ")"
+        return whole
+
+    def _branches(self, args: Sequence[Term], names: Names, indent: int) -> list[str]:
+        test = self.lines(args[0], names, indent + 3)
+        then = self.lines(args[1], names, indent + 7)
+        other = self.lines(args[2], names, indent + 7)
+        pad = " " * (indent + 2)
+        return [
+            f"IF {test[0]}",
+            *test[1:],
+            f"{pad}THEN {then[0]}",
+            *then[1:],
+            f"{pad}ELSE {other[0]}",
+            *other[1:],
+        ]

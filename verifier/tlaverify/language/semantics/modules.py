@@ -1,0 +1,443 @@
+"""Elaborate the units of a module, in order."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from dataclasses import fields, replace
+from typing import TYPE_CHECKING, Final
+
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.sequent import Definition, Sequent
+from tlaverify.kernel.term import Kind, Level, Symbol, Term, declared_symbol
+from tlaverify.language.semantics import statements
+from tlaverify.language.semantics.definitions import define_operator, run_units
+from tlaverify.language.semantics.expressions import Elaborator
+from tlaverify.language.semantics.instance import instantiate, same_meaning, sort_of
+from tlaverify.language.semantics.problems import already_reported, refuse
+from tlaverify.language.semantics.program import (
+    AssumedUnit,
+    DeclaredUnit,
+    DefinedUnit,
+    InstanceUnit,
+    ModuleInfo,
+    NestedUnit,
+    RefusedUnit,
+    TheoremUnit,
+    Unit,
+    UseHideUnit,
+)
+from tlaverify.language.semantics.scope import (
+    ANY_NAME,
+    Broken,
+    Defined,
+    Entry,
+    FactEntry,
+    Forward,
+    InstanceEntry,
+    ModuleEntry,
+    OperatorInfo,
+    Scope,
+    StepEntry,
+)
+from tlaverify.language.semantics.table import Table
+from tlaverify.language.syntax import ast
+
+if TYPE_CHECKING:
+    from tlaverify.language.syntax.source import Source
+
+_DEPENDS: Final = "it depends on what could not be read"
+
+Finder = Callable[[str, ast.Span, Scope], ModuleInfo]
+
+
+def elaborate_module(
+    node: ast.Module,
+    source: Source,
+    find: Finder,
+    origin: str,
+    library: bool,
+    outer: Scope | None = None,
+    around: set[str] | None = None,
+) -> ModuleInfo:
+    """Elaborate a module.
+
+    find    returns the modules that it extends or instantiates, or raises DiagnosticError.
+    origin  the ``scope`` of its symbols; it must be different for different modules.
+    outer   for a nested module, the scope at its place.
+    around  the names of the modules in the file so far; this function adds to it.
+
+    A theorem whose statement has errors is left out, and added to the module's ``refused``.  For other
+    errors, it raises DiagnosticError with all of them.
+    """
+    if outer is None:
+        scope = Scope(
+            module=node.name,
+            source=source,
+            origin=origin,
+            names=Table(),
+            definitions=Table(),
+            operators=Table(),
+            declared=(),
+            library=library,
+        )
+    else:
+        scope = replace(outer, module=node.name, source=source, origin=origin, library=library)
+    work = _Module(node, scope, find, outer, {node.name} if around is None else around)
+    return work.run()
+
+
+def _line(problem: Diagnostic) -> int:
+    return problem.annotations[0].place.line if problem.annotations else 0
+
+
+def _instances(node: ast.Module) -> Iterator[ast.InstanceDef]:
+    """The INSTANCEs in the LETs and proofs of a module, including its nested modules."""
+    stack: list[object] = [u.substitutions if isinstance(u, ast.InstanceDef) else u for u in node.units]
+    names: dict[type, list[str]] = {}
+    while stack:
+        item = stack.pop()
+        if isinstance(item, ast.InstanceDef):
+            yield item
+            stack.append(item.substitutions)
+        elif isinstance(item, tuple):
+            stack.extend(reversed(item))
+        elif isinstance(item, ast.Node) and not isinstance(item, ast.Span):
+            kind = type(item)
+            if kind not in names:
+                names[kind] = [f.name for f in reversed(fields(item)) if f.name not in ("span", "name_spans")]
+            stack.extend(getattr(item, n) for n in names[kind])
+
+
+def _nested_names(node: ast.Module) -> Iterator[str]:
+    """The names of all nested modules, at any depth."""
+    for unit in node.units:
+        if isinstance(unit, ast.Module):
+            yield unit.name
+            yield from _nested_names(unit)
+
+
+def _names_of(unit: ast.Unit) -> tuple[str, ...]:
+    """The names that a unit would have defined."""
+    match unit:
+        case ast.ConstantDecl(ops=ops) | ast.VariableDecl(names=ops):
+            return tuple(op.name for op in ops)
+        case ast.Module():
+            return (f"MODULE {unit.name}",)
+        case ast.InstanceDef(name=None):
+            return (ANY_NAME,)
+    name = getattr(unit, "name", None)
+    return (name,) if isinstance(name, str) else ()
+
+
+class _Module:
+    def __init__(
+        self, node: ast.Module, scope: Scope, find: Finder, outer: Scope | None, around: set[str]
+    ) -> None:
+        self.node = node
+        self.around = around
+        self.scope = scope
+        self.find = find
+        self.outer = outer
+        self.elab = Elaborator(scope)
+        self.problems: list[Diagnostic] = []
+        self.refused: list[Diagnostic] = list(node.problems)
+        self.local: set[str] = set()
+        self.extended: set[str] = set()
+        self.all_extends: dict[str, None] = {}
+        self.constants: dict[Symbol, None] = {}
+        self.variables: dict[Symbol, None] = {}
+        self.assumes: list[FactEntry] = []
+        self.at_line: dict[tuple[int, bool], int] = {}
+
+    def run(self) -> ModuleInfo:
+        """Elaborate all units and collect the errors."""
+        scope = self.scope
+        for name, span in self.node.extends:
+            scope = self._extend(name, span, scope)
+        scope = self._inner_instances(scope)
+        units: list[Unit] = []
+        try:
+            scope, found = run_units(self.node.units, scope, self._unit, self._forward)
+            units = [u for u in found if u is not None]
+        except DiagnosticError as error:
+            self.problems.extend(error.diagnostics)
+        if self.problems:
+            raise DiagnosticError(sorted(dict.fromkeys((*self.refused, *self.problems)), key=_line))
+        inherited = self.outer.names if self.outer is not None else None
+        exports = {
+            n: e
+            for n, e in scope.names.items()
+            if n not in self.local
+            and not isinstance(e, StepEntry)
+            and (inherited is None or inherited.get(n) is not e or n in self.extended)
+        }
+        return ModuleInfo(
+            self.node.name,
+            scope.source.path,
+            scope.source,
+            self.node,
+            units=tuple(units),
+            extends=tuple(n for n, _ in self.node.extends),
+            all_extends=tuple(self.all_extends),
+            scope=scope,
+            exports=exports,
+            constants=tuple(self.constants),
+            variables=tuple(self.variables),
+            assumes=tuple(self.assumes),
+            library=scope.library,
+            outer=self.outer.module if self.outer is not None else None,
+            enclosing=self.outer.declared if self.outer is not None else (),
+            refused=tuple(dict.fromkeys(self.refused)),
+        )
+
+    def _known(self, name: str, span: ast.Span, scope: Scope) -> ModuleInfo:
+        entry = scope.lookup(f"MODULE {name}")
+        if isinstance(entry, Broken):
+            raise already_reported()
+        return entry.module if isinstance(entry, ModuleEntry) else self.find(name, span, scope)
+
+    def _inner_instances(self, scope: Scope) -> Scope:
+        """Load the modules that LETs and proofs instantiate, because their elaboration reads no files."""
+        own = sum(isinstance(u, ast.InstanceDef) for u in self.node.units)
+        if self.outer is not None or scope.source.text.count("INSTANCE") <= own:
+            return scope
+        nested = set(_nested_names(self.node))
+        for instance in _instances(self.node):
+            key = f"MODULE {instance.module}"
+            if scope.lookup(key) is None and instance.module not in nested:
+                scope = scope.bind(key, ModuleEntry(self.find(instance.module, instance.span, scope)))
+                self.local.add(key)
+        return scope
+
+    def _extend(self, name: str, span: ast.Span, scope: Scope) -> Scope:
+        info = self._known(name, span, scope)
+        added: dict[str, Entry] = {}
+        self.extended.update(info.exports)
+        for key, entry in info.exports.items():
+            old = scope.lookup(key)
+            if old is None:
+                if not self._redefines_optional(key, entry, info):
+                    added[key] = entry
+            elif not same_meaning(old, entry) and sort_of(old) != sort_of(entry):
+                # If there are two different definitions, the first one is used, as by the TLA+ tools.  Facts
+                # of the second module still refer to its own definition, because the symbols differ.
+                raise refuse(
+                    "redefinition", f"`{key}` of module {name} already has another meaning here", scope, span
+                )
+        added[f"MODULE {name}"] = ModuleEntry(info)
+        self.local.add(f"MODULE {name}")
+        for symbol in info.constants:
+            self.constants[symbol] = None
+        for symbol in info.variables:
+            self.variables[symbol] = None
+        known = {id(a) for a in self.assumes}
+        self.assumes.extend(a for a in info.assumes if id(a) not in known)
+        for other in (*info.all_extends, name):
+            self.all_extends[other] = None
+        scope = scope.with_definitions(info.scope.definitions, info.scope.operators)
+        scope = scope.bind_all(added)
+        seen = set(scope.declared)
+        scope = scope.with_declared(s for s in (*info.constants, *info.variables) if s not in seen)
+        self.elab.within(scope)
+        return scope
+
+    def _redefines_optional(self, key: str, entry: Entry, info: ModuleInfo) -> bool:
+        """Whether this module has its own meaning for a name that only newer versions of the library export.
+
+        In December 2024, SequencesExt of the CommunityModules did not export the modules that it uses.
+        """
+        if self.scope.library or "SequencesExt" not in (info.name, *info.all_extends):
+            return False
+        origin = entry.definition.symbol.scope if isinstance(entry, Defined) else ""
+        optional = origin in ("FiniteSetsExt", "Folds", "Functions", "Bags") and origin != info.name
+        return optional and any(key in _names_of(unit) for unit in self.node.units)
+
+    def _forward(self, op: ast.Arity, arities: tuple[int, ...], info: OperatorInfo, scope: Scope) -> Forward:
+        symbol = Symbol(op.name, Kind.DEFINED, op.arity, info.level, scope.origin)
+        return Forward(symbol, info, arities, scope.place(op.span))
+
+    def _unit(self, unit: ast.Unit, scope: Scope) -> tuple[Scope, Unit | None]:
+        self.elab.within(scope)
+        try:
+            return self._dispatch(unit, scope)
+        except (DiagnosticError, RecursionError) as error:
+            if isinstance(error, RecursionError):
+                error = refuse("nesting", "this is nested too deeply to be read", scope, unit.span)
+            self.problems.extend(error.diagnostics)
+            lost = (name for name in _names_of(unit) if scope.lookup(name) is None)
+            return scope.bind_all({name: Broken(name) for name in lost}), None
+
+    def _dispatch(self, unit: ast.Unit, scope: Scope) -> tuple[Scope, Unit | None]:
+        place = scope.place(unit.span)
+        if isinstance(unit, (ast.OpDef, ast.FnDef)):
+            if unit.local:
+                self.local.add(unit.name)
+            scope, entry = define_operator(self.elab, unit, scope)
+            return scope, DefinedUnit(entry.definition, place) if isinstance(entry, Defined) else None
+        if isinstance(unit, (ast.ConstantDecl, ast.VariableDecl)):
+            return self._declare(unit, scope)
+        if isinstance(unit, ast.Theorem):
+            known = unit.name is not None and scope.lookup(unit.name) is None
+            ident = unit.name if unit.name is not None and known else self._line_id(unit.span)
+            try:
+                return self._theorem(unit, scope, ident)
+            except DiagnosticError as error:
+                self.refused.extend(error.diagnostics)
+                problems = error.diagnostics
+                return self._refused(unit, scope, ident, problems[0].message if problems else _DEPENDS)
+        if isinstance(unit, ast.RefusedTheorem):
+            ident = unit.name or self._line_id(unit.span)
+            return self._refused(unit, scope, ident, "its statement could not be read")
+        if isinstance(unit, ast.Assumption):
+            return self._assumption(unit, scope)
+        if isinstance(unit, ast.InstanceDef):
+            return self._instance(unit, scope)
+        if isinstance(unit, ast.UseHide):
+            return scope, UseHideUnit(self._line_id(unit.span), unit, scope, place)
+        if isinstance(unit, ast.Module):
+            return self._nested(unit, scope)
+        return scope, None
+
+    def _declare(self, unit: ast.ConstantDecl | ast.VariableDecl, scope: Scope) -> tuple[Scope, Unit]:
+        constant = isinstance(unit, ast.ConstantDecl)
+        kind, level = (Kind.CONSTANT, Level.CONSTANT) if constant else (Kind.VARIABLE, Level.STATE)
+        symbols = []
+        for op in unit.ops if isinstance(unit, ast.ConstantDecl) else unit.names:
+            span = op.span if op.span.line else unit.span
+            self.elab.check_new(op.name, scope, span)
+            symbol = declared_symbol(op.name, kind, op.arity, level, scope.origin)
+            scope = scope.declare(op.name, symbol, scope.place(span))
+            (self.constants if constant else self.variables)[symbol] = None
+            symbols.append(symbol)
+        return scope, DeclaredUnit(tuple(symbols), scope.place(unit.span))
+
+    def _formula_symbol(
+        self, name: str | None, stated: Term | Sequent, scope: Scope
+    ) -> tuple[Scope, Symbol | None]:
+        """Define a symbol as the formula, so that the name can be used in expressions."""
+        if name is None or not isinstance(stated, Term):
+            return scope, None
+        level = self.elab.levels.level(stated)
+        symbol = Symbol(name, Kind.DEFINED, 0, level, scope.origin)
+        definition = Definition(symbol, (), stated)
+        return scope.with_definitions({symbol: definition}, {symbol: OperatorInfo(level)}), symbol
+
+    def _line_id(self, span: ast.Span, *, assumed: bool = False) -> str:
+        """The id of an unnamed unit: its line, with a number if there are several on that line.
+
+        Assumptions are numbered separately, so that theorems keep their ids.
+        """
+        key = span.line, assumed
+        count = self.at_line[key] = self.at_line.get(key, 0) + 1
+        return f"line {span.line}" if count == 1 else f"line {span.line}#{count}"
+
+    def _theorem(self, unit: ast.Theorem, scope: Scope, ident: str) -> tuple[Scope, Unit]:
+        if unit.name is not None:
+            self.elab.check_new(unit.name, scope, unit.span)
+        before = scope
+        opened, inner = statements.statement(self.elab, unit.statement, scope.at(f"{scope.origin}!{ident}"))
+        stated = statements.as_fact(opened)
+        if not isinstance(stated, Sequent):
+            inner = scope
+        text = statements.text_of(unit.statement, before, inner)
+        after, symbol = self._formula_symbol(unit.name, stated, scope)
+        place = scope.place(unit.span)
+        entry = FactEntry(
+            name=ident,
+            keyword=unit.keyword,
+            module=scope.module,
+            path=scope.source.path,
+            statement=stated,
+            symbol=symbol,
+            place=place,
+            theorem=True,
+            library=scope.library,
+            text=text,
+        )
+        if unit.name is not None:
+            # In its own proof, the theorem's name may be used as a formula, but not as a fact.
+            own = replace(entry, theorem=False)
+            inner = (inner if symbol is None else after).bind(unit.name, own)
+            after = after.bind(unit.name, entry)
+        made = TheoremUnit(
+            id=ident,
+            name=unit.name,
+            keyword=unit.keyword,
+            statement=stated,
+            entry=entry,
+            node=unit,
+            before=before,
+            inner=inner,
+            place=place,
+            opened=opened,
+        )
+        return after, made
+
+    def _refused(
+        self, unit: ast.Theorem | ast.RefusedTheorem, scope: Scope, ident: str, why: str
+    ) -> tuple[Scope, Unit]:
+        """A theorem whose statement is unreadable.  Proofs that cite its name are unreadable, too."""
+        if unit.name is not None and scope.lookup(unit.name) is None:
+            scope = scope.bind(unit.name, Broken(unit.name))
+        return scope, RefusedUnit(ident, unit.keyword, f"not checked: {why}", scope.place(unit.span))
+
+    def _assumption(self, unit: ast.Assumption, scope: Scope) -> tuple[Scope, Unit]:
+        if unit.name is not None:
+            self.elab.check_new(unit.name, scope, unit.span)
+        term = self.elab.body(unit.body, scope)
+        self.elab.require(term, Level.CONSTANT, unit.body.span, scope, "an assumption")
+        after, symbol = self._formula_symbol(unit.name, term, scope)
+        place = scope.place(unit.span)
+        entry = FactEntry(
+            name=unit.name or self._line_id(unit.span, assumed=True),
+            keyword=unit.keyword,
+            module=scope.module,
+            path=scope.source.path,
+            statement=term,
+            symbol=symbol,
+            place=place,
+            assumed=True,
+            theorem=False,
+            library=scope.library,
+            text=statements.text_of(unit.body, scope, scope),
+        )
+        self.assumes.append(entry)
+        if unit.name is not None:
+            after = after.bind(unit.name, entry)
+        return after, AssumedUnit(unit.name, unit.keyword, term, entry, place)
+
+    def _instance(self, unit: ast.InstanceDef, scope: Scope) -> tuple[Scope, Unit]:
+        key = f"MODULE {unit.module}"
+        info = self._known(unit.module, unit.span, scope)
+        scope = scope.bind(key, ModuleEntry(info))
+        self.local.add(key)
+        new, added = instantiate(self.elab, unit, scope)
+        if unit.local:
+            self.local.update(added)
+        entry = added.get(unit.name) if unit.name is not None else None
+        return new, InstanceUnit(
+            entry if isinstance(entry, InstanceEntry) else None, unit.module, scope.place(unit.span)
+        )
+
+    def _nested(self, unit: ast.Module, scope: Scope) -> tuple[Scope, Unit]:
+        key = f"MODULE {unit.name}"
+        if scope.lookup(key) is not None:
+            raise refuse("redefinition", f"there is already a module {unit.name} here", scope, unit.span)
+        if unit.name in self.around:
+            # The ids of its theorems would equal those of the other module.
+            raise refuse(
+                "redefinition", f"another module in this file is called {unit.name}", scope, unit.span
+            )
+        self.around.add(unit.name)
+        origin = f"{scope.origin}!{key}"  # differs from that of a theorem with the module's name
+        info = elaborate_module(
+            unit,
+            source=scope.source,
+            find=self.find,
+            origin=origin,
+            library=scope.library,
+            outer=scope,
+            around=self.around,
+        )
+        self.refused.extend(info.refused)
+        return scope.bind(key, ModuleEntry(info)), NestedUnit(info, scope.place(unit.span))

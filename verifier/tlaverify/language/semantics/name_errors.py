@@ -1,0 +1,52 @@
+"""The wording of errors about names."""
+
+from __future__ import annotations
+
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.sequent import Place
+from tlaverify.language.semantics.problems import did_you_mean, refuse
+from tlaverify.language.semantics.scope import Defined, Entry, Scope, Unsupported
+from tlaverify.language.syntax import ast
+
+
+def unknown_name(name: str, scope: Scope, span: ast.Span) -> DiagnosticError:
+    """The error for a name or a step that means nothing here."""
+    if name.startswith("<"):
+        steps = [n for n in scope.names if n.startswith("<")]
+        return refuse(
+            "unknown-step",
+            f"there is no step {name} that can be cited here",
+            scope,
+            span,
+            hints=did_you_mean(name, steps),
+        )
+    visible = [n for n in scope.names if not n.startswith(("<", "MODULE "))]
+    return refuse(
+        "unknown-identifier",
+        message=f"`{name}` is not declared or defined",
+        scope=scope,
+        span=span,
+        label="unknown here",
+        hints=did_you_mean(name, visible),
+    )
+
+
+def unsupported_member(entry: Unsupported, scope: Scope, span: ast.Span) -> DiagnosticError:
+    """The error for a use of a member of an instance that the instantiation rule refuses."""
+    hint = "replace the variables by different variables, or use the parts without ENABLED and fairness"
+    return refuse("unsupported", f"`{entry.name}` cannot be used: {entry.reason}", scope, span, hints=(hint,))
+
+
+def redefinition(name: str, old: Entry | None, scope: Scope, span: ast.Span) -> DiagnosticError:
+    """The error for a name that is declared or defined again; ``old`` is its first meaning."""
+    place: Place | None = old.definition.place if isinstance(old, Defined) else getattr(old, "place", None)
+    first = None if place is None else (place, "its first meaning")
+    message = f"`{name}` already has a meaning here"
+    return refuse("redefinition", message, scope, span, "declared again", other=first)
+
+
+def written_name(node: ast.Expr) -> str:
+    """The name of an applied operator as the text has it."""
+    if isinstance(node, ast.OpApp):
+        return "!".join(c.name for c in node.path if isinstance(c, ast.Name))
+    return "this operator"

@@ -1,0 +1,54 @@
+"""Create the diagnostics of the elaboration."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import TYPE_CHECKING
+
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
+from tlaverify.kernel.sequent import Place
+
+if TYPE_CHECKING:
+    from tlaverify.language.semantics.scope import Scope
+    from tlaverify.language.syntax import ast
+
+
+def refuse(
+    code: str,
+    message: str,
+    scope: Scope,
+    span: ast.Span,
+    label: str = "",
+    hints: Iterable[str] = (),
+    other: tuple[Place, str] | None = None,
+) -> DiagnosticError:
+    """Create a DiagnosticError for a span of the text of ``scope``; the caller raises it.
+
+    ``other`` is a second place with a text, such as the earlier definition of a name.
+    """
+    marks = [Annotation(scope.place(span), label)]
+    if other is not None:
+        marks.append(Annotation(*other))
+    return DiagnosticError([Diagnostic(code, message, tuple(marks), hints=tuple(hints))])
+
+
+def already_reported() -> DiagnosticError:
+    """A DiagnosticError without diagnostics, because the cause has already been reported."""
+    return DiagnosticError([])
+
+
+def did_you_mean(name: str, known: Iterable[str]) -> tuple[str, ...]:
+    """A hint with the most similar known names; empty if none is similar.
+
+    >>> did_you_mean("maxVbal", ["maxVBal", "sent"])
+    ('did you mean `maxVBal`?',)
+    """
+    candidates = sorted(set(known))
+    lower = name.lower()
+    same = [c for c in candidates if c.lower() == lower and c != name]
+    from difflib import get_close_matches
+
+    close = same or get_close_matches(name, candidates, n=2, cutoff=0.75)
+    if not close:
+        return ()
+    return (f"did you mean {' or '.join(f'`{c}`' for c in close)}?",)

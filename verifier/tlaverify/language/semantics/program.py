@@ -1,0 +1,244 @@
+"""Elaborated modules: the result of loading a module."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import field
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from tlaverify.kernel.dataclass import dataclass
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.identity import Identity, identity_of
+from tlaverify.kernel.sequent import Definition, New, Place, Sequent
+from tlaverify.kernel.term import Level, Symbol, Term
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.scope import Defined, Entry, FactEntry, InstanceEntry, Scope
+from tlaverify.language.syntax import ast
+
+if TYPE_CHECKING:
+    from tlaverify.language.syntax.source import Source
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class DeclaredUnit:
+    """CONSTANTS or VARIABLES."""
+
+    symbols: tuple[Symbol, ...]
+    place: Place
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class DefinedUnit:
+    """``Op(x) == e`` or ``f[x \\in S] == e``."""
+
+    definition: Definition
+    place: Place
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class InstanceUnit:
+    """``I == INSTANCE M`` (or plain INSTANCE, ``entry`` None)."""
+
+    entry: InstanceEntry | None
+    module: str
+    place: Place
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class AssumedUnit:
+    """ASSUME or AXIOM; ``name`` is None if it has none in the text."""
+
+    name: str | None
+    keyword: str
+    statement: Term
+    entry: FactEntry
+    place: Place
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class TheoremUnit:
+    """A theorem.  ``id`` is its name, or ``line 12`` if it has none (``line 12#2`` for a second one there).
+
+    before  the scope before the theorem, in which ``node.statement`` was elaborated.  It contains the facts
+            and definitions that the proof may use.
+    inner   ``before`` with the NEW symbols of the statement's ASSUME: the scope of the proof.
+    opened  the statement with the symbols of ``inner``.  In ``statement``, an ASSUME/PROVE is closed.
+    """
+
+    id: str
+    name: str | None
+    keyword: str
+    statement: Term | Sequent
+    entry: FactEntry
+    node: ast.Theorem
+    before: Scope
+    inner: Scope
+    place: Place
+    opened: Term | Sequent
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class RefusedUnit:
+    """A theorem whose statement could not be read.  Nothing may depend on it, and its name has no meaning.
+
+    ``id`` is as for a ``TheoremUnit``; ``why`` is the reason in words.
+    """
+
+    id: str
+    keyword: str
+    why: str
+    place: Place
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class UseHideUnit:
+    """USE or HIDE at module level.  ``elaborate`` resolves its facts and definitions in ``before``.
+
+    ``id`` is ``line 12``, as for an unnamed theorem.
+    """
+
+    id: str
+    node: ast.UseHide
+    before: Scope
+    place: Place
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class NestedUnit:
+    """A nested module."""
+
+    module: ModuleInfo
+    place: Place
+
+
+Unit = (
+    DeclaredUnit
+    | DefinedUnit
+    | InstanceUnit
+    | AssumedUnit
+    | TheoremUnit
+    | RefusedUnit
+    | UseHideUnit
+    | NestedUnit
+)
+
+
+@dataclass(frozen=True, slots=True, weakref_slot=True, eq=False)
+class ModuleInfo:
+    """One elaborated module.
+
+    units      its own units in the order of the text.
+    extends    the modules that it extends directly, in order; ``all_extends`` also has those that they
+               extend, each once, in the order in which their units precede this module's.
+    scope      the scope at its end.
+    exports    the names that another module gets by EXTENDS (all except LOCAL ones).
+    constants, variables   its parameters, including those of the modules that it extends.
+    assumes    all ASSUMEs that apply to it (its own and those of the modules that it extends), in order.
+    library    it belongs to the package library.
+    outer      for a nested module, the name of the enclosing module.
+    enclosing  for a nested module, the constants and variables that are declared around it.
+    refused    the errors in its theorems, either in their statements or in the text of their proofs.
+    appended   for the main module of a program, the modules that follow it in its file, each after those that
+               it uses.  The first ``before`` of them were read for it; the others may use it.
+    """
+
+    name: str
+    path: str
+    source: Source
+    node: ast.Module
+    units: tuple[Unit, ...]
+    extends: tuple[str, ...]
+    all_extends: tuple[str, ...]
+    scope: Scope
+    exports: Mapping[str, Entry]
+    constants: tuple[Symbol, ...]
+    variables: tuple[Symbol, ...]
+    assumes: tuple[FactEntry, ...]
+    library: bool = False
+    outer: str | None = None
+    enclosing: tuple[Symbol, ...] = ()
+    refused: tuple[Diagnostic, ...] = ()
+    appended: tuple[ModuleInfo, ...] = ()
+    before: int = 0
+
+    @property
+    def identity(self) -> Identity:
+        """What distinguishes the module from others of its name."""
+        return identity_of(self.name, self.source.place(self.node.span))
+
+    @property
+    def with_nested(self) -> tuple[ModuleInfo, ...]:
+        """The module and its nested modules, at any depth."""
+        return (self, *(m for u in self.units if isinstance(u, NestedUnit) for m in u.module.with_nested))
+
+    @property
+    def in_file(self) -> tuple[ModuleInfo, ...]:
+        """The module with its nested and appended modules."""
+        return tuple(m for top in (self, *self.appended) for m in top.with_nested)
+
+    @property
+    def citation_order(self) -> tuple[ModuleInfo, ...]:
+        """The module and its appended modules, each after those whose theorems it can cite."""
+        return (*self.appended[: self.before], self, *self.appended[self.before :])
+
+    @property
+    def definitions(self) -> Mapping[Symbol, Definition]:
+        """All definitions known at the module's end, including those that other definitions use."""
+        return self.scope.definitions
+
+    @property
+    def constant_level(self) -> bool:
+        """Whether it is a constant module: no variables, and no definition or theorem above constant level.
+
+        Only for such a module may INSTANCE replace CONSTANTs by values that are not constant.
+        """
+        return not self.variables and all(_constant(e, self.scope) for e in self.exports.values())
+
+    @property
+    def theorems(self) -> tuple[TheoremUnit, ...]:
+        """The module's own theorems in the order of the text."""
+        return tuple(u for u in self.units if isinstance(u, TheoremUnit))
+
+
+def _constant(entry: Entry, scope: Scope) -> bool:
+    if isinstance(entry, Defined):
+        return entry.definition.symbol.level is Level.CONSTANT
+    if isinstance(entry, InstanceEntry):
+        return all(_constant(e, scope) for e in entry.members.values())
+    return not isinstance(entry, FactEntry) or _constant_statement(entry.statement, scope)
+
+
+def _constant_statement(statement: Term | Sequent, scope: Scope) -> bool:
+    if isinstance(statement, Term):
+        return level_of(statement, scope.definitions) is Level.CONSTANT
+    for e in statement.context:
+        if isinstance(e, New):
+            if e.symbol.level is not Level.CONSTANT:
+                return False
+            if e.domain is not None and not _constant_statement(e.domain, scope):
+                return False
+        elif not _constant_statement(e, scope):
+            return False
+    return _constant_statement(statement.goal, scope)
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class Program:
+    """A module with all modules that it extends or instantiates.
+
+    ``modules`` has all modules by name (for nested ones, see ``NestedUnit``); ``main`` is the requested one.
+    ``states`` has the state (``files.state_of``) of each path that was checked for a module's file, even if
+    there was none.  As long as these states do not change, loading gives the same result.
+    ``unread`` has a diagnostic for each unused appended module that has theorems but cannot be read.
+    """
+
+    modules: Mapping[str, ModuleInfo]
+    main: ModuleInfo
+    states: Mapping[Path, str] = field(default_factory=dict)
+    unread: tuple[Diagnostic, ...] = ()
+
+    @property
+    def refused(self) -> tuple[Diagnostic, ...]:
+        """The errors in theorems of all modules.  Everything else could be read."""
+        return tuple(dict.fromkeys(d for info in self.modules.values() for d in info.refused))

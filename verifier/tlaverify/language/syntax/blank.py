@@ -1,0 +1,202 @@
+"""Replace everything in a file that is not TLA+ by blanks: comments, tabs, the text around the module.
+
+Before and after (columns are kept, ``.`` shows a blank)::
+
+    x == 1 \\* one         x == 1 ......
+    (* a (* nested *) *)  ....................
+
+Otherwise, the grammar would parse PlusCal inside comments, and a comment that only mentions ``--algorithm``
+would make a module unreadable.
+"""
+
+from __future__ import annotations
+
+import re
+from bisect import bisect_right
+from collections.abc import Iterator
+from contextlib import suppress
+
+from tlaverify.kernel.dataclass import dataclass
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
+from tlaverify.language.syntax.ast import Span
+from tlaverify.language.syntax.source import Source
+
+#: SANY's tab stops: a tab moves to the next multiple of eight.
+TAB = 8
+
+_HEADER = re.compile(r"-{4,}[ \t]*MODULE\b")
+_TOKEN = re.compile(
+    r'(?P<string>"(?:[^"\\\n]|\\[^\n])*")'
+    r"|(?P<quote>\")"
+    r"|(?P<line>\\\*[^\n]*)"
+    r"|(?P<block>\(\*)"
+    r"|(?P<header>-{4,}[ \t\n]*MODULE\b)"
+    r"|(?P<end>={4,})"
+)
+_COMMENT_EDGE = re.compile(r"\(\*|\*\)")
+_NOT_NEWLINE = re.compile(r"[^\n]")
+
+
+@dataclass(frozen=True, slots=True)
+class Pragma:
+    """A ``(*{ ... }*)`` comment: its start (an offset into the blanked text) and its content."""
+
+    start: int
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
+class Blanked:
+    """The text of the module, with everything else replaced by blanks.
+
+    ``text`` has the same lines as the source.  Tabs are expanded to spaces.  For lines with tabs, ``tabs``
+    maps the columns back (line -> the source column for each column in ``text``).  ``starts`` are the offsets
+    of the lines.
+    """
+
+    text: str
+    pragmas: tuple[Pragma, ...]
+    starts: tuple[int, ...]
+    tabs: dict[int, list[int]]
+
+    def position(self, offset: int) -> tuple[int, int]:
+        """The line and column in the source, from 1."""
+        line = bisect_right(self.starts, offset)
+        column = offset - self.starts[line - 1]
+        moved = self.tabs.get(line)
+        if moved is not None:
+            column = moved[min(column, len(moved) - 1)]
+        return line, column + 1
+
+    def span(self, start: int, end: int) -> Span:
+        """The source span of a range of offsets."""
+        line, column = self.position(start)
+        end_line, end_column = self.position(end)
+        return Span(line, column, end_line, end_column)
+
+
+def blank(source: Source, unended: list[tuple[int, Diagnostic]] | None = None) -> Blanked:
+    """Blank out everything in a file except its first module.
+
+    unended  if given, a string that does not end on its line is accepted.  The rest of its line is blanked,
+             and its offset and the diagnostic are appended to this list.
+
+    Raises DiagnosticError (code ``syntax``) for a file without a module header, an unclosed comment or
+    string, or a module without its ``====`` line.
+    """
+    text, tabs = _expand_tabs(source.text)
+    starts = [0]
+    starts.extend(match.end() for match in re.finditer(r"\n", text))
+    view = Blanked(text, (), tuple(starts), tabs)
+    header = _HEADER.search(text)
+    if header is None:
+        raise _error(
+            source,
+            view,
+            start=0,
+            end=0,
+            message="this file has no module",
+            hint="a module starts with a line such as ---- MODULE Name ---- and ends with ====",
+        )
+    pieces = [_NOT_NEWLINE.sub(" ", text[: header.start()])]
+    pragmas: list[Pragma] = []
+    depth = 0
+    at = header.start()
+    while True:
+        match = _TOKEN.search(text, at)
+        if match is None:
+            last = len(text.rstrip())
+            raise _error(
+                source,
+                view,
+                start=last - 1,
+                end=last,
+                message="the module does not end",
+                hint="a module ends with a line ====",
+            )
+        start, end = match.span()
+        kind = match.lastgroup
+        pieces.append(text[at:start])
+        if kind == "quote":
+            end = text.find("\n", start)
+            end = end if end >= 0 else len(text)
+            problem = _error(
+                source,
+                view,
+                start,
+                end,
+                message="this string does not end on its line",
+                hint='a string is written "..." on one line; a quote inside it is \\"',
+            )
+            if unended is None:
+                raise problem
+            unended.append((start, problem.diagnostics[0]))
+        if kind == "block":
+            end = _block_end(source, view, text, start)
+            if text.startswith("(*{", start) and text.endswith("}*)", start, end) and end - start >= 6:
+                pragmas.append(Pragma(start, text[start + 3 : end - 3].strip()))
+        if kind in ("block", "line", "quote"):
+            pieces.append(_NOT_NEWLINE.sub(" ", text[start:end]))
+        else:
+            pieces.append(text[start:end])
+        at = end
+        if kind == "header":
+            depth += 1
+        elif kind == "end":
+            depth -= 1
+            if depth == 0:
+                break
+    pieces.append(_NOT_NEWLINE.sub(" ", text[at:]))
+    return Blanked("".join(pieces), tuple(pragmas), view.starts, tabs)
+
+
+def appended_modules(source: Source) -> Iterator[tuple[str, Source]]:
+    """The modules that follow the first one in a file, by name; the lines before each are empty."""
+    with suppress(DiagnosticError):  # there is no further module
+        text = blank(source, []).text
+        while True:
+            done = text.rstrip().count("\n") + 1
+            source = Source(source.path, "\n" * done + "\n".join(source.text.split("\n")[done:]))
+            text = blank(source).text
+            if name := re.search(r"MODULE\s+(\w+)", text):
+                yield name[1], source
+
+
+def _expand_tabs(text: str) -> tuple[str, dict[int, list[int]]]:
+    if "\t" not in text:
+        return text, {}
+    lines = text.split("\n")
+    tabs: dict[int, list[int]] = {}
+    for index, line in enumerate(lines):
+        if "\t" not in line:
+            continue
+        out: list[str] = []
+        origin: list[int] = []
+        for column, char in enumerate(line):
+            width = TAB - len(origin) % TAB if char == "\t" else 1
+            out.append(" " * width if char == "\t" else char)
+            origin.extend([column] * width)
+        origin.append(len(line))
+        lines[index] = "".join(out)
+        tabs[index + 1] = origin
+    return "\n".join(lines), tabs
+
+
+def _block_end(source: Source, view: Blanked, text: str, start: int) -> int:
+    depth = 0
+    for edge in _COMMENT_EDGE.finditer(text, start):
+        depth += 1 if edge.group() == "(*" else -1
+        if depth == 0:
+            return edge.end()
+    raise _error(
+        source,
+        view,
+        start,
+        end=start + 2,
+        message="this comment does not end",
+        hint="comments (* ... *) nest: each (* needs its own *)",
+    )
+
+
+def _error(source: Source, view: Blanked, start: int, end: int, message: str, hint: str) -> DiagnosticError:
+    return error_at("syntax", message, source.place(view.span(start, end)), hints=(hint,))

@@ -1,0 +1,58 @@
+"""Find the step that a syntax error belongs to, and proofs without QED.  This only words an error."""
+
+from __future__ import annotations
+
+from tlaverify.kernel.dataclass import dataclass
+from tlaverify.language.syntax.steps import QED, step_level, steps_and_units
+
+
+@dataclass(frozen=True, slots=True)
+class LastStep:
+    """The last step of a proof without QED: the offsets of its ``<n>name``, and its level."""
+
+    start: int
+    end: int
+    level: int
+
+
+def missing_qed(text: str) -> LastStep | None:
+    """The last step of the first proof without QED; None if there is none.
+
+    This is a heuristic over tokens, used only to explain an existing error.
+    """
+    open_proofs: list[tuple[LastStep, bool]] = []
+    for match in steps_and_units(text, len(text)):
+        if match["unit"] is not None:
+            lacking = _close(open_proofs, -1)
+            if lacking is not None:
+                return lacking
+            continue
+        top = open_proofs[-1][0].level if open_proofs else -1
+        level = step_level(match["level"], top)
+        lacking = _close(open_proofs, level)
+        if lacking is not None:
+            return lacking
+        step = LastStep(match.start(), match.end(), level)
+        is_qed = QED.match(text, match.end()) is not None
+        if open_proofs and open_proofs[-1][0].level == level:
+            open_proofs[-1] = (step, is_qed)
+        else:
+            open_proofs.append((step, is_qed))
+    return None
+
+
+def enclosing_step(text: str, offset: int) -> tuple[int, int] | None:
+    """The offsets of the ``<n>name`` of the last step that begins before an offset in the same unit."""
+    found: tuple[int, int] | None = None
+    for match in steps_and_units(text, offset):
+        found = match.span() if match["unit"] is None else None
+    return found
+
+
+def _close(open_proofs: list[tuple[LastStep, bool]], level: int) -> LastStep | None:
+    """Close the proofs deeper than ``level``. Returns the last step of a closed proof that lacks a QED."""
+    while open_proofs and open_proofs[-1][0].level > level:
+        step, is_qed = open_proofs.pop()
+        if not is_qed:
+            return step
+    return None

@@ -1,0 +1,83 @@
+"""Parse a module's text to its abstract syntax."""
+
+from __future__ import annotations
+
+import re
+import warnings
+from functools import cache
+
+import tree_sitter_tlaplus
+from tree_sitter import Language, Node, Parser
+
+from tlaverify.kernel.diagnostic import DiagnosticError, error_at
+from tlaverify.kernel.garbage import uncollected
+from tlaverify.kernel.sequent import Place
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.blank import Blanked, blank
+from tlaverify.language.syntax.explain import explain_error
+from tlaverify.language.syntax.labels import check_labels
+from tlaverify.language.syntax.layout import NOTHING, Moved, end_lists
+from tlaverify.language.syntax.limits import check_limits
+from tlaverify.language.syntax.proofs import Lowering
+from tlaverify.language.syntax.rewrite import rewrite
+from tlaverify.language.syntax.source import Source
+from tlaverify.language.syntax.steps import absolute_levels
+
+_RELATIVE = re.compile(r"<[*+]>")
+_LABEL = re.compile(r"::(?!=)|∷")
+
+
+def parse_module(source: Source) -> ast.Module:
+    """Parse the first module in the text: all of TLA+2, with proofs.
+
+    Raises DiagnosticError (codes ``syntax``, ``reserved-word``, ``precedence``, ``proof-structure``,
+    ``label``, ``nesting``) with place and hint if the text is not TLA+.
+    """
+    return parse_blanked(source, blank(source))
+
+
+def parse_blanked(source: Source, blanked: Blanked) -> ast.Module:
+    """Parse the module in a source whose other text has been blanked.
+
+    Raises DiagnosticError, as ``parse_module``.
+    """
+    check_limits(source, blanked)
+    rewritten = rewrite(blanked.text)
+    encoded, root = _tree(rewritten)
+    if root.has_error and _RELATIVE.search(rewritten):
+        rewritten = absolute_levels(rewritten)
+        encoded, root = _tree(rewritten)
+    inserted = NOTHING
+    if root.has_error:
+        inserted = end_lists(rewritten)
+        if inserted:
+            encoded, root = _tree(inserted.apply(rewritten))
+    if root.has_error:
+        view = Moved.of(blanked, inserted)
+        raise DiagnosticError([explain_error(source, view, encoded, root, _language())])
+    try:
+        with uncollected():
+            module = Lowering(source, blanked, inserted).module(_module_node(root))
+    except RecursionError:
+        place = Place(source.path, 1, 1, 1, 1)
+        raise error_at("nesting", "the module is nested too deeply to be read", place) from None
+    if _LABEL.search(blanked.text):
+        check_labels(module, source)
+    return module
+
+
+def _tree(text: str) -> tuple[bytes, Node]:
+    encoded = text.encode("utf-16-le", "surrogatepass")
+    return encoded, Parser(_language()).parse(encoded, encoding="utf16le").root_node
+
+
+def _module_node(root: Node) -> Node:
+    return next(child for child in root.named_children if child.type == "module")
+
+
+@cache
+def _language() -> Language:
+    with warnings.catch_warnings():
+        # The grammar's package returns a plain address, which tree-sitter deprecates.
+        warnings.simplefilter("ignore", DeprecationWarning)
+        return Language(tree_sitter_tlaplus.language())

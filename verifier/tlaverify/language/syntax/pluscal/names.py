@@ -1,0 +1,144 @@
+"""Rename labels and variables that several parts of an algorithm share.
+
+Example: label a in the processes p and q       gives       a_ in p, a in q
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from dataclasses import dataclass
+from typing import Final
+
+from tlaverify.language.syntax.pluscal.expressions import Expression, expression_of
+from tlaverify.language.syntax.pluscal.parse import NotPlusCal
+from tlaverify.language.syntax.pluscal.tree import Algorithm, Block, Declaration, Statement, Unit
+
+_GLOBAL, _LABEL, _PROCEDURE, _PROCESS, _OF_PROCESS, _OF_PROCEDURE, _PARAMETER = range(7)
+_VARIABLES: Final = frozenset({_GLOBAL, _OF_PROCESS, _OF_PROCEDURE, _PARAMETER})
+
+
+def rename(algorithm: Algorithm) -> None:
+    """Make the names distinct, and close ``unit.called`` transitively.  Raises NotPlusCal."""
+    names = _Names(algorithm)
+    for unit in (*algorithm.procedures, *algorithm.processes):
+        names.rename_unit(unit)
+    names.rename_block(algorithm.body, "")
+    if algorithm.processes:
+        _close_calls(algorithm)
+
+
+def _close_calls(algorithm: Algorithm) -> None:
+    """Add the procedures that are called indirectly."""
+    names = [unit.name for unit in algorithm.procedures]
+    called = {unit.name: [name for name in names if name in unit.called] for unit in algorithm.procedures}
+    for via in names:
+        for name in names:
+            if via in called[name]:
+                called[name] = [n for n in names if n in called[name] or n in called[via]]
+    for unit in algorithm.procedures:
+        unit.called = called[unit.name]
+    for unit in algorithm.processes:
+        if not set(unit.called) <= set(names):
+            raise NotPlusCal(f"{unit.name} calls an undefined procedure")
+        for name in unit.called:  # grows during the iteration
+            unit.called += [n for n in called[name] if n not in unit.called]
+
+
+@dataclass(slots=True, eq=False)
+class _Entry:
+    kind: int
+    name: str
+    context: str
+    new: str
+
+
+class _Names:
+    """The new name of each name in each context: a procedure, a process, or "" for the algorithm."""
+
+    def __init__(self, algorithm: Algorithm) -> None:
+        self._entries: dict[tuple[int, str, str], _Entry] = {}
+        self._first: dict[tuple[str, str], _Entry] = {}
+        self._add(_GLOBAL, "", "pc")
+        if algorithm.procedures:
+            self._add(_GLOBAL, "", "stack")
+        self._add(_GLOBAL, "", *(d.name for d in algorithm.variables))
+        for unit in algorithm.procedures:
+            self._add(_PROCEDURE, "", unit.name)
+            self._add(_OF_PROCEDURE, unit.name, *(d.name for d in unit.variables))
+            self._add(_PARAMETER, unit.name, *(d.name for d in unit.parameters))
+            self._add_labels(unit.name, unit.body)
+        for unit in algorithm.processes:
+            self._add(_PROCESS, "", unit.name)
+            self._add(_OF_PROCESS, unit.name, *(d.name for d in unit.variables))
+            self._add_labels(unit.name, unit.body)
+        self._add_labels("", algorithm.body)
+        self._disambiguate()
+
+    def _add(self, kind: int, context: str, *names: str) -> None:
+        for name in names:
+            entry = self._entries.setdefault((kind, context, name), _Entry(kind, name, context, name))
+            self._first.setdefault((context, name), entry)
+
+    def _add_labels(self, context: str, block: Block) -> None:
+        for statement in block:
+            if statement.label:
+                self._add(_LABEL, context, statement.label)
+            for part in statement.blocks:
+                self._add_labels(context, part)
+
+    def _disambiguate(self) -> None:
+        """Append ``_`` and a growing prefix of the context to a name until it is unique."""
+        used = Counter(entry.new for entry in self._entries.values())
+        for entry in sorted(self._entries.values(), key=lambda entry: entry.kind):
+            more = iter(f"_{entry.context}")
+            while entry.kind != _GLOBAL and used[entry.new] > 1:
+                used[entry.new] -= 1
+                entry.new += next(more, str(entry.kind))
+                used[entry.new] += 1
+
+    def _get(self, kind: int, context: str, name: str) -> str:
+        entry = self._entries.get((kind, context, name))
+        return entry.new if entry else name
+
+    def _variable(self, context: str, name: str) -> str:
+        entry = self._first.get((context, name))
+        return entry.new if entry and entry.kind in _VARIABLES else name
+
+    def rename_unit(self, unit: Unit) -> None:
+        """Rename the unit and everything in it."""
+        context = unit.name
+        for declaration in (*unit.variables, *unit.parameters):
+            self._rename_declaration(declaration, context)
+        self.rename_block(unit.body, context)
+        unit.minus[:] = [self._get(_LABEL, context, label) for label in unit.minus]
+        unit.plus[:] = [self._get(_LABEL, context, label) for label in unit.plus]
+        unit.name = self._get(_PROCEDURE if unit.identity is None else _PROCESS, "", context)
+
+    def _rename_declaration(self, declaration: Declaration, context: str) -> None:
+        declaration.name = self._variable(context, declaration.name)
+        self._rename_in(declaration.value, context)
+
+    def _rename_in(self, expression: Expression, context: str) -> None:
+        found = {token.text for line in expression.lines for token in line}
+        new = {name: self._variable(context, name) for name in found}
+        expression.replace({name: expression_of(other) for name, other in new.items() if name != other})
+
+    def rename_block(self, block: Block, context: str) -> None:
+        """Rename everything in these statements."""
+        for statement in block:
+            self._rename_statement(statement, context)
+
+    def _rename_statement(self, statement: Statement, context: str) -> None:
+        names = statement.names
+        if statement.label:
+            statement.label = self._get(_LABEL, context, statement.label)
+        if statement.kind == "assignment":
+            names[:] = [self._variable(context, name) for name in names]
+        elif statement.kind == "goto":
+            names[:] = [self._get(_LABEL, context, name) for name in names]
+        elif statement.kind != "with":
+            names[:] = [self._get(_PROCEDURE, context, name) for name in names]
+        for value in statement.values:
+            self._rename_in(value, context)
+        for part in statement.blocks:
+            self.rename_block(part, context)

@@ -1,0 +1,394 @@
+"""Parse a PlusCal algorithm, in the syntax with ``begin`` and ``end`` or in the one with braces."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from tlaverify.language.syntax.pluscal.expressions import Expression, expression, expression_of
+from tlaverify.language.syntax.pluscal.tokens import Token, tokens
+from tlaverify.language.syntax.pluscal.tree import Algorithm, Block, Declaration, Macro, Statement, Unit
+
+_KEYWORDS: Final = frozenset({
+    "if", "either", "while", "with", "call", "return", "goto", "print", "assert", "skip",
+    "end", "else", "elsif", "or",
+})  # fmt: skip
+_ENDS_EXPRESSION: Final = _KEYWORDS | {
+    ";", ":=", "≔", "||", "‖", "do", "then", "begin", "variable", "variables", "define", "procedure",
+    "process", "fair",
+}  # fmt: skip
+_NEEDS_NO_SEMICOLON: Final = frozenset({
+    "end", "begin", "else", "elsif", "or", "do", "macro", "procedure", "process", "fair", "define", "}", "{",
+})  # fmt: skip
+_NO_LABEL: Final = _KEYWORDS | {"when", "await"}
+_END_OF_VARIABLES: Final = frozenset({"begin", "{", "procedure", "process", "fair", "define", "macro"})
+_LEFT: Final = frozenset({"(", "[", "{", "<<", "⟨"})
+_RIGHT: Final = frozenset({")", "]", "}", ">>", "⟩", ">>_", "]_", "⟩_"})
+_QUANTIFIERS: Final = frozenset({"\\A", "\\E", "∀", "∃"})
+
+
+class NotPlusCal(Exception):
+    """The text is not a PlusCal algorithm that this parser accepts. ``line`` is 0-based."""
+
+    def __init__(self, message: str, line: int = 0) -> None:
+        super().__init__(message)
+        self.line = line
+
+
+def parse(text: str) -> Algorithm:
+    """Parse the text after the word ``algorithm``.  Macro calls are not expanded.
+
+    Raises NotPlusCal.
+    """
+    return _Parser(tokens(text)).algorithm()
+
+
+class _Parser:
+    def __init__(self, found: list[Token]) -> None:
+        self._tokens = found
+        self._at = 0
+        self._braces = False
+        self._procedure = "null"
+        self._forget_labels()
+        self._jumps = False
+        self._longer = {
+            "if": self._if,
+            "either": self._either,
+            "while": self._while,
+            "with": self._with,
+            "call": self._call,
+        }
+
+    def _forget_labels(self) -> None:
+        self._called: list[str] = []
+        self._minus: list[str] = []
+        self._plus: list[str] = []
+
+    def _next(self, ahead: int = 0) -> str:
+        at = self._at + ahead
+        return self._tokens[at].text if at < len(self._tokens) else ""
+
+    def _take(self) -> str:
+        if self._at >= len(self._tokens):
+            raise self._error("the algorithm does not end")
+        self._at += 1
+        return self._tokens[self._at - 1].text
+
+    def _error(self, message: str) -> NotPlusCal:
+        """An error at the last token that was read."""
+        return NotPlusCal(message, self._tokens[self._at - 1].line if self._at else 0)
+
+    def _expect(self, *texts: str) -> None:
+        for text in texts:
+            if text == ";" and self._next() in _NEEDS_NO_SEMICOLON:
+                continue
+            if self._take() != text:
+                raise self._error(f"{text} is missing")
+
+    def _skip(self, text: str) -> bool:
+        """Skip the next token if it is ``text``.  Returns whether it was."""
+        found = self._next() == text
+        self._at += found
+        return found
+
+    def _begin(self) -> None:
+        self._expect("{" if self._braces else "begin")
+
+    def _end(self, what: str) -> None:
+        self._expect(*(["}"] if self._braces else ["end", what]))
+
+    def _expression(self, *, empty: bool = False) -> Expression:
+        begin, depth, bound, before = self._at, 0, False, ""
+        while self._at < len(self._tokens):
+            text = self._next()
+            ends = text in _ENDS_EXPRESSION and not (text.isalpha() and before in (".", "[", ","))
+            if ends or (not depth and (text in (")", "}") or (text == "," and not bound))):
+                break
+            depth += (text in _LEFT) - (text in _RIGHT)
+            if not depth:
+                bound = (bound or text in _QUANTIFIERS) and text != ":"
+            before = text
+            self._at += 1
+        if depth or (begin == self._at and not empty):
+            raise self._error("an expression is missing, or does not end")
+        return expression(self._tokens[begin : self._at])
+
+    def algorithm(self) -> Algorithm:
+        name = self._take()
+        self._braces = self._skip("{")
+        variables = self._variables() if self._next().startswith("variable") else []
+        definitions = expression([])
+        if self._skip("define"):
+            if self._braces:
+                self._expect("{")
+            definitions = self._expression(empty=True)
+            self._end("define")
+            self._expect(";")
+        macros: dict[str, Macro] = {}
+        while self._skip("macro"):
+            macro = self._take()
+            macros[macro] = self._macro()
+        procedures, processes, body = [], [], []
+        while self._skip("procedure"):
+            procedures.append(self._unit_procedure())
+        while self._next() in ("fair", "process"):
+            processes.append(self._process())
+        if not processes:
+            self._begin()
+            body = self._statements()
+            if self._braces:
+                self._expect("}")
+        self._end("algorithm")
+        return Algorithm(
+            name,
+            variables,
+            definitions,
+            macros,
+            procedures,
+            processes=processes,
+            body=body,
+            jumps=self._jumps,
+        )
+
+    def _variables(self) -> list[Declaration]:
+        """``variables x = 1, y \\in S;``; empty if the body begins."""
+        if self._next() in ("begin", "{"):
+            return []
+        if self._take() not in ("variable", "variables"):
+            raise self._error("a declaration is missing")
+        found = []
+        while self._next() not in _END_OF_VARIABLES:
+            found.append(self._declaration())
+            if not self._skip(","):
+                self._expect(";")
+        return found
+
+    def _declaration(self) -> Declaration:
+        name = self._take()
+        if self._next() in ("=", "\\in", "∈"):
+            return Declaration(name, self._sign(), self._expression())
+        return Declaration(name, "=", expression_of("defaultInitValue"))
+
+    def _sign(self) -> str:
+        sign = self._take()
+        if sign not in ("=", "\\in", "∈"):
+            raise self._error("= or \\in is missing")
+        return "=" if sign == "=" else "\\in"
+
+    def _macro(self) -> Macro:
+        self._expect("(")
+        parameters: list[str] = []
+        while not self._skip(")"):
+            if parameters:
+                self._expect(",")
+            parameters.append(self._take())
+        self._begin()
+        macro = Macro(parameters, self._statements())
+        self._end("macro")
+        self._skip(";")
+        return macro
+
+    def _unit_procedure(self) -> Unit:
+        self._forget_labels()
+        self._procedure = name = self._take()
+        self._expect("(")
+        parameters: list[Declaration] = []
+        while not self._skip(")"):
+            if parameters:
+                self._expect(",")
+            parameters.append(self._declaration())
+        unit = self._unit(name, parameters, "procedure")
+        self._procedure = "null"
+        return unit
+
+    def _process(self) -> Unit:
+        self._forget_labels()
+        fair = ""
+        if self._skip("fair"):
+            fair = "sf" if self._skip("+") else "wf"
+        self._expect("process", *(["("] if self._braces else []))
+        name, identity = self._take(), (self._sign(), self._expression())
+        if self._braces:
+            self._expect(")")
+        unit = self._unit(name, [], "process")
+        unit.identity, unit.fair = identity, fair
+        return unit
+
+    def _unit(self, name: str, parameters: list[Declaration], what: str) -> Unit:
+        variables = self._variables()
+        self._begin()
+        unit = Unit(
+            name,
+            parameters,
+            variables,
+            body=self._statements(),
+            called=self._called,
+            minus=self._minus,
+            plus=self._plus,
+        )
+        self._end(what)
+        self._skip(";")
+        return unit
+
+    def _statements(self) -> Block:
+        """The statements up to the end of the enclosing block."""
+        found: Block = []
+        ends = ("}",) if self._braces else ("end", "else", "elsif", "or")
+        while self._next() not in ends:
+            found += self._labelled()
+        if self._braces and not found:
+            raise self._error("a statement is missing")
+        return found
+
+    def _block(self) -> Block:
+        """The block after ``then``, ``do`` and similar words."""
+        return self._labelled() if self._braces else self._statements()
+
+    def _labelled(self) -> Block:
+        """A statement with an optional label, or several statements in braces."""
+        label = self._label()
+        if self._braces and self._skip("{"):
+            found = self._statements()
+            self._expect("}", ";")
+        else:
+            found = [self._statement()]
+        if label:
+            if found[0].label:
+                raise self._error("a statement has two labels")
+            found[0].label = label
+        return found
+
+    def _label(self) -> str:
+        if self._next() in _NO_LABEL or self._next(1) != ":":
+            return ""
+        label = self._take()
+        self._expect(":")
+        if self._skip("+"):
+            self._plus.append(label)
+            self._jumps = True
+        elif self._skip("-"):
+            self._minus.append(label)
+            self._jumps = True
+        return label
+
+    def _statement(self) -> Statement:
+        match self._next():
+            case "if" | "either" | "with" | "while" | "call" as kind:
+                self._at += 1
+                return self._longer[kind]()
+            case "when" | "await" | "print" | "assert" as kind:
+                self._at += 1
+                found = Statement("when" if kind == "await" else kind, values=[self._expression()])
+            case "skip":
+                self._at += 1
+                found = Statement("skip")
+            case "return":
+                self._at += 1
+                found = Statement("return", [self._procedure])
+            case "goto":
+                self._at += 1
+                self._jumps = True
+                found = Statement("goto", [self._take().strip('"')])
+            case name if self._next(1) == "(":
+                self._at += 1
+                found = Statement("macro", [name], self._arguments())
+            case _:
+                found = self._assignment()
+        self._expect(";")
+        return found
+
+    def _assignment(self) -> Statement:
+        found = Statement("assignment")
+        while True:
+            found.names.append(self._take())
+            found.values.append(self._expression(empty=True))
+            if self._take() not in (":=", "≔"):
+                raise self._error(":= is missing")
+            found.values.append(self._expression())
+            if not (self._skip("||") or self._skip("‖")):
+                return found
+
+    def _arguments(self) -> list[Expression]:
+        self._expect("(")
+        found: list[Expression] = []
+        while not self._skip(")"):
+            if found:
+                self._expect(",")
+            found.append(self._expression())
+        return found
+
+    def _call(self) -> Statement:
+        name = self._take()
+        found = Statement("call", [name], self._arguments())
+        self._expect(";")
+        if name not in self._called:
+            self._called.append(name)
+        if self._skip("return"):
+            found.kind, found.names = "callReturn", [name, self._procedure]
+            self._expect(";")
+        elif self._skip("goto"):
+            found.kind, found.names = "callGoto", [name, self._take()]
+            self._jumps = True
+            self._expect(";")
+        return found
+
+    def _test(self) -> Expression:
+        """A condition; in the syntax with braces, it is in parentheses."""
+        if not self._braces:
+            return self._expression()
+        self._expect("(")
+        found = self._expression()
+        self._expect(")")
+        return found
+
+    def _if(self) -> Statement:
+        found = self._if_then()
+        if not self._braces:
+            self._expect("end", "if", ";")
+        return found
+
+    def _if_then(self) -> Statement:
+        test = self._test()
+        if not self._braces:
+            self._expect("then")
+        then, otherwise = self._block(), list[Statement]()
+        if self._skip("else"):
+            otherwise = self._block()
+        elif not self._braces and self._skip("elsif"):
+            otherwise = [self._if_then()]
+        return Statement("if", values=[test], blocks=[then, otherwise])
+
+    def _either(self) -> Statement:
+        found = Statement("either", blocks=[self._block()])
+        while self._skip("or"):
+            found.blocks.append(self._block())
+        if not self._braces:
+            self._expect("end", "either", ";")
+        return found
+
+    def _while(self) -> Statement:
+        test = self._test()
+        if self._braces:
+            return Statement("while", values=[test], blocks=[self._block()])
+        self._expect("do")
+        found = Statement("while", values=[test], blocks=[self._statements()])
+        self._expect("end", "while", ";")
+        return found
+
+    def _with(self) -> Statement:
+        if self._braces:
+            self._expect("(")
+        return self._with_one()
+
+    def _with_one(self) -> Statement:
+        """``with x \\in S, y = 1 do ...`` becomes a ``with`` for x that contains one for y."""
+        found = Statement("with", [self._take(), self._sign()], [self._expression()])
+        if not (self._braces and self._next() == ")") and not self._skip(","):
+            self._expect(";")
+        if self._braces and self._skip(")"):
+            found.blocks.append(self._block())
+        elif not self._braces and self._skip("do"):
+            found.blocks.append(self._statements())
+            self._expect("end", "with", ";")
+        else:
+            found.blocks.append([self._with_one()])
+        return found

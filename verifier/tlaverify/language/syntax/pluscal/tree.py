@@ -1,0 +1,99 @@
+"""A PlusCal algorithm as a tree.  The passes of the translation change it in place."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from itertools import pairwise
+
+from tlaverify.language.syntax.pluscal.expressions import Expression
+
+
+@dataclass(slots=True, eq=False)
+class Statement:
+    """A statement.
+
+    names   depends on ``kind``:
+            an assignment: the assigned variables;
+            ``with``: the variable, then ``=`` or ``\\in``;
+            a jump: the target label;
+            a call: the procedure, and for ``call`` also the return label
+    values  its expressions; for an assignment, the subscript and the value of each variable
+    blocks  its nested statements: THEN and ELSE, the body, or the alternatives
+    """
+
+    kind: str
+    names: list[str] = field(default_factory=list)
+    values: list[Expression] = field(default_factory=list)
+    blocks: list[Block] = field(default_factory=list)
+    label: str = ""
+
+
+Block = list[Statement]
+
+
+@dataclass(slots=True, eq=False)
+class Declaration:
+    """``name = value`` or ``name \\in value``."""
+
+    name: str
+    sign: str
+    value: Expression
+
+
+@dataclass(slots=True, eq=False)
+class Unit:
+    """A procedure or a process.
+
+    called       the procedures that it calls
+    minus, plus  the labels written ``l:-`` (no fairness) and ``l:+`` (strong fairness)
+    identity     for a process, ``=`` or ``\\in`` and its identifier or the set of identifiers
+    fair         for a process, its fairness if specified: wf or sf
+    """
+
+    name: str
+    parameters: list[Declaration]
+    variables: list[Declaration]
+    body: Block
+    called: list[str]
+    minus: list[str]
+    plus: list[str]
+    identity: tuple[str, Expression] | None = None
+    fair: str = ""
+
+
+@dataclass(slots=True, eq=False)
+class Macro:
+    """A macro."""
+
+    parameters: list[str]
+    body: Block
+
+
+@dataclass(slots=True, eq=False)
+class Algorithm:
+    """An algorithm; ``body`` is used only if there are no processes.
+
+    jumps  whether the algorithm has a ``goto``, or a label written ``l:+`` or ``l:-``; these need ``pc``
+    """
+
+    name: str
+    variables: list[Declaration]
+    definitions: Expression
+    macros: dict[str, Macro]
+    procedures: list[Unit]
+    processes: list[Unit]
+    body: Block
+    jumps: bool = False
+
+
+def before_label(block: Block) -> int:
+    """The number of statements before the first label."""
+    return next((n for n, statement in enumerate(block) if statement.label), len(block))
+
+
+def steps(block: Block) -> Iterator[tuple[str, Block]]:
+    """The labels of a block, each with the statements up to the next label."""
+    begins = [n for n, statement in enumerate(block) if statement.label]
+    for begin, end in pairwise([*begins, len(block)]):
+        yield block[begin].label, block[begin:end]

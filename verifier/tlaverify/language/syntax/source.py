@@ -1,0 +1,73 @@
+"""The text of a module file, with its places."""
+
+from __future__ import annotations
+
+import hashlib
+from dataclasses import field
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from tlaverify.kernel.dataclass import dataclass
+from tlaverify.kernel.diagnostic import error_at
+from tlaverify.kernel.sequent import Place
+
+if TYPE_CHECKING:
+    from tlaverify.language.syntax.ast import Span
+
+
+@dataclass(frozen=True, slots=True)
+class Source:
+    """A module's text and the path to show for it.
+
+    ``text`` has plain line feeds (``read_source`` converts CR LF and CR) and no byte order mark.  Lines and
+    columns count from 1, and columns count characters; a tab is one character.  ``digest`` is the sha256 of
+    the file's bytes, or "" if there is no file.
+    """
+
+    path: str
+    text: str
+    digest: str = field(default="", compare=False)
+
+    def place(self, span: Span) -> Place:
+        return Place(self.path, span.line, span.column, span.end_line, span.end_column)
+
+    def line(self, number: int) -> str:
+        """One line of the text (from 1) without its line end; empty after the last line."""
+        lines = self.text.split("\n", number)
+        return lines[number - 1] if 0 < number <= len(lines) else ""
+
+
+def read_source(path: str | Path) -> Source:
+    """Read a module file as UTF-8.
+
+    Raises DiagnosticError: with code ``unreadable-file`` if the file cannot be opened, and with ``not-utf8``
+    and the line of the first invalid byte if it is not UTF-8.
+    """
+    shown = str(path)
+    try:
+        data = Path(path).read_bytes()
+    except (OSError, ValueError) as error:
+        reason = (error.strerror if isinstance(error, OSError) else str(error)) or "it cannot be opened"
+        place = Place(shown, 1, 1, 1, 1)
+        raise error_at("unreadable-file", f"cannot read {shown}: {reason}", place) from None
+    digest = hashlib.sha256(data).hexdigest()
+    data = data.removeprefix(b"\xef\xbb\xbf")
+    try:
+        text = data.decode("utf-8")
+    except UnicodeDecodeError as error:
+        before = data[: error.start].decode("utf-8").replace("\r\n", "\n").replace("\r", "\n")
+        line = before.count("\n") + 1
+        column = len(before) - (before.rfind("\n") + 1) + 1
+        raise error_at(
+            "not-utf8",
+            f"{shown} is not UTF-8: byte 0x{data[error.start]:02x}",
+            Place(shown, line, column, line, column + 1),
+            "this byte",
+            ("save the module as UTF-8 (plain ASCII is UTF-8 too)",),
+        ) from None
+    return source_of(path, text, digest)
+
+
+def source_of(path: str | Path, text: str, digest: str = "") -> Source:
+    """The source of a text with any line ends; it may differ from the content of the file ``path``."""
+    return Source(str(path), text.replace("\r\n", "\n").replace("\r", "\n"), digest)

@@ -1,0 +1,186 @@
+"""Evaluate quantifiers, CHOOSE, and set and function constructors."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Symbol, Term, is_builtin
+from tlaverify.models.evaluate import compare
+from tlaverify.models.evaluate.choose import choose
+from tlaverify.models.evaluate.frames import Env, Frame
+from tlaverify.models.evaluate.kleene import negate
+from tlaverify.models.evaluate.lazy import Product
+from tlaverify.models.evaluate.parts import Filter, Image
+from tlaverify.models.evaluate.rules import from_truth
+from tlaverify.models.evaluate.values import LazyFunction, Truth, Undefined, Value, function, to_text
+
+if TYPE_CHECKING:
+    from tlaverify.models.evaluate.machine import Machine
+
+Result = Value | Undefined
+
+
+def bind(machine: Machine, term: Bind, env: Env, frame: Frame) -> Result:
+    binder = term.binder
+    if binder is Binder.FORALL:
+        return from_truth(_forall(machine, term, env, frame, lambda held: held))
+    if binder is Binder.EXISTS:
+        return from_truth(negate(_forall(machine, term, env, frame, negate)))
+    if binder is Binder.CHOOSE:
+        return choose(machine, term, env, frame)
+    if binder is Binder.FILTER:
+        return _filter(machine, term, env, frame)
+    if binder is Binder.MAP:
+        return _map(machine, term, env, frame)
+    if binder is Binder.FUNCTION:
+        return _function(machine, term, env, frame)
+    return Undefined("a temporal quantifier")
+
+
+def _forall(machine: Machine, term: Bind, env: Env, frame: Frame, sense: Callable[[Truth], Truth]) -> Truth:
+    r"""Evaluate ``\A bounds : sense(body)``. \E is its negation with ``sense = negate``."""
+    bounds = term.bounds
+    domains: list[Value | None] = []
+    unknown: Undefined | None = None
+    guards = membership_guards(term)
+    for bound in bounds:
+        domain = bound.domain or guards.get(bound.symbol)
+        if domain is None:
+            domains.append(None)
+            continue
+        found = machine.value(domain, env, frame)
+        if isinstance(found, Undefined):
+            if bound.domain is None:
+                domains.append(None)  # the domain is only a hint
+                continue
+            unknown = found
+        else:
+            domains.append(found)
+            if isinstance(found, frozenset) and not found:
+                return True
+    if unknown is not None:
+        return unknown
+
+    def level(i: int, inner: Env) -> Truth:
+        if i == len(bounds):
+            return sense(machine.truth(term.body, inner, frame))
+        symbol, domain = bounds[i].symbol, domains[i]
+
+        def test(x: Value) -> Truth:
+            machine.work.spend()
+            return level(i + 1, {**inner, symbol: x})
+
+        if domain is None:
+            return compare.for_every_value(test, machine.work)
+        return compare.for_all(domain, test, machine.work)
+
+    return level(0, env)
+
+
+def membership_guards(term: Bind) -> dict[Symbol, Term]:
+    r"""Find domains for unbounded variables.
+
+    ``\A x : x \in S => P`` is equivalent to ``\A x \in S : P``, and similarly for \E.  A set that mentions
+    one of the bound variables cannot be a domain.
+    """
+    if all(b.domain is not None for b in term.bounds):
+        return {}
+    own = {b.symbol for b in term.bounds}
+    body = term.body
+    if term.binder is Binder.FORALL:
+        if not is_builtin(body, "=>"):
+            return {}
+        body = body.args[0]
+    found: dict[Symbol, Term] = {}
+    for part in conjuncts(body):
+        if is_builtin(part, "\\in"):
+            left, right = part.args
+            if isinstance(left, Apply) and left.op in own and not left.args and not (right.free & own):
+                found.setdefault(left.op, right)
+    return found
+
+
+def _domain(machine: Machine, bound: Bound, env: Env, frame: Frame) -> Result:
+    assert bound.domain is not None
+    found = machine.value(bound.domain, env, frame)
+    if isinstance(found, Undefined) or compare.is_set(found):
+        return found
+    return Undefined(f"TLA+ does not say what the elements of {to_text(found)} are")
+
+
+def _filter(machine: Machine, term: Bind, env: Env, frame: Frame) -> Result:
+    symbol = term.bounds[0].symbol
+    domain = _domain(machine, term.bounds[0], env, frame)
+    if isinstance(domain, Undefined):
+        return domain
+
+    def test(x: Value) -> Truth:
+        return machine.truth(term.body, {**env, symbol: x}, frame)
+
+    lazy = Filter(domain, test)
+    listed = compare.elements(lazy, machine.work) if isinstance(domain, frozenset) else Undefined("")
+    return lazy if isinstance(listed, Undefined) else frozenset(listed)
+
+
+def _arguments(machine: Machine, term: Bind, env: Env, frame: Frame) -> tuple[Result, Callable[[Value], Env]]:
+    """The domain, and a function that binds the variables to an element of it.
+
+    With several variables, the elements are tuples.
+    """
+    symbols = [b.symbol for b in term.bounds]
+    domains = []
+    for bound in term.bounds:
+        found = _domain(machine, bound, env, frame)
+        if isinstance(found, Undefined):
+            return found, lambda x: env
+        domains.append(found)
+    if len(symbols) == 1:
+        return domains[0], lambda x: {**env, symbols[0]: x}
+
+    def several(x: Value) -> Env:
+        assert isinstance(x, tuple)
+        return {**env, **dict(zip(symbols, x, strict=True))}
+
+    return Product(tuple(domains)), several
+
+
+def _map(machine: Machine, term: Bind, env: Env, frame: Frame) -> Result:
+    sources, within = _arguments(machine, term, env, frame)
+    if isinstance(sources, Undefined):
+        return sources
+
+    def call(x: Value) -> Result:
+        return machine.value(term.body, within(x), frame)
+
+    listed = compare.elements(sources, machine.work)
+    if isinstance(listed, Undefined):
+        return Image(sources, call)
+    out: list[Value] = []
+    for x in listed:
+        item = call(x)
+        if isinstance(item, Undefined):
+            return Image(sources, call)
+        out.append(item)
+    return frozenset(out)
+
+
+def _function(machine: Machine, term: Bind, env: Env, frame: Frame) -> Result:
+    domain, within = _arguments(machine, term, env, frame)
+    if isinstance(domain, Undefined):
+        return domain
+
+    def call(x: Value) -> Result:
+        return machine.value(term.body, within(x), frame)
+
+    listed = compare.elements(domain, machine.work)
+    if isinstance(listed, Undefined):
+        return LazyFunction(domain, call)
+    items: dict[Value, Value] = {}
+    for x in listed:
+        item = call(x)
+        if isinstance(item, Undefined):
+            return LazyFunction(domain, call)
+        items[x] = item
+    return function(items)

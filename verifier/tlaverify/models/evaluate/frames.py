@@ -1,0 +1,43 @@
+"""States and environments of an evaluation.
+
+TLA+ definitions are expanded by substitution.  So an argument is evaluated at the occurrences of the
+parameter: under a prime, this is the next state.  Therefore arguments are passed by name, as a ``Thunk`` with
+a cache for each state.  A variable bound by a quantifier is rigid, so it is bound to a value.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+
+from tlaverify.kernel.term import Symbol, Term
+from tlaverify.models.evaluate.values import Undefined, Value
+
+
+@dataclass(eq=False, slots=True)
+class Frame:
+    """A state, and the next state to which primes refer; None if there is none."""
+
+    state: dict[Symbol, Value]
+    following: Frame | None
+    memo: dict[Symbol, Value | Undefined] = field(default_factory=dict)
+
+
+@dataclass(eq=False, slots=True)
+class Thunk:
+    """An unevaluated argument."""
+
+    term: Term
+    env: Env
+    memo: dict[Frame, Value | Undefined] = field(default_factory=dict)
+
+
+@dataclass(eq=False, slots=True)
+class Closure:
+    """An operator argument, or an operator defined by LET."""
+
+    params: tuple[Symbol, ...]
+    body: Term
+    env: Env
+
+
+Env = dict[Symbol, Value | Thunk | Closure]

@@ -1,0 +1,73 @@
+"""Values as TLA+ text."""
+
+from __future__ import annotations
+
+from tlaverify.models.evaluate import compare
+from tlaverify.models.evaluate.values import (
+    ORDER,
+    Boolean,
+    FiniteFunction,
+    Function,
+    LazyFunction,
+    LazySet,
+    Model,
+    Undefined,
+    Value,
+    function,
+    pairs,
+    to_text,
+)
+from tlaverify.models.evaluate.work import Work
+
+
+def tabulate(value: Value, size: int = 2_000) -> Value:
+    """Replace all lazy sets in the value that have at most ``size`` elements by explicit sets."""
+    work = Work(size=size)
+    return _tabulate(value, work)
+
+
+def _tabulate(value: Value, work: Work) -> Value:
+    if isinstance(value, LazySet):
+        listed = compare.elements(value, work)
+        if isinstance(listed, Undefined):
+            return value
+        once = compare.distinct(tuple(_tabulate(v, work) for v in listed), work)
+        return value if isinstance(once, Undefined) else frozenset(once)
+    if isinstance(value, frozenset):
+        return frozenset(_tabulate(v, work) for v in ORDER.sorted(value))
+    if isinstance(value, FiniteFunction):
+        return function({_tabulate(k, work): _tabulate(v, work) for k, v in pairs(value).items()})
+    if isinstance(value, LazyFunction):
+        keys = compare.elements(value.domain, work)
+        if isinstance(keys, Undefined):
+            return value
+        items: dict[Value, Value] = {}
+        for k in keys:
+            item = value.call(k)
+            if isinstance(item, Undefined):
+                return value
+            items[k] = _tabulate(item, work)
+        return function(items)
+    return value
+
+
+def explicit(value: Value) -> Value:
+    """The value with all sets and functions listed.  Raises ValueError for an infinite one."""
+    whole = tabulate(value)
+    if is_lazy(whole):
+        raise ValueError(f"{to_text(whole)} cannot be written out")
+    return whole
+
+
+def is_lazy(value: Value) -> bool:
+    """Whether the value is or contains a lazy set or function."""
+    if isinstance(value, (frozenset, tuple)):
+        return any(map(is_lazy, value))
+    if isinstance(value, Function):
+        return any(is_lazy(k) or is_lazy(v) for k, v in value.items())
+    return not isinstance(value, (int, str, Boolean, Model))
+
+
+def show_value(value: Value) -> str:
+    """Like ``show``, but finite lazy sets and functions are listed."""
+    return to_text(tabulate(value))

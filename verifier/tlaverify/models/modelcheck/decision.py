@@ -1,0 +1,61 @@
+"""Decide the status of a check from its exploration and its proof.  All commands use this (ADR 052)."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.models.modelcheck.results import Check, Finding, Status
+
+
+@dataclass(frozen=True, slots=True)
+class Proof:
+    """A complete proof of a check for the specification as written.
+
+    gap  why it says nothing about the TLC model (``Exploration.proof``); empty if it covers the model.
+    """
+
+    gap: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Decision:
+    """The status of one check of a model.
+
+    passed       whether the check holds in the model.
+    covered      whether that follows from the proof, so that it also holds in the unexplored states.
+    explanation  why a proof and a violation both exist; empty if they do not, or if nothing explains it.
+    contradictory  whether both exist without an explanation.  The prover or the exploration is then wrong.
+    """
+
+    status: Status
+    passed: bool = False
+    covered: bool = False
+    explanation: str = ""
+    contradictory: bool = False
+
+
+def decide(finding: Finding, proof: Proof | None) -> Decision:
+    """Combine what the states have shown with a proof.
+
+    A proof never outweighs a violation or an error of the exploration.  It only stands in for the states
+    beyond the bound, and only if it covers the model.
+    """
+    if proof is None:
+        return Decision(finding.status, finding.passed)
+    if finding.status is Status.VIOLATED:
+        conditions = () if finding.violation is None else finding.violation.trace.given
+        explanation = proof.gap or " and ".join(conditions)
+        return Decision(Status.VIOLATED, explanation=explanation, contradictory=not explanation)
+    if finding.failed or (proof.gap and not finding.passed):
+        return Decision(finding.status)
+    return Decision(Status.PROVED, passed=True, covered=not proof.gap)
+
+
+def contradiction(check: Check) -> Diagnostic:
+    """The error for a check whose decision is contradictory."""
+    return Diagnostic(
+        "internal",
+        f"{check.name} is both proved and violated, and nothing in the model explains that",
+        hints=("this is a defect of tlaverify; please report it with the module and its configuration",),
+    )

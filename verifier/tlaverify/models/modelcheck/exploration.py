@@ -1,0 +1,337 @@
+"""The exploration of a TLC model as every command runs it, with all that may be wrong with the model.
+
+``verify infer``, ``inductive``, ``repair``, the gate and the editor take the same steps (ADR 052):
+
+    exploration = Exploration(model, system, checks)
+    proofs = {check: exploration.proof(check, assumptions) for each check that has one}
+    exploration.finish(max_states, proofs)
+    decide(exploration.finding(check), proofs.get(check))  for each check, and for each of ``problems()``
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import Final
+
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, Severity
+from tlaverify.kernel.hypotheses import module_assumption
+from tlaverify.kernel.sequent import Hypothesis
+from tlaverify.kernel.term import Term
+from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.language.semantics.program import Program
+from tlaverify.language.semantics.readings import first_difference, original_name, two_readings
+from tlaverify.models.modelcheck.checker import ModelChecker
+from tlaverify.models.modelcheck.decision import Proof
+from tlaverify.models.modelcheck.fairness import (
+    has_fair_behaviour,
+    has_fair_step_outside_next,
+    lacks_fair_behaviour,
+)
+from tlaverify.models.modelcheck.instances import AssumptionValues, evaluate_assumptions
+from tlaverify.models.modelcheck.model import FiniteModel, TlcModel, symbols_under
+from tlaverify.models.modelcheck.reduction import without_large_symmetry
+from tlaverify.models.modelcheck.results import (
+    ASSERTIONS,
+    ASSUMPTIONS,
+    EVALUATION,
+    FAIRNESS,
+    INITIAL,
+    MODEL,
+    Check,
+    Coverage,
+    Finding,
+    Status,
+)
+from tlaverify.models.modelcheck.warnings import replaced_in_instances, varying_constants
+from tlaverify.models.states.problems import INFINITE
+from tlaverify.models.systems.system import TransitionSystem
+
+MAX_STATES: Final = 1_000_000
+NO_FAIR_BEHAVIOUR: Final = (
+    "no behaviour satisfies the fairness conditions, so the specification implies every property"
+)
+FAIRNESS_HINT: Final = "check that each action under WF or SF is a part of the next-state relation"
+_FIRST_STATES: Final = 5_000
+"""After a violation, the other checks are still tested in this many states."""
+_UNREDUCED_STATES: Final = 20_000
+"""The number of states in which to look for a violation that SYMMETRY or VIEW hides."""
+_PROVED_LIVENESS_STATES: Final = 100_000
+"""The size of the graph in which a proved liveness property is checked, which takes much memory."""
+_FAIRNESS_STATES: Final = 500
+"""The number of states in which to look for a fair action that Next does not allow."""
+_STATES_PER_WALK_STEP: Final = 50
+_FAULTS: Final = (ASSERTIONS, EVALUATION)
+_RUN_DEPENDENT: Final = (("TLC", "TLCGet"), ("TLC", "JavaTime"))
+
+
+@dataclass(frozen=True, slots=True)
+class ExplorationListener:
+    """Callbacks for what happens during an exploration.
+
+    violated  a check, as soon as a behaviour violates it.
+    status    a line about the progress, often.  It may raise KeyboardInterrupt.
+    """
+
+    violated: Callable[[Check, Finding], None] = lambda *_: None
+    status: Callable[[str], None] = lambda _: None
+
+
+class Exploration:
+    """The states of a system under a TLC configuration.  It can be resumed, also after Ctrl-C.
+
+    checks   what to check, besides what is checked in every model (``problems``).
+    assumed  further conditions on the constants.  If one is false, the model is not explored.
+    """
+
+    def __init__(
+        self,
+        model: TlcModel,
+        system: TransitionSystem,
+        checks: Sequence[Check],
+        listener: ExplorationListener | None = None,
+        assumed: Iterable[Hypothesis] = (),
+    ) -> None:
+        self.model: Final = model
+        self.listener = listener or ExplorationListener()
+        self.refusal: tuple[Diagnostic, ...] = ()
+        """Why the configuration describes no model of the system; empty if it does."""
+        self.excluded = False
+        """Whether the constants of the model contradict ``assumed``."""
+        self.checker: ModelChecker | None = None
+        self._system, self._checks = system, tuple(c for c in checks if c != ASSUMPTIONS)
+        self._finite: FiniteModel | None = None
+        self._unexplored = Finding(Status.NOT_CHECKED, Coverage(model.name), reason="there are no states")
+        self._problems: dict[Check, Finding] = {}
+        self._warnings: list[Diagnostic] = []
+        self._undecided: tuple[str, ...] = ()
+        self._hidden: dict[Check, Finding] = {}
+        self._unreduced: ModelChecker | None = None
+        self._open(tuple(assumed))
+
+    def _open(self, assumed: Sequence[Hypothesis]) -> None:
+        name = self.model.name
+        try:
+            configured = self.model.finite(self._system)
+        except DiagnosticError as error:
+            self.refusal = tuple(error.diagnostics)
+            self._problems[MODEL] = self._give_up(error.diagnostics[0].message)
+            return
+        finite = self._finite = without_large_symmetry(configured)
+        if finite is not configured:
+            message = f"SYMMETRY of {name} is not used, because it has too many permutations"
+            self._warn(message, "TLC counts fewer states", "note")
+        for constant in varying_constants(finite.instance):
+            message = f"{name} replaces the constant {constant.name} by something that is not constant"
+            self._warn(message, "TLC may refuse this model")
+        if not self._check_assumptions(finite):
+            return
+        added = evaluate_assumptions(finite.instance, assumed)
+        if added.false:
+            self.excluded = True
+            false = added.false.replace("ASSUME", "--assume", 1)
+            self._problems[MODEL] = self._give_up(f"the constants in {name} do not fit: {false}")
+            return
+        self._undecided += added.undecided
+        for warning in replaced_in_instances(self.model):
+            self._add_problem(MODEL, f"TLC would check another model: {warning.message}")
+        if self._system.variables or self._checks:
+            self.checker = self._new_checker(finite, self._checks, self._report)
+        if self.checker is not None and (ignored := " and ".join(self.checker.ignored)):
+            message = f"{ignored} of {name} is not used, because a liveness property is checked"
+            self._warn(
+                message, "TLC uses it, and may then miss a violation or report one that does not exist"
+            )
+
+    def _check_assumptions(self, finite: FiniteModel) -> bool:
+        """Evaluate the ASSUMEs.  Returns whether none is false.  As in TLC, an AXIOM does not count."""
+        instance, coverage = finite.instance, Coverage(self.model.name)
+        axioms = {fact.place for fact in instance.system.module.assumes if fact.keyword == "AXIOM"}
+        facts = [fact.hypothesis for fact in instance.system.assumptions]
+        stated = evaluate_assumptions(instance, (h for h in facts if h.place not in axioms))
+        if stated.false:
+            self._problems[ASSUMPTIONS] = Finding(Status.VIOLATED, coverage, None, stated.false, stated.place)
+            self._give_up("an ASSUME is false")
+            return False
+        if false := evaluate_assumptions(instance, (h for h in facts if h.place in axioms)).false:
+            self._warn(false.replace("ASSUME", "AXIOM", 1), "like TLC, the exploration ignores axioms")
+        self._undecided = stated.undecided
+        if unknown := (*stated.undecided, *stated.about_run):
+            self._add_problem(ASSUMPTIONS, f"it is not known whether {' and '.join(unknown)}")
+        elif not self._system.variables:
+            self._problems[ASSUMPTIONS] = Finding(Status.TRUE_IN_ALL, coverage)
+        return True
+
+    def _give_up(self, reason: str) -> Finding:
+        self._unexplored = replace(self._unexplored, reason=reason, failed=True)
+        return self._unexplored
+
+    def _add_problem(self, check: Check, reason: str, hints: tuple[str, ...] = ()) -> None:
+        self._problems.setdefault(
+            check,
+            Finding(
+                status=Status.NOT_CHECKED,
+                coverage=self.coverage,
+                violation=None,
+                reason=reason,
+                place=None,
+                hints=hints,
+            ),
+        )
+
+    def _warn(self, message: str, note: str, severity: Severity = "warning") -> None:
+        self._warnings.append(Diagnostic("configuration", message, severity=severity, notes=(note,)))
+
+    def _new_checker(
+        self, finite: FiniteModel, checks: Sequence[Check], violated: Callable[[Check, Finding], None]
+    ) -> ModelChecker:
+        def progress(states: int) -> None:
+            self.listener.status(f"exploring the model in {self.model.name}: {states} states")
+
+        return ModelChecker(finite, checks, self._undecided, violated, progress)
+
+    def _report(self, check: Check, finding: Finding) -> None:
+        if check not in self._hidden:
+            self.listener.violated(check, finding)
+
+    @property
+    def coverage(self) -> Coverage:
+        """The states that were explored so far."""
+        return Coverage(self.model.name) if self.checker is None else self.checker.coverage
+
+    @property
+    def warnings(self) -> tuple[Diagnostic, ...]:
+        """Where the exploration so far differs from that of TLC."""
+        departures = {} if self._finite is None else dict.fromkeys(self._finite.instance.departures)
+        if self._finite is not None and self._finite.instance.reach.cut:
+            departures[INFINITE] = None
+        note = f"TLC may stop with an error or give another verdict for {self.model.name}"
+        found = (Diagnostic("two-readings", text, severity="warning", notes=(note,)) for text in departures)
+        return (*self._warnings, *found)
+
+    def replaced_in(self, terms: Sequence[Term]) -> tuple[str, ...]:
+        """The definitions under the specification and these terms that the configuration replaces."""
+        if self._finite is None:
+            return self.model.possibly_replaced_in([self._system.specification, *terms])
+        return self._finite.replaced_in(terms)
+
+    def proof(self, check: Check, assumptions: Sequence[Term]) -> Proof:
+        """What a proof of the check from these assumptions is worth for the model."""
+        return Proof(next(self._gaps([*filter(None, [check.formula]), *assumptions], assumptions), ""))
+
+    def _gaps(self, terms: Sequence[Term], assumptions: Sequence[Term]) -> Iterator[str]:
+        if self._finite is None:
+            yield self._unexplored.reason
+            return
+        if replaced := self.replaced_in(terms):
+            yield f"the model replaces {', '.join(replaced)}"
+        if self._has_two_readings:
+            yield "TLC reads the specification differently"
+        instance, terms = self._finite.instance, [self._system.specification, *terms]
+        used, own = symbols_under(terms, instance.definitions), instance.own_definitions
+        differing = first_difference([*terms, *(own[symbol].body for symbol in used if symbol in own)])
+        differing = differing or next((s.name for s in used if original_name(s) in _RUN_DEPENDENT), "")
+        if differing:
+            yield f"TLC evaluates {differing} differently from its definition"
+        for formula in assumptions:
+            values = evaluate_assumptions(instance, [module_assumption(formula)])
+            if values != AssumptionValues():
+                how = "false" if values.false else "not known"
+                yield f"it assumes {show(formula, ONE_LINE)}, which is {how} for the model's constants"
+
+    @cached_property
+    def _has_two_readings(self) -> bool:
+        modules = (m for m in self.model.program.modules.values() if not m.library)
+        return any(two_readings(Program({m.name: m}, m)) for m in modules)
+
+    def explore(self, limit: int, sparingly: bool = False) -> None:
+        """Go on until ``limit`` states are known.  For ``sparingly`` see ``ModelChecker.explore``."""
+        if self.checker is None:
+            return
+        self.checker.explore(limit, sparingly)
+        coverage = self.checker.coverage
+        if coverage.complete and not coverage.states:
+            self._add_problem(INITIAL, "the model has none, so it satisfies every property")
+        if not self.checker.needs_states:
+            self.explore_unreduced(min(limit, _UNREDUCED_STATES))
+
+    def explore_unreduced(self, limit: int) -> None:
+        """Look for violations that SYMMETRY or VIEW hides, in ``limit`` states without either."""
+        reductions = self.coverage.reductions
+        if self._finite is None or not reductions:
+            return
+
+        def report(check: Check, finding: Finding) -> None:
+            if finding.status is Status.VIOLATED and self.finding(check).status is not Status.VIOLATED:
+                self._hidden[check] = replace(finding, hidden_by=reductions)
+                self.listener.violated(check, self._hidden[check])
+
+        if self._unreduced is None:
+            checks = [c for c in self._checks if self.finding(c).status is not Status.VIOLATED]
+            if self._checks and not checks:
+                return
+            self._unreduced = self._new_checker(
+                replace(self._finite, symmetry=None, view=None), checks, report
+            )
+        self._unreduced.explore(limit, sparingly=True)
+
+    def finish(self, max_states: int, proofs: Mapping[Check, Proof], until_violated: bool = False) -> None:
+        """Explore as far as the answers require.  The proved checks are evaluated, too.
+
+        until_violated  whether to stop soon after the first violation.
+        """
+        if (checker := self.checker) is None:
+            return
+        covered = [check for check, proof in proofs.items() if not proof.gap]
+        sparingly = all(check in covered or not checker.is_open(check) for check in self._checks)
+        limit = min(max_states, _FIRST_STATES)
+        while True:
+            self.explore(limit, sparingly)
+            if until_violated and self.is_violated:
+                return
+            if limit == max_states or not checker.needs_states:
+                break
+            limit = min(max_states, 4 * limit)
+            if limit > _PROVED_LIVENESS_STATES:
+                checker.stop_liveness(covered)
+        if not sparingly:
+            checker.walk(max_states // _STATES_PER_WALK_STEP)
+        self.explore_unreduced(min(max_states, _UNREDUCED_STATES))
+        coverage = checker.coverage
+        # Beyond a constraint or the bound, there may be fair behaviours.
+        whole = coverage.complete and not coverage.constraints
+        if whole and lacks_fair_behaviour(checker.model.instance, max_states):
+            self._add_problem(FAIRNESS, NO_FAIR_BEHAVIOUR, (FAIRNESS_HINT,))
+        elif has_fair_step_outside_next(checker.model.instance, checker.some_states(_FAIRNESS_STATES)):
+            message = "an action under WF or SF is enabled in a state in which Next does not allow it"
+            if whole or has_fair_behaviour(checker.model.instance, _FAIRNESS_STATES):
+                self._warn(message, "no behaviour can take that step, so a property may hold vacuously")
+            else:
+                self._add_problem(FAIRNESS, f"none was found, and {message}", (FAIRNESS_HINT,))
+
+    @property
+    def is_violated(self) -> bool:
+        """Whether a behaviour violates one of the checks, or has a fault."""
+        return any(self.finding(check).status is Status.VIOLATED for check in (*self._checks, *_FAULTS))
+
+    def finding(self, check: Check) -> Finding:
+        """What is known of a check so far."""
+        known = self._hidden.get(check) or self._problems.get(check)
+        if known is not None:
+            return known
+        return self._unexplored if self.checker is None else self.checker.finding(check)
+
+    def problems(self) -> dict[Check, Finding]:
+        """The findings that no check asks for: about the model, its ASSUMEs, behaviours and faults."""
+        found = dict(self._problems)
+        for check in (c for c in _FAULTS if c not in self._checks and self.checker is not None):
+            finding = self.finding(check)
+            if finding.status is Status.VIOLATED or finding.violation is not None:
+                found[check] = finding
+        error = None if self.checker is None else self.checker.error
+        if error is not None and not self._checks and not self.is_violated:
+            found.setdefault(
+                MODEL, Finding(Status.NOT_CHECKED, self.coverage, None, error.reason, error.place)
+            )
+        return found

@@ -1,0 +1,130 @@
+"""Find out whether the fairness of a specification rules out behaviours that its steps allow.
+
+If every fair action is a part of Next, each finite behaviour has a fair continuation: the specification is
+machine closed.  Otherwise it may have no behaviour at all, and then it implies everything.
+
+Source: L. Lamport, "Specifying Systems", section 8.9.2.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import islice
+from typing import Final
+
+from tlaverify.kernel.binders import forall, open_bind
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.models.modelcheck.liveness import StepTests, find_lasso
+from tlaverify.models.modelcheck.space import StateSpace
+from tlaverify.models.modelcheck.temporal import both, normal_form
+from tlaverify.models.states.explore import State
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import NotExplored, OutOfSteps
+from tlaverify.models.systems.actions import disjuncts
+from tlaverify.models.systems.unfold import unfold_head
+
+_FIRST_STATES: Final = 64
+_GROWTH: Final = 4
+_ITERATIONS_PER_STATE: Final = 2_000
+
+
+def looks_machine_closed(instance: Instance) -> bool:
+    """Whether all temporal conjuncts are WF and SF of actions that Next lists.  Arguments are ignored."""
+    system, definitions = instance.system, instance.own_definitions
+    listed = {_name(action.formula) for action in disjuncts(system.next, definitions, system.place)}
+
+    def is_closed(formula: Term) -> bool:
+        inner = unfold_head(formula, definitions)
+        if isinstance(inner, Bind):
+            return inner.binder is Binder.FORALL and is_closed(inner.body)
+        if is_builtin(inner, "/\\"):
+            return all(map(is_closed, inner.args))
+        if not is_builtin_of(inner, ("WF_", "SF_")):
+            return False
+        return all(_name(a.formula) in listed for a in disjuncts(inner.args[1], definitions, system.place))
+
+    return all(map(is_closed, system.fairness))
+
+
+def _name(action: Term) -> Symbol | Term:
+    return action.op if isinstance(action, Apply) and action.op.kind is Kind.DEFINED else action
+
+
+def has_fair_step_outside_next(instance: Instance, states: Sequence[State]) -> bool:
+    """Whether, in one of the states, an action under WF or SF is enabled although Next forbids its steps."""
+    system, definitions = instance.system, instance.own_definitions
+
+    def is_allowed(formula: Term) -> Term:
+        inner = unfold_head(formula, definitions)
+        if isinstance(inner, Bind) and inner.binder is Binder.FORALL:
+            bounds, body = open_bind(inner)
+            return forall(bounds, is_allowed(body))
+        if is_builtin(inner, "/\\"):
+            return builtin("/\\", *map(is_allowed, inner.args))
+        if not is_builtin_of(inner, ("WF_", "SF_")):
+            return builtin("TRUE")
+        step = builtin("<<>>_", inner.args[1], inner.args[0])
+        return builtin("=>", builtin("ENABLED", step), builtin("ENABLED", builtin("/\\", system.next, step)))
+
+    if looks_machine_closed(instance):
+        return False
+    instance.allow(_ITERATIONS_PER_STATE * (len(states) + _FIRST_STATES))
+    try:
+        tests = [instance.predicate(is_allowed(formula)) for formula in system.fairness]
+        return not all(instance.call(holds, state) for holds in tests for state in states)
+    except (NotExplored, OutOfSteps, RecursionError):
+        return False
+    finally:
+        instance.allow(None)
+
+
+def lacks_fair_behaviour(instance: Instance, limit: int) -> bool:
+    """Whether the instance is known to have initial states, but no behaviour that satisfies its fairness."""
+    return has_fair_behaviour(instance, limit) is False
+
+
+def has_fair_behaviour(instance: Instance, limit: int) -> bool | None:
+    """Whether a behaviour satisfies the fairness conditions; None if that is unknown, or without states.
+
+    limit  the number of states after which the search gives up.
+    """
+    if not instance.system.fairness:
+        return True
+    instance.allow(_ITERATIONS_PER_STATE * (limit + _FIRST_STATES))
+    try:
+        found = _search(StateSpace(instance), limit)
+    except (NotExplored, OutOfSteps, RecursionError):
+        return None
+    finally:
+        instance.allow(None)
+    return None if instance.reach.cut and not found else found
+
+
+def _search(space: StateSpace, limit: int) -> bool | None:
+    """Grow the graph depth first, because that soon reaches a cycle or a final state."""
+    instance, tests = space.instance, StepTests(space)
+    fairness = both([normal_form(instance, formula) for formula in instance.system.fairness])
+    initial = iter(instance.all_initial())
+    graph: dict[int, Sequence[int]] = {}
+    roots: list[int] = []
+    stack: list[int] = []
+    size = _FIRST_STATES
+    while True:
+        while len(graph) < size:
+            if not stack:
+                stack += map(space.key, islice(initial, 1))
+                roots += stack
+            if not stack:
+                break
+            if (key := stack.pop()) not in graph:
+                graph[key] = [after for after in space.successors(key) if after != key]
+                stack += graph[key]
+        if not roots:
+            return None
+        if find_lasso(fairness, list(dict.fromkeys(roots)), graph, tests) is not None:
+            return True
+        if len(graph) < size:
+            return False
+        if size > limit:
+            return None
+        size *= _GROWTH

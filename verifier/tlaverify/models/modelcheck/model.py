@@ -1,0 +1,411 @@
+"""A TLC configuration with its module: what it checks, and the model that it describes."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import Final
+
+from tlaverify.kernel.diagnostic import DiagnosticError, error_at
+from tlaverify.kernel.rewrite import children, expand_call, subterms
+from tlaverify.kernel.sequent import Definition, Place
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Kind,
+    Let,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    negation,
+    ref,
+)
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.program import ModuleInfo, Program
+from tlaverify.language.semantics.scope import Defined, Entry, InstanceEntry, Interpreted
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.blank import blank
+from tlaverify.language.syntax.walk import nodes
+from tlaverify.models.evaluate.values import Model
+from tlaverify.models.modelcheck.results import ASSERTIONS, DEADLOCK, Check, CheckKind
+from tlaverify.models.states.constants.modelled import SystemWithExamples
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.states.tlc.configuration import Configuration
+from tlaverify.models.states.tlc.configured import formula_named, instance_of, modelled, system_of_model
+from tlaverify.models.systems.actions import disjuncts
+from tlaverify.models.systems.read import in_module, read_system, system_of, with_replacements
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import unfold_head
+
+_WORD: Final = re.compile(r'"(?:[^"\\\n]|\\.)*"|(?<![\w\\])\w+')
+_SPELLINGS: Final = {"=<": "<=", "\\leq": "<=", "\\geq": ">="}
+
+
+@dataclass(frozen=True, slots=True)
+class FiniteModel:
+    """An instance, and the limits of its exploration.
+
+    name                the file name of the configuration; empty for a small instance.
+    constraints         by name, the predicates outside which states are not explored.
+    action_constraints  by name, the actions outside which steps are not taken.
+    symmetry, view      the terms of SYMMETRY and VIEW.
+    other_behaviours    whether replacements give the specification another Init, Next or fairness.
+    """
+
+    instance: Instance
+    name: str = ""
+    constraints: Mapping[str, Term] = field(default_factory=dict)
+    action_constraints: Mapping[str, Term] = field(default_factory=dict)
+    symmetry: Term | None = None
+    view: Term | None = None
+    other_behaviours: bool = False
+
+    def replaced_in(self, terms: Iterable[Term]) -> tuple[str, ...]:
+        r"""The definitions under the specification and these terms that the configuration replaces.
+
+        A constant counts only if its replacement reads variables.  A model value for
+        ``CHOOSE v : v \notin S`` does not count, because it is a possible meaning of that definition.
+        """
+        instance = self.instance
+        used = symbols_under([instance.system.specification, *terms], instance.definitions)
+        given = [s for s in dict.fromkeys((*instance.constants, *instance.replaced)) if s in used]
+        outsiders = _outsiders(instance, given)
+        changed = (s for s in given if s not in outsiders and not _is_constant(instance, s))
+        return tuple(dict.fromkeys(s.name for s in changed))
+
+
+def symbols_under(terms: Iterable[Term], definitions: Mapping[Symbol, Definition]) -> dict[Symbol, None]:
+    """The symbols in the terms and in the definitions that they use, also in those of replaced constants."""
+    found: dict[Symbol, None] = {}
+    todo = list(terms)
+    for term in todo:  # grows during the iteration
+        for op in (t.op for t in subterms(term) if isinstance(t, Apply) and t.op not in found):
+            found[op] = None
+            todo += [definitions[op].body] if op in definitions else []
+    return found
+
+
+def _temporal_calls(term: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Symbol]:
+    """The operators of the temporal formulas under the term, also of ``Either([]A, []B)``."""
+    if level_of(term, definitions) is Level.TEMPORAL:
+        parts = list(children(term))
+        if isinstance(term, Apply):
+            yield term.op
+            if term.op in definitions and not definitions[term.op].recursive:
+                parts.append(expand_call(definitions[term.op], term.args))
+        elif isinstance(term, Let):
+            parts.append(unfold_head(term, {}))
+        yield from (s for part in parts if part is not term for s in _temporal_calls(part, definitions))
+
+
+def _is_constant(instance: Instance, symbol: Symbol) -> bool:
+    """Whether the symbol is a declared constant, and the configuration gives it a constant meaning."""
+    if symbol.kind is not Kind.CONSTANT:
+        return False
+    bodies = [instance.replaced[symbol].body] if symbol in instance.replaced else []
+    return not any(s.kind is Kind.VARIABLE for s in symbols_under(bodies, instance.definitions))
+
+
+def _outsiders(instance: Instance, symbols: Iterable[Symbol]) -> set[Symbol]:
+    r"""The symbols ``CHOOSE v : v \notin S`` whose model values are possible meanings, all at once.
+
+    CHOOSE has one value for equal sets, so two model values need two sets that differ.
+    """
+    sets = {s: avoided for s in symbols if (avoided := _avoided_set(instance, s)) is not None}
+
+    def agree(a: Symbol, b: Symbol) -> bool:
+        same = instance.constants[a] == instance.constants[b]
+        return same or _holds(instance, negation(builtin("=", sets[a], sets[b])))
+
+    return {a for a in sets if all(agree(a, b) for b in sets)}
+
+
+def _avoided_set(instance: Instance, symbol: Symbol) -> Term | None:
+    r"""S if the symbol is ``CHOOSE v : v \notin S`` and has a model value that is not in S; else None."""
+    definition, value = instance.system.definitions.get(symbol), instance.constants.get(symbol)
+    body = None if definition is None else definition.body
+    if not isinstance(value, Model) or not isinstance(body, Bind) or body.binder is not Binder.CHOOSE:
+        return None
+    chosen, inside = body.bounds[0], negation(body.body)
+    if chosen.domain is not None or not is_builtin(inside, "\\in") or inside.args[0] != ref(chosen.symbol):
+        return None
+    if chosen.symbol in inside.args[1].free:
+        return None
+    return inside.args[1] if _holds(instance, body.body, {chosen.symbol: value}) else None
+
+
+def _holds(instance: Instance, formula: Term, values: Mapping[Symbol, Model] | None = None) -> bool:
+    """Whether a constant formula is known to be true for these values of its free variables."""
+    values = values or {}
+    try:
+        return bool(instance.call(instance.predicate(formula, list(values)), (), *values.values()))
+    except NotExplored:
+        return False
+
+
+@dataclass(frozen=True, slots=True)
+class TlcModel:
+    """A TLC configuration with its module.
+
+    program  the configuration's module, which is the specification's or extends it, with all that it uses.
+    place    the configuration's file.
+    """
+
+    program: Program
+    configuration: Configuration
+    place: Place
+
+    @property
+    def module(self) -> ModuleInfo:
+        return self.program.main
+
+    @property
+    def name(self) -> str:
+        """The file name, such as ``Queue.cfg``."""
+        return Path(self.place.path).name
+
+    @property
+    def specified(self) -> tuple[str, ...]:
+        """The names given for SPECIFICATION, INIT and NEXT."""
+        sections = ("specification", "init", "next")
+        return tuple(n for s in sections for n in self.configuration.named(s))
+
+    def system(self) -> TransitionSystem:
+        """The system of the configuration; it has no steps if there are no variables.
+
+        Raises DiagnosticError.
+        """
+        if not self.module.variables:
+            return replace(system_of(self.module, builtin("TRUE"), builtin("FALSE")), name="")
+        if not self.specified:
+            return default_system(self.module)
+        return system_of_model(self.module, self.configuration, self.place)
+
+    def examples(self, system: TransitionSystem) -> SystemWithExamples:
+        """The system with the configuration's constants as examples.  Raises DiagnosticError."""
+        return modelled(system, self.configuration, self.place, self.module)
+
+    def checks(self, system: TransitionSystem) -> tuple[Check, ...]:
+        """What TLC checks of the system with this configuration.  Raises DiagnosticError.
+
+        ``results.EVALUATION`` and the ASSUMEs belong to every model, and are not among them.
+        """
+        named = [
+            *(check_of(self.module, n, f) for n, f in self._formulas("invariants", Level.STATE)),
+            *(self._property(n, f) for n, f in self._formulas("properties", Level.TEMPORAL)),
+            *(Check(CheckKind.POSSIBLE, n, f) for n, f in self._formulas("possible", Level.ACTION)),
+            *(
+                Check(CheckKind.POSTCONDITION, n, f)
+                for n, f in self._formulas("postconditions", Level.ACTION)
+            ),
+        ]
+        if not system.variables:
+            return tuple(named)
+        deadlock = self.configuration.named("check_deadlock") != ("FALSE",)
+        replacements = map(self.module.scope.lookup, self.configuration.replaced.values())
+        bodies = [entry.definition.body for entry in replacements if isinstance(entry, Defined)]
+        names = (*self.configuration.named("constraints"), *self.configuration.named("action_constraints"))
+        limits = map(self.module.scope.lookup, names)
+        bodies += [entry.definition.body for entry in limits if isinstance(entry, Defined)]
+        used = symbols_under([system.init, system.next, *bodies], self.module.definitions)
+        # An INSTANCE with parameters makes a copy of every definition, also of Assert.
+        asserts = any((s.scope, s.name) == ("TLC", "Assert") or s.name.endswith("!Assert") for s in used)
+        if deadlock:
+            named.append(DEADLOCK)
+        if asserts:
+            named.append(ASSERTIONS)
+        return tuple(named)
+
+    def _property(self, name: str, formula: Term) -> Check:
+        """``[]P`` is checked as the invariant P, unless that would skip a definition that is replaced."""
+        if level_of(formula, self.module.definitions) is Level.ACTION:
+            hint = f"define [][{name}]_vars to say that every step satisfies it"
+            raise error_at("configuration", f"{name} is an action, not a property", self.place, hints=(hint,))
+        if self.replaces_temporal(formula):
+            return Check(CheckKind.PROPERTY, name, formula)
+        return check_of(self.module, name, formula, True)
+
+    def replaces_temporal(self, formula: Term) -> bool:
+        """Whether the formula uses a replaced definition that is temporal, or has a temporal replacement."""
+        given, lookup = self.configuration, self.module.scope.lookup
+        replaced = {n.rpartition("!")[2] for n in (*given.replaced, *given.values)}
+        by_temporal = {
+            n.rpartition("!")[2]
+            for n, other in given.replaced.items()
+            if isinstance(entry := lookup(other), Defined) and entry.info.level is Level.TEMPORAL
+        }
+        definitions = self.module.definitions
+        calls = set(_temporal_calls(formula, definitions))
+        return any(
+            s.name.rpartition("!")[2]
+            in (replaced if s.level is Level.TEMPORAL or s in calls else by_temporal)
+            for s in symbols_under([formula], definitions)
+        )
+
+    def possibly_replaced_in(self, terms: Iterable[Term]) -> tuple[str, ...]:
+        """Like ``FiniteModel.replaced_in``, for a model that ``finite`` refuses.  It compares names only."""
+        given, lookup = self.configuration, self.module.scope.lookup
+        names = (*given.replaced, *given.cases, *(n for n in given.values if not _is_unspecified(lookup(n))))
+        varying = {
+            n
+            for n, other in given.replaced.items()
+            if isinstance(entry := lookup(other), Defined) and entry.info.level is not Level.CONSTANT
+        }
+        used = {
+            s.name.rpartition("!")[2]
+            for s in symbols_under(terms, self.module.definitions)
+            if s.kind is not Kind.CONSTANT or s.name in varying
+        }
+        return tuple(n for n in dict.fromkeys(names) if n.rpartition("!")[2] in used)
+
+    def finite(self, system: TransitionSystem) -> FiniteModel:
+        """The model of the system under this configuration.  Raises DiagnosticError."""
+        if system.variables != self.module.variables:
+            message = f"module {self.module.name} has other variables than {system.name}"
+            raise error_at("configuration", message, self.place)
+        symmetry, view = (dict(self._formulas(section, Level.STATE)) for section in ("symmetry", "view"))
+        system = in_module(system, self.module)
+        self._require_no_merged_comparison()
+        configuration = replace(self.configuration, names=(*self.configuration.names, *self._identifiers()))
+        instance = instance_of(system, configuration, self.place)
+        if valued := next((s for s in instance.constants if s.level is Level.TEMPORAL), None):
+            raise error_at(
+                "configuration", f"the temporal formula {valued.name} cannot have a value", self.place
+            )
+        self._require_no_instance_in_let([*instance.replaced, *instance.constants])
+        self._require_no_qualified_use()
+        written, new = system, instance.replaced
+        levels = (max(s.level, level_of(d.body, system.definitions)) for s, d in new.items())
+        if any(level >= Level.ACTION for level in levels) or self.replaces_temporal(system.specification):
+            system = with_replacements(system, instance.replaced)
+            instance = instance_of(system, configuration, self.place)
+        if any(s.level is Level.ACTION for s in (*instance.replaced, *instance.constants)):
+            actions = disjuncts(system.next, instance.definitions, system.place)  # those of the replacements
+            instance = instance_of(replace(system, actions=actions), configuration, self.place)
+        return FiniteModel(
+            instance,
+            self.name,
+            constraints=dict(self._formulas("constraints", Level.STATE)),
+            action_constraints=dict(self._formulas("action_constraints", Level.ACTION)),
+            symmetry=next(iter(symmetry.values()), None),
+            view=next(iter(view.values()), None),
+            other_behaviours=(system.init, system.next, system.fairness)
+            != (written.init, written.next, written.fairness),
+        )
+
+    def _identifiers(self) -> Iterator[str]:
+        """The identifiers in the order in which TLC reads them.  It orders fields and strings in this way."""
+        others = (m for m in self.program.modules.values() if m is not self.module)
+        for module in (self.module, *sorted(others, key=lambda m: m.library)):
+            yield from (word for word in _WORD.findall(blank(module.source).text) if word[0] != '"')
+
+    def _require_no_merged_comparison(self) -> None:
+        """Refuse to replace ``<`` or ``>`` alone, which are one operator here.  Raises DiagnosticError."""
+        given = {
+            name.rpartition("!")[2] for name in (*self.configuration.replaced, *self.configuration.cases)
+        }
+        given = {_SPELLINGS.get(name, name) for name in given}
+        for lower, upper in (("<", ">"), ("<=", ">=")):
+            if given.isdisjoint((lower, upper)):
+                continue
+            modules = (m for m in self.program.modules.values() if not m.library)
+            if any(isinstance(n, ast.Name) and n.name == upper for m in modules for n in nodes(m.node)):
+                message = f"replacing {lower} or {upper} is not supported in a module that uses {upper}"
+                hint = "give the comparison a name, and replace that definition"
+                raise error_at("configuration", message, self.place, hints=(hint,))
+
+    def _require_no_instance_in_let(self, replaced: Iterable[Symbol]) -> None:
+        """Refuse to replace definitions that an INSTANCE in a LET has inlined.  Raises DiagnosticError."""
+        defined, modules = [s for s in replaced if s.kind is Kind.DEFINED], self.program.modules
+        for module in (m for m in modules.values() if defined and not m.library):
+            nested = (n for unit in module.node.units for n in nodes(unit) if n is not unit)
+            for name in (n.module for n in nested if isinstance(n, ast.InstanceDef)):
+                inner = modules.get(name)
+                copied = () if inner is None or not inner.scope.declared else inner.definitions
+                if found := next((s for s in defined if s in copied), None):
+                    message = f"{found.name} is replaced inside an INSTANCE in a LET; this is not supported"
+                    raise error_at("configuration", message, self.place)
+
+    def _require_no_qualified_use(self) -> None:
+        """Refuse ``Op <- Other`` and ``Op = value`` if ``I!Op`` may be the same. Raises DiagnosticError.
+
+        TLC keeps the old meaning for ``I!Op`` itself, but uses the new one inside the definitions of I.
+        """
+        given, lookup = self.configuration, self.module.scope.lookup
+        names = (*given.replaced, *given.cases, *(n for n in given.values if not _is_unspecified(lookup(n))))
+        homes = {n: home for n in names if (home := _home(lookup(n)))}
+        for module in (m for m in self.program.modules.values() if homes and not m.library):
+            for unit, (*outer, name) in _qualified_names(module):
+                entry = module.scope.lookup(outer[0])
+                for inner in (*outer[1:], name):
+                    entry = entry.members.get(inner) if isinstance(entry, InstanceEntry) else None
+                if name not in homes or (entry is not None and _home(entry) != homes[name]):
+                    continue
+                wraps = isinstance(unit, ast.OpDef) and unit.name == given.replaced.get(name)
+                if not (wraps and _symbol(entry) is not None and _symbol(entry) == _symbol(lookup(name))):
+                    message = f"{self.name} replaces {name}, but TLC would not replace {outer[-1]}!{name}"
+                    hint = f"write {name} <- [{homes[name]}]... to replace both"
+                    raise error_at("configuration", message, self.place, hints=(hint,))
+
+    def _formulas(self, section: str, highest: Level) -> Iterator[tuple[str, Term]]:
+        for name in dict.fromkeys(self.configuration.named(section)):
+            formula = formula_named(self.module, name, self.place)
+            if level_of(formula, self.module.definitions) > highest:
+                wanted = "a state predicate" if highest is Level.STATE else "a state predicate or an action"
+                raise error_at("configuration", f"{name} is not {wanted}", self.place)
+            yield name, formula
+
+
+def _qualified_names(module: ModuleInfo) -> Iterator[tuple[ast.Node, list[str]]]:
+    """The parts of each name ``I!Op`` outside the theorems, with the unit that has it."""
+    for unit in (u for u in module.node.units if not isinstance(u, ast.Theorem | ast.UseHide)):
+        for call in (n for n in nodes(unit) if isinstance(n, ast.OpApp) and len(n.path) > 1):
+            yield unit, [part.name if isinstance(part, ast.Name) else "" for part in call.path]
+
+
+def _symbol(entry: Entry | None) -> Symbol | None:
+    return entry.definition.symbol if isinstance(entry, Defined) else None
+
+
+def _home(entry: Entry | None) -> str:
+    """The module that has the text of a definition; empty for other entries."""
+    if isinstance(entry, Defined):
+        return entry.definition.symbol.scope.rpartition("/")[2]
+    return entry.module if isinstance(entry, Interpreted) else ""
+
+
+def _is_unspecified(entry: Entry | None) -> bool:
+    """Whether the entry is a CHOOSE without a domain, which TLC never evaluates."""
+    body = entry.definition.body if isinstance(entry, Defined) else None
+    return isinstance(body, Bind) and body.binder is Binder.CHOOSE and body.bounds[0].domain is None
+
+
+def own_spec(module: ModuleInfo) -> TransitionSystem | None:
+    """The system of the module's definition ``Spec``; None if there is none."""
+    with suppress(DiagnosticError):
+        return read_system(module, "Spec") if isinstance(module.scope.lookup("Spec"), Defined) else None
+    return None
+
+
+def default_system(module: ModuleInfo) -> TransitionSystem:
+    """The system that is meant if nothing names one.  Raises DiagnosticError."""
+    return own_spec(module) or read_system(module)
+
+
+def check_of(module: ModuleInfo, name: str, formula: Term, temporal: bool = False) -> Check:
+    """The check of a named formula.  ``[]P`` is the invariant P.
+
+    temporal  whether a state predicate is a PROPERTY, which is about the initial states only.
+    """
+    inner = unfold_head(formula, module.definitions)
+    if is_builtin(inner, "[]") and level_of(inner.args[0], module.definitions) <= Level.STATE:
+        return Check(CheckKind.INVARIANT, name, inner.args[0])
+    invariant = not temporal and level_of(formula, module.definitions) <= Level.STATE
+    return Check(CheckKind.INVARIANT if invariant else CheckKind.PROPERTY, name, formula)

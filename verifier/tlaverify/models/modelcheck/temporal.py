@@ -1,0 +1,253 @@
+r"""Temporal formulas in negation normal form, over the steps of one instance.
+
+Quantifiers around temporal formulas become conjunctions and disjunctions, and ``~>``, WF and SF are replaced
+by their definitions.  A position of a behaviour is a step; a state predicate looks at its first state.
+
+Source: L. Lamport, "Specifying Systems", sections 8.1, 8.4 and 8.6.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
+from itertools import product
+from typing import Literal, TypeAlias
+
+from tlaverify.kernel.rewrite import children
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.language.semantics.printing import show
+from tlaverify.models.modelcheck.space import Bindings
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.unfold import unfold_head
+
+
+@dataclass(frozen=True, slots=True)
+class StepAtom:
+    """A state predicate or an action, or its negation if not ``positive``."""
+
+    term: Term
+    bindings: Bindings
+    positive: bool = True
+
+
+@dataclass(frozen=True, slots=True)
+class Connective:
+    """A conjunction or disjunction of any number of formulas, or ``[]`` or ``<>`` of one."""
+
+    op: Literal["and", "or", "always", "eventually"]
+    args: tuple[Ltl, ...]
+
+
+Ltl: TypeAlias = StepAtom | Connective
+
+_TEMPORAL = ("[]", "<>", "~>", "-+->", "WF_", "SF_")
+
+
+def both(parts: Iterable[Ltl]) -> Ltl:
+    """The conjunction, flattened."""
+    return _junction("and", parts)
+
+
+def either(parts: Iterable[Ltl]) -> Ltl:
+    """The disjunction, flattened."""
+    return _junction("or", parts)
+
+
+def _junction(op: Literal["and", "or"], parts: Iterable[Ltl]) -> Ltl:
+    args = tuple(dict.fromkeys(a for part in parts for a in operands(part, op)))
+    return args[0] if len(args) == 1 else Connective(op, args)
+
+
+def operands(formula: Ltl, op: str) -> tuple[Ltl, ...]:
+    """The arguments if the formula has this operator; else the formula alone."""
+    return formula.args if isinstance(formula, Connective) and formula.op == op else (formula,)
+
+
+def under(formula: Ltl, *ops: str) -> Ltl | None:
+    """F if the formula is these unary operators applied to an F without temporal operators; else None."""
+    for op in ops:
+        if not isinstance(formula, Connective) or formula.op != op:
+            return None
+        formula = formula.args[0]
+    return formula if is_propositional(formula) else None
+
+
+def is_propositional(formula: Ltl) -> bool:
+    return isinstance(formula, StepAtom) or (
+        formula.op in ("and", "or") and all(map(is_propositional, formula.args))
+    )
+
+
+def _is_limit(formula: Ltl) -> bool:
+    """Whether the formula is built from ``[]<>F`` and ``<>[]F``, and so has one value at all positions."""
+    if isinstance(formula, StepAtom):
+        return False
+    if formula.op in ("and", "or"):
+        return bool(formula.args) and all(map(_is_limit, formula.args))
+    inner = "eventually" if formula.op == "always" else "always"
+    return all(isinstance(f, Connective) and f.op == inner for f in operands(formula.args[0], "and"))
+
+
+def always(formula: Ltl) -> Ltl:
+    """``[]F``, distributed over a conjunction.  Disjuncts such as fairness move out of it."""
+    parts = operands(formula, "and")
+    if len(parts) != 1:
+        return both(map(always, parts))
+    return formula if operands(formula, "always") != (formula,) else _unary("always", formula, "or")
+
+
+def eventually(formula: Ltl) -> Ltl:
+    """``<>F``, distributed over a temporal disjunction.  Conjuncts such as fairness move out of it."""
+    parts = operands(formula, "or")
+    if len(parts) != 1 and not is_propositional(formula):
+        return either(map(eventually, parts))
+    return formula if operands(formula, "eventually") != (formula,) else _unary("eventually", formula, "and")
+
+
+def _unary(op: Literal["always", "eventually"], formula: Ltl, junction: Literal["and", "or"]) -> Ltl:
+    limits = [f for f in operands(formula, junction) if _is_limit(f)]
+    rest = [f for f in operands(formula, junction) if f not in limits]
+    if limits and not rest:
+        return formula
+    return _junction(junction, [*limits, Connective(op, (_junction(junction, rest),))])
+
+
+def negated(formula: Ltl) -> Ltl:
+    if isinstance(formula, StepAtom):
+        return StepAtom(formula.term, formula.bindings, not formula.positive)
+    args = [negated(a) for a in formula.args]
+    if formula.op in ("and", "or"):
+        return either(args) if formula.op == "and" else both(args)
+    return eventually(args[0]) if formula.op == "always" else always(args[0])
+
+
+def normal_form(instance: Instance, formula: Term) -> Ltl:
+    r"""The negation normal form.  Raises NotExplored for ``\EE``, ``-+->`` and infinite domains."""
+    return _Translation(instance).of(formula, ())
+
+
+def is_temporal(instance: Instance, formula: Term) -> bool:
+    """Whether the formula has a temporal operator, after the replacements of the configuration."""
+    return _Translation(instance).is_temporal(formula)
+
+
+class _Translation:
+    def __init__(self, instance: Instance) -> None:
+        self._instance = instance
+        self._temporal: dict[Term, bool] = {}
+
+    def is_temporal(self, term: Term) -> bool:
+        if term not in self._temporal:
+            self._temporal[term] = False  # the assumption for recursive occurrences
+            definition = self._instance.definitions.get(term.op) if isinstance(term, Apply) else None
+            self._temporal[term] = (
+                is_builtin_of(term, _TEMPORAL)
+                or (
+                    isinstance(term, Bind) and term.binder in (Binder.TEMPORAL_EXISTS, Binder.TEMPORAL_FORALL)
+                )
+                or any(map(self.is_temporal, children(term)))
+                or (definition is not None and self.is_temporal(definition.body))
+            )
+        return self._temporal[term]
+
+    def of(self, term: Term, bindings: Bindings) -> Ltl:
+        term = self._replaced(term)
+        if not self.is_temporal(term):
+            inner = unfold_head(term, self._instance.own_definitions)
+            term = inner if is_builtin_of(inner, ("[]_", "<<>>_")) else term
+            return StepAtom(term, tuple((s, v) for s, v in dict(bindings).items() if s in term.free))
+        term = unfold_head(term, self._instance.own_definitions)
+        if isinstance(term, Bind) and term.binder in (Binder.FORALL, Binder.EXISTS):
+            cases = [self.of(term.body, (*bindings, *row)) for row in self._rows(term, bindings)]
+            return both(cases) if term.binder is Binder.FORALL else either(cases)
+        if not isinstance(term, Apply) or term.op.kind is not Kind.BUILTIN:
+            raise _unsupported(term)
+        if is_builtin_of(term, ("WF_", "SF_")):
+            step = builtin("<<>>_", term.args[1], term.args[0])
+            taken, disabled = self.of(step, bindings), negated(self.of(builtin("ENABLED", step), bindings))
+            if is_builtin(term, "WF_"):
+                return always(eventually(either([disabled, taken])))
+            return either([eventually(always(disabled)), always(eventually(taken))])
+        return self._connective(term, [self.of(a, bindings) for a in term.args])
+
+    def _replaced(self, term: Term) -> Term:
+        """The definition of a constant that the configuration replaces; other terms are unchanged."""
+        if isinstance(term, Apply) and term.op.kind is Kind.CONSTANT and not term.args:
+            definition = self._instance.definitions.get(term.op)
+            return term if definition is None else definition.body
+        return term
+
+    def _connective(self, term: Apply, args: list[Ltl]) -> Ltl:
+        match term.op.name, args:
+            case "/\\", _:
+                return both(args)
+            case "\\/", _:
+                return either(args)
+            case "~", [a]:
+                return negated(a)
+            case "=>", [a, b]:
+                return either([negated(a), b])
+            case "<=>", [a, b]:
+                return both([either([negated(a), b]), either([negated(b), a])])
+            case "IF", [test, a, b]:
+                return both([either([negated(test), a]), either([test, b])])
+            case "[]", [a]:
+                return always(a)
+            case "<>", [a]:
+                return eventually(a)
+            case "~>", [a, b]:
+                return always(either([negated(a), eventually(b)]))
+        raise _unsupported(term)
+
+    def _rows(self, term: Bind, bindings: Bindings) -> Iterator[Bindings]:
+        """All values of the quantifier's variables."""
+        instance, known = self._instance, dict(bindings)
+        columns = []
+        for bound in term.bounds:
+            if bound.domain is None or instance.reads(bound.domain).now:
+                raise NotExplored("a quantifier around a temporal formula has no constant domain")
+            elements = instance.call(instance.function(bound.domain, list(known)), (), *known.values())
+            if not isinstance(elements, frozenset):
+                raise NotExplored(f"`{show(bound.domain)}` is not a finite set")
+            columns.append([(bound.symbol, v) for v in instance.order.sorted(elements)])
+        return product(*columns)
+
+
+def _unsupported(term: Term) -> NotExplored:
+    operator = term.binder.value if isinstance(term, Bind) else show(term, 1_000)
+    operator = term.op.name if isinstance(term, Apply) else operator
+    return NotExplored(f"a temporal formula with `{operator}` cannot be checked in a model")
+
+
+def truth_on_lasso(
+    formula: Ltl, length: int, loop: int, atom: Callable[[StepAtom, int], bool | None]
+) -> bool | None:
+    """Whether a lasso satisfies the formula, by the definitions of the operators; None if that is unknown.
+
+    length  the number of its steps.  The steps from index ``loop`` on repeat for ever.
+    atom    the truth value of a positive atom on a step; None if it is unknown.
+    """
+    known: dict[tuple[Ltl, int], bool | None] = {}
+
+    def at(f: Ltl, position: int) -> bool | None:
+        if (f, position) not in known:
+            known[f, position] = find(f, position)
+        return known[f, position]
+
+    def find(f: Ltl, position: int) -> bool | None:
+        if isinstance(f, StepAtom):
+            value = atom(StepAtom(f.term, f.bindings), position)
+            return None if value is None else value == f.positive
+        if f.op in ("and", "or"):
+            values = (at(a, position) for a in f.args)
+        else:
+            values = (at(f.args[0], later) for later in range(min(position, loop), length))
+        decisive, unknown = f.op in ("or", "eventually"), False
+        for value in values:
+            if value is decisive:
+                return decisive
+            unknown = unknown or value is None
+        return None if unknown else not decisive
+
+    return at(formula, 0)

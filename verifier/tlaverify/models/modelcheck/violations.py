@@ -1,0 +1,207 @@
+"""Turn a path of the state graph into a violation that a person can read, and confirm lassos."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import replace
+from itertools import pairwise, product
+
+from tlaverify.kernel.rewrite import with_symbols
+from tlaverify.kernel.term import (
+    Bind,
+    Binder,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    declared_symbol,
+    is_builtin,
+    negation,
+)
+from tlaverify.models.evaluate.action_taken import ActionTaken
+from tlaverify.models.evaluate.evaluate import truth
+from tlaverify.models.evaluate.values import Undefined, Value
+from tlaverify.models.modelcheck.liveness import StateLasso
+from tlaverify.models.modelcheck.model import FiniteModel
+from tlaverify.models.modelcheck.results import Violation
+from tlaverify.models.modelcheck.space import StateSpace
+from tlaverify.models.modelcheck.temporal import Ltl, StepAtom, always, both, truth_on_lasso
+from tlaverify.models.states.assuming import continuations
+from tlaverify.models.states.compile.exact import has_own_rule
+from tlaverify.models.states.explore import State
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.models.traces.trace import Trace, action_between
+
+
+def violation_of(
+    model: FiniteModel,
+    space: StateSpace,
+    keys: Sequence[int],
+    goal: Term,
+    undecided: Sequence[str],
+    false: StepAtom | None = None,
+    loop: int | None = None,
+) -> Violation:
+    """The violation of ``goal`` by the behaviour with these keys.
+
+    undecided  the conditions on the constants that could not be evaluated.
+    false      the atom that is false in the last state or on the last step, if that is the violation.
+    loop       as in ``Trace``.
+    """
+    instance = model.instance
+    states = [space.state(key) for key in keys]
+    actions = tuple(_action(space, before, after) for before, after in pairwise(keys))
+    doubts = (*undecided, *(continuations(instance.system) if loop is None else ()))
+    given = (*doubts, *_readings(model, states, goal, false))
+    values = tuple(dict(zip(instance.system.variables, state, strict=True)) for state in states)
+    violation = Violation(
+        Trace(instance, goal, states=values, actions=actions, given=given, loop=loop),
+        loop is None,
+        not doubts,
+    )
+    if false is None:
+        return violation
+    term = false.term if false.positive else negation(false.term)
+    culprit, bindings = _culprit(instance, term, dict(false.bindings), states)
+    return replace(violation, culprit=culprit, bindings=tuple((s.name, v) for s, v in bindings.items()))
+
+
+def _action(space: StateSpace, before: int, after: int) -> ActionTaken:
+    number = space.action_between(before, after)
+    try:
+        return action_between(space.instance, number, space.state(before), space.state(after))
+    except NotExplored:  # as a test of a given step, the action may have no value
+        return ActionTaken(space.instance.system.actions[number].name)
+
+
+def _holds(instance: Instance, term: Term, bindings: dict[Symbol, Value], states: Sequence[State]) -> bool:
+    """The truth of a state predicate in the last state, or of an action on the last step."""
+    own = states[-2:] if instance.reads(term).after else states[-1:]
+    return bool(instance.call(instance.predicate(term, list(bindings)), *own, *bindings.values()))
+
+
+def _readings(model: FiniteModel, states: Sequence[State], goal: Term, false: StepAtom | None) -> list[str]:
+    """The replacements and TLC's readings of operators on which the violation may depend, in words.
+
+    It depends on neither if the specification as written has the same behaviour, with the same false atom.
+    """
+    instance = model.instance
+    replaced = [f"{name} is what the configuration says" for name in model.replaced_in([goal])]
+    relied = list(instance.relied)
+    if false is not None and relied and _replays(instance.strict(), states, false):
+        relied = []
+    replayable = replaced and not model.other_behaviours
+    if false is not None and replayable and _replays(instance.specified(), states, false):
+        replaced = []
+    return [*replaced, *relied]
+
+
+def _replays(instance: Instance, states: Sequence[State], false: StepAtom) -> bool:
+    system = instance.system
+    with suppress(NotExplored):
+        return (
+            _holds(instance, system.init, {}, states[:1])
+            and all(_holds(instance, system.next, {}, step) for step in pairwise(states))
+            and _holds(instance, false.term, dict(false.bindings), states) != false.positive
+        )
+    return False
+
+
+def _culprit(
+    instance: Instance, term: Term, bindings: dict[Symbol, Value], states: Sequence[State]
+) -> tuple[Term, dict[Symbol, Value]]:
+    r"""Descend into a false formula through ``/\``, ``=>``, ``\A`` and ``~\E``.
+
+    Returns the false part that it arrives at, and the values of the variables that are bound on the way.
+    """
+    step = states[-2:] if instance.reads(term).after else states[-1:]
+
+    def is_false(part: Term, values: dict[Symbol, Value]) -> bool:
+        return not _holds(instance, part, values, step if instance.reads(part).after else step[:1])
+
+    with suppress(NotExplored):
+        while True:
+            inner = unfold_head(term, instance.own_definitions)
+            cases = _cases(instance, inner, bindings, step[0])
+            found = next((case for case in cases if is_false(*case)), None)
+            if found is None:
+                return inner, bindings
+            term, bindings = found
+    return term, bindings
+
+
+def _cases(
+    instance: Instance, term: Term, bindings: dict[Symbol, Value], state: State
+) -> list[tuple[Term, dict[Symbol, Value]]]:
+    """The formulas of which one is false if ``term`` is."""
+    if is_builtin(term, "/\\"):
+        return [(part, bindings) for part in term.args]
+    if is_builtin(term, "=>") or is_builtin(term, "[]_"):
+        return [(term.args[1 if is_builtin(term, "=>") else 0], bindings)]
+    inner = unfold_head(term.args[0], instance.own_definitions) if is_builtin(term, "~") else term
+    if not isinstance(inner, Bind) or inner.binder is not (Binder.FORALL if inner is term else Binder.EXISTS):
+        return []
+    columns = []
+    for bound in inner.bounds:
+        if bound.domain is None or instance.reads(bound.domain).after:
+            return []
+        elements = instance.call(instance.members(bound.domain, list(bindings)), state, *bindings.values())
+        columns.append([(bound.symbol, element) for element in elements])
+    body = inner.body if inner is term else negation(inner.body)
+    return [(body, {**bindings, **dict(row)}) for row in product(*columns)]
+
+
+def unconfirmed(space: StateSpace, lasso: StateLasso, formula: Ltl) -> str | None:
+    """Why the evaluator does not confirm that the lasso is a behaviour that satisfies ``formula``; None if
+    it does.
+
+    The evaluator checks the initial state, every step, and the formula with its fairness conditions.
+    """
+    instance = space.instance
+    system, meaning = instance.system, instance.interpretation()
+
+    def needs_new_symbol(symbol: Symbol) -> bool:
+        """The evaluator has its own rules for Nat and Cardinality, and expands no constant."""
+        if symbol.kind is Kind.DEFINED:
+            return symbol in instance.replaced and has_own_rule(symbol)
+        return has_own_rule(symbol) or symbol in meaning.definitions
+
+    given = (*meaning.constants, *meaning.definitions)
+    kind = {True: Kind.DEFINED, False: Kind.CONSTANT}
+    new = {
+        s: declared_symbol(f"{s.name}!replaced", kind[s in meaning.definitions], s.arity, Level.CONSTANT)
+        for s in given
+        if needs_new_symbol(s)
+    }
+    if new:
+        meaning = replace(
+            meaning,
+            constants={new.get(s, s): v for s, v in meaning.constants.items()},
+            definitions={
+                new.get(s, s): replace(d, symbol=new.get(s, s), body=with_symbols(d.body, new))
+                for s, d in meaning.definitions.items()
+            },
+        )
+    keys = lasso.keys if lasso.loop < len(lasso.keys) - 1 else (*lasso.keys, lasso.keys[-1])
+    states = [dict(zip(system.variables, space.state(key), strict=True)) for key in keys]
+    reasons: list[str] = []
+
+    def atom(part: StepAtom, step: int) -> bool | None:
+        if keys[step] == keys[step + 1] and (is_builtin(part.term, "[]_") or is_builtin(part.term, "<<>>_")):
+            return is_builtin(part.term, "[]_")
+        here = replace(meaning, state=states[step], next_state=states[step + 1], bound=dict(part.bindings))
+        value = truth(with_symbols(part.term, new), here)
+        if isinstance(value, Undefined):
+            reasons.append(value.reason)
+            return None
+        return value
+
+    steps = always(StepAtom(builtin("[]_", system.next, system.subscript), ()))
+    holds = truth_on_lasso(both([StepAtom(system.init, ()), steps, formula]), len(keys) - 1, lasso.loop, atom)
+    if holds is None:
+        return reasons[0]
+    return None if holds else "it finds that the behaviour is not a violation"

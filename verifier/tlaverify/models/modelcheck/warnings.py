@@ -1,0 +1,111 @@
+"""Warn where the answers about a model mean less than they seem to, or where TLC reads it otherwise."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from pathlib import Path
+
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.kernel.term import Kind, Level, Symbol
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.naming import NamesAt
+from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.language.semantics.readings import original_name
+from tlaverify.language.semantics.scope import Defined
+from tlaverify.models.evaluate.show import show_value
+from tlaverify.models.modelcheck.model import TlcModel, symbols_under
+from tlaverify.models.modelcheck.results import Check, CheckKind
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.systems.system import TransitionSystem
+
+
+def question_warnings(
+    model: TlcModel | None, system: TransitionSystem, checks: Iterable[Check]
+) -> Iterator[Diagnostic]:
+    """The warnings that need no exploration."""
+    if cause := subscript_problem(system):
+        note = "a stuttering step may change such a variable, so proofs about it fail; TLC ignores such steps"
+        yield Diagnostic("weak-check", cause, (Annotation(system.place),), "warning", notes=(note,))
+    for check in checks:
+        if is_about_initial_states(check, system):
+            message = f"{check.name} is a state predicate, so this property is about initial states only"
+            hint = f"to check it in all states, make it an INVARIANT, or write []{check.name}"
+            yield Diagnostic("weak-check", message, severity="warning", hints=(hint,))
+    if model is not None:
+        yield from replaced_in_instances(model)
+        yield from _old_copies(model)
+
+
+def is_about_initial_states(check: Check, system: TransitionSystem) -> bool:
+    """Whether the check is a state predicate under PROPERTY."""
+    if check.kind is not CheckKind.PROPERTY or check.formula is None:
+        return False
+    return level_of(check.formula, system.definitions) <= Level.STATE
+
+
+def outside_subscript(system: TransitionSystem) -> list[Symbol]:
+    """The variables that a stuttering step may change freely."""
+    mentioned = set(variables_in(system.subscript, system.definitions))
+    return [variable for variable in system.variables if variable not in mentioned]
+
+
+def subscript_problem(system: TransitionSystem) -> str:
+    """``the subscript of [][Next]_x lacks y``; empty if it mentions every variable."""
+    if not (missing := outside_subscript(system)):
+        return ""
+    names = NamesAt(system.module.scope)
+    relation, subscript = (show(part, ONE_LINE, names=names) for part in (system.next, system.subscript))
+    return f"the subscript of [][{relation}]_{subscript} lacks {', '.join(v.name for v in missing)}"
+
+
+def replaced_in_instances(model: TlcModel) -> Iterator[Diagnostic]:
+    """Warn of replacements and values that TLC does not apply inside an unnamed INSTANCE, although we do."""
+    given, module = model.configuration, model.module
+    own = {module.name, *module.all_extends}
+    lines = {name: f"{name} <- {other}" for name, other in given.replaced.items()}
+    lines |= {name: f"{name} = {show_value(value)}" for name, value in given.values.items()}
+    lines |= {name: f"{name}(...) = ..." for name in given.cases}
+    for name, line in lines.items():
+        entry = module.scope.lookup(name)
+        if not isinstance(entry, Defined):
+            continue
+        symbol = entry.definition.symbol
+        home = original_name(symbol)[0]
+        inner = model.program.modules.get(home)
+        # TLC shares the definitions of a module without constants and variables.
+        if home in own or (inner is not None and not inner.scope.declared):
+            continue
+        others = (d for s, d in module.definitions.items() if original_name(s)[0] not in own)
+        if any(symbol in symbols_in(definition.body) for definition in others):
+            yield Diagnostic(
+                "two-readings",
+                f"{line} of {model.name} is also applied inside module {home}",
+                severity="warning",
+                notes=("TLC keeps the old definition in a module that INSTANCE takes in",),
+                hints=(f"{name} <- [{home}]{given.replaced.get(name, 'Other')} means the same for both",),
+            )
+
+
+def varying_constants(instance: Instance) -> Iterator[Symbol]:
+    """The constants without parameters whose replacements read a variable, or ask about the run of TLC."""
+    for symbol, definition in instance.replaced.items():
+        if symbol.kind is Kind.CONSTANT and not symbol.arity:
+            used = symbols_under([definition.body], instance.definitions)
+            if any(s.kind is Kind.VARIABLE or original_name(s) == ("TLC", "TLCGet") for s in used):
+                yield symbol
+
+
+def _old_copies(model: TlcModel) -> Iterator[Diagnostic]:
+    """Warn if the folder of the model has another version of a module than the one that is used."""
+    folder = Path(model.module.path).parent
+    for module in (m for m in model.program.modules.values() if not m.library):
+        used = Path(module.path)
+        copy = folder / used.name
+        if copy.is_file() and used.is_file() and copy.read_bytes().split() != used.read_bytes().split():
+            yield Diagnostic(
+                "configuration",
+                f"{copy} differs from {used}, and is not used",
+                severity="warning",
+                notes=("the Toolbox replaces this copy each time that it runs the model",),
+            )

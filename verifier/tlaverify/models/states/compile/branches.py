@@ -1,0 +1,99 @@
+r"""Evaluate every branch of a condition in an action, as TLC does.
+
+While a variable still has no next value, TLC takes each case of ``\/`` and ``\E`` for a step of its own.  It
+therefore finds a failing Assert or an undefined value also after a case that is true:
+
+    \E i \in 1..3 : Assert(stock[i] > 0, "empty")        fails if any of the three stocks is empty
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from tlaverify.kernel.binders import open_first
+from tlaverify.kernel.rewrite import expand_call
+from tlaverify.kernel.term import Apply, Bind, Binder, Let, Term, is_builtin, is_builtin_of
+from tlaverify.models.states.compile import binders, lets
+from tlaverify.models.states.compile.cases import cases, is_guard
+from tlaverify.models.states.compile.library import AS_IN_TLC, NATIVE
+from tlaverify.models.states.compile.views import CodeScope
+
+if TYPE_CHECKING:
+    from tlaverify.models.states.compile.expressions import TermCompiler
+
+
+def has_branches(w: TermCompiler, term: Term) -> bool:
+    r"""Whether TLC reaches a ``\/`` or an ``\E`` when it splits the formula."""
+    if term not in w.branching:
+        if (definition := w.facts.definition(term)) is not None and definition.recursive:
+            native = w.facts.standard_name(term) in (*NATIVE, *AS_IN_TLC)
+            w.branching[term] = not native and any(map(_is_choice, w.facts.all_of(definition.body)))
+        else:
+            w.branching[term] = _is_choice(term) or any(has_branches(w, part) for part in _parts(w, term))
+    return w.branching[term]
+
+
+def _is_choice(term: Term) -> bool:
+    return is_builtin(term, "\\/") or (isinstance(term, Bind) and term.binder is Binder.EXISTS)
+
+
+def _parts(w: TermCompiler, term: Term) -> tuple[Term, ...]:
+    """The formulas into which TLC splits the term.  It evaluates the conditions among them as a whole."""
+    if isinstance(term, Bind):
+        return (term.body,) if term.binder is Binder.FORALL else ()
+    if isinstance(term, Let):
+        first, rest = open_first(term)
+        return (first.body, rest) if first.recursive else (lets.inline(first, rest),)
+    if not isinstance(term, Apply):
+        return ()
+    if (definition := w.facts.definition(term)) is not None:
+        evaluated_once = not term.args and w.facts.constant(term)
+        if evaluated_once or w.facts.standard_name(term) in NATIVE:
+            return ()
+        return (expand_call(definition, term.args),)
+    if is_builtin_of(term, ("=>", "IF")):
+        return term.args[1:]
+    if is_builtin_of(term, ("[]_", "<<>>_")):
+        return term.args[:1]
+    if is_builtin(term, "CASE"):
+        return tuple(part for i, part in enumerate(term.args) if not is_guard(term, i))
+    return term.args if is_builtin(term, "/\\") else ()
+
+
+def in_all_branches(w: TermCompiler, term: Term, here: CodeScope) -> str:
+    """Like ``TermCompiler.truth``, but a case that is true does not end the evaluation."""
+
+    def write(part: Term, scope: CodeScope = here) -> str:
+        return in_all_branches(w, part, scope)
+
+    if not has_branches(w, term):
+        return w.truth(term, here)
+    if isinstance(term, Bind):
+        if any(bound.domain is None or w.is_infinite(bound.domain, here) for bound in term.bounds):
+            return w.truth(term, here)
+        through, inner, body = binders.loops(w, term, here)
+        each = f"step() or {write(body, inner)} {' '.join(map(str, through))}"
+        return f"any([{each}])" if term.binder is Binder.EXISTS else f"all({each})"
+    if isinstance(term, Let):
+        first, rest = open_first(term)
+        if has_branches(w, first.body) and not first.recursive:
+            return write(lets.inline(first, rest))
+        return lets.let(w, term, here, write, write if first.recursive else None)
+    assert isinstance(term, Apply)
+    if (definition := w.facts.definition(term)) is not None:
+        if definition.recursive:
+            return w.recursive_call(term, here, write)
+        with w.source.inside(definition.symbol):
+            return write(expand_call(definition, term.args))
+    args = term.args
+    if is_builtin_of(term, ("[]_", "<<>>_")):
+        return f"[{write(args[0])}, {w.truth(term, here)}][1]"
+    if is_builtin(term, "=>"):
+        return f"(not {w.truth(args[0], here)} or {write(args[1])})"
+    if is_builtin(term, "IF"):
+        return f"({write(args[1])} if {w.truth(args[0], here)} else {write(args[2])})"
+    if is_builtin(term, "CASE"):
+        parts = [w.truth(part, here) if is_guard(term, i) else write(part) for i, part in enumerate(args)]
+        return cases(w, args, parts)
+    parts = [write(part) + w.source.mark(part) for part in args]
+    return f"any([{', '.join(parts)}])" if is_builtin(term, "\\/") else f"({'and '.join(parts)})"

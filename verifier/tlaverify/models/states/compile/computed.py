@@ -1,0 +1,314 @@
+"""The functions that generated code calls for operators without a counterpart in Python."""
+
+from __future__ import annotations
+
+import itertools
+import sys
+from collections.abc import Callable, Iterable, Iterator
+from typing import Any, Final
+
+from tlaverify.models.evaluate import compare
+from tlaverify.models.evaluate.choose import RESERVED
+from tlaverify.models.evaluate.kinds import all_alike
+from tlaverify.models.evaluate.lazy import (
+    INT,
+    NAT,
+    STRING,
+    FunctionSet,
+    Powerset,
+    Product,
+    RecordSet,
+    Sequences,
+)
+from tlaverify.models.evaluate.parts import BigUnion
+from tlaverify.models.evaluate.reach import Reach, within
+from tlaverify.models.evaluate.values import (
+    FALSE,
+    TRUE,
+    Boolean,
+    Function,
+    LazySet,
+    NoValue,
+    Order,
+    Undecided,
+    Unlisted,
+    Value,
+    domain,
+    function,
+    to_text,
+)
+from tlaverify.models.evaluate.work import Work
+from tlaverify.models.states.compile.described import ImageWithMembership, Selection, SubsetsOfSize
+from tlaverify.models.states.compile.equality import MAX_SET_SIZE, member, rules, same, tlc_rules
+from tlaverify.models.states.compile.exact import or_evaluator
+from tlaverify.models.states.compile.library import library
+from tlaverify.models.states.compile.membership import kind_inside, plain
+from tlaverify.models.states.compile.quantified import numbers
+from tlaverify.models.states.problems import OVERFLOW, OutOfSteps
+
+
+class Computed(dict[Value, Value]):
+    """A function whose values are computed on demand, because it is recursive or has a large domain."""
+
+    __slots__ = ("call", "domain")
+
+    def __init__(
+        self, domain: Value, call: Callable[[Computed], Callable[..., Value]], several: bool
+    ) -> None:
+        super().__init__()
+        once = call(self)
+        self.domain = domain
+        self.call: Callable[[Any], Value] = (lambda x: once(*x)) if several else once
+
+    def __missing__(self, key: Value) -> Value:
+        if not member(key, self.domain):
+            raise NoValue(f"a function is applied to {to_text(key)}, outside its domain")
+        value = self[key] = self.call(key)
+        return value
+
+
+class Delayed:
+    """An argument that is evaluated at its first use."""
+
+    __slots__ = ("_find", "_value")
+
+    def __init__(self, find: Callable[[], Any]) -> None:
+        self._find: Callable[[], Any] | None = find
+        self._value: Any = None
+
+    def __call__(self) -> Any:
+        if self._find is not None:
+            self._value = self._find()
+            self._find = None
+        return self._value
+
+
+class DelayedFunction(Delayed):
+    """A delayed function.  ``entries()`` gives it in a form that computes only the entries that are read."""
+
+    __slots__ = ("entries",)
+
+    def __init__(self, find: Callable[[], Any]) -> None:
+        entries = self.entries = Delayed(find)
+        super().__init__(lambda: _explicit(entries()))
+
+
+def _explicit(value: Any) -> Any:
+    """Expand a lazy set or function into an explicit value."""
+    if isinstance(value, LazySet):
+        return frozenset(compare.each(value, Work(size=MAX_SET_SIZE)))
+    if type(value) is Computed:
+        arguments = compare.each(value.domain, Work(size=MAX_SET_SIZE))
+        return function({x: _explicit(value[x]) for x in arguments})
+    return value
+
+
+def _apply(f: Any, x: Any) -> Any:
+    if type(f) is tuple:
+        if type(x) is int and 0 < x <= len(f):
+            return f[x - 1]
+        raise NoValue(f"a sequence of length {len(f)} is applied to {to_text(x)}")
+    return f[x]
+
+
+_EXCEPT_CACHE: Final[dict[tuple[int, Value, Value], tuple[Function, Function]]] = {}
+"""Cache of recent EXCEPT results. Each entry keeps the old function alive, so that its ``id`` stays valid."""
+_MAX_EXCEPT_CACHE: Final = 4096
+
+
+def _except(f: Any, x: Any, value: Any) -> Any:
+    if type(f) is tuple:
+        if type(x) is int:
+            return (*f[: x - 1], value, *f[x:]) if 0 < x <= len(f) else f
+    elif type(f) is not Function:
+        raise Unlisted(f"{to_text(f)} is not a function")
+    elif x in f:
+        if f[x] is value:
+            return f
+        known = _EXCEPT_CACHE.get(key := (id(f), x, value))
+        if known is None:
+            if len(_EXCEPT_CACHE) >= _MAX_EXCEPT_CACHE:
+                _EXCEPT_CACHE.clear()
+            out = Function(f)
+            out[x] = value
+            known = _EXCEPT_CACHE[key] = out, f
+        return known[0]
+    member(x, _domain(f))  # raises Undecided if TLA+ does not say whether an argument equals x
+    return f
+
+
+def _update(f: Any, x: Any, change: Callable[[Any], Any]) -> Any:
+    """``[f EXCEPT ![x] = change(@)]``."""
+    inside = 0 < x <= len(f) if type(f) is tuple and type(x) is int else type(f) is Function and x in f
+    return _except(f, x, change(_apply(f, x)) if inside else None)
+
+
+def _domain(f: Any) -> Value:
+    if type(f) is Computed:
+        return f.domain
+    if type(f) is tuple or type(f) is Function:
+        return domain(f)
+    raise Unlisted(f"{to_text(f)} is not a function")
+
+
+def _interval(low: int, high: int) -> frozenset[Value]:
+    if high - low > MAX_SET_SIZE:
+        raise Unlisted(f"the set {low}..{high} is too large")
+    return frozenset(range(low, high + 1))
+
+
+def _union(sets: Iterable[Value]) -> frozenset[Value]:
+    out: set[Value] = set()
+    for s in sets:
+        if type(s) is not frozenset:
+            raise Unlisted(f"UNION of a set with the element {to_text(s)}, which is not a set")
+        out |= s
+    return frozenset(out)
+
+
+def _conclusive(found: bool, decides: bool) -> bool:
+    """Return the result of a partial search of an infinite set if it is conclusive; else raise Undecided."""
+    return found if found is decides else _infinite()
+
+
+def _infinite() -> Any:
+    raise Undecided("a set is infinite")
+
+
+def _recursive(body: Callable[[Callable[..., Any]], Callable[..., Any]]) -> Callable[..., Any]:
+    """A recursive operator: the fixed point of ``body``."""
+    itself = body(lambda *args: itself(*args))
+    return itself
+
+
+def _case(*parts: Callable[[], Any]) -> Any:
+    """The value of a CASE.  The parts are pairs of a test and a value, then perhaps the value for OTHER."""
+    tests = len(parts) // 2 * 2
+    arms = [parts[i + 1] for i in range(0, tests, 2) if parts[i]()] or list(parts[tests:])
+    if not arms:
+        return _no_case()
+    first = arms[0]()
+    for arm in arms[1:]:
+        other = arm()
+        if first != other and (type(first) is bool or not same(first, other)):
+            raise Undecided("several arms of CASE apply and may differ")
+    return first
+
+
+def _not_boolean(value: Any) -> bool:
+    """Raise Undecided for a formula whose value is not a Boolean."""
+    raise Undecided(f"{to_text(value)} is neither TRUE nor FALSE")
+
+
+def _fail(what: str) -> Any:
+    raise Unlisted(what)
+
+
+def _no_case() -> Any:
+    raise NoValue("no case of CASE holds")
+
+
+def steps(count: int | None) -> Callable[[], None]:
+    """A function that raises OutOfSteps after ``count`` calls.  Generated code calls it in its loops.
+
+    The function is an iterator's ``__next__``, the cheapest kind of call in Python.
+    """
+
+    def spent() -> None:
+        raise OutOfSteps
+
+    if count is None:
+        return itertools.repeat(None).__next__
+    return itertools.chain(itertools.repeat(None, count), iter(spent, 0)).__next__
+
+
+def runtime(order: Order, reach: Reach, departures: dict[str, None], like_tlc: bool) -> dict[str, Any]:
+    """The names that generated code can use.  For the last two arguments see ``Instance``."""
+
+    work = Work(steps=sys.maxsize, size=MAX_SET_SIZE, order=order)
+
+    def each(s: Any) -> Iterable[Value]:
+        """Iterate over a set in the order of ``order``."""
+        return order.sorted(s) if type(s) is frozenset else compare.each(s, work)
+
+    def items(s: Any) -> Iterable[Value]:
+        """Iterate over a set in any order."""
+        return s if type(s) is frozenset else each(s)
+
+    def reached(s: Any) -> Iterable[Value]:
+        """Like ``each``, but restrict an infinite set to the elements that ``reach`` allows."""
+        return order.sorted(s) if type(s) is frozenset else each(within(s, reach))
+
+    def sized(value: Value) -> Value:
+        if type(value) is int and not -(2**31) <= value < 2**31:
+            departures[OVERFLOW] = None
+        return value
+
+    def possible(states: Iterator[Any]) -> bool:
+        """Whether ``states`` is non-empty. Raises Undecided if it is empty after only a partial search."""
+        before, reach.cut = reach.cut, False
+        found = any(True for _ in states)
+        cut, reach.cut = reach.cut, before
+        if cut and not found:
+            _infinite()
+        return found
+
+    def choose(s: Value, test: Callable[[Value], bool]) -> Value:
+        found = (x for x in each(s) if test(x))
+        for x in found:
+            if kind_inside(s) is None and next(found, x) is not x and not all_alike(each(s)):
+                raise Undecided("CHOOSE among values of different kinds, which have no order")
+            return x
+        raise NoValue("CHOOSE has nothing to choose")
+
+    return {
+        "TRUE": TRUE,
+        "FALSE": FALSE,
+        "BOOLEANS": frozenset((TRUE, FALSE)),
+        "EMPTY": frozenset(),
+        "step": steps(None),
+        "ATOMS": frozenset(RESERVED),
+        "STRINGS": STRING,
+        "NATURALS": NAT,
+        "INTEGERS": INT,
+        "Function": Function,
+        "function": function,
+        "Delayed": Delayed,
+        "DelayedFunction": DelayedFunction,
+        "sized": sized,
+        "Computed": Computed,
+        "recursive": _recursive,
+        "whole": _explicit,
+        "apply": _apply,
+        "except_": _except,
+        "update": _update,
+        "domain": _domain,
+        "interval": _interval,
+        "union": _union,
+        "each": each,
+        "items": each if like_tlc else items,  # the order decides whether a quantifier meets an error
+        "choose": choose,
+        "fail": _fail,
+        "case": _case,
+        "no_case": _no_case,
+        "no_truth": _not_boolean,
+        "Boolean": Boolean,
+        "Powerset": Powerset,
+        "FunctionSet": FunctionSet,
+        "Product": Product,
+        "RecordSet": RecordSet,
+        "Sequences": Sequences,
+        "BigUnion": BigUnion,
+        "Selection": Selection,
+        "Image": ImageWithMembership,
+        "SubsetsOfSize": SubsetsOfSize,
+        "or_evaluator": or_evaluator,
+        "infinite": _infinite,
+        "conclusive": _conclusive,
+        "numbers": numbers,
+        "plain": plain,
+        "reached": reached,
+        "possible": possible,
+        **library(order, departures),
+        **(tlc_rules if like_tlc else rules),
+    }

@@ -1,0 +1,151 @@
+"""Ask the evaluator for values that generated code cannot compute.
+
+Generated code enumerates sets.  For an infinite set it raises Undecided.  The evaluator can still find the
+value of the term, because it reasons about all sufficiently large numbers at once.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any, Final
+
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import Kind, Symbol, Term, ref
+from tlaverify.models.evaluate.evaluate import Interpretation, evaluate
+from tlaverify.models.evaluate.library import NATIVE
+from tlaverify.models.evaluate.machine import as_truth
+from tlaverify.models.evaluate.show import explicit
+from tlaverify.models.evaluate.values import NoValue, Order, Undecided, Undefined, Value
+from tlaverify.models.states.problems import INFINITE, OutOfSteps
+
+_MAX_STEPS: Final = 100_000
+"""The steps that the evaluator may take for one answer."""
+_ITERATIONS_PER_CALL: Final = 200
+"""Each call to the evaluator is charged as this many loop iterations."""
+_MAX_CACHED: Final = 50_000
+
+
+def has_own_rule(symbol: Symbol) -> bool:
+    """Whether the evaluator has a rule for the operator, and would therefore ignore a replacement."""
+    return symbol.kind is Kind.BUILTIN or (symbol.scope, symbol.name) in NATIVE
+
+
+class SymbolValues:
+    """The interpretation of an instance's symbols for the evaluator.
+
+    count  called once for each unit of work (``computed.steps``).
+    order  the order of values in which CHOOSE tries them.
+    replaced  the symbols that a TLC configuration defines anew.
+
+    ``answers`` is the number of answers that may still be asked for, None for any number.  For ``departures``
+    see ``Instance``.
+    """
+
+    def __init__(
+        self,
+        constants: Mapping[Symbol, Value],
+        definitions: Mapping[Symbol, Definition],
+        count: Callable[[], None],
+        order: Order,
+        replaced: Iterable[Symbol] = (),
+    ) -> None:
+        self.given: Final = constants
+        self.departures: Final[dict[str, None]] = {}
+        self.constants: Final = dict(constants)
+        self.definitions: Final = dict(definitions)
+        self.count: Final = count
+        self.order: Final = order
+        self.answers: int | None = None
+        self.usable: Final = not any(map(has_own_rule, (*constants, *replaced)))
+        for symbol in constants:
+            if symbol.kind is Kind.DEFINED:
+                own = Symbol(f"{symbol.name}!value", Kind.CONSTANT, scope=symbol.scope)
+                self.constants[own] = constants[symbol]
+                self.definitions[symbol] = Definition(symbol, (), ref(own))
+
+
+class ExactTerm:
+    """A term to evaluate for given values of its variables.
+
+    now, after  the variables in the current state and in the next state.
+    bound       the bound variables.
+    truth       whether the term is a formula; the answer is then Python's True or False.
+    """
+
+    def __init__(
+        self,
+        term: Term,
+        meaning: SymbolValues,
+        now: Iterable[Symbol],
+        after: Iterable[Symbol],
+        bound: Iterable[Symbol],
+        truth: bool,
+    ) -> None:
+        self._term, self._meaning, self._truth = term, meaning, truth
+        self._now, self._after, self._bound = tuple(now), tuple(after), tuple(bound)
+        self._cache: dict[tuple[Any, ...], Any] = {}
+
+    def __call__(self, *given: tuple[Value, ...]) -> Any:
+        """Evaluate the term.
+
+        Raises Undecided if TLA+ does not define the value, or if the evaluator cannot find it.
+        """
+        if given not in self._cache:
+            if len(self._cache) >= _MAX_CACHED:
+                self._cache.clear()
+            self._cache[given] = self._ask(*given)
+        found = self._cache[given]
+        if isinstance(found, Undefined):
+            raise Undecided(found.reason)
+        self._meaning.departures[INFINITE] = None
+        return found
+
+    def _ask(self, now: tuple[Value, ...], after: tuple[Value, ...], bound: tuple[Value, ...]) -> Any:
+        if not self._meaning.usable:
+            return Undefined("a set is infinite")
+        if self._meaning.answers is not None:
+            if not self._meaning.answers:
+                raise OutOfSteps
+            self._meaning.answers -= 1
+        for _ in range(_ITERATIONS_PER_CALL):
+            self._meaning.count()
+        found = evaluate(
+            self._term,
+            Interpretation(
+                self._meaning.constants,
+                _values(self._now, now),
+                _values(self._after, after),
+                self._meaning.definitions,
+                steps=_MAX_STEPS,
+                bound=_values(self._bound, bound),
+                order=self._meaning.order,
+            ),
+        )
+        if self._truth:
+            return as_truth(found)
+        try:
+            return found if isinstance(found, Undefined) else explicit(found)
+        except ValueError:
+            return Undefined("a set is infinite")
+
+
+def _values(symbols: tuple[Symbol, ...], values: tuple[Value, ...]) -> dict[Symbol, Value]:
+    return dict(zip(symbols, values, strict=True))
+
+
+def or_evaluator(find: Callable[[], Any], ask: Callable[[], Any], like_tlc: bool = False) -> Any:
+    """The result of ``find``; if that raises Undecided, the result of ``ask``.
+
+    like_tlc  whether an undefined value is an error even if the result does not depend on it.
+    """
+    try:
+        return find()
+    except Undecided as first:
+        if like_tlc and isinstance(first, NoValue):
+            raise
+        try:
+            return ask()
+        except Undecided:
+            if isinstance(first, NoValue):
+                raise first from None
+            raise

@@ -1,0 +1,448 @@
+"""Translate terms to Python expressions.
+
+A definition becomes a Python function.  Its parameters are the states that it reads and its arguments'
+values.  A term that has the same value in all states is evaluated once.
+
+The comment at the end of each line identifies the conjunct on it.  With it, ``source.py`` finds the place of
+a failure in the module.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from functools import lru_cache
+from typing import Any, Final, TypeAlias
+
+from tlaverify.kernel.binders import let
+from tlaverify.kernel.operators import NUMBERS
+from tlaverify.kernel.rewrite import expand_call, subterms
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Kind,
+    Lambda,
+    Let,
+    Num,
+    Str,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+)
+from tlaverify.models.evaluate.show import explicit
+from tlaverify.models.states.compile import binders, lets
+from tlaverify.models.states.compile.entries import has_lazy_entries, lazily
+from tlaverify.models.states.compile.exact import ExactTerm, SymbolValues
+from tlaverify.models.states.compile.facts import TermProperties
+from tlaverify.models.states.compile.library import AS_IN_TLC, NATIVE
+from tlaverify.models.states.compile.membership import Sets, kind_in
+from tlaverify.models.states.compile.operators import FORMULAS, value_of
+from tlaverify.models.states.compile.source import GeneratedCode
+from tlaverify.models.states.compile.successors import write_generator
+from tlaverify.models.states.compile.views import CodeScope, StateView, Var, kind_name
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.obligations.recursion import for_given_operators
+
+_MAX_DEPTH: Final = 30
+"""A term nested this deep moves into its own function. Python allows at most 200 nested parentheses."""
+
+_MEMO_SIZE: Final = 1024
+"""Size of the memo table of an operator such as ``Quorums(S)``."""
+_RELATIONS: Final = frozenset({"=", "\\in", "\\subseteq", "<", "<=", "ENABLED"})
+
+Write: TypeAlias = Callable[[Term, CodeScope], str]
+
+
+class TermCompiler:
+    """Translates terms to Python source, and adds the functions and constants it needs to ``names``.
+
+    meaning  has the values of the declared constants that ``facts.definitions`` does not define.
+    """
+
+    def __init__(
+        self,
+        variables: tuple[Symbol, ...],
+        facts: TermProperties,
+        names: dict[str, Any],
+        source: GeneratedCode,
+        meaning: SymbolValues,
+    ) -> None:
+        self.variables = variables
+        self.facts = facts
+        self.like_tlc = facts.like_tlc
+        self.constants = {symbol: explicit(value) for symbol, value in meaning.given.items()}
+        self.departures = meaning.departures
+        self.branching: dict[Term, bool] = {}  # filled by branches.py
+        self.names = names
+        self.source = source
+        self.meaning = meaning
+        self.measures: dict[Term, tuple[int, int, bool] | None] = {}  # filled by quantified.py
+        self.sets = Sets(self.keep)
+        self._count = 0
+        self._functions: dict[object, str] = {}
+        self.generators: dict[object, str] = {}  # of actions that are defined by recursion
+        self._once: dict[tuple[Term, bool], str | None] = {}
+
+    def fresh(self, prefix: str) -> str:
+        self._count += 1
+        return f"{prefix}{self._count}"
+
+    def keep(self, value: Any) -> str:
+        """Return Python source for a value: a literal, or a fresh name bound to the value."""
+        if type(value) is int or type(value) is str:
+            return f"({value})" if type(value) is int and value < 0 else repr(value)
+        name = self.fresh("k")
+        self.names[name] = value
+        return name
+
+    def define(self, name: str, text: str) -> Any:
+        """Execute a definition, and return the object that it binds to ``name``."""
+        exec(self.source.compiled(self.sets.with_prologue(text)), self.names)
+        return self.names[name]
+
+    def refuse(self, term: Term, why: str = "its value cannot be computed") -> NotExplored:
+        """The error to raise for a term."""
+        return self.source.refused(term, why)
+
+    def truth(self, term: Term, here: CodeScope) -> str:
+        """An expression for a formula; its value is Python's True or False."""
+        if not self.facts.formula(term):
+            if self._is_truth(term, here):
+                return self._reference(term, here)
+            text = self.value(term, here)
+            if self.facts.constant(term) and type(self.constant(term)) in (int, str):
+                return f"fail({f'{text} is neither TRUE nor FALSE'!r})"
+            return f"({text} is TRUE or {text} is not FALSE and no_truth({text}))"
+        return self._outlined(term, here) or self._truth(term, here)
+
+    def with_fallback(self, term: Term, here: CodeScope, text: str, truth: bool = True) -> str:
+        """Wrap the source ``text`` so that it falls back to the evaluator when it meets an infinite set."""
+        closed, unclear, free = term, True, list[Symbol]()
+        while unclear:
+            free = [s for s in here.bound if s in closed.free]
+            unclear = False
+            for s in free:
+                var = here.bound[s]
+                if var.raw or s.arity or var.params:
+                    if var.let is None or any(here.bound.get(b) != v for b, v in var.let[1].items()):
+                        return text
+                    closed, unclear = let((var.let[0],), closed), True
+                    break
+        reads = self.facts.reads(closed)
+        now = {v: here.now.codes.get(v) for v in self.variables if v in reads.now}
+        after = {v: here.after and here.after.codes.get(v) for v in self.variables if v in reads.after}
+        if not all((*now.values(), *after.values())):
+            return text
+        question = self.keep(
+            ExactTerm(term=closed, meaning=self.meaning, now=now, after=after, bound=free, truth=truth)
+        )
+        groups = (now.values(), after.values(), (here.bound[s].code for s in free))
+        given = ", ".join(f"({' '.join(f'{code},' for code in group)})" for group in groups)
+        return f"or_evaluator(lambda: {text}, lambda: {question}({given}), {self.like_tlc})"
+
+    def _truth(self, term: Term, here: CodeScope) -> str:
+        if isinstance(term, Bind):
+            text = binders.quantifier(self, term, here)
+            return self.with_fallback(term, here, text) if self.needs_infinite_search(term, here) else text
+        if isinstance(term, Let):
+            return lets.let(self, term, here, self.truth)
+        assert isinstance(term, Apply)
+        if (in_tlc := self._as_in_tlc(term, here)) is not None:
+            return in_tlc
+        if self.facts.definition(term) is not None:
+            return self._call(term, here, self.truth)
+        if (standard := self.facts.standard_name(term)) in NATIVE:
+            return NATIVE[standard](self, term.args, here)
+        rule = FORMULAS.get(term.op.name)
+        if rule is None:
+            raise self.refuse(term)
+        text = rule(self, term.args, here)
+        if term.op.name in _RELATIONS and self.needs_infinite_search(term, here):
+            return self.with_fallback(term, here, text)
+        return text
+
+    def value(self, term: Term, here: CodeScope) -> str:
+        """Translate a term to an expression whose sets and functions are explicit, not lazy."""
+        if self.facts.formula(term) or self._is_truth(term, here):
+            truth = self.truth(term, here)
+            return truth.upper() if truth in ("True", "False") else f"(TRUE if {truth} else FALSE)"
+        if self.facts.constant(term):
+            known = self._constant(term, written=True)
+            if known is not None:
+                return known
+        raw = self.raw(term, here)
+        return f"whole({raw})" if self.may_be_raw(term, here) else raw
+
+    def raw(self, term: Term, here: CodeScope) -> str:
+        """An expression for the term's value, which can be a lazy set or function."""
+        if self.facts.formula(term) or self._is_truth(term, here):
+            return self.value(term, here)
+        if self.facts.constant(term):
+            known = self._constant(term, written=False)
+            if known is not None:
+                return known
+        return self._outlined(term, here) or self._raw(term, here)
+
+    def _raw(self, term: Term, here: CodeScope) -> str:
+        if isinstance(term, Num | Str):
+            return self.keep(term.value)
+        if isinstance(term, Bind):
+            text = binders.bind(self, term, here)
+            asks = term.binder is Binder.CHOOSE and self.needs_infinite_search(term, here)
+            return self.with_fallback(term, here, text, truth=False) if asks else text
+        if isinstance(term, Let):
+            return lets.let(self, term, here, self.raw)
+        if not isinstance(term, Apply):
+            raise self.refuse(term)
+        name = self.facts.standard_name(term)
+        if (in_tlc := self._as_in_tlc(term, here)) is not None:
+            return in_tlc
+        if self.facts.definition(term) is not None:
+            return self._call(term, here, self.raw)
+        if term.op.kind is Kind.BOUND:
+            return self._reference(term, here)
+        if term.op.kind is Kind.VARIABLE:
+            return here.now.codes[term.op] or "fail('a variable that has no value yet')"
+        if term.op in self.constants:
+            found = self.keep(self.constants[term.op])
+            return f"{found}({', '.join(self.value(a, here) for a in term.args)})" if term.args else found
+        if term.op.kind is Kind.BUILTIN:
+            return value_of(self, term, here)
+        if name not in NATIVE:
+            raise self.refuse(term)
+        return NATIVE[name](self, term.args, here)
+
+    def _as_in_tlc(self, term: Apply, here: CodeScope) -> str | None:
+        """The source of a call that TLC evaluates in its own way; None for other terms."""
+        name = self.facts.standard_name(term)
+        if not self.facts.in_order or name not in AS_IN_TLC:
+            return None
+        rule, condition = AS_IN_TLC[name]
+        self.facts.relied[condition] = None
+        return rule(self, term.args, here)
+
+    def _is_truth(self, term: Term, here: CodeScope) -> bool:
+        return isinstance(term, Apply) and term.op.kind is Kind.BOUND and here.bound[term.op].truth
+
+    def may_be_raw(self, term: Term, here: CodeScope) -> bool:
+        """Whether the term's value can be a lazy set or function."""
+        if isinstance(term, Apply):
+            if term.op.kind is Kind.BOUND:
+                return here.bound[term.op].raw
+            if self.facts.standard_name(term) in NATIVE:
+                return False
+        return self.facts.lazy(term) or any(here.bound[s].raw for s in term.free if s in here.bound)
+
+    def needs_infinite_search(self, term: Term, here: CodeScope) -> bool:
+        """Whether finding the term's value can require enumerating an infinite set."""
+        return self.facts.enumerates_infinite(term) or any(
+            here.bound[s].raw for s in term.free if s in here.bound
+        )
+
+    def is_infinite(self, term: Term, here: CodeScope) -> bool:
+        """Whether the term's value can be an infinite set."""
+        if is_builtin(term, "..") and self.facts.definition(term) is None:
+            return False
+        return self.facts.infinite(term) or any(here.bound[s].raw for s in term.free if s in here.bound)
+
+    def kind(self, term: Term, here: CodeScope) -> str:
+        """The statically known type of the term's value (``Var.kind``)."""
+        if self.facts.formula(term) or self._is_truth(term, here):
+            return "Boolean"
+        if isinstance(term, Apply) and term.op.kind is Kind.BOUND and not term.args:
+            return here.bound[term.op].kind
+        if isinstance(term, Apply) and self.facts.definition(term) is None:
+            if is_builtin_of(term, NUMBERS):
+                return "int"
+            if is_builtin_of(term, ("<<>>", "REC", "{}")):
+                return "other"
+        known = self.constant(term) if self.facts.constant(term) else None
+        return "" if known is None else kind_name((known,))
+
+    def elements_kind(self, term: Term, here: CodeScope) -> str:
+        """The statically known type of the set's elements (``Var.kind``); empty for a lazy set."""
+        if is_builtin(term, "{}") and self.facts.definition(term) is None:
+            kinds = {self.kind(e, here) for e in term.args}
+            return kinds.pop() if len(kinds) == 1 else ""
+        known = self.constant(term) if self.facts.constant(term) else None
+        return kind_name(known) if type(known) is frozenset else ""
+
+    def is_total(self, term: Term, here: CodeScope) -> bool:
+        """Whether the term has a value in every state, so that it can be evaluated before it is needed."""
+        if self.facts.constant(term) and not self.facts.formula(term):
+            return self._constant(term, written=False) is not None and not self.may_be_raw(term, here)
+        return self.facts.total(term) and not any(here.bound[s].delayed for s in term.free if s in here.bound)
+
+    def constant(self, term: Term) -> Any:
+        """The value of a term that reads no variable; None where it cannot be computed."""
+        text = self._constant(term, written=False)
+        return None if text is None else eval(text, self.names)
+
+    def _constant(self, term: Term, written: bool) -> str | None:
+        key = (term, written)
+        if key not in self._once:
+            self._once[key] = None  # the failure is reported where the value is needed
+            here = CodeScope(StateView({}, "None"))
+            try:
+                text = self.value(term, here) if self.facts.formula(term) else self._raw(term, here)
+                if written and self.may_be_raw(term, here):
+                    text = f"whole({text})"
+                self._once[key] = self.keep(self.define("once", f"once = {text}\n"))
+            except Exception:
+                return None
+        return self._once[key]
+
+    def enabled(self, action: Term, here: CodeScope) -> str:
+        """Whether a next state satisfies the action."""
+        return self.satisfiable(action, here) or self.with_fallback(
+            builtin("ENABLED", action), here, "infinite()"
+        )
+
+    def satisfiable(self, action: Term, here: CodeScope) -> str | None:
+        """Like ``enabled``; None if the action tests a primed variable that no conjunct determines."""
+        free = {s: v for s, v in here.bound.items() if s in action.free}
+        names = {s: v.named(self.fresh("p")) for s, v in free.items()}
+        try:
+            name = write_generator(self, action, False, None, names, whole=False)
+        except NotExplored:
+            return None
+        return f"possible({name}({', '.join([here.now.text, *(v.text for v in free.values())])}))"
+
+    def composed(self, term: Term, here: CodeScope) -> str:
+        r"""An expression for the states that ``A \cdot B`` leads to.  Both must determine all variables."""
+        assert isinstance(term, Apply)
+        free = {s: v for s, v in here.bound.items() if s in term.free}
+        names = {s: v.named(self.fresh("p")) for s, v in free.items()}
+        first, second = (write_generator(self, a, False, self.source.place(a), names) for a in term.args)
+        given = "".join(f", {v.text}" for v in free.values())
+        middle, last = self.fresh("x"), self.fresh("x")
+        loops = f"for {middle} in {first}({here.now.text}{given}) for {last} in {second}({middle}{given})"
+        return f"({last} {loops})"
+
+    def _reference(self, term: Term, here: CodeScope) -> str:
+        """A bound variable, or the application of an operator that a LET defines."""
+        assert isinstance(term, Apply)
+        var = here.bound[term.op]
+        if not term.args:
+            return var.code
+        given = (
+            f"Delayed(lambda: {self.value(a, here)})" if delayed else self.value(a, here)
+            for a, delayed in zip(term.args, var.params, strict=True)
+        )
+        return f"{var.text}({', '.join(given)})"
+
+    def recursive_call(self, term: Apply, here: CodeScope, write: Write) -> str:
+        """Like ``truth`` for a call of a recursive operator, whose body ``write`` translates as a formula."""
+        return self._call(term, here, write, write)
+
+    def _call(self, term: Apply, here: CodeScope, write: Write, write_body: Write | None = None) -> str:
+        """An application of a defined operator."""
+        definition = self.facts.definition(term)
+        assert definition is not None
+        if (standard := self.facts.standard_name(term)) in NATIVE:
+            return NATIVE[standard](self, term.args, here)
+        if definition.recursive and any(isinstance(a, Lambda) for a in term.args):
+            found = for_given_operators(definition, term.args)
+            if found is None:
+                raise self.refuse(term)
+            own, args = found
+            return write(let((own,), Apply(own.symbol, args)), here)
+        by_name = not self.facts.by_value(definition) or any(self.may_be_raw(a, here) for a in term.args)
+        if by_name and not definition.recursive:
+            with self.source.inside(definition.symbol):
+                return write(expand_call(definition, term.args), here)
+        given = self.arguments(definition, term.args, here)
+        reads = self.facts.body_reads(definition)
+        states = [here.now.text] if reads.now else []
+        if reads.after:
+            if here.after is None:
+                raise self.refuse(term, "it refers to the next state, which does not exist here")
+            states.append(here.after.text)
+        name = self._function(definition, tuple(var for _, var in given), reads.now, reads.after, write_body)
+        return f"{name}({', '.join([*states, *(text for text, _ in given)])})"
+
+    def arguments(
+        self, definition: Definition, args: tuple[Term, ...], here: CodeScope
+    ) -> list[tuple[str, Var]]:
+        """For each argument of a call, its source and an unnamed ``Var`` that describes its parameter."""
+        needed = self.facts.needed(definition)
+        return [self._argument(a, here, strict) for a, strict in zip(args, needed, strict=True)]
+
+    def lazily(self, term: Term, here: CodeScope) -> str:
+        """Like ``raw``, but a function computes its entries on demand, also the nested ones."""
+        return lazily(self, term, here)
+
+    def delayed_function(self, term: Term, here: CodeScope) -> str | None:
+        """The source of a ``DelayedFunction`` for the term; None if it has no entries to compute."""
+        if not has_lazy_entries(self, term, here):
+            return None
+        return f"DelayedFunction(lambda: {self.lazily(term, here)})"
+
+    def _argument(self, term: Term, here: CodeScope, needed: bool) -> tuple[str, Var]:
+        if isinstance(term, Apply) and term.op.kind is Kind.BOUND and not term.args:
+            var = here.bound[term.op]
+            return var.text, replace(var, text="", let=None)
+        if (delayed := self.delayed_function(term, here)) is not None:
+            return delayed, Var("", delayed=True, entries=True)
+        text = self.value(term, here)
+        if needed or self.is_total(term, here):
+            return text, Var("", kind=self.kind(term, here), of=kind_in(self, term, here))
+        return f"Delayed(lambda: {text})", Var("", delayed=True)
+
+    def _function(
+        self,
+        definition: Definition,
+        given: tuple[Var, ...],
+        now: object,
+        after: object,
+        write: Write | None = None,
+    ) -> str:
+        key = (definition.symbol, given, write is None)
+        name = self._functions.get(key)
+        if name is None:
+            name = self._functions[key] = self.fresh("d")
+            states = [state for state, is_read in (("S", now), ("T", after)) if is_read]
+            names = [self.fresh("p") for _ in given]
+            bound = {p: v.named(n) for p, n, v in zip(definition.params, names, given, strict=True)}
+            try:
+                with self.source.inside(definition.symbol):
+                    body, here = definition.body, self.whole_step(bound)
+                    # The callers of a recursive operator expect a value, also if the body is a formula.
+                    is_formula = self.facts.formula(body) and not definition.recursive
+                    usual = self.truth if is_formula else self.raw
+                    text = (write or usual)(body, here)
+                    self.define(name, f"def {name}({', '.join([*states, *names])}):\n return {text}\n")
+                if not states and not any(v.delayed or v.raw for v in given) and _lists_subsets(body):
+                    self.names[name] = lru_cache(_MEMO_SIZE)(self.names[name])
+            except BaseException:  # no function was defined for the name, so the next call must start over
+                del self._functions[key]
+                raise
+        return name
+
+    def whole_step(self, bound: Mapping[Symbol, Var]) -> CodeScope:
+        """The scope inside a function with the states S and T as parameters."""
+        return CodeScope(StateView.of("S", self.variables), StateView.of("T", self.variables), bound)
+
+    def _outlined(self, term: Term, here: CodeScope) -> str | None:
+        """Move a deeply nested term into its own function and return the call; None for other terms."""
+        if self.facts.depth(term) % _MAX_DEPTH:
+            return None
+        free = [s for s in here.bound if s in term.free]
+        given = [here.bound[s] for s in free]
+        now, after = here.now.text or "None", "None" if here.after is None else here.after.text
+        name = self.fresh("d")
+        inner = self.whole_step({s: v.named(self.fresh("p")) for s, v in zip(free, given, strict=True)})
+        params = ["S", "T", *(v.text for v in inner.bound.values())]
+        text = self._truth(term, inner) if self.facts.formula(term) else self._raw(term, inner)
+        self.define(name, f"def {name}({', '.join(params)}):\n return {text}\n")
+        return f"{name}({', '.join([now, after, *(v.text for v in given)])})"
+
+
+def _lists_subsets(term: Term) -> bool:
+    """Whether a variable of the term ranges over all subsets of a set, which is slow to evaluate."""
+    binders_ = (t for t in subterms(term) if isinstance(t, Bind))
+    return any(is_builtin(b.domain, "SUBSET") for t in binders_ for b in t.bounds)

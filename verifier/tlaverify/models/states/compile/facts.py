@@ -1,0 +1,418 @@
+"""Static properties of terms: which variables they read, and whether their evaluation can fail."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from itertools import compress
+from typing import Final, TypeGuard
+
+from tlaverify.kernel.binders import open_first
+from tlaverify.kernel.mentions import reached, variables_in
+from tlaverify.kernel.operators import PREDICATES
+from tlaverify.kernel.rewrite import children, conjuncts, expand_call, subterms
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Kind,
+    Let,
+    LetDef,
+    Num,
+    Str,
+    Symbol,
+    Term,
+    is_builtin,
+    is_builtin_of,
+)
+from tlaverify.language.semantics.readings import name_in_tlc
+from tlaverify.models.evaluate.recursive_functions import recursive_constructor
+from tlaverify.models.states.compile.lets import inline, must_inline
+
+_NONE: Final[frozenset[Symbol]] = frozenset()
+_FORMULAS: Final = (Binder.FORALL, Binder.EXISTS)
+_TOTAL: Final = ("TRUE", "FALSE", "<<>>", "REC", "{}", "'")
+"""Operators that accept values of every kind.  Even ``=`` and ``\\cup`` do not."""
+RANDOM: Final = frozenset(
+    {("TLC", "RandomElement"), ("Randomization", "RandomSubset"), ("Randomization", "RandomSetOfSubsets")}
+)
+"""The operators to which TLC gives a new value at each call."""
+_BUILT_INTO_TLC: Final = ("TLC", "FiniteSets", "Randomization")
+_LAZY: Final = frozenset({"Nat", "Int", "STRING", "SUBSET", "[->]", "RECSET", "\\X", "Seq"})
+_INFINITE: Final = frozenset({"Nat", "Int", "STRING", "Seq"})
+_SETS: Final = frozenset(
+    {"SUBSET", "UNION", "[->]", "RECSET", "\\X", "\\cup", "\\cap", "\\", "IF", "CASE", "{}"}
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Reads:
+    """The variables that a term reads in the current state and in the next state."""
+
+    now: frozenset[Symbol] = _NONE
+    after: frozenset[Symbol] = _NONE
+
+    def __or__(self, other: Reads) -> Reads:
+        if other is NOTHING or other == self:
+            return self
+        return other if self is NOTHING else Reads(self.now | other.now, self.after | other.after)
+
+
+NOTHING: Final = Reads()
+
+
+def is_constructor(term: Term) -> TypeGuard[Bind]:
+    r"""Whether the term has the form ``[x \in S |-> e]``."""
+    return isinstance(term, Bind) and term.binder is Binder.FUNCTION
+
+
+class TermProperties:
+    """Computes and caches static properties of terms under the given definitions.
+
+    in_order  use TLC's semantics where TLA+ is underspecified or differs. For example, CASE takes the first
+              arm that applies.
+    replaced  the symbols to which a TLC configuration gives another meaning.
+    like_tlc  as in ``Instance``.
+    relied    the TLC-specific behaviours that compiled code depends on, each described in words.
+    """
+
+    def __init__(
+        self,
+        definitions: Mapping[Symbol, Definition],
+        in_order: bool = False,
+        replaced: Collection[Symbol] = (),
+        like_tlc: bool = False,
+    ) -> None:
+        self.replaced = replaced
+        self.like_tlc = like_tlc
+        self.definitions = definitions
+        self.in_order = in_order
+        self.relied: dict[str, None] = {}
+        self._reads: dict[Term, Reads] = {}
+        self._bodies: dict[Symbol, Reads] = {}
+        self._total: dict[Term, bool] = {}
+        self._by_level: dict[Term, bool] = {}
+        self._random: dict[Term, bool] = {}
+        self._endless: dict[Term, bool] = {}
+        self._strict: dict[Symbol, tuple[bool, ...]] = {}
+        self._depths: dict[Term, int] = {}
+
+    def definition(self, term: Term) -> Definition | None:
+        """The definition of the term's outermost operator.
+
+        In an instance, a TLC configuration can also define constants and built-in operators.
+        """
+        return self.definitions.get(term.op) if isinstance(term, Apply) else None
+
+    def standard_name(self, term: Term) -> tuple[str, str] | None:
+        """The module and name under which the outermost operator may have a native implementation.
+
+        None if the configuration replaces the operator.
+        """
+        if not isinstance(term, Apply) or term.op in self.replaced:
+            return None
+        module, name = name_in_tlc(term.op)
+        return (module if self.like_tlc and module in _BUILT_INTO_TLC else term.op.scope), name
+
+    def by_value(self, definition: Definition) -> bool:
+        """Whether the result depends only on the arguments' values, and no parameter is an operator."""
+        return all(definition.leibniz or (True,) * len(definition.params)) and not any(
+            p.arity for p in definition.params
+        )
+
+    def reads(self, term: Term) -> Reads:
+        """The variables that the term reads, directly or through definitions."""
+        found = self._reads.get(term)
+        if found is None:
+            found = self._reads[term] = self._find_reads(term)
+        return found
+
+    def _find_reads(self, term: Term) -> Reads:
+        if isinstance(term, Apply):
+            if term.op.kind is Kind.VARIABLE:
+                return Reads(frozenset((term.op,)))
+            if is_builtin(term, "'"):
+                inner = self.reads(term.args[0])
+                return Reads(_NONE, inner.now | inner.after)
+            if is_builtin(term, "ENABLED"):
+                return Reads(self.reads(term.args[0]).now)
+            definition = self.definition(term)
+            if definition is not None and not definition.recursive and not self.by_value(definition):
+                return self.reads(expand_call(definition, term.args))
+        if isinstance(term, Let):
+            first, rest = open_first(term)
+            if not first.recursive and must_inline(first, rest, self.definitions):
+                return self.reads(inline(first, rest))
+            return self.reads(first.body) | self.reads(rest)
+        out = NOTHING
+        for part in children(term):
+            out |= self.reads(part)
+        if is_builtin(term, "UNCHANGED"):
+            return Reads(out.now, out.now)
+        if is_builtin_of(term, ("[]_", "<<>>_")):
+            return out | Reads(_NONE, self.reads(term.args[1]).now)
+        definition = self.definition(term)
+        return out if definition is None else out | self.body_reads(definition)
+
+    def body_reads(self, definition: Definition) -> Reads:
+        """The variables that the body of a definition reads."""
+        found = self._bodies.get(definition.symbol)
+        if found is None:
+            found = self._all_reads(definition) if definition.recursive else self.reads(definition.body)
+            self._bodies[definition.symbol] = found
+        return found
+
+    def _all_reads(self, definition: Definition) -> Reads:
+        """Over-approximate a recursive operator's reads: all its variables, and the primed variables."""
+        now, after = set[Symbol](), set[Symbol]()
+        for body in reached([definition.body], self.definitions):
+            for t in subterms(body):
+                if isinstance(t, Apply) and t.op.kind is Kind.VARIABLE:
+                    now.add(t.op)
+                elif is_builtin_of(t, ("'", "UNCHANGED")):
+                    after.update(variables_in(t.args[0], self.definitions))
+        return Reads(frozenset(now), frozenset(after))
+
+    def constant(self, term: Term) -> bool:
+        """Whether the term has the same value in all states."""
+        return (
+            not term.free and self.reads(term) == NOTHING and not (self.random(term) or self.by_level(term))
+        )
+
+    def by_level(self, term: Term) -> bool:
+        """Whether the term reads ``TLCGet("level")``, the number of states on a path to the current one."""
+        found = self._by_level.get(term)
+        if found is None:
+            self._by_level[term] = False  # provisional result for recursive occurrences
+            definition = self.definition(term)
+            asks = isinstance(term, Apply) and term.args == (Str("level"),)
+            asks = asks and self.standard_name(term) == ("TLC", "TLCGet")
+            parts = (*children(term), *([definition.body] if definition else []))
+            found = self._by_level[term] = asks or any(map(self.by_level, parts))
+        return found
+
+    def random(self, term: Term) -> bool:
+        """Whether TLC draws a random value each time that it evaluates the term.
+
+        It evaluates a constant definition without parameters only once.
+        """
+        found = self._random.get(term)
+        if found is None:
+            self._random[term] = False  # provisional result for recursive occurrences
+            found = self._random[term] = self.in_order and self._find_random(term)
+        return found
+
+    def _find_random(self, term: Term) -> bool:
+        if self.standard_name(term) in RANDOM:
+            return True
+        definition = self.definition(term)
+        again = definition is not None and (definition.params or self.body_reads(definition) != NOTHING)
+        return any(map(self.random, children(term))) or bool(
+            definition and again and self.random(definition.body)
+        )
+
+    def formula(self, term: Term) -> bool:
+        """Whether the term's value is always TRUE or FALSE."""
+        if isinstance(term, Bind):
+            return term.binder in _FORMULAS
+        if isinstance(term, Let):
+            return self.formula(term.body)
+        if not isinstance(term, Apply):
+            return False
+        if self.standard_name(term) == ("FiniteSets", "IsFiniteSet"):
+            return True  # a proof may assume it, although the model's module lacks its definition
+        definition = self.definition(term)
+        if definition is not None:
+            return not definition.recursive and self.formula(definition.body)
+        if is_builtin(term, "IF"):
+            return self.formula(term.args[1]) and self.formula(term.args[2])
+        if is_builtin(term, "CASE"):
+            values = (*term.args[1::2], *(term.args[-1:] if len(term.args) % 2 else ()))
+            return all(map(self.formula, values))
+        return is_builtin_of(term, PREDICATES)
+
+    def exclusive(self, tests: Sequence[Term]) -> bool:
+        """Whether the first true test decides a CASE: the tests are disjoint, or arms are taken in order."""
+        apart = self._disjoint(tests)
+        if self.in_order and not apart:
+            self.relied["CASE takes the first of its arms that apply"] = None
+        return apart or self.in_order
+
+    def _disjoint(self, tests: Sequence[Term]) -> bool:
+        """Whether at most one test can hold, because each compares the same term with a different literal."""
+        compared = [
+            {
+                p.args[0]: p.args[1]
+                for p in conjuncts(t)
+                if is_builtin(p, "=") and isinstance(p.args[1], Num | Str)
+            }
+            for t in tests
+        ]
+        return len(tests) < 2 or any(
+            all(term in c for c in compared)
+            and len({c[term] for c in compared}) == len(tests)
+            and len({type(c[term]) for c in compared}) == 1
+            for term in compared[0]
+        )
+
+    def lazy(self, term: Term) -> bool:
+        """Whether the value can be a set or function that is infinite or too large to list."""
+        if isinstance(term, Let):
+            return any(map(self.lazy, children(term)))
+        if isinstance(term, Bind):
+            if term.binder is Binder.CHOOSE:
+                return recursive_constructor(term) is not None
+            if term.binder is Binder.MAP:
+                return self.infinite(term)
+            domain = term.bounds[0].domain
+            kinds = (Binder.FILTER, Binder.FUNCTION)
+            return term.binder in kinds and domain is not None and self.lazy(domain)
+        if not isinstance(term, Apply):
+            return False
+        definition = self.definition(term)
+        if definition is not None:
+            # the value can be that of an argument
+            return not definition.recursive and any(map(self.lazy, (definition.body, *term.args)))
+        if term.op.kind is Kind.BUILTIN:
+            if term.op.name in ("\\cup", "\\cap", "\\", "'"):
+                return any(map(self.lazy, term.args))
+            if term.op.name == "IF":
+                return any(map(self.lazy, term.args[1:]))
+            if term.op.name == "UNION":
+                part = term.args[0]
+                return isinstance(part, Bind) and part.binder is Binder.MAP and self.lazy(part.body)
+            return term.op.name in _LAZY
+        return False
+
+    def infinite(self, term: Term) -> bool:
+        """Whether the value can be an infinite set."""
+        if isinstance(term, Let):
+            return any(map(self.infinite, children(term)))
+        if isinstance(term, Bind):
+            bounds = term.bounds if (function := recursive_constructor(term)) is None else function.bounds
+            return term.binder not in _FORMULAS and any(
+                b.domain is not None and self.infinite(b.domain) for b in bounds
+            )
+        definition = self.definition(term)
+        if definition is not None:
+            return not definition.recursive and self.infinite(definition.body)
+        if not isinstance(term, Apply) or term.op.kind is not Kind.BUILTIN:
+            return False
+        return term.op.name in _INFINITE or (term.op.name in _SETS and any(map(self.infinite, term.args)))
+
+    def enumerates_infinite(self, term: Term) -> bool:
+        """Whether finding the value can require enumerating an infinite set."""
+        found = self._endless.get(term)
+        if found is None:
+            self._endless[term] = False  # provisional result for recursive occurrences
+            found = self._endless[term] = self._find_infinite_search(term)
+        return found
+
+    def _find_infinite_search(self, term: Term) -> bool:
+        if (
+            isinstance(term, Bind)
+            and term.binder is not Binder.FILTER
+            and (recursive_constructor(term) is None)
+            and any(
+                term.binder in _FORMULAS if b.domain is None else self.infinite(b.domain) for b in term.bounds
+            )
+        ):
+            return True
+        if (is_builtin(term, "=") or is_builtin(term, "\\subseteq")) and any(
+            map(self.infinite, children(term))
+        ):
+            return True
+        if is_builtin(term, "ENABLED"):
+            return any(map(self.infinite, self.all_of(term)))
+        definition = self.definition(term)
+        return any(map(self.enumerates_infinite, children(term))) or (
+            definition is not None and self.enumerates_infinite(definition.body)
+        )
+
+    def all_of(self, term: Term) -> Iterator[Term]:
+        """All subterms, also in the definitions that the term uses."""
+        todo, seen = [term], set[Symbol]()
+        while todo:
+            for t in subterms(todo.pop()):
+                yield t
+                inner = self.definition(t)
+                if inner is not None and inner.symbol not in seen:
+                    seen.add(inner.symbol)
+                    todo.append(inner.body)
+
+    def total(self, term: Term) -> bool:
+        """Whether the term has a value in every state, so that it can be evaluated before it is needed."""
+        found = self._total.get(term)
+        if found is None:
+            found = self._total[term] = self._find_total(term)
+        return found
+
+    def _find_total(self, term: Term) -> bool:
+        if not isinstance(term, Apply):
+            return isinstance(term, Num | Str)
+        if self.definition(term) is not None:
+            return False
+        if is_builtin_of(term, _TOTAL):
+            return all(map(self.total, term.args))
+        return not term.args and term.op.kind in (Kind.VARIABLE, Kind.CONSTANT, Kind.BOUND)
+
+    def needed(self, operator: Definition | LetDef) -> tuple[bool, ...]:
+        """For each parameter, whether every call requires its value.  The others are evaluated on demand."""
+        if isinstance(operator, LetDef):
+            return self._find_needed(operator)
+        if operator.symbol not in self._strict:
+            self._strict[operator.symbol] = tuple(False for _ in operator.params)  # for mutual recursion
+            self._strict[operator.symbol] = self._find_needed(operator)
+        return self._strict[operator.symbol]
+
+    def _find_needed(self, operator: Definition | LetDef) -> tuple[bool, ...]:
+        """The greatest fixed point: an accumulator that a recursive call passes on is needed."""
+        assumed = tuple(True for _ in operator.params)
+        while True:
+            own = {operator.symbol: assumed}
+            found = tuple(self.is_strict_in(p, operator.body, own) for p in operator.params)
+            if found == assumed or not operator.recursive:
+                return found
+            assumed = found
+
+    def is_strict_in(
+        self, symbol: Symbol, term: Term, assumed: Mapping[Symbol, tuple[bool, ...]] | None = None
+    ) -> bool:
+        """Whether evaluating the term always requires the value of ``symbol``.
+
+        assumed  what ``needed`` says of the operator whose body is being analysed.
+        """
+
+        def strict(part: Term) -> bool:
+            return self.is_strict_in(symbol, part, assumed)
+
+        if symbol not in term.free:
+            return False
+        if isinstance(term, Bind):
+            domain = term.bounds[0].domain
+            return domain is not None and strict(domain)
+        if isinstance(term, Let):
+            return strict(term.body)
+        if not isinstance(term, Apply):
+            return False
+        if term.op == symbol:
+            return True
+        if assumed and term.op in assumed:
+            return any(map(strict, compress(term.args, assumed[term.op])))
+        if (definition := self.definition(term)) is not None:
+            return any(map(strict, compress(term.args, self.needed(definition))))
+        if term.op.kind is Kind.BOUND or is_builtin(term, "ENABLED"):
+            return False
+        if is_builtin_of(term, ("/\\", "\\/", "=>", "CASE", "[]_", "<<>>_")):
+            return strict(term.args[0])
+        if is_builtin(term, "IF"):
+            test, *values = term.args
+            return strict(test) or all(map(strict, values))
+        return any(map(strict, term.args))
+
+    def depth(self, term: Term) -> int:
+        found = self._depths.get(term)
+        if found is None:
+            found = self._depths[term] = 1 + max(map(self.depth, children(term)), default=0)
+        return found

@@ -1,0 +1,44 @@
+"""The operators of Graphs and UndirectedGraphs whose definitions range over the infinite set of all paths.
+
+A graph is a record with the fields ``node`` and ``edge``.  An edge is a pair, or a set if it is undirected.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from tlaverify.models.evaluate.values import Value
+
+
+def _neighbours(graph: Any) -> dict[Value, list[Value]]:
+    nodes, edges = graph["node"], graph["edge"]
+    return {m: [n for n in nodes if (m, n) in edges or frozenset((m, n)) in edges] for m in nodes}
+
+
+def _reachable(start: Value, neighbours: dict[Value, list[Value]]) -> frozenset[Value]:
+    found, todo = {start}, [start]
+    while todo:
+        new = [n for n in neighbours[todo.pop()] if n not in found]
+        found.update(new)
+        todo += new
+    return frozenset(found)
+
+
+def connected(m: Value, n: Value, graph: Any) -> bool:
+    """``AreConnectedIn(m, n, graph)``."""
+    return m in graph["node"] and n in _reachable(m, _neighbours(graph))
+
+
+def components(graph: Any) -> frozenset[Value]:
+    """``ConnectedComponents(graph)`` of an undirected graph."""
+    neighbours = _neighbours(graph)
+    return frozenset(_reachable(n, neighbours) for n in neighbours)
+
+
+def simple_paths(graph: Any) -> frozenset[Value]:
+    """``SimplePath(graph)``: the paths without a repeated node."""
+    neighbours = _neighbours(graph)
+    paths: list[tuple[Value, ...]] = [(n,) for n in neighbours]
+    for path in paths:  # grows during the iteration
+        paths += [(*path, n) for n in neighbours[path[-1]] if n not in path]
+    return frozenset(paths)

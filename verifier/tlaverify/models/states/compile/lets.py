@@ -1,0 +1,116 @@
+"""Translate LET: its definitions become parameters of a lambda expression that is called at once."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from tlaverify.kernel.binders import lambda_, open_first
+from tlaverify.kernel.rewrite import substitute, subterms
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import Apply, Kind, Let, LetDef, Symbol, Term, is_builtin_of
+from tlaverify.models.states.compile.views import CodeScope, Var
+
+if TYPE_CHECKING:
+    from tlaverify.models.states.compile.expressions import TermCompiler
+
+_Write = Callable[[Term, CodeScope], str]
+
+
+def let(w: TermCompiler, term: Let, here: CodeScope, write: _Write, write_truth: _Write | None = None) -> str:
+    """Translate ``LET x == e IN b`` to ``(lambda x: b)(e)``.
+
+    write        translates b.
+    write_truth  translates e instead of ``w.truth``, if it is a formula with parameters.
+    """
+    first, rest = open_first(term)
+    if must_inline(first, rest, w.facts.definitions):
+        return write(inline(first, rest), here)
+    if first.params:
+        text, var = _operator(w, first, w.fresh("v"), here, write_truth or w.truth)
+    else:
+        text, var = defined(w, first, rest, here)
+    return f"(lambda {var.text}: {write(rest, here.binding({first.symbol: var}))})({text})"
+
+
+def must_inline(d: LetDef, rest: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+    """Whether the definition must be inlined in ``rest``, because it cannot be passed by value.
+
+    This is the case if a parameter is an operator or is primed, or if the defined symbol is primed.
+    """
+    if any(p.arity for p in d.params):
+        return True
+    if d.recursive:
+        return False
+    return d.symbol in _primed(rest, definitions) or not _primed(d.body, definitions).isdisjoint(d.params)
+
+
+def _primed(term: Term, definitions: Mapping[Symbol, Definition]) -> set[Symbol]:
+    """The bound symbols that the term may evaluate in another state, also through its own LETs."""
+    found: set[Symbol] = set()
+    inner: list[LetDef] = []
+    calls: list[Apply] = []
+    for part in subterms(term):
+        if isinstance(part, Let):
+            inner += part.defs
+        elif isinstance(part, Apply) and part.args and part.free:
+            known = definitions.get(part.op)
+            if is_builtin_of(part, ("'", "UNCHANGED", "ENABLED", "\\cdot")) or (
+                known and not all(known.leibniz)
+            ):
+                found |= part.free
+            elif is_builtin_of(part, ("[]_", "<<>>_")):
+                found |= part.args[1].free
+            elif part.op.kind is Kind.BOUND:
+                calls.append(part)
+    size = 0
+    while len(found) > size:
+        size = len(found)
+        for d in inner:
+            found |= d.body.free if d.symbol in found else set()
+            if not found.isdisjoint(d.params):
+                found.update(s for call in calls if call.op == d.symbol for a in call.args for s in a.free)
+    return found
+
+
+def inline(d: LetDef, rest: Term) -> Term:
+    """Inline the definition in ``rest``."""
+    return substitute(rest, {d.symbol: lambda_(d.params, d.body) if d.params else d.body})
+
+
+def defined(w: TermCompiler, d: LetDef, rest: Term, here: CodeScope) -> tuple[str, Var]:
+    """Translate a LET definition. Returns its source and the ``Var`` that ``rest`` uses."""
+    name = w.fresh("v")
+    if d.params:
+        return _operator(w, d, name, here, w.truth)
+    if not w.may_be_raw(d.body, here) and (delayed := w.delayed_function(d.body, here)) is not None:
+        return delayed, Var(name, delayed=True, entries=True, let=_closure(d, here))
+    if w.facts.formula(d.body):
+        text, var = w.truth(d.body, here), Var(name, truth=True)
+    else:
+        text = w.raw(d.body, here)
+        var = Var(name, raw=w.may_be_raw(d.body, here), kind=w.kind(d.body, here))
+    var = replace(var, let=_closure(d, here))
+    if w.facts.is_strict_in(d.symbol, rest) or w.is_total(d.body, here):
+        return text, var
+    return f"Delayed(lambda: {text})", replace(var, delayed=True)
+
+
+def _closure(d: LetDef, here: CodeScope) -> tuple[LetDef, dict[Symbol, Var]]:
+    """Pair the definition with the variables of its enclosing scope."""
+    own = {d.symbol, *d.params}
+    return d, {s: v for s, v in here.bound.items() if s in d.body.free and s not in own}
+
+
+def _operator(w: TermCompiler, d: LetDef, name: str, here: CodeScope, write_truth: _Write) -> tuple[str, Var]:
+    truth = w.facts.formula(d.body)
+    delayed = tuple(not needed for needed in w.facts.needed(d))
+    itself = Var(name, truth=truth, params=delayed, let=_closure(d, here))
+    names = [w.fresh("p") for _ in d.params]
+    inner = {p: Var(n, delayed=x) for p, n, x in zip(d.params, names, delayed, strict=True)}
+    if d.recursive:
+        inner[d.symbol] = itself
+    body = (write_truth if truth else w.value)(d.body, here.binding(inner))
+    text = f"lambda {', '.join(names)}: {body}"
+    return (f"recursive(lambda {name}: {text})" if d.recursive else text), itself

@@ -1,0 +1,85 @@
+"""Find the place in the module for a failure in generated code."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from contextlib import contextmanager
+from types import CodeType, TracebackType
+from typing import Final
+
+from tlaverify.kernel.sequent import Place
+from tlaverify.kernel.term import Symbol, Term
+from tlaverify.language.semantics.places import Places
+from tlaverify.language.semantics.printing import show
+from tlaverify.models.states.problems import Fault, NotExplored
+
+_MARK: Final = re.compile(r"#(\d+)$")
+
+
+class GeneratedCode:
+    """The generated code, and the term that each line is about."""
+
+    def __init__(self, places: Places) -> None:
+        self._places = places
+        self._marks: list[tuple[Term, Symbol | None]] = []
+        self._texts: dict[str, tuple[list[str], Symbol | None]] = {}
+        self._owner: Symbol | None = None
+
+    @contextmanager
+    def inside(self, symbol: Symbol | None) -> Iterator[None]:
+        """Inside the ``with``, generated code belongs to the definition of the symbol."""
+        saved, self._owner = self._owner, symbol
+        try:
+            yield
+        finally:
+            self._owner = saved
+
+    @property
+    def owner(self) -> Symbol | None:
+        """The definition that generated code currently belongs to."""
+        return self._owner
+
+    def mark(self, term: Term) -> str:
+        """A comment to end a line with, which marks it as the code for the term."""
+        self._marks.append((term, self._owner))
+        return f" #{len(self._marks) - 1}\n"
+
+    def compiled(self, text: str) -> CodeType:
+        """Compile the text, so that ``place_of`` recognises its failures."""
+        name = f"<states {len(self._texts)}>"
+        self._texts[name] = (text.split("\n"), self._owner)
+        return compile(text, name, "exec")
+
+    def place(self, term: Term) -> Place | None:
+        """The place of a term in the current definition."""
+        return None if self._owner is None else self._places.of(term, self._owner)
+
+    def place_of(self, error: BaseException) -> tuple[Term | None, Place | None]:
+        """The innermost conjunct whose code failed, and its place."""
+        trace: TracebackType | None = error.__traceback__
+        found: tuple[Term | None, Place | None] = (None, None)
+        while trace is not None:
+            text = self._texts.get(trace.tb_frame.f_code.co_filename)
+            if text is not None:
+                found = self._at(text[0], trace.tb_lineno, text[1])
+            trace = trace.tb_next
+        return found
+
+    def refused(
+        self,
+        term: Term,
+        why: str,
+        place: Place | None = None,
+        hints: tuple[str, ...] = (),
+        fault: Fault | None = None,
+    ) -> NotExplored:
+        """The error to raise for a term."""
+        return NotExplored(f"`{show(term)}`: {why}", place or self.place(term), hints, fault)
+
+    def _at(self, lines: list[str], number: int, owner: Symbol | None) -> tuple[Term | None, Place | None]:
+        mark = _MARK.search(lines[number - 1]) if number <= len(lines) else None
+        if mark is None:
+            return None, None if owner is None else self._places.of(None, owner)
+        term, symbol = self._marks[int(mark[1])]
+        return term, None if symbol is None else self._places.of(term, symbol)

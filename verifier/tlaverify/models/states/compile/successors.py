@@ -1,0 +1,539 @@
+r"""Translate actions and initial predicates to Python generators of states.
+
+As in TLC, a conjunct ``x' = e`` or ``x' \in S`` assigns the next value of x, and all other conjuncts are
+tests. Beyond TLC, the conjuncts can be in any order, and ``e = x'``, ``x' \subseteq S`` and equations of
+tuples also assign values.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass, field, replace
+from itertools import islice
+from typing import TYPE_CHECKING, Final
+
+from tlaverify.kernel.binders import fresh_like, instantiate, open_first
+from tlaverify.kernel.rewrite import expand_call, subterms
+from tlaverify.kernel.sequent import Definition, Place
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Let, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.models.evaluate.values import FALSE, TRUE
+from tlaverify.models.states.compile import binders, lets
+from tlaverify.models.states.compile.branches import has_branches, in_all_branches
+from tlaverify.models.states.compile.facts import is_constructor
+from tlaverify.models.states.compile.membership import element_of
+from tlaverify.models.states.compile.views import CodeScope, StateView, Var
+from tlaverify.models.states.problems import REORDERED, NotExplored
+from tlaverify.models.systems.unfold import components, unfold_head
+
+if TYPE_CHECKING:
+    from tlaverify.models.states.compile.expressions import TermCompiler
+
+_MAX_COPIED_TERMS: Final = 25
+"""Conjuncts after a disjunction are copied into each disjunct if they have at most this many subterms."""
+_MAX_NESTING: Final = 15
+"""Loops nested deeper are moved to another generator, because Python allows at most 20 nested blocks."""
+
+
+def write_generator(
+    w: TermCompiler,
+    formula: Term,
+    initial: bool,
+    place: Place | None = None,
+    bound: Mapping[Symbol, Var] | None = None,
+    whole: bool = True,
+    known: Iterable[Symbol] = (),
+    name: str = "",
+) -> str:
+    """Write a generator of the next (or initial) states that satisfy the formula, and return its name.
+
+    Its arguments are the current state, the variables ``bound``, and the values of the variables ``known``.
+
+    place  the place of the formula.
+    name   the name to give it; if empty, a new one.
+    whole  whether each variable must get a value; if not, the generator also yields partial states.
+
+    The generator raises NotExplored at a step for which no conjunct determines a variable.  If ``whole`` is
+    False, this function raises it.
+    """
+    name = name or w.fresh("g")
+    given = dict(bound or {})
+    writer = _Writer(w, initial, whole, place)
+    state = writer.with_values(StateView(dict.fromkeys(w.variables), "None"), known)
+    values = [state.codes[v] or "" for v in known]
+    writer.line(0, f"def {name}({', '.join(['S', *(v.text for v in given.values()), *values])}):")
+    writer.emit((_Item(formula, given, w.source.owner),), state, 1)
+    writer.line(1, "return")
+    writer.line(1, "yield")
+    w.define(name, "".join(writer.lines))
+    return name
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class _Item:
+    """A conjunct to translate, with its bound variables and the definition that contains it."""
+
+    term: Term
+    bound: Mapping[Symbol, Var]
+    owner: Symbol | None
+
+    def part(self, term: Term) -> _Item:
+        """Return an item for a subterm, in the same scope."""
+        return replace(self, term=term)
+
+
+_Todo = tuple[_Item, ...]
+
+
+@dataclass(slots=True)
+class _Shared:
+    """Conjuncts that follow a disjunction, with a generator per set of assigned variables."""
+
+    todo: _Todo
+    known: frozenset[Symbol]
+    depth: int
+    names: dict[frozenset[Symbol], str] = field(default_factory=dict)
+    lines: list[str] = field(default_factory=list)
+
+
+class _Writer:
+    def __init__(self, w: TermCompiler, initial: bool, whole: bool, place: Place | None) -> None:
+        self.w = w
+        self.initial = initial
+        self.whole = whole
+        self.lines: list[str] = []
+        self._now = StateView.of("S", w.variables)
+        self._names = {v: f"t{i}" for i, v in enumerate(w.variables)}
+        self._shared: list[_Shared] = []
+        self._place = place
+        self._outlined = 0
+        """The depth at which the innermost generator begins."""
+        self._then: Callable[[StateView, int], None] = self._end
+        """Writes what follows the last conjunct: the end of the step, or the next round of a loop."""
+
+    def with_values(self, state: StateView, variables: Iterable[Symbol]) -> StateView:
+        """Return ``state`` with ``variables`` marked as assigned to their Python variables."""
+        for v in variables:
+            state = state.with_value(v, self._names[v])
+        return state
+
+    def line(self, depth: int, text: str, term: Term | None = None) -> None:
+        """Add a line of code. ``term`` is the source term for error locations, if any."""
+        self.lines.append(" " * depth + text + ("\n" if term is None else self.w.source.mark(term)))
+
+    def _here(self, item: _Item, state: StateView) -> CodeScope:
+        return CodeScope(state, None, item.bound) if self.initial else CodeScope(self._now, state, item.bound)
+
+    def _missing(self, term: Term, state: StateView) -> frozenset[Symbol]:
+        """The unassigned variables that the term reads."""
+        reads = self.w.facts.reads(term)
+        return (reads.now if self.initial else reads.after) - state.known
+
+    def emit(self, todo: _Todo, state: StateView, depth: int) -> None:
+        """Write code for the states that satisfy ``todo``. ``state`` holds the variables assigned so far."""
+        if depth - self._outlined >= _MAX_NESTING:
+            self._outline(todo, state, depth)
+            return
+        if not todo:
+            self._then(state, depth)
+            return
+        for shared in self._shared:
+            if todo == shared.todo:
+                self._call(shared, state, depth)
+                return
+        tests = next((i for i, item in enumerate(todo) if self._missing(item.term, state)), len(todo))
+        if tests:
+            self._test(todo[:tests], todo[tests:], state, depth)
+            return
+        for i, item in enumerate(todo):
+            with self.w.source.inside(item.owner):
+                if self._emit_assignment(item, todo[:i], todo[i + 1 :], state, depth):
+                    if i:
+                        self._beyond_tlc()
+                    return
+        # Only now, because a later conjunct may give the variables their values without a loop.
+        with self.w.source.inside(todo[0].owner):
+            if self._for_all(todo[0], todo[1:], state, depth):
+                return
+        self._emit_unassigned(todo, state, depth)
+
+    def _beyond_tlc(self) -> None:
+        """Note that a variable gets its value in a way that TLC does not know."""
+        if self.whole:  # INSTANCE turns ENABLED into formulas that the user has not written
+            self.w.departures[REORDERED] = None
+
+    def _end(self, state: StateView, depth: int) -> None:
+        open_ones = [v.name for v in self.w.variables if v not in state.known]
+        if open_ones and self.whole:
+            prime = "" if self.initial else "'"
+            self._refuse(NotExplored(f"nothing gives {open_ones[0]}{prime} a value", self._place), depth)
+            return
+        self.line(depth, f"yield {state.text if self.w.variables else '()'}")
+
+    def _emit_unassigned(self, todo: _Todo, state: StateView, depth: int) -> None:
+        item = todo[0]
+        missing = sorted(v.name for v in self._missing(item.term, state))
+        prime = "" if self.initial else "'"
+        with self.w.source.inside(item.owner):
+            why = f"nothing gives {missing[0]}{prime} a value before this test"
+            self._refuse(self.w.refuse(item.term, why), depth)
+
+    def _refuse(self, error: NotExplored, depth: int) -> None:
+        """Write code that raises the error. As in TLC, the error only occurs if a step reaches this point."""
+        if not self.whole:
+            raise error
+        self.line(depth, f"raise {self.w.keep(error)}")
+
+    def _outline(self, todo: _Todo, state: StateView, depth: int) -> None:
+        """Move the rest to a generator of its own."""
+        name = self.w.fresh("h")
+        self.line(depth, f"def {name}():")
+        before, self._outlined = self._outlined, depth
+        self.emit(todo, state, depth + 1)
+        self._outlined = before
+        self.line(depth, f"yield from {name}()")
+
+    def _branch(self, ways: Iterable[tuple[str, _Todo]], rest: _Todo, state: StateView, depth: int) -> None:
+        """Write code for guarded alternatives followed by ``rest``. A long ``rest`` is shared."""
+        ways = list(ways)
+        shared = None
+        size = sum(1 for _ in islice((t for i in rest for t in subterms(i.term)), _MAX_COPIED_TERMS + 1))
+        known = any(rest == s.todo for s in self._shared)  # an enclosing disjunction shares it already
+        if len(ways) > 1 and size > _MAX_COPIED_TERMS and not known:
+            shared = _Shared(rest, state.known, depth)
+            self._shared.append(shared)
+        before, self.lines = self.lines, []
+        for condition, todo in ways:
+            if condition:
+                self.line(depth, condition)
+            self.emit((*todo, *rest), state, depth + bool(condition))
+        if shared is not None:
+            self._shared.remove(shared)
+            before += shared.lines
+        self.lines = before + self.lines
+
+    def _call(self, shared: _Shared, state: StateView, depth: int) -> None:
+        new = [v for v in self.w.variables if v in state.known - shared.known]
+        given = ", ".join(self._names[v] for v in new)
+        name = shared.names.get(state.known)
+        if name is None:
+            name = shared.names[state.known] = self.w.fresh("h")
+            saved, self.lines = self.lines, []
+            others, self._shared = self._shared, [s for s in self._shared if s is not shared]
+            self.line(shared.depth, f"def {name}({given}):")
+            self.emit(shared.todo, state, shared.depth + 1)
+            shared.lines += self.lines
+            self.lines, self._shared = saved, others
+        self.line(depth, f"yield from {name}({given})")
+
+    def _test(self, tests: _Todo, rest: _Todo, state: StateView, depth: int) -> None:
+        """Write a single test for several conjuncts."""
+        # Once all variables have values, TLC evaluates the rest of an action like any other formula.
+        branching = self.w.like_tlc and self.whole and len(state.known) < len(self.w.variables)
+        self.line(depth, "if (")
+        for i, item in enumerate(tests):
+            with self.w.source.inside(item.owner):
+                here = self._here(item, state)
+                text = (
+                    in_all_branches(self.w, item.term, here) if branching else self.w.truth(item.term, here)
+                )
+                self.line(depth, f"and {text}" if i else text, item.term)
+        self.line(depth, "):")
+        self.emit(rest, state, depth + 1)
+
+    def _emit_assignment(
+        self, item: _Item, before: _Todo, after: _Todo, state: StateView, depth: int
+    ) -> bool:
+        """Emit an assigning conjunct and the rest. Returns False if it reads unassigned variables."""
+        term, rest = item.term, (*before, *after)
+
+        def go_on(*parts: _Item) -> bool:
+            self.emit((*before, *parts, *after), state, depth)
+            return True
+
+        if isinstance(term, Bind):
+            return self._binder(item, rest, state, depth)
+        if isinstance(term, Let):
+            return self._let(item, before, after, state, depth)
+        assert isinstance(term, Apply)
+        if self.w.facts.definition(term) is not None:
+            return self._unfold_action(item, before, after, state, depth)
+        name, args = term.op.name, term.args
+        if name == "/\\":
+            return go_on(*map(item.part, args))
+        if name == "UNCHANGED":
+            parts = components(args[0], self.w.facts.definitions)
+            return go_on(*(item.part(builtin("=", builtin("'", p), p)) for p in parts))
+        if name == "\\/":
+            self._branch([("", (item.part(a),)) for a in args], rest, state, depth)
+            return True
+        if name in ("[]_", "<<>>_"):
+            same = builtin("UNCHANGED", args[1])
+            if name == "<<>>_":
+                return go_on(item.part(args[0]), item.part(builtin("~", same)))
+            self._branch([("", (item.part(a),)) for a in (args[0], same)], rest, state, depth)
+            return True
+        if name == "\\cdot":
+            return self._composition(item, rest, state, depth)
+        if name == "APPLY" and (entry := self._entry(*args)) is not None:
+            return go_on(item.part(entry))
+        if (
+            name == "IF"
+            and self.w.facts.constant(args[0])
+            and (test := self.w.constant(args[0])) in (TRUE, FALSE)
+        ):
+            return go_on(item.part(args[1] if test is TRUE else args[2]))  # this ends a recursion by name
+        if name == "=>":
+            return self._cases(item.part(builtin("IF", *args, builtin("TRUE"))), rest, state, depth)
+        if name in ("IF", "CASE"):
+            return self._cases(item, rest, state, depth)
+        if name == "=":
+            return self._equation(item, before, after, state, depth)
+        return name in ("\\in", "\\subseteq") and self._element(item, rest, state, depth)
+
+    def _entry(self, function: Term, argument: Term) -> Term | None:
+        r"""The action ``f[a]`` for ``f[x \in S] == A``; None for other functions."""
+        function = unfold_head(function, self.w.facts.definitions)
+        if not is_constructor(function) or len(function.bounds) > 1 or function.bounds[0].domain is None:
+            return None
+        inside = builtin("\\in", argument, function.bounds[0].domain)
+        return builtin("CASE", inside, instantiate(function, (argument,)))
+
+    def _composition(self, item: _Item, rest: _Todo, state: StateView, depth: int) -> bool:
+        r"""Translate ``A \cdot B``: a loop over the states that a step of A and then one of B lead to."""
+        name = self.w.fresh("x")
+        self.line(depth, f"for {name} in {self.w.composed(item.term, self._here(item, state))}:", item.term)
+        tests = []
+        for i, v in enumerate(self.w.variables):
+            if v in state.known:
+                tests.append(f"same({state.codes[v]}, {name}[{i}])")
+            else:
+                self.line(depth + 1, f"{self._names[v]} = {name}[{i}]")
+        self.line(depth + 1, f"if {' and '.join(tests) or True}:", item.term)
+        self.emit(rest, self.with_values(state, set(self.w.variables) - state.known), depth + 2)
+        return True
+
+    def _target(self, term: Term, state: StateView) -> Symbol | None:
+        """Return the variable if the term is an unassigned variable, also by definition."""
+        definitions = self.w.facts.definitions
+        term = unfold_head(term, definitions) if self._missing(term, state) else term
+        if not self.initial:
+            if not is_builtin(term, "'"):
+                return None
+            term = unfold_head(term.args[0], definitions)
+        if isinstance(term, Apply) and term.op.kind is Kind.VARIABLE and term.op not in state.known:
+            return term.op
+        return None
+
+    def _equation(self, item: _Item, before: _Todo, after: _Todo, state: StateView, depth: int) -> bool:
+        left, right = item.term.args  # type: ignore[attr-defined]
+        for side, other in ((left, right), (right, left)):
+            variable = self._target(side, state)
+            if variable is not None and not self._missing(other, state):
+                if side is right:
+                    self._beyond_tlc()
+                name = self._names[variable]
+                self.line(depth, f"{name} = {self.w.value(other, self._here(item, state))}", item.term)
+                self.emit((*before, *after), state.with_value(variable, name), depth)
+                return True
+        parts, others = self._parts(left), self._parts(right)
+        if len(parts) != len(others) or len(parts) < 2:
+            return False
+        self._beyond_tlc()
+        equations = (item.part(builtin("=", a, b)) for a, b in zip(parts, others, strict=True))
+        self.emit((*before, *equations, *after), state, depth)
+        return True
+
+    def _parts(self, term: Term) -> list[Term]:
+        """The components of a tuple; for a primed tuple, the primed components."""
+        if is_builtin(term, "'"):
+            inner = components(term.args[0], self.w.facts.definitions)
+            return [builtin("'", p) for p in inner]
+        return list(components(term, self.w.facts.definitions))
+
+    def _element(self, item: _Item, rest: _Todo, state: StateView, depth: int) -> bool:
+        left, right = item.term.args  # type: ignore[attr-defined]
+        variable = self._target(left, state)
+        if variable is None or self._missing(right, state):
+            return False
+        if is_builtin(item.term, "\\subseteq"):
+            right = builtin("SUBSET", right)
+        through, _ = binders.items(self.w, right, self._here(item, state), True)
+        name = self._names[variable]
+        self.line(depth, f"for {name} in {through}:", item.term)
+        self.line(depth + 1, "step()")
+        self.emit(rest, state.with_value(variable, name), depth + 1)
+        return True
+
+    def _binder(self, item: _Item, rest: _Todo, state: StateView, depth: int) -> bool:
+        term = item.term
+        assert isinstance(term, Bind)
+        if any(b.domain is not None and self._missing(b.domain, state) for b in term.bounds):
+            return False
+        if term.binder is Binder.EXISTS:
+            through, here, body = binders.loops(self.w, term, self._here(item, state), True)
+            for loop in through:
+                self.line(depth, f"{loop}:", term)
+                depth += 1
+                self.line(depth, "step()")
+            self.emit((replace(item, term=body, bound=here.bound), *rest), state, depth)
+            return True
+        bound = term.bounds[0]
+        if term.binder is Binder.FORALL and bound.domain is not None and self.w.facts.constant(bound.domain):
+            variable = fresh_like(bound.symbol)
+            inner = instantiate(term, (ref(variable),))
+            elements = self.w.names["each"](self.w.constant(bound.domain))
+            values = (element_of(frozenset((e,))).named(self.w.keep(e)) for e in elements)
+            parts = (replace(item, term=inner, bound={**item.bound, variable: v}) for v in values)
+            self.emit((*parts, *rest), state, depth)
+            return True
+        return False
+
+    def _for_all(self, item: _Item, rest: _Todo, state: StateView, depth: int) -> bool:
+        r"""Translate an assigning ``\A x \in S : A`` for a set that depends on the state.
+
+        Each element may assign other variables.  So there is one generator for each set of assigned
+        variables; it takes an element, and calls the generator that fits for the next one.
+        """
+        term = item.term
+        if not isinstance(term, Bind) or term.binder is not Binder.FORALL:
+            return False
+        here = self._here(item, state)
+        domains = [bound.domain for bound in term.bounds]
+        if any(d is None or self._missing(d, state) or self.w.facts.infinite(d) for d in domains):
+            return False
+        through, inner, body = binders.loops(self.w, term, here, True)
+        row = "".join(f"{loop.names}, " for loop in through)
+        rows, index = self.w.fresh("x"), self.w.fresh("x")
+        self.line(depth, f"{rows} = [({row}) {' '.join(map(str, through))}]", term)
+        afterwards, outer = self._then, self.lines
+        generators: dict[frozenset[Symbol], str] = {}
+
+        def call(position: str, now: StateView, at: int) -> None:
+            given = "".join(f", {self._names[v]}" for v in self.w.variables if v in now.known - state.known)
+            if now.known not in generators:
+                generators[now.known] = self.w.fresh("h")
+                define(f"{generators[now.known]}({index}{given})", now)
+            self.line(at, f"yield from {generators[now.known]}({position}{given})")
+
+        def define(head: str, now: StateView) -> None:
+            saved = self.lines, self._then, self._shared
+            self.lines, self._shared = [], []
+            self.line(depth, f"def {head}:")
+            self.line(depth + 1, f"if {index} == len({rows}):")
+            self._then = afterwards
+            self.emit(rest, now, depth + 2)
+            self.line(depth + 2, "return")
+            self.line(depth + 1, f"{row}= {rows}[{index}]")
+            self._then = lambda after, at: call(f"{index} + 1", after, at)
+            self.emit((replace(item, term=body, bound=inner.bound),), now, depth + 1)
+            self.line(depth + 1, "yield from ()")
+            outer.extend(self.lines)
+            self.lines, self._then, self._shared = saved
+
+        call("0", state, depth)
+        return True
+
+    def _cases(self, item: _Item, rest: _Todo, state: StateView, depth: int) -> bool:
+        """Translate IF and CASE."""
+        args = item.term.args  # type: ignore[attr-defined]
+        tests, values = args[: len(args) // 2 * 2 : 2], (*args[1::2], *args[len(args) // 2 * 2 :])
+        if any(self._missing(t, state) for t in tests):
+            return False
+        here = self._here(item, state)
+        if not self.w.facts.exclusive(tests):
+            held = " + ".join(f"({self.w.truth(t, here)})" for t in tests)
+            self.line(depth, f"if {held} > 1: fail('several arms of CASE apply')", item.term)
+        words = [f"{'elif' if i else 'if'} {self.w.truth(t, here)}:" for i, t in enumerate(tests)]
+        if len(values) > len(tests):
+            words.append("else:")
+        self._branch(zip(words, [(item.part(v),) for v in values], strict=True), rest, state, depth)
+        if len(values) == len(tests):
+            self.line(depth, "else: no_case()", item.term)
+        return True
+
+    def _let(self, item: _Item, before: _Todo, after: _Todo, state: StateView, depth: int) -> bool:
+        term = item.term
+        assert isinstance(term, Let)
+        first, rest = open_first(term)
+        changes = self.w.facts.reads(first.body)
+        if not first.recursive and (
+            lets.must_inline(first, rest, self.w.facts.definitions)
+            or (self.w.like_tlc and has_branches(self.w, first.body))
+            or changes.after
+            or (self.initial and changes.now)
+        ):
+            self.emit((*before, item.part(lets.inline(first, rest)), *after), state, depth)
+            return True
+        text, var = lets.defined(self.w, first, rest, self._here(item, state))
+        self.line(depth, f"{var.text} = {text}", first.body)
+        inner = replace(item, term=rest, bound={**item.bound, first.symbol: var})
+        self.emit((*before, inner, *after), state, depth)
+        return True
+
+    def _unfold_action(self, item: _Item, before: _Todo, after: _Todo, state: StateView, depth: int) -> bool:
+        """Expand the definition of an action; its parameters become names for the arguments' values."""
+        w, term = self.w, item.term
+        definition = w.facts.definition(term)
+        assert definition is not None and isinstance(term, Apply)
+        unassigned = [a for a in term.args if self._missing(a, state)]
+        unrolled = unassigned and all(a in unassigned or w.facts.constant(a) for a in term.args)
+        if definition.recursive and not unrolled:
+            return self._recursive(item, definition, (*before, *after), state, depth)
+        here = self._here(item, state)
+        if not w.facts.by_value(definition) or any(
+            self._missing(a, state) or w.may_be_raw(a, here) or (w.like_tlc and has_branches(w, a))
+            for a in term.args
+        ):
+            inner = expand_call(definition, term.args)
+            opened = _Item(inner, item.bound, definition.symbol)
+        else:
+            bound: dict[Symbol, Var] = {}
+            given = w.arguments(definition, term.args, here)
+            for p, a, (text, var) in zip(definition.params, term.args, given, strict=True):
+                if not text.isidentifier():
+                    name = w.fresh("p")
+                    self.line(depth, f"{name} = {text}", a)
+                    bound[p] = var.named(name)
+                else:
+                    bound[p] = var.named(text)
+            opened = _Item(definition.body, bound, definition.symbol)
+        self.emit((*before, opened, *after), state, depth)
+        return True
+
+    def _recursive(
+        self, item: _Item, definition: Definition, rest: _Todo, state: StateView, depth: int
+    ) -> bool:
+        """Translate a call of a recursive action to a call of a recursive generator."""
+        w, term = self.w, item.term
+        assert isinstance(term, Apply)
+        if any(self._missing(a, state) for a in term.args):
+            return False
+        known = [v for v in w.variables if v in state.known]
+        key = (definition.symbol, tuple(known), self.initial)
+        name = w.generators.get(key)
+        if name is None:
+            name = w.generators[key] = w.fresh("g")
+            bound = {p: Var(w.fresh("p"), delayed=True) for p in definition.params}
+            with w.source.inside(definition.symbol):
+                write_generator(
+                    w,
+                    formula=definition.body,
+                    initial=self.initial,
+                    place=definition.place,
+                    bound=bound,
+                    whole=False,
+                    known=known,
+                    name=name,
+                )
+        here, reads = self._here(item, state), w.facts.body_reads(definition)
+        new = (reads.now if self.initial else reads.after) - state.known
+        arguments = (f"Delayed(lambda: {w.value(a, here)})" for a in term.args)
+        given = ["S", *arguments, *(state.codes[v] or "" for v in known)]
+        targets = "".join(f"{self._names[v] if v in new else '_'}, " for v in w.variables)
+        self.line(depth, f"for {targets}in {name}({', '.join(given)}):", term)
+        self.line(depth + 1, "step()")
+        for v in w.variables:
+            if v in new:  # another case of the definition may have left the variable unassigned
+                self.line(depth + 1, f"if {self._names[v]} is None: fail('nothing gives {v.name} a value')")
+        self.emit(rest, self.with_values(state, (v for v in w.variables if v in new)), depth + 1)
+        return True

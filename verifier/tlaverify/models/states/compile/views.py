@@ -1,0 +1,96 @@
+"""The Python names and expressions that stand for a module's symbols in generated code."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, replace
+from typing import Final
+
+from tlaverify.kernel.term import LetDef, Symbol
+from tlaverify.models.evaluate.kinds import Kind
+
+SIMPLE: Final = frozenset({"int", "str", "Boolean", "Model"})
+
+
+def kind_name(values: Iterable[object]) -> str:
+    """The common type of the objects, as for ``Var.kind``."""
+    names = {type(v).__name__ for v in values}
+    if len(names) == 1 and names <= SIMPLE:
+        return names.pop()
+    return "" if "int" in names or not names else "other"
+
+
+@dataclass(frozen=True, slots=True)
+class Var:
+    """The Python variable for a bound variable.
+
+    raw     whether its value can be a lazy set or function.
+    delayed  whether it must be called to get its value (``computed.Delayed``).
+    entries  whether it is a ``computed.DelayedFunction``, whose entries can be computed one by one.
+    truth   whether its value is Python's True or False; for an operator, whether its results are.
+    kind    ``int``, ``str``, ``Boolean`` or ``Model`` if its value is known to have this type.  ``other`` if
+            it is known not to be an integer, so that a function applied to it is not a sequence.  Else empty.
+    of      the kind that all its possible values have (``evaluate.kinds``), if known.
+    length  the number of components, if its value is known to be a tuple with that many; else 0.
+    params  for an operator: for each parameter, whether its argument is passed as a ``Delayed``.
+    let     for a symbol defined by LET: the definition, and the variables in whose scope it stands.
+    """
+
+    text: str
+    raw: bool = False
+    delayed: bool = False
+    entries: bool = False
+    truth: bool = False
+    kind: str = ""
+    of: Kind | None = None
+    length: int = 0
+    params: tuple[bool, ...] = ()
+    let: tuple[LetDef, Mapping[Symbol, Var]] | None = field(default=None, compare=False, repr=False)
+
+    def named(self, text: str) -> Var:
+        return replace(self, text=text)
+
+    @property
+    def code(self) -> str:
+        """The expression for its value."""
+        return f"{self.text}()" if self.delayed else self.text
+
+
+@dataclass(frozen=True, slots=True)
+class StateView:
+    """A state in generated code.
+
+    codes  the expression for each variable's value; None if it has no value yet.
+    text   the expression for the whole state.
+    """
+
+    codes: Mapping[Symbol, str | None]
+    text: str
+
+    @staticmethod
+    def of(name: str, variables: Iterable[Symbol]) -> StateView:
+        """The state stored in the Python variable ``name``."""
+        return StateView({v: f"{name}[{i}]" for i, v in enumerate(variables)}, name)
+
+    def with_value(self, variable: Symbol, code: str) -> StateView:
+        """The state after the variable has got a value."""
+        codes = {**self.codes, variable: code}
+        return StateView(codes, f"({' '.join(f'{c},' for c in codes.values())})")
+
+    @property
+    def known(self) -> frozenset[Symbol]:
+        """The variables with a value."""
+        return frozenset(v for v, code in self.codes.items() if code is not None)
+
+
+@dataclass(frozen=True, slots=True)
+class CodeScope:
+    """The scope of generated code: the current state, the next state or None, and the bound variables."""
+
+    now: StateView
+    after: StateView | None = None
+    bound: Mapping[Symbol, Var] = field(default_factory=dict)
+
+    def binding(self, names: Mapping[Symbol, Var]) -> CodeScope:
+        """The scope with more bound variables."""
+        return replace(self, bound={**self.bound, **names})

@@ -1,0 +1,82 @@
+"""A transition system with the constants' values in a TLC configuration.
+
+These values are examples: they suggest which instances to search.  No proof depends on them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field, fields
+from functools import cached_property
+from typing import Any
+
+from tlaverify.kernel.binders import placeholder
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import Kind, Num, Str, Symbol, Term, builtin, ref
+from tlaverify.models.evaluate.values import ORDER, Boolean, Model, Value, to_text
+from tlaverify.models.systems.system import TransitionSystem
+
+
+@dataclass(frozen=True, eq=False)
+class SystemWithExamples(TransitionSystem):
+    """A system with examples for its constants.
+
+    examples   values of declared constants.
+    computed   the bodies of definitions that the configuration assigns to constants, as in ``Edge <-
+               MCEdge``.  Their values can change with those of other constants.
+    operators  the definitions of the constant operators.
+    atoms      values of other constants that these definitions mention.
+    names      strings and model values in the order in which TLC meets them.
+    """
+
+    examples: Mapping[Symbol, Value] = field(default_factory=dict)
+    computed: Mapping[Symbol, Term] = field(default_factory=dict)
+    operators: Mapping[Symbol, Definition] = field(default_factory=dict)
+    atoms: Mapping[Symbol, Value] = field(default_factory=dict)
+    names: tuple[str, ...] = ()
+
+    @property
+    def definitions(self) -> Mapping[Symbol, Definition]:
+        """The module's definitions, and those of constant operators."""
+        return self._all
+
+    @cached_property
+    def _all(self) -> Mapping[Symbol, Definition]:
+        return {**self.module.definitions, **self.operators} if self.operators else self.module.definitions
+
+
+def with_examples(system: TransitionSystem, **known: Any) -> SystemWithExamples:
+    """Add examples to a system; ``known`` are attributes of ``SystemWithExamples``."""
+    own = {f.name: getattr(system, f.name) for f in fields(type(system)) if f.init}
+    return SystemWithExamples(**{**own, **known})
+
+
+def operator_by_cases(
+    symbol: Symbol, cases: Iterable[tuple[tuple[Value, ...], Value]], atoms: dict[Value, Symbol]
+) -> Definition:
+    """Define an operator by a CASE from lines such as ``Cost("a") = 3`` and ``Cost("b") = 4``.
+
+    atoms  the constants for model values; undeclared ones are added to it.
+    """
+    params = tuple(placeholder(f"p{i}") for i in range(1, symbol.arity + 1))
+    parts: list[Term] = []
+    for arguments, value in cases:
+        equal = [builtin("=", ref(p), _term(a, atoms)) for p, a in zip(params, arguments, strict=True)]
+        parts += [equal[0] if len(equal) == 1 else builtin("/\\", *equal), _term(value, atoms)]
+    return Definition(symbol, params, builtin("CASE", *parts))
+
+
+def _term(value: Value, atoms: dict[Value, Symbol]) -> Term:
+    """The term for a value in a configuration."""
+    match value:
+        case int():
+            return Num(value)
+        case str():
+            return Str(value)
+        case Boolean():
+            return builtin("TRUE" if value.value else "FALSE")
+        case frozenset():
+            return builtin("{}", *(_term(e, atoms) for e in ORDER.sorted(value)))
+        case Model():
+            return ref(atoms.setdefault(value, Symbol(value.name, Kind.CONSTANT)))
+    raise ValueError(f"no configuration contains {to_text(value)}")

@@ -1,0 +1,89 @@
+"""Analyse how a specification uses its constants, to guess their intended values."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Final
+
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.models.systems.system import TransitionSystem
+
+_OPAQUE_ARGUMENTS: Final[Mapping[str, tuple[int, ...]]] = {
+    "=": (0, 1),
+    "\\in": (0,),
+    "IF": (1, 2),
+    "EXCEPT": (2,),
+    "Append": (1,),
+    ":>": (0, 1),
+}
+"""For each operator, the positions of the arguments that it only compares or stores."""
+_CONTAINERS: Final = frozenset({"{}", "<<>>", "REC", "CASE"})
+
+
+class Uses:
+    """The uses of constants in the modules outside the library."""
+
+    def __init__(self, system: TransitionSystem) -> None:
+        self._own: Final = system.own
+        assumed = [f.hypothesis.statement for f in system.assumptions]
+        self._bodies: Final = [
+            system.init,
+            system.next,
+            *(s for s in assumed if isinstance(s, Term)),
+            *(d.body for d in self._own.values()),
+        ]
+        self._parameters: Final[dict[Symbol, frozenset[int]]] = {}
+        self._calculated: Final = frozenset(s for body in self._bodies for s in self._typed_uses(body))
+
+    def is_argument(self, symbol: Symbol) -> bool:
+        """Whether the constant occurs as an argument of a function."""
+        stepwise = (d.body for d in self._own.values() if d.symbol.level is not Level.CONSTANT)
+        return any(
+            isinstance(t, Apply) and t.op.name in ("APPLY", "EXCEPT") and t.args[1] == ref(symbol)
+            for body in stepwise
+            for t in subterms(body)
+        )
+
+    def is_beside(self, symbol: Symbol) -> bool:
+        r"""Whether the constant is added to a set that does not contain it, as in ``Nat \cup {NoTime}``."""
+        single = builtin("{}", ref(symbol))
+        return any(
+            is_builtin(t, "\\cup") and isinstance(t, Apply) and single in t.args
+            for body in self._bodies
+            for t in subterms(body)
+        )
+
+    def is_only_compared(self, symbol: Symbol) -> bool:
+        """Whether the constant is only stored and compared with other values."""
+        return symbol not in self._calculated
+
+    def _typed_uses(self, body: Term) -> Iterator[Symbol]:
+        """The symbols in type-specific positions, where a number, set, function or formula is required."""
+        for term in subterms(body):
+            found: list[Term] = []
+            if isinstance(term, Bind):
+                found = [b.domain for b in term.bounds if b.domain is not None]
+                if term.binder not in (Binder.FUNCTION, Binder.MAP):
+                    found.append(term.body)
+            elif isinstance(term, Apply) and term.op.kind is Kind.BUILTIN:
+                if term.op.name not in _CONTAINERS:
+                    kept = _OPAQUE_ARGUMENTS.get(term.op.name, ())
+                    found = [a for i, a in enumerate(term.args) if i not in kept]
+            elif isinstance(term, Apply) and term.op in self._own:
+                places = self._typed_parameters(self._own[term.op])
+                found = [a for i, a in enumerate(term.args) if i in places]
+            elif isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
+                found = list(term.args)
+            yield from (t.op for t in found if isinstance(t, Apply) and not t.args)
+
+    def _typed_parameters(self, definition: Definition) -> frozenset[int]:
+        """The indices of the parameters that the body uses in a type-specific position."""
+        known = self._parameters.get(definition.symbol)
+        if known is None:
+            self._parameters[definition.symbol] = frozenset()  # provisional result for recursive occurrences
+            inside = set(self._typed_uses(definition.body))
+            known = frozenset(i for i, p in enumerate(definition.params) if p in inside)
+            self._parameters[definition.symbol] = known
+        return known

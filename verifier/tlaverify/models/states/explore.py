@@ -1,0 +1,97 @@
+"""Explore the reachable states of an instance by breadth-first search, which finds shortest paths."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any, Final, TypeAlias
+
+from tlaverify.models.states.problems import OutOfSteps
+
+if TYPE_CHECKING:
+    from tlaverify.models.states.instance import Instance
+
+STEPS_PER_STATE: Final = 200
+"""The iteration budget of a search, per state of its state limit."""
+
+State: TypeAlias = tuple[Any, ...]
+"""The values of a system's variables, in their order."""
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class Reached:
+    """States in the order in which they were found.
+
+    parents   for each state, the index of its predecessor on a shortest path; -1 for an initial state.
+    actions   for each state, the index in the system's actions of the action that led to it; -1 for an
+              initial state.
+    complete  whether the search found no more states, instead of stopping at a limit or by ``until``.
+    cut       whether infinite sets were searched only in part (``Reach``), so that states may be missing.
+    """
+
+    states: Sequence[State]
+    parents: Sequence[int]
+    actions: Sequence[int]
+    complete: bool
+    cut: bool
+
+    def path_to(self, number: int) -> list[int]:
+        """The indices of the states on a shortest path from an initial state."""
+        out = []
+        while number >= 0:
+            out.append(number)
+            number = self.parents[number]
+        return out[::-1]
+
+
+def explore(
+    instance: Instance,
+    limit: int,
+    keep: Callable[[State], bool] | None = None,
+    until: Callable[[State], bool] | None = None,
+    allow: Callable[[State, State], bool] | None = None,
+) -> Reached:
+    """The reachable states, at most ``limit``.
+
+    keep   states for which it is False are discarded, as by TLC's CONSTRAINT, unless ``until`` is True for
+           them.
+    allow  steps for which it is False are not taken, as by TLC's ACTION_CONSTRAINT.
+    until  the search ends with the first state for which it is True; this state is then the last one.
+
+    The search also stops after about ``STEPS * limit`` iterations.  Raises NotExplored.
+    """
+    instance.allow(STEPS_PER_STATE * (limit + 100))
+    seen: dict[State, None] = {}
+    states: list[State] = []
+    parents: list[int] = []
+    actions: list[int] = []
+
+    def found(after: State, parent: int, action: int) -> bool:
+        """Record a state; returns whether the search is over."""
+        if after in seen:
+            return False
+        if len(states) >= limit:
+            return True
+        if keep is not None and not keep(after) and (until is None or not until(after)):
+            return False
+        seen[after] = None
+        states.append(after)
+        parents.append(parent)
+        actions.append(action)
+        return until is not None and until(after)
+
+    try:
+        complete = not any(found(s, -1, -1) for s in instance.initial())
+        number = 0
+        while complete and number < len(states):
+            state = states[number]
+            for action, after in instance.steps(state):
+                if (allow is None or allow(state, after)) and found(after, number, action):
+                    complete = False
+                    break
+            number += 1
+    except OutOfSteps:
+        complete = False
+    finally:
+        instance.allow(None)
+    return Reached(states, parents, actions, complete, instance.reach.cut)

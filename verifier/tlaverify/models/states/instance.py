@@ -1,0 +1,409 @@
+"""A transition system with values for its constants, so that its states can be explored."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
+from dataclasses import replace
+from functools import cached_property
+from typing import Any
+
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.sequent import Definition, Place
+from tlaverify.kernel.term import Apply, Kind, Str, Symbol, Term, ref
+from tlaverify.language.semantics.load import library_modules
+from tlaverify.language.semantics.places import Places
+from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.language.semantics.readings import original_name
+from tlaverify.models.evaluate.evaluate import Interpretation
+from tlaverify.models.evaluate.reach import Reach
+from tlaverify.models.evaluate.values import (
+    Function,
+    Model,
+    NoValue,
+    Order,
+    Undecided,
+    Unlisted,
+    Value,
+    to_text,
+)
+from tlaverify.models.states.compile.computed import runtime, steps
+from tlaverify.models.states.compile.exact import SymbolValues
+from tlaverify.models.states.compile.expressions import TermCompiler
+from tlaverify.models.states.compile.facts import Reads, TermProperties
+from tlaverify.models.states.compile.library import AS_IN_TLC, NATIVE
+from tlaverify.models.states.compile.source import GeneratedCode
+from tlaverify.models.states.compile.successors import write_generator
+from tlaverify.models.states.compile.views import CodeScope, Var
+from tlaverify.models.states.explore import Reached, State, explore
+from tlaverify.models.states.problems import MIXED, AssertionFailed, Fault, NotExplored
+from tlaverify.models.systems.system import Action, TransitionSystem
+
+FAILURES = (
+    Unlisted,
+    KeyError,
+    IndexError,
+    TypeError,
+    ValueError,
+    AttributeError,
+    ArithmeticError,
+    RecursionError,
+    MemoryError,
+    NameError,
+)
+"""Exceptions that generated code raises for an undefined value or an untranslatable definition."""
+_TLC_ERRORS = (NoValue, KeyError)
+"""The failures that also stop TLC."""
+
+
+class Instance:
+    """A transition system with values for its constants.
+
+    constants  the values of the declared constants; a value for a defined symbol replaces its definition.
+    replaced   definitions that replace others, or that define constants, as ``Op <- Other`` does in a TLC
+               configuration.
+    reach      which elements of infinite sets to try.
+    names      strings and model values in the order that CHOOSE uses (``Order``).
+    in_order   whether operators mean what TLC makes of them where TLA+ leaves it open: CASE takes the first
+               of its arms that apply.  Otherwise it has no value if several arms apply and differ.
+    like_tlc   whether to meet the errors that TLC meets, even where the result does not depend on them: in
+               each branch of an action, and in ``e \\/ TRUE``.
+
+    All methods raise NotExplored, with a place, if a term cannot be evaluated.
+    """
+
+    def __init__(
+        self,
+        system: TransitionSystem,
+        constants: Mapping[Symbol, Value],
+        replaced: Mapping[Symbol, Definition] | None = None,
+        reach: Reach | None = None,
+        names: Iterable[str] = (),
+        in_order: bool = False,
+        *,
+        like_tlc: bool = False,
+    ) -> None:
+        self.system = system
+        self.in_order = in_order
+        self.constants = dict(constants)
+        self.replaced = dict(replaced or {})
+        self.names = tuple(names)
+        self.order = Order((*self.names, *_names_in(system.module)))
+        self._source = GeneratedCode(Places(system.module.scope))
+        self.reach = reach or Reach()
+        definitions = {**system.definitions, **_calls_of_originals(system.definitions), **self.replaced}
+        for symbol in constants:
+            definitions.pop(symbol, None)
+        self._meaning = SymbolValues(
+            self.constants, definitions, lambda: self._writer.names["step"](), self.order, self.replaced
+        )
+        known = runtime(self.order, self.reach, self._meaning.departures, like_tlc)
+        facts = TermProperties(definitions, in_order, {*self.replaced, *constants}, like_tlc)
+        self._writer: TermCompiler = TermCompiler(system.variables, facts, known, self._source, self._meaning)
+        self._questions: dict[Callable[..., Any], Callable[..., Any]] = {}
+        self._functions: dict[tuple[Term, tuple[Symbol, ...], str], Any] = {}
+        self._initial: Callable[[None], Iterator[State]] | None = None
+        self._actions: list[Callable[[State], Iterator[State]]] = []
+
+    def specified(self) -> Instance:
+        """The instance without the configuration's replacements for definitions such as Nat."""
+        constants = {s: v for s, v in self.constants.items() if s.kind is Kind.CONSTANT}
+        replaced = {s: d for s, d in self.replaced.items() if s.kind is Kind.CONSTANT}
+        if len(constants) == len(self.constants) and len(replaced) == len(self.replaced):
+            return self
+        return Instance(self.system, constants, replaced, self.reach, self.names, in_order=self.in_order)
+
+    @property
+    def relied(self) -> tuple[str, ...]:
+        """Describe in words the TLC-specific behaviours that computed values may depend on."""
+        return tuple(self._writer.facts.relied)
+
+    @property
+    def departures(self) -> tuple[str, ...]:
+        """Describe in words what has been evaluated although TLC cannot, or to another value."""
+        return tuple(self._meaning.departures)
+
+    def note_departure(self, text: str) -> None:
+        self._meaning.departures[text] = None
+
+    @property
+    def registers(self) -> dict[tuple[Value, Value], Value]:
+        """The values of ``TLCGet(name)[field]`` that are known.  The caller may add some."""
+        found: dict[tuple[Value, Value], Value] = self._writer.names["registers"]
+        return found
+
+    def note_value(self, value: Value) -> None:
+        """Record a departure if TLC cannot store this value of a variable."""
+        self._writer.names["sized"](value)
+        if isinstance(value, frozenset):
+            kinds = {tuple if kind is Function else kind for kind in set(map(type, value))}
+            if len(kinds - {Model}) > 1:
+                self.note_departure(MIXED)
+
+    def strict(self) -> Instance:
+        """Return the instance with pure TLA+ semantics; ``self`` if no TLC-specific behaviour is used."""
+        if not self._writer.facts.relied:
+            return self
+        return Instance(self.system, self.constants, self.replaced, self.reach, self.names)
+
+    def initial(self) -> Iterator[State]:
+        """Yield the initial states; some may occur twice."""
+        if self._initial is None:
+            self._initial = self._generator(self.system.init, self.system.place, True)
+        return self._guarded(self._initial(None))
+
+    def successors(self, state: State) -> Iterator[State]:
+        """Yield the successors of a state; some may occur twice."""
+        for _, after in self.steps(state):
+            yield after
+
+    def steps(self, state: State) -> Iterator[tuple[int, State]]:
+        """Like ``successors``, but with the index of the action in ``system.actions``."""
+        if not self._actions:
+            self._actions = [self._generator(a.closed, a.place, False) for a in self.system.actions]
+        try:
+            for i, action in enumerate(self._actions):
+                for after in action(state):
+                    yield i, after
+        except FAILURES as error:
+            raise self.failure(error) from None
+
+    def action(self, number: int) -> Callable[[State], list[State]]:
+        """A function that gives all successors of a state under one of ``system.actions``.
+
+        Unlike ``steps``, it takes every outcome of each random choice.  It raises NotExplored.
+        """
+        own = self.system.actions[number]
+        return self._enumerated(self._generator(own.closed, own.place, False), own.closed)
+
+    def all_initial(self) -> Iterable[State]:
+        """Like ``initial``, with every outcome of each random choice."""
+        if not self._writer.facts.random(self.system.init):
+            return self.initial()
+        return self._enumerated(lambda _: self.initial(), self.system.init)(())
+
+    def _enumerated(
+        self, generator: Callable[[State], Iterator[State]], formula: Term
+    ) -> Callable[[State], list[State]]:
+        names = self._writer.names
+        if self._writer.facts.random(formula):
+            generator = names["dice"].all_outcomes(generator)
+
+        def states(state: State) -> list[State]:
+            try:
+                return list(generator(state))
+            except FAILURES as error:
+                raise self.failure(error) from None
+
+        return states
+
+    def reads_level(self, term: Term) -> bool:
+        """Whether the term reads ``TLCGet("level")``."""
+        return self._writer.facts.by_level(term)
+
+    @contextmanager
+    def at_level(self, level: int) -> Iterator[None]:
+        """Give ``TLCGet("level")`` a value inside the ``with``.  Outside, it has none."""
+        self._writer.names["level"] = level
+        try:
+            yield
+        finally:
+            self._writer.names["level"] = 0
+
+    def reads(self, term: Term) -> Reads:
+        """The variables that the term reads in the current state and in the next state."""
+        return self._writer.facts.reads(term)
+
+    @property
+    def definitions(self) -> Mapping[Symbol, Definition]:
+        """The system's definitions after the replacements, without those that have a value."""
+        return self._writer.facts.definitions
+
+    @cached_property
+    def own_definitions(self) -> Mapping[Symbol, Definition]:
+        """``definitions`` without the library's.  Unfolding those would bypass their implementations."""
+        library = library_modules()
+        return {s: d for s, d in self.definitions.items() if s.scope not in library or s in self.replaced}
+
+    def steady_predicate(self, term: Term, params: Sequence[Symbol] = ()) -> Callable[..., bool]:
+        """Like ``predicate``, but it fails rather than hold for only some outcomes of a random choice."""
+        holds = self.predicate(term, params)
+        if not self._writer.facts.random(term):
+            return holds
+        outcomes = self._writer.names["dice"].all_outcomes(lambda args: [self.call(holds, *args)])
+
+        def always(*args: Any) -> bool:
+            if not self.call(holds, *args):
+                return False
+            if not all(outcomes(args)):
+                raise Unlisted("it is false for some outcomes of a random choice")
+            return True
+
+        return always
+
+    def interpretation(self) -> Interpretation:
+        """The constants and definitions for the evaluator, which shares no code with generated functions."""
+        return Interpretation(
+            self._meaning.constants, definitions=self._meaning.definitions, order=self.order
+        )
+
+    def explore(
+        self,
+        limit: int,
+        keep: Callable[[State], bool] | None = None,
+        until: Callable[[State], bool] | None = None,
+        allow: Callable[[State, State], bool] | None = None,
+    ) -> Reached:
+        """The reachable states, at most ``limit``; see ``explore.explore``."""
+        return explore(self, limit, keep, until, allow)
+
+    def allow(self, count: int | None, answers: int | None = None) -> None:
+        """From now on, raise OutOfSteps after ``count`` iterations, or after the evaluator was asked for
+        ``answers`` values that generated code cannot compute.  None sets no limit."""
+        self._writer.names["step"] = steps(count)
+        self._meaning.answers = answers
+
+    def _generator(self, formula: Term, place: Place, initial: bool) -> Any:
+        name = self._compiling(lambda: write_generator(self._writer, formula, initial, place))
+        return self._writer.names[name]
+
+    def arguments(self, action: Action, before: State, after: State) -> tuple[Value, ...] | None:
+        """The first values of the action's parameters for which the pair of states is a step of it.
+
+        None if a parameter has no domain, or if the pair is not a step of the action.
+        """
+        parameters = action.parameters
+        own = [b.symbol for b in parameters]
+        if any(b.domain is None for b in parameters):
+            return None
+        domains = [self.members(b.domain, own[:i]) for i, b in enumerate(parameters) if b.domain is not None]
+        holds = self.predicate(action.formula, own)
+        stepwise = holds.__code__.co_argcount > len(own) + 1
+
+        def search(chosen: tuple[Value, ...]) -> tuple[Value, ...] | None:
+            if len(chosen) == len(own):
+                states = (before, after) if stepwise else (before,)
+                return chosen if self.call(holds, *states, *chosen) else None
+            items = self.call(domains[len(chosen)], before, *chosen)
+            found = (search((*chosen, v)) for v in items)
+            return next((f for f in found if f is not None), None)
+
+        return search(())
+
+    def function(self, term: Term, params: Sequence[Symbol] = ()) -> Callable[..., Value]:
+        """A Python function that evaluates the term.
+
+        Its arguments are a state, the next state if the term refers to it, and the values of the free
+        variables ``params``.
+        """
+        found: Callable[..., Value] = self._function(term, params, self._writer.value)
+        return found
+
+    def predicate(self, term: Term, params: Sequence[Symbol] = ()) -> Callable[..., bool]:
+        """Like ``function``, but for a formula: the result is Python's True or False."""
+        found: Callable[..., bool] = self._function(term, params, self._writer.truth)
+        return found
+
+    def members(self, term: Term, params: Sequence[Symbol] = ()) -> Callable[..., Sequence[Value]]:
+        """Like ``function``, but return a set's elements in order. ``reach`` bounds an infinite set."""
+
+        def write(term: Term, here: CodeScope) -> str:
+            return f"reached({self._writer.raw(term, here)})"
+
+        found: Callable[..., Sequence[Value]] = self._function(term, params, write)
+        return found
+
+    def _function(self, term: Term, params: Sequence[Symbol], write: Callable[..., str]) -> Any:
+        w = self._writer
+
+        def text() -> Any:
+            bound = {p: Var(w.fresh("p")) for p in params}
+            states = ["S", "T"] if w.facts.reads(term).after else ["S"]
+            head = ", ".join([*states, *(v.text for v in bound.values())])
+            name, here = w.fresh("f"), w.whole_step(bound)
+            found = w.define(name, f"def {name}({head}):\n return {write(term, here)}\n")
+            if w.like_tlc and not w.facts.enumerates_infinite(term):
+                return found
+            question = w.with_fallback(term, here, "infinite()", truth=write == w.truth)
+            self._questions[found] = w.define(f"{name}q", f"def {name}q({head}):\n return {question}\n")
+            return found
+
+        key = term, tuple(params), write.__name__
+        if key not in self._functions:
+            self._functions[key] = self._compiling(text)
+        return self._functions[key]
+
+    def value(self, term: Term) -> Value:
+        """The value of a term that reads no variables."""
+        found: Value = self.call(self.function(term), ())
+        return found
+
+    def call(self, function: Callable[..., Any], *args: Any) -> Any:
+        """Call a function that this instance has made.  Raises NotExplored with the place of a failure."""
+        try:
+            return function(*args)
+        except FAILURES as error:
+            asked = self._questions.get(function)
+            final = _TLC_ERRORS if self._writer.like_tlc else AssertionFailed
+            if asked is not None and not isinstance(error, final):
+                with suppress(*FAILURES):  # the evaluator can decide FALSE /\ e even if e has no value
+                    return asked(*args)
+            raise self.failure(error) from None
+
+    def _guarded(self, states: Iterator[State]) -> Iterator[State]:
+        try:
+            yield from states
+        except FAILURES as error:
+            raise self.failure(error) from None
+
+    def _compiling(self, write: Callable[[], Any]) -> Any:
+        try:
+            return write()
+        except FAILURES as error:
+            raise self.failure(error) from None
+
+    def failure(self, error: BaseException) -> NotExplored:
+        """The error to raise for an exception of generated code, with the place in the module."""
+        term, place = self._source.place_of(error)
+        words = _words(error)
+        hints = (error.hint,) if isinstance(error, Undecided) and error.hint else ()
+        fault = Fault.NO_VALUE if isinstance(error, NoValue | KeyError) else None
+        if isinstance(error, AssertionFailed):
+            return NotExplored(words, place, hints, Fault.ASSERTION)
+        if term is None:
+            return NotExplored(words, place, hints, fault)
+        return self._source.refused(term, words, place, hints, fault)
+
+
+def _calls_of_originals(definitions: Mapping[Symbol, Definition]) -> dict[Symbol, Definition]:
+    """Define the copies of native operators by the originals: ``I(n)!Assert(p, m) == Assert(p, m)``.
+
+    An INSTANCE with parameters copies every definition, and a copy has no native implementation.
+    """
+    native = NATIVE | AS_IN_TLC
+    originals = {(s.scope, s.name): s for s in definitions if (s.scope, s.name) in native}
+    calls = {}
+    for symbol, copy in definitions.items():
+        original = originals.get(original_name(symbol), symbol)
+        own = copy.params[len(copy.params) - original.arity :]
+        if original != symbol and not any(p.arity for p in own):
+            calls[symbol] = replace(copy, body=Apply(original, tuple(map(ref, own))), recursive=False)
+    return calls
+
+
+def _names_in(module: ModuleInfo) -> Iterator[str]:
+    """The strings in the module's definitions, in the order of the text."""
+    for definition in module.definitions.values():
+        for term in subterms(definition.body):
+            if isinstance(term, Str):
+                yield term.value
+
+
+def _words(error: BaseException) -> str:
+    if isinstance(error, Unlisted):
+        return str(error)
+    if isinstance(error, KeyError):
+        return f"a function is applied to {to_text(error.args[0])}, outside its domain"
+    if isinstance(error, RecursionError):
+        return "its recursion is too deep or does not end"
+    return "it applies an operator to values of a wrong kind"

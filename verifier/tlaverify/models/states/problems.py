@@ -1,0 +1,60 @@
+"""The errors for states that cannot be explored."""
+
+from __future__ import annotations
+
+from enum import Enum
+from typing import Final
+
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
+from tlaverify.kernel.sequent import Place
+from tlaverify.models.evaluate.values import NoValue, Undecided
+
+# What an exploration has done although TLC stops with an error there.  ``docs/from-tlc.md`` has the table.
+UNBOUNDED: Final = "TLC cannot evaluate a quantifier or CHOOSE without a set"
+INFINITE: Final = "TLC cannot enumerate an infinite set"
+REORDERED: Final = "TLC cannot read a variable before a conjunct of the form x' = e gives it a value"
+MIXED: Final = "TLC cannot build a set of values of different kinds, such as numbers and strings"
+OVERFLOW: Final = "TLC cannot calculate with numbers that need more than 32 bits"
+NESTED_ACTION: Final = "TLC cannot check a liveness property with an action outside []<> and <>[]"
+CONSTANT_PROPERTY: Final = "TLC may refuse a liveness property that mentions no variable"
+# Where TLC may have another value.
+SAMPLED: Final = "RandomSubset has too many outcomes, so only one was tried"
+COUNTED: Final = "TLC may count more witnesses of _POSSIBLE, because it generates some steps several times"
+PRINTED: Final = "ToString of a set or function may have another text in TLC, which shows how it was built"
+
+
+class OutOfSteps(Exception):
+    """A search took more iterations than allowed."""
+
+
+class Fault(Enum):
+    """An error in the specification that would also stop TLC."""
+
+    ASSERTION = "assertion"
+    NO_VALUE = "no value"
+
+
+class AssertionFailed(NoValue):
+    """Generated code evaluated ``Assert(FALSE, message)``."""
+
+
+class Unspecified(NoValue, Undecided):
+    """A term such as ``Head(<<>>)``.  The evaluator may still find the value of a formula around it."""
+
+
+class NotExplored(DiagnosticError):
+    """The states cannot be explored: ``reason`` names the construct at ``place``.
+
+    fault  the error of the specification; None if the cause may be a limit of this program.
+    """
+
+    def __init__(
+        self, reason: str, place: Place | None = None, hints: tuple[str, ...] = (), fault: Fault | None = None
+    ) -> None:
+        marks = () if place is None else (Annotation(place),)
+        message = f"the states cannot be explored: {reason}"
+        super().__init__([Diagnostic("not-listed", message, marks, hints=hints)])
+        self.reason = reason
+        self.place = place
+        self.hints = hints
+        self.fault = fault

@@ -1,0 +1,238 @@
+"""Read TLC's configuration files: the values of constants, and the properties to check.
+
+Source: L. Lamport, "Specifying Systems", section 14.7.1; where it is silent, the behaviour of TLC 2.19.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from typing import Final, NamedTuple
+
+from tlaverify.kernel.diagnostic import DiagnosticError, error_at
+from tlaverify.kernel.sequent import Place
+from tlaverify.models.evaluate.values import Model, Value, boolean
+
+_TOKEN: Final = re.compile(
+    r"""\\\*[^\n]* | \s+ | (?P<comment> \(\*)
+    | (?P<token> "(?:[^"\\\n]|\\.)*" | <- | -?\w+ | \\[a-z]+ | [=!()\[\]{},]
+    | (?: (?!<-) [-+*/\\^|&%$#@?<>:.~] | (?<=[<>|:-]) = )+ )""",
+    re.VERBOSE,
+)
+_COMMENT: Final = re.compile(r"\(\*|\*\)")
+_OPERATOR: Final = re.compile(r"\\[a-z]+|(?!<-$)[-+*/\\^|&%$#@?<>:.~][-+*/\\^|&%$#@?<>:.~=]*")
+"""The symbol of an infix operator, which a configuration can replace: ``++ <- Plus``."""
+_SINGLE_NAME_SECTIONS: Final = {
+    "SPECIFICATION": "specification",
+    "INIT": "init",
+    "NEXT": "next",
+    "SYMMETRY": "symmetry",
+    "VIEW": "view",
+    "ALIAS": "alias",
+    "CHECK_DEADLOCK": "check_deadlock",
+    "_PERIODIC": "periodic",
+    "_RL_REWARD": "reward",
+}
+"""Sections with a single name."""
+_LIST_SECTIONS: Final = {
+    "CONSTANT": "constants",
+    "INVARIANT": "invariants",
+    "CONSTRAINT": "constraints",
+    "ACTION_CONSTRAINT": "action_constraints",
+    "PROPERTY": "properties",
+    "CONSTANTS": "constants",
+    "INVARIANTS": "invariants",
+    "CONSTRAINTS": "constraints",
+    "ACTION_CONSTRAINTS": "action_constraints",
+    "PROPERTIES": "properties",
+    "POSTCONDITION": "postconditions",
+    "POSTCONDITIONS": "postconditions",
+    "_POSSIBLE": "possible",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Configuration:
+    """The contents of a configuration file.
+
+    values    ``N = 3``, by name; a definition may get a value, too.
+    replaced  ``Op <- Other``, by name.  ``Op <- [Module] Other`` has the key ``Module!Op``.
+    cases     ``Cost("a") = 3``, by name: pairs of arguments and the operator's value, in the order of the
+              text.
+    names     the strings and model values in it, in the order of the text.
+    others    the names in the other sections, by section.
+    lines     the line on which each constant gets its value, for messages.
+    """
+
+    values: Mapping[str, Value] = field(default_factory=dict)
+    replaced: Mapping[str, str] = field(default_factory=dict)
+    cases: Mapping[str, tuple[tuple[tuple[Value, ...], Value], ...]] = field(default_factory=dict)
+    names: tuple[str, ...] = ()
+    others: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    lines: Mapping[str, int] = field(default_factory=dict)
+
+    def named(self, section: str) -> tuple[str, ...]:
+        """The names listed in a section such as ``invariants``."""
+        return self.others.get(section, ())
+
+
+def read_configuration(text: str, path: str) -> Configuration:
+    """Read the text of a ``.cfg`` file.  Raises DiagnosticError if it has a syntax error."""
+    return _Reader(text, path).read()
+
+
+class _Token(NamedTuple):
+    text: str
+    start: int
+
+
+class _Reader:
+    def __init__(self, text: str, path: str) -> None:
+        self._text, self._path = text, path
+        self._tokens = list(self._scanned())
+        self._at = 0
+        self._values: dict[str, Value] = {}
+        self._replaced: dict[str, str] = {}
+        self._cases: dict[str, list[tuple[tuple[Value, ...], Value]]] = {}
+        self._others: dict[str, list[str]] = {}
+        self._starts: dict[str, int] = {}
+        self._names: dict[str, None] = {}
+
+    def _scanned(self) -> Iterator[_Token]:
+        """Tokenise the text. An illegal character is an error here, whereas TLC silently stops reading."""
+        at = 0
+        while at < len(self._text):
+            found = _TOKEN.match(self._text, at)
+            if found is None:
+                raise self._refused(f"unexpected {self._text[at]}", at)
+            if found["token"]:
+                yield _Token(found["token"], at)
+            at = self._after_comment(at) if found["comment"] else found.end()
+
+    def _after_comment(self, start: int) -> int:
+        """The offset at which the comment that begins at ``start`` ends; comments can be nested."""
+        depth = 0
+        for found in _COMMENT.finditer(self._text, start):
+            depth += 1 if found[0] == "(*" else -1
+            if not depth:
+                return found.end()
+        raise self._refused("this comment does not end", start)
+
+    def _peek(self) -> str:
+        return self._tokens[self._at].text if self._at < len(self._tokens) else ""
+
+    def _next(self, *wanted: str) -> str:
+        token = self._peek()
+        if not token or (wanted and token not in wanted):
+            raise self._refuse(f"expected {' or '.join(wanted) or 'more'}, found {token or 'the end'}")
+        self._at += 1
+        return token
+
+    def _name(self) -> str:
+        if not re.fullmatch(r"\w*[^\W\d]\w*", self._peek()):
+            raise self._refuse(f"expected a name, found {self._peek() or 'the end'}")
+        return self._next()
+
+    def _refuse(self, message: str) -> DiagnosticError:
+        at_end = self._at >= len(self._tokens)
+        return self._refused(message, len(self._text) if at_end else self._tokens[self._at].start)
+
+    def _refused(self, message: str, start: int) -> DiagnosticError:
+        line = self._text.count("\n", 0, start) + 1
+        column = start - (self._text.rfind("\n", 0, start) + 1) + 1
+        width = next((len(t.text) for t in getattr(self, "_tokens", ()) if t.start == start), 1)
+        place = Place(self._path, line, column, line, column + width)
+        return error_at("configuration", message, place)
+
+    def read(self) -> Configuration:
+        while keyword := self._peek():
+            if keyword in _SINGLE_NAME_SECTIONS:
+                self._single(_SINGLE_NAME_SECTIONS[self._next()], keyword)
+            elif keyword in _LIST_SECTIONS:
+                self._several(_LIST_SECTIONS[self._next()])
+            else:
+                raise self._refuse(f"expected a keyword such as CONSTANTS, found {keyword}")
+        for name, other in self._replaced.items():
+            inside = name[: name.rfind("!") + 1]
+            if inside + other in self._replaced:  # TLC refuses this, too
+                raise self._refused(f"{other} is a replacement, and is replaced itself", self._starts[name])
+            self._values.pop(name, None)  # TLC applies replacements last
+            self._cases.pop(name, None)
+        return Configuration(
+            self._values,
+            self._replaced,
+            cases={n: tuple(c) for n, c in self._cases.items()},
+            names=tuple(self._names),
+            others={s: tuple(names) for s, names in self._others.items()},
+            lines={name: self._text.count("\n", 0, start) + 1 for name, start in self._starts.items()},
+        )
+
+    def _single(self, section: str, keyword: str) -> None:
+        if section in self._others:
+            self._at -= 1
+            raise self._refuse(f"{keyword} occurs twice")
+        name = self._next("TRUE", "FALSE") if section == "check_deadlock" else self._name()
+        self._others[section] = [name]
+
+    def _several(self, section: str) -> None:
+        found = self._others.setdefault(section, []) if section != "constants" else []
+        while (
+            self._peek() and self._peek() not in _SINGLE_NAME_SECTIONS and self._peek() not in _LIST_SECTIONS
+        ):
+            if section == "constants":
+                self._constant()
+            else:
+                found.append(self._name())
+
+    def _constant(self) -> None:
+        start = self._tokens[self._at].start
+        name = self._next() if _OPERATOR.fullmatch(self._peek()) else self._name()
+        if self._peek() == "!":
+            raise self._refuse("a definition of one INSTANCE cannot be replaced; write Op <- [Module]Other")
+        arguments = self._arguments() if self._peek() == "(" else ()
+        given = self._next("=", "<-") == "=" if not arguments else bool(self._next("="))
+        if self._peek() == "[":
+            self._next()
+            name = f"{self._name()}!{name}"
+            self._next("]")
+        self._starts[name] = start
+        if arguments:
+            self._cases.setdefault(name, []).append((arguments, self._value()))
+        elif given:
+            self._values[name] = self._value()
+        else:
+            self._replaced[name] = self._next() if _OPERATOR.fullmatch(self._peek()) else self._name()
+
+    def _arguments(self) -> tuple[Value, ...]:
+        self._next("(")
+        found = [self._value()]
+        while self._next(",", ")") == ",":
+            found.append(self._value())
+        return tuple(found)
+
+    def _value(self) -> Value:
+        """Read a value.  Like TLC, do not interpret backslashes in strings."""
+        token = self._peek()
+        if token == "{":
+            return frozenset(self._elements())
+        if token.removeprefix("-").isdecimal():
+            return int(self._next())
+        if token.startswith('"'):
+            self._names.setdefault(token[1:-1])
+            return self._next()[1:-1]
+        if token in ("TRUE", "FALSE"):
+            return boolean(self._next() == "TRUE")
+        if not re.fullmatch(r"\w+", token):
+            raise self._refuse(f"expected a value, found {token or 'the end'}")
+        self._names.setdefault(token)
+        return Model(self._next())
+
+    def _elements(self) -> Iterator[Value]:
+        self._next("{")
+        if self._peek() == "}":
+            self._next()
+            return
+        yield self._value()
+        while self._next(",", "}") == ",":
+            yield self._value()

@@ -1,0 +1,317 @@
+"""The instance that a TLC configuration describes."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+
+from tlaverify.kernel.binders import fresh
+from tlaverify.kernel.diagnostic import DiagnosticError, error_at
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.operators import OPERATORS
+from tlaverify.kernel.rewrite import expand_call, map_children
+from tlaverify.kernel.sequent import Definition, Place
+from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, ref
+from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.language.semantics.scope import Declared, Defined, Interpreted
+from tlaverify.models.evaluate.reach import Reach
+from tlaverify.models.evaluate.show import is_lazy
+from tlaverify.models.evaluate.values import Model, Value, boolean
+from tlaverify.models.states.constants.assumed import AssumedConstraints
+from tlaverify.models.states.constants.modelled import SystemWithExamples, operator_by_cases, with_examples
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.tlc.configuration import Configuration
+from tlaverify.models.systems.read import read_system, system_of
+from tlaverify.models.systems.system import TransitionSystem
+
+
+@dataclass(frozen=True, slots=True)
+class Configured:
+    """An instance, and the formulas that its configuration names.
+
+    constraints         states in which one of them is false are not explored.
+    action_constraints  steps for which one of them is false are not taken.
+    """
+
+    instance: Instance
+    invariants: tuple[Term, ...]
+    constraints: tuple[Term, ...]
+    action_constraints: tuple[Term, ...]
+
+
+def configured(module: ModuleInfo, configuration: Configuration, place: Place) -> Configured:
+    """The module's instance for a TLC configuration.
+
+    place  the place of the configuration, for messages about it.
+
+    Raises DiagnosticError if the configuration does not fit the module.
+    """
+    reader = _Names(module, place, configuration.lines)
+    return Configured(
+        instance_of(system_of_model(module, configuration, place), configuration, place),
+        *(
+            tuple(ref(reader.definition(n).symbol) for n in configuration.named(section))
+            for section in ("invariants", "constraints", "action_constraints")
+        ),
+    )
+
+
+def formula_named(module: ModuleInfo, name: str, place: Place) -> Term:
+    """The formula that a configuration at ``place`` means by ``name``.  Raises DiagnosticError."""
+    definition = _Names(module, place, {}).definition(name)
+    if definition.params:
+        raise error_at("configuration", f"{name} has parameters", place)
+    return ref(definition.symbol) if definition.symbol in module.definitions else definition.body
+
+
+def instance_of(
+    system: TransitionSystem, configuration: Configuration, place: Place, reach: Reach | None = None
+) -> Instance:
+    """The system's instance with the constants of the configuration; see ``configured``."""
+    module = system.module
+    reader = _Names(module, place, configuration.lines)
+    reader.require_one_meaning(configuration)
+    constants: dict[Symbol, Value] = {}
+    replaced: dict[Symbol, Definition] = {}
+    for name, value in configuration.values.items():
+        constants.update(dict.fromkeys(reader.symbols(name, value), value))
+    for name, other in configuration.replaced.items():
+        for symbol in reader.symbols(name):
+            replaced[symbol] = reader.same(symbol, other)
+    atoms: dict[Value, Symbol] = {
+        v: s for s, v in constants.items() if isinstance(v, Model) and s.kind is Kind.CONSTANT
+    }
+    for name, cases in configuration.cases.items():
+        for symbol in reader.symbols(name):
+            if any(len(arguments) != symbol.arity for arguments, _ in cases):
+                raise reader.refuse(f"{name} has another number of arguments", name)
+            replaced[symbol] = operator_by_cases(symbol, cases, atoms)
+    constants.update((s, v) for v, s in atoms.items())
+    missing = [s.name for s in module.constants if s not in constants and s not in replaced]
+    if missing:
+        raise reader.refuse(f"the constant {missing[0]} has no value")
+    instance = Instance(system, constants, replaced, reach, configuration.names, in_order=True, like_tlc=True)
+    instance.registers["config", "mode"] = "bfs"
+    instance.registers["config", "deadlock"] = boolean(configuration.named("check_deadlock") != ("FALSE",))
+    return instance
+
+
+def modelled(
+    system: TransitionSystem, configuration: Configuration, place: Place, module: ModuleInfo
+) -> SystemWithExamples:
+    """The system with the constants' values in the configuration as examples.
+
+    module  the module of the configuration, which may extend the system's module.
+
+    Replacements of definitions are ignored, because they would make another specification.  A constant has no
+    example if its value depends on one of them, or is infinite.  Raises DiagnosticError.
+    """
+    reader = _Names(module, place, configuration.lines)
+    declared = {c.name: c for c in system.constants}
+    examples = {declared[n]: v for n, v in configuration.values.items() if n in declared}
+    atoms: dict[Value, Symbol] = {v: c for c, v in examples.items() if isinstance(v, Model)}
+    operators, computed = _operators(configuration, reader, declared, atoms), dict[Symbol, Term]()
+    operators |= {s: d for s, d in module.definitions.items() if s not in system.module.definitions}
+    overriding = (
+        *configuration.replaced,
+        *(n for n, v in configuration.values.items() if not isinstance(v, Model)),
+    )
+    overridden = {n.rpartition("!")[2] for n in overriding}
+    for name, other in configuration.replaced.items():
+        symbol = declared.get(name)
+        if symbol is not None and not symbol.arity:
+            body = reader.same(symbol, other).body
+            used = symbols_in(body, module.definitions)
+            if not any(s.kind is Kind.DEFINED and s.name.rpartition("!")[2] in overridden for s in used):
+                computed[symbol] = body
+    new = {s: v for v, s in atoms.items() if s not in examples}
+    others = {c.name: c for c in module.constants if c.name not in declared}
+    new |= {others[n]: v for n, v in configuration.values.items() if n in others}
+    known = with_examples(
+        system,
+        examples=examples,
+        computed=computed,
+        operators=operators,
+        atoms=new,
+        names=configuration.names,
+    )
+    values = AssumedConstraints(known)
+    for _ in computed:  # a definition may depend on another one
+        for symbol, term in computed.items():
+            found = values.value(term, {**examples, **new})
+            if found is not None and not is_lazy(found):
+                examples[symbol] = found
+    return known
+
+
+def _operators(
+    configuration: Configuration, reader: _Names, declared: Mapping[str, Symbol], atoms: dict[Value, Symbol]
+) -> dict[Symbol, Definition]:
+    """The definitions that the configuration gives for declared constant operators."""
+    out = {}
+    for name, symbol in declared.items():
+        if symbol.arity and name in configuration.replaced:
+            out[symbol] = reader.same(symbol, configuration.replaced[name])
+        elif symbol.arity and name in configuration.cases:
+            cases = configuration.cases[name]
+            if any(len(arguments) != symbol.arity for arguments, _ in cases):
+                raise reader.refuse(f"{name} has another number of arguments", name)
+            out[symbol] = operator_by_cases(symbol, cases, atoms)
+    return out
+
+
+def system_of_model(module: ModuleInfo, configuration: Configuration, place: Place) -> TransitionSystem:
+    """The system that the configuration names by SPECIFICATION, or by INIT and NEXT.
+
+    If it names none, this is the module's own specification.  Raises DiagnosticError.
+    """
+    reader = _Names(module, place, configuration.lines)
+    named, init, relation = map(configuration.named, ("specification", "init", "next"))
+    if bool(init) != bool(relation) or (named and init):
+        raise reader.refuse("a configuration has either a SPECIFICATION, or both INIT and NEXT")
+    if named:
+        return read_system(module, named[0])
+    if init and relation:
+        return system_of(module, *(ref(reader.definition(n[0]).symbol) for n in (init, relation)))
+    return read_system(module)
+
+
+class _Names:
+    """Looks up the names of a configuration in a module.
+
+    lines  the line of each constant in the configuration, for messages.
+    """
+
+    def __init__(self, module: ModuleInfo, place: Place, lines: Mapping[str, int]) -> None:
+        self._module, self._place, self._lines = module, place, lines
+
+    def refuse(self, message: str, name: str = "") -> DiagnosticError:
+        """The error to raise; ``name`` is the constant that it is about."""
+        line = self._lines.get(name)
+        place = self._place if line is None else replace(self._place, line=line, end_line=line)
+        return error_at("configuration", message, place)
+
+    def require_one_meaning(self, configuration: Configuration) -> None:
+        """Refuse two lines that give a symbol different meanings, such as ``Op <- A`` and ``Op <- [M]B``."""
+        meanings: dict[Symbol, object] = {}
+        for given in (configuration.values, configuration.replaced, configuration.cases):
+            for name, meaning in given.items():
+                for symbol in self.symbols(name, configuration.values.get(name)):
+                    if meanings.setdefault(symbol, meaning) != meaning:
+                        raise self.refuse(f"{symbol.name} gets two different meanings", name)
+
+    def same(self, symbol: Symbol, other: str) -> Definition:
+        """A definition of ``symbol`` with the meaning that the configuration gives to ``other``."""
+        new = self.definition(other)
+        self._require_no_substitution(symbol, new)
+        if other in self._lines and new.symbol != symbol:
+            new = replace(new, body=Apply(new.symbol, tuple(map(ref, new.params))), recursive=False)
+        elif any(n.endswith(f"!{other}") and new.symbol in self.symbols(n) for n in self._lines):
+            raise self.refuse(f"{other} replaces {symbol.name}, and is replaced itself", symbol.name)
+        if (
+            "!" in symbol.name and (extra := symbol.arity - len(new.params)) > 0
+        ):  # the INSTANCE has parameters
+            params = (*self._module.definitions[symbol].params[:extra], *new.params)
+            new = replace(new, params=params, leibniz=(True,) * extra + new.leibniz)
+        if symbol.arity != len(new.params):
+            message = f"{symbol.name} and {other} have different numbers of arguments"
+            raise self.refuse(message, symbol.name)
+        replaced = self._module.definitions.get(symbol)
+        body = new.body if replaced is None or replaced.recursive else _with_original(new.body, replaced)
+        return Definition(symbol, new.params, body, new.leibniz, new.recursive, place=new.place)
+
+    def _require_no_substitution(self, symbol: Symbol, new: Definition) -> None:
+        """Refuse a replacement to which TLC would apply the substitutions of an INSTANCE.
+
+        They have no effect unless the replacement mentions a parameter of the instantiated module.
+        """
+        definitions, home = self._module.definitions, symbol.scope.rpartition("/")[2]
+        if symbol.kind is not Kind.DEFINED or not any(s.scope.endswith(f"/{home}") for s in definitions):
+            return
+        own = not _is_copy(symbol) and home in (self._module.name, *self._module.all_extends)
+        inside = set() if own else self._declared_under(home)
+        if shared := [s.name for s in symbols_in(new.body, definitions) if s in inside]:
+            message = f"{new.symbol.name} mentions {shared[0]} and replaces {symbol.name} inside an INSTANCE"
+            raise self.refuse(f"{message}; this is not supported", symbol.name.rpartition("!")[2])
+
+    def _declared_under(self, module: str) -> set[Symbol]:
+        """The constants and variables that the module's own definitions mention."""
+        bodies = (d.body for s, d in self._module.definitions.items() if s.scope == module)
+        used = (s for body in bodies for s in symbols_in(body, self._module.definitions))
+        return {s for s in used if s.kind in (Kind.CONSTANT, Kind.VARIABLE)}
+
+    def symbols(self, name: str, value: Value | None = None) -> list[Symbol]:
+        """The symbols that ``name`` stands for: a constant, definitions, or a built-in operator."""
+        module, _, own = name.rpartition("!")
+        if module:
+            return self._with_copies(module, own) or self._inherited(name, value)
+        entry = self._module.scope.lookup(own)
+        if isinstance(entry, Declared):
+            return [entry.symbol]
+        if isinstance(entry, Defined):
+            symbol = entry.definition.symbol
+            copies = [] if _is_copy(symbol) else self._with_copies(symbol.scope, own)
+            return list(dict.fromkeys([symbol, *copies]))
+        if entry is None and value is not None:
+            return []  # TLC ignores values for undeclared names
+        if isinstance(entry, Interpreted):
+            return [builtin(own, *(builtin("TRUE") for _ in range(entry.arity))).op]
+        if own in OPERATORS:
+            return [_built_in(own)]
+        raise self.refuse(f"the module has no {name}", name)
+
+    def _with_copies(self, module: str, name: str) -> list[Symbol]:
+        """The definition ``name`` of the module, and the copies that INSTANCEs have made of it."""
+        return [
+            s
+            for s in self._module.definitions
+            if s.scope.rpartition("/")[2] == module
+            and s.name.rpartition("!")[2] == name
+            and (_is_copy(s) or s.name == name)
+        ]
+
+    def _inherited(self, name: str, value: Value | None) -> list[Symbol]:
+        """The symbols for ``Module!Op`` if the module has Op from a module that it extends."""
+        module, _, own = name.rpartition("!")
+        homes = {
+            s.scope.rpartition("/")[2] for s in self._module.definitions if s.name.rpartition("!")[2] == own
+        }
+        homes = homes - {self._module.name} or homes
+        if len(homes) == 1:
+            return self._with_copies(homes.pop(), own)
+        if not homes and own in OPERATORS:  # all modules share the definitions of the standard modules
+            return [_built_in(own)]
+        if not homes and value is not None:
+            return []
+        raise self.refuse(f"module {module} has no definition {own} of its own", name)
+
+    def definition(self, name: str) -> Definition:
+        entry = self._module.scope.lookup(name)
+        if isinstance(entry, Defined):
+            return entry.definition
+        if isinstance(entry, Interpreted) and (entry.name in OPERATORS or not entry.arity):
+            symbol = Symbol(name, Kind.DEFINED, entry.arity, scope=entry.module)
+            params = tuple(fresh(f"x{i}") for i in range(entry.arity))
+            return Definition(symbol, params, builtin(entry.name, *map(ref, params)), (True,) * entry.arity)
+        if isinstance(entry, Declared) and not entry.symbol.arity:
+            return Definition(entry.symbol, (), ref(entry.symbol))
+        raise self.refuse(f"the module defines no {name}")
+
+
+def _built_in(name: str) -> Symbol:
+    return builtin(name, *(builtin("TRUE") for _ in OPERATORS[name].takes)).op
+
+
+def _is_copy(symbol: Symbol) -> bool:
+    """Whether an INSTANCE has made the symbol.  Its scope is then ``origin/module``."""
+    return "/" in symbol.scope
+
+
+def _with_original(term: Term, replaced: Definition) -> Term:
+    """Expand calls of the definition that is replaced.
+
+    In ``Send <- MCSend`` with ``MCSend(m) == Fits(m) /\\ M!Send(m)``, TLC takes ``M!Send`` for the original.
+    """
+    new = map_children(term, lambda part: _with_original(part, replaced))
+    calls = isinstance(new, Apply) and new.op == replaced.symbol
+    return expand_call(replaced, new.args) if calls and isinstance(new, Apply) else new

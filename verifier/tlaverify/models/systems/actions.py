@@ -1,0 +1,152 @@
+"""Split a next-state relation into its actions."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+
+from tlaverify.kernel.binders import open_bind, placeholder
+from tlaverify.kernel.mentions import mentions_next, symbols_in
+from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.sequent import Definition, Place
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Let,
+    Level,
+    Symbol,
+    Term,
+    free_name,
+    is_builtin,
+)
+from tlaverify.language.semantics.places import Places
+from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.language.semantics.unfold import without_let
+from tlaverify.models.systems.system import Action, TransitionSystem
+from tlaverify.models.systems.unfold import unfold_head
+
+
+def actions_of(module: ModuleInfo, relation: Term, place: Place) -> tuple[Action, ...]:
+    """The disjuncts of ``relation``, looking through definitions, LET and \\E, in the order of the text.
+
+        Next == \\/ \\E b \\in Ballot : Phase1a(b)     gives   Phase1a with b \\in Ballot, then Reset
+                \\/ Reset
+
+    place  the place of the relation, for actions that are in no definition.
+    """
+    return disjuncts(relation, module.definitions, place, Places(module.scope).of)
+
+
+def disjuncts(
+    relation: Term,
+    definitions: Mapping[Symbol, Definition],
+    place: Place,
+    place_of: Callable[[Term, Symbol], Place | None] = lambda term, inside: None,
+) -> tuple[Action, ...]:
+    """Like ``actions_of``, but only ``definitions`` may be expanded.
+
+    place_of  the place of a term in the text of a definition.
+    """
+    splitter = _Splitter(definitions, place, place_of)
+    if isinstance(relation, Apply) and relation.op.kind is Kind.DEFINED:
+        body = unfold_head(relation, definitions)
+        if is_builtin(body, "\\/") or (isinstance(body, Bind) and body.binder is Binder.EXISTS):
+            return tuple(splitter.split(body, (), relation.op))
+    return tuple(splitter.split(relation, (), None))
+
+
+def above_actions(
+    relation: Term, actions: Iterable[Action], definitions: Mapping[Symbol, Definition]
+) -> list[Symbol]:
+    """The definitions to unfold in order to see that the relation is the disjunction of its actions."""
+    named = {a.formula.op for a in actions if isinstance(a.formula, Apply)}
+    above = {s: d for s, d in definitions.items() if s.level is Level.ACTION and s not in named}
+    return [s for s in symbols_in(relation, above) if s in above]
+
+
+def is_about_one_action(formula: Term, system: TransitionSystem) -> bool:
+    """Whether the formula has the form ``\\A p : A(p) => ...`` for an action A that Next calls."""
+    while isinstance(formula, Bind) and formula.binder is Binder.FORALL:
+        formula = formula.body
+    step = formula.args[0] if is_builtin(formula, "=>") else None
+    if not isinstance(step, Apply) or step.op.kind is not Kind.DEFINED or step.op.level is not Level.ACTION:
+        return False
+    return any(step.op in symbols_in(action.formula, system.definitions) for action in system.actions)
+
+
+class _Splitter:
+    def __init__(
+        self,
+        definitions: Mapping[Symbol, Definition],
+        place: Place,
+        place_of: Callable[[Term, Symbol], Place | None],
+    ) -> None:
+        self._definitions = definitions
+        self._place = place
+        self._place_of = place_of
+
+    def split(self, term: Term, bounds: tuple[Bound, ...], inside: Symbol | None) -> Iterator[Action]:
+        """Split ``term``; ``inside`` is the definition that contains it."""
+        if is_builtin(term, "\\/"):
+            for part in term.args:
+                yield from self.split(part, bounds, inside)
+        elif isinstance(term, Bind) and term.binder is Binder.EXISTS:
+            yield from self._bound(term, bounds, inside)
+        elif isinstance(term, Let) and not any(d.recursive for d in term.defs):
+            yield from self.split(without_let(term), bounds, inside)
+        elif isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
+            definition = self._definitions.get(term.op)
+            place = (definition and definition.place) or self._place
+            body = unfold_head(term, self._definitions)
+            if definition and not definition.recursive and self._groups(body):
+                yield from self.split(body, bounds, term.op)
+            else:
+                yield Action(term.op.name, bounds, term, place)
+        elif (call := self._guarded(term, bounds)) is not None:
+            yield call
+        else:
+            own_place = None if inside is None else self._place_of(term, inside)
+            yield Action("Next" if inside is None else inside.name, bounds, term, own_place or self._place)
+
+    def _guarded(self, term: Term, bounds: tuple[Bound, ...]) -> Action | None:
+        """The action of a formula that only adds conditions to a named one; None for other formulas.
+
+            p \\in Producer /\\ \\E d \\in Data : Put(p, d)   is called Put
+
+        The formula stays as it is, because the conditions may be what gives the domain of \\E a value.
+        """
+        parts = list(conjuncts(term))
+        steps = [part for part in parts if mentions_next(part, self._definitions)]
+        if len(parts) < 2 or len(steps) != 1:
+            return None
+        step = steps[0]
+        while isinstance(step, Bind) and step.binder is Binder.EXISTS:
+            step = step.body
+        if not isinstance(step, Apply) or step.op.kind is not Kind.DEFINED:
+            return None
+        definition = self._definitions.get(step.op)
+        return Action(step.op.name, bounds, term, (definition and definition.place) or self._place)
+
+    def _groups(self, body: Term) -> bool:
+        """Whether a definition only combines other named actions; otherwise it is an action itself."""
+        if isinstance(body, Bind) and body.binder is Binder.EXISTS:
+            return self._groups(body.body)
+        if isinstance(body, Let):
+            return self._groups(body.body)
+        if is_builtin(body, "\\/"):
+            return any(self._groups(a) for a in body.args)
+        return isinstance(body, Apply) and body.op.kind is Kind.DEFINED and body.op.level is Level.ACTION
+
+    def _bound(self, term: Bind, bounds: tuple[Bound, ...], inside: Symbol | None) -> Iterator[Action]:
+        """Split the body of \\E.  The parameters of an action get different names."""
+        taken = {b.symbol.name for b in bounds}
+
+        def parameter(variable: Symbol) -> Symbol:
+            name = free_name(variable.name, taken.__contains__, "$")
+            taken.add(name)
+            return placeholder(name)
+
+        own, body = open_bind(term, parameter)
+        yield from self.split(body, (*bounds, *own), inside)

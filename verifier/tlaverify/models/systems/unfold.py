@@ -1,0 +1,50 @@
+"""Expand definitions only at the top of a term, so that the names below are kept."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from tlaverify.kernel.rewrite import conjuncts, expand_call
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import Apply, Kind, Let, Symbol, Term, is_builtin
+from tlaverify.language.semantics.unfold import CannotUnfold, without_let
+
+
+def unfold_head(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+    """Expand definitions and LETs at the top of the term until a built-in operator is reached.
+
+    Spec   becomes   Init /\\ [][Next]_vars
+    """
+    while True:
+        if isinstance(term, Let):
+            try:
+                term = without_let(term)
+            except CannotUnfold:
+                return term
+        elif isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
+            definition = definitions.get(term.op)
+            if definition is None or definition.recursive:
+                return term
+            term = expand_call(definition, term.args)
+        else:
+            return term
+
+
+def all_conjuncts(formula: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
+    """The parts of nested conjunctions; definitions that are conjunctions are expanded, others are not."""
+    for part in conjuncts(unfold_head(formula, definitions)):
+        inner = unfold_head(part, definitions)
+        if is_builtin(inner, "/\\") and inner is not part:
+            yield from all_conjuncts(inner, definitions)
+        else:
+            yield part
+
+
+def components(term: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
+    """The parts of nested tuples, with definitions expanded: the variables of ``vars``."""
+    term = unfold_head(term, definitions)
+    if is_builtin(term, "<<>>"):
+        for part in term.args:
+            yield from components(part, definitions)
+    else:
+        yield term

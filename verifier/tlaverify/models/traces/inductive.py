@@ -1,0 +1,60 @@
+r"""Recognise theorems that state that steps preserve an invariant: ``P /\ [Next]_v => P'``."""
+
+from __future__ import annotations
+
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.sequent import Sequent
+from tlaverify.kernel.term import Apply, Kind, Level, Term, builtin, is_builtin
+from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
+from tlaverify.models.systems.read import Claim, read_claim, read_system
+from tlaverify.models.systems.system import TransitionSystem
+
+
+def read_invariant(module: ModuleInfo, theorem: TheoremUnit) -> tuple[Claim, TransitionSystem] | None:
+    r"""The invariant that the theorem is about, and its system.
+
+    For ``Spec => []P``, the theorem names the system.  For ``P /\ [Next]_v => P'``, it is the module's
+    specification.
+
+    None for other theorems, and if the module has no specification.
+    """
+    claim = read_claim(module, theorem)
+    if claim is not None:
+        return claim, read_system(module, theorem.id)
+    kept = _preserved(theorem.statement)
+    if kept is None:
+        return None
+    try:
+        system = read_system(module)
+    except DiagnosticError:
+        return None
+    return Claim(theorem, system.formula, kept), system
+
+
+def invariant_to_infer(module: ModuleInfo, theorem: TheoremUnit) -> str:
+    """The name of the theorem's invariant; empty if ``verify infer`` cannot refer to it by name."""
+    try:
+        found = read_invariant(module, theorem)
+    except DiagnosticError:
+        return ""
+    term = None if found is None else found[0].invariant
+    if not isinstance(term, Apply) or term.args or term.op.kind is not Kind.DEFINED:
+        return ""
+    known = term.op.level is Level.STATE and module.scope.lookup(term.op.name) is not None
+    return term.op.name if known else ""
+
+
+def _preserved(statement: Term | Sequent) -> Term | None:
+    """The formula P if the statement assumes P and concludes ``P'``."""
+    given: list[Term] = []
+    if isinstance(statement, Sequent):
+        given = [e for e in statement.context if isinstance(e, Term)]
+        statement = statement.goal
+    while is_builtin(statement, "=>"):
+        given.append(statement.args[0])
+        statement = statement.args[1]
+    if not is_builtin(statement, "'"):
+        return None
+    kept = statement.args[0]
+    return kept if kept in conjuncts(builtin("/\\", *given)) else None

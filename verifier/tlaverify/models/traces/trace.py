@@ -1,0 +1,191 @@
+"""Find a shortest behaviour that leads to a state in which a property is false.
+
+It is found by exploring the states of small instances (``states/``).  So it is a counterexample to
+``Spec => []P`` itself. A counterexample to an inductive step, in contrast, may start in an unreachable state.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass, replace
+from itertools import pairwise
+from typing import Final
+
+from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.term import Apply, Bind, Binder, Symbol, Term, ref
+from tlaverify.language.semantics.load import library_modules
+from tlaverify.models.evaluate.action_taken import ActionTaken
+from tlaverify.models.evaluate.values import Model, Value
+from tlaverify.models.states.assuming import conditions
+from tlaverify.models.states.explore import Reached, State
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import NotExplored
+
+LIMIT: Final = 5_000
+"""Maximum number of states explored per instance."""
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class Trace:
+    """A behaviour from an initial state to a state that violates ``goal``.
+
+    states   the values of the variables.
+    actions  the actions; there is one less than states.
+    given    the conditions under which this is a behaviour of the specification (``assuming.conditions``).
+    loop     for a lasso, the index of the state from which the behaviour repeats for ever.  The last state is
+             that state again; if ``loop`` is the last index, the behaviour stutters there.
+    fault    what goes wrong in the last state if ``goal`` does not say it: ``a deadlock``.
+
+    ``goal`` is a state predicate that is false in the last state, or a temporal formula.
+    """
+
+    instance: Instance
+    goal: Term
+    states: tuple[dict[Symbol, Value], ...]
+    actions: tuple[ActionTaken, ...]
+    given: tuple[str, ...] = ()
+    loop: int | None = None
+    fault: str = ""
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class TraceSearch:
+    """The result of exploring an instance.
+
+    trace     a behaviour that violates the goal; None if the goal holds in all explored states.
+    doubtful  a behaviour that violates the goal under conditions that may not hold; it refutes nothing.
+    reached   the explored states.
+    refused   why the states could not be explored.
+    error     the same reason as an error with a source location.
+    """
+
+    instance: Instance | None
+    trace: Trace | None = None
+    reached: Reached | None = None
+    refused: str = ""
+    error: NotExplored | None = None
+    doubtful: Trace | None = None
+
+    @property
+    def complete(self) -> bool:
+        """Whether all reachable states of the instance were explored."""
+        return self.reached is not None and self.reached.complete and not self.reached.cut
+
+
+def find_trace(goal: Term, instances: Iterable[Instance], limit: int = LIMIT) -> TraceSearch:
+    """Return the first violation of ``goal`` in the instances, or else the last instance's result.
+
+    limit  the largest number of states listed for each instance.
+    """
+    last = TraceSearch(None, refused="there is no small instance")
+    doubtful = None
+    for instance in instances:
+        last = search_instance(goal, instance, limit)
+        if last.trace is not None:
+            return last
+        doubtful = doubtful or last.doubtful
+    return replace(last, doubtful=doubtful)
+
+
+def search_instance(
+    goal: Term,
+    instance: Instance,
+    limit: int = LIMIT,
+    keep: Callable[[State], bool] | None = None,
+    allow: Callable[[State, State], bool] | None = None,
+) -> TraceSearch:
+    """Search a single instance.
+
+    keep   states for which it is False are left out.
+    allow  steps for which it is False are left out.
+    """
+    try:
+        holds = instance.predicate(goal)
+        reached = instance.explore(limit, keep, lambda s: not instance.call(holds, s), allow)
+        states = reached.states
+        if not states or instance.call(holds, states[-1]):
+            return TraceSearch(instance, None, reached)
+        way = reached.path_to(len(states) - 1)
+        actions = tuple(
+            action_between(instance, reached.actions[n], states[m], states[n]) for m, n in pairwise(way)
+        )
+        given = (*conditions(instance), *_tlc_conditions(instance, [states[n] for n in way], goal))
+    except NotExplored as error:
+        return TraceSearch(instance, refused=error.reason, error=error)
+    except RecursionError:
+        deep = NotExplored("the specification is nested too deeply", instance.system.place)
+        return TraceSearch(instance, refused=deep.reason, error=deep)
+    trace = Trace(instance, goal, tuple(_values(instance, states[n]) for n in way), actions, given)
+    return (
+        TraceSearch(instance, None, reached, doubtful=trace)
+        if given
+        else TraceSearch(instance, trace, reached)
+    )
+
+
+def _tlc_conditions(instance: Instance, way: Sequence[State], goal: Term) -> tuple[str, ...]:
+    """The TLC-specific assumptions that the behaviour needs, such as CASE taking its first true arm."""
+    strict = instance.strict()
+    if strict is instance:
+        return ()
+    try:
+        sure = any(s == way[0] for s in strict.initial()) and all(
+            any(s == after for s in strict.successors(before)) for before, after in pairwise(way)
+        )
+        if sure and not strict.call(strict.predicate(goal), way[-1]):
+            return ()
+    except NotExplored:
+        pass
+    return instance.relied
+
+
+def breaking_step(goal: Term, instance: Instance, state: State) -> Trace | None:
+    """A step from ``state``, which may be unreachable, to a state in which ``goal`` is false.
+
+    None if there is no such step or if it cannot be listed.
+    """
+    try:
+        holds = instance.predicate(goal)
+        for number, after in instance.steps(state):
+            if not instance.call(holds, after):
+                states = _values(instance, state), _values(instance, after)
+                return Trace(instance, goal, states, (action_between(instance, number, state, after),))
+    except (NotExplored, RecursionError):
+        pass
+    return None
+
+
+def _values(instance: Instance, state: State) -> dict[Symbol, Value]:
+    return dict(zip(instance.system.variables, state, strict=True))
+
+
+def action_between(instance: Instance, number: int, before: State, after: State) -> ActionTaken:
+    """Return the action with its arguments, such as ``Receive(s2, k1)``, including quantified arguments."""
+    action = instance.system.actions[number]
+    found = instance.arguments(action, before, after) or ()
+    calls = (p for p in conjuncts(action.formula) if isinstance(p, Apply) and p.op.name == action.name)
+    if found and (call := next(calls, None)) is not None:
+        parameters = [b.symbol for b in action.parameters]
+        functions = [instance.function(argument, parameters) for argument in call.args]
+        found = tuple(instance.call(function, before, *found) for function in functions)
+    return ActionTaken(action.name, tuple(v for v in found))
+
+
+def chosen_values(instance: Instance) -> dict[str, str]:
+    r"""Map each value chosen as in ``None == CHOOSE v : v \notin S`` to the definition's name."""
+    out: dict[str, str] = {}
+    module, library = instance.system.module, library_modules()
+    for symbol, definition in module.definitions.items():
+        body = definition.body
+        if symbol.scope in library or symbol.arity or symbol.name not in module.scope.names:
+            continue
+        if isinstance(body, Bind) and body.binder is Binder.CHOOSE and body.bounds[0].domain is None:
+            try:
+                value = instance.value(ref(symbol))
+            except (
+                NotExplored
+            ):  # it is another kind of CHOOSE, or a recursive function with an infinite domain
+                continue
+            if isinstance(value, Model):
+                out.setdefault(value.name, symbol.name)
+    return out

@@ -1,0 +1,114 @@
+"""Violations, proofs and failed searches as text for a terminal."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Iterator, MutableSet
+
+from tlaverify.explain.layout import Layout
+from tlaverify.explain.render.trace_text import fields_of, path_lines
+from tlaverify.kernel.term import Term
+from tlaverify.kernel.words import plural
+from tlaverify.language.semantics.naming import NamesAt
+from tlaverify.language.semantics.printing import show
+from tlaverify.models.modelcheck.results import CheckKind, Violation
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.search.answers.answer import CheckAnswer
+
+_MAX_CULPRIT_LINES = 8
+
+
+def violation_lines(answer: CheckAnswer, width: int) -> Iterator[str]:
+    """The violation that the exploration has found, with its behaviour."""
+    finding, violation = answer.finding, answer.finding.violation
+    if violation is None:
+        yield from textwrap.wrap(f"{answer.check.name}: {finding.reason}", width)
+        return
+    trace = violation.trace
+    given = f"if {' and '.join(trace.given)}: " if trace.given else ""
+    yield from textwrap.wrap(given + _headline(answer, violation), width)
+    yield from path_lines(trace, "initial state", width)
+    yield from _cause(violation, width)
+    if finding.coverage.model:
+        yield ""
+        walked = "; a random walk found it, so there may be a shorter one"
+        how = "" if violation.shortest or trace.loop is not None else walked
+        yield from textwrap.wrap(f"this is a behaviour of {finding.coverage.phrase}{how}", width)
+        yield from textwrap.wrap(finding.hiding, width)
+
+
+def _headline(answer: CheckAnswer, violation: Violation) -> str:
+    trace, name = violation.trace, answer.check.name
+    steps = len(trace.actions)
+    where = f"after {plural(steps, 'step')}" if steps else "an initial one"
+    if trace.loop is not None:
+        return f"{name} is false in a behaviour that satisfies the specification, with its fairness"
+    if answer.check.kind is CheckKind.DEADLOCK:
+        return f"a deadlock: no step is possible in a reachable state, {where}"
+    if trace.fault:
+        return f"{trace.fault} in a reachable state, {where}"
+    if answer.check.kind is CheckKind.PROPERTY:
+        return f"{name} is false {where if steps else 'in an initial state'}"
+    return f"{name} is false in a reachable state, {where}"
+
+
+def _cause(violation: Violation, width: int) -> Iterator[str]:
+    """The error in the last state, or the false part of the formula with the values of its variables."""
+    trace, culprit = violation.trace, violation.culprit
+    system = trace.instance.system
+    if violation.cause:
+        where = "" if violation.place is None else f" ({violation.place.path}:{violation.place.line})"
+        yield ""
+        yield from textwrap.wrap(
+            f"{violation.cause}{where}", width, initial_indent="  ", subsequent_indent="  "
+        )
+    elif culprit is not None and (
+        violation.bindings or culprit != unfold_head(trace.goal, system.definitions)
+    ):
+        layout = Layout(1_000_000, fields_of(trace))
+        values = ", ".join(f"{name} = {layout.flat(value)}" for name, value in violation.bindings)
+        lines = show(culprit, width, 5, names=NamesAt(system.module.scope)).split("\n")
+        yield from ("", f"  false{f' for {values}' if values else ''}:", f"     {lines[0]}")
+        yield from lines[1:_MAX_CULPRIT_LINES]
+        if len(lines) > _MAX_CULPRIT_LINES:
+            yield "     ..."
+
+
+def attempt_lines(
+    answer: CheckAnswer, command: str, width: int, quiet: bool = False, shown: MutableSet[Term] | None = None
+) -> Iterator[str]:
+    """The result of the search for a proof, then what the states have shown if it is not a proof.
+
+    For ``command``, ``quiet`` and ``shown`` see ``outcome_lines``.
+    """
+    from tlaverify.report.answers.property_text import missing_lines, property_lines
+    from tlaverify.report.answers.text import outcome_lines
+
+    name, finding, attempt = answer.check.name, answer.finding, answer.attempt
+    assert attempt is not None
+    if finding.violation is not None and not attempt.proved:
+        yield from missing_lines(name, attempt, command, width)
+        return
+    if attempt.violation is not None and finding.coverage.states and finding.coverage.model:
+        said = f"{name} is {finding.phrase}; {finding.coverage.elsewhere} it is not:"
+        yield from textwrap.wrap(said, width)
+        yield ""
+    if attempt.objection:
+        yield from textwrap.wrap(f"{name} is not proved: {attempt.objection}", width)
+    elif attempt.temporal is not None:
+        yield from property_lines(name, attempt, command, width, quiet, shown=shown)
+    elif attempt.problem is not None and attempt.outcome is not None:
+        yield from outcome_lines(attempt.problem, attempt.outcome, command, width, quiet, shown=shown)
+    elif attempt.interrupted:
+        yield f"interrupted; {name} is neither proved nor refuted"
+    if attempt.proved and finding.violation is not None:
+        yield from textwrap.wrap(f"but {name} is {finding.phrase}", width)
+    if attempt.proved or attempt.violation is not None:
+        return
+    if finding.coverage.states:
+        yield from textwrap.wrap(f"{name} is {finding.phrase}", width)
+    for refusal in attempt.refused:
+        place = refusal.annotations[0].place if refusal.annotations else None
+        where = f" ({place.path}:{place.line})" if place else ""
+        yield from textwrap.wrap(f"no proof: {refusal.message}{where}", width)
+        yield from (f"hint: {hint}" for hint in refusal.hints)

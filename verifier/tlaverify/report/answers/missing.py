@@ -1,0 +1,33 @@
+"""Suggest assumptions whose absence may be the reason for a failed proof."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from tlaverify.explain.refute import Refutation
+from tlaverify.kernel.term import Term
+from tlaverify.kernel.verdict import Refuted
+from tlaverify.search.infer.outcome import Synthesised
+from tlaverify.search.infer.premises.assumptions import disjoint
+from tlaverify.search.infer.premises.missing_assumptions import likely_assumptions
+from tlaverify.search.infer.problem.problem import Problem
+
+
+def missing_assumptions(problem: Problem, found: Synthesised) -> list[Term]:
+    r"""The missing assumptions: those of ``likely_assumptions``, and ``S \cap T = {}`` for constant sets.
+
+    The latter are suggested if S and T have common elements in the counterexample to a proof step.
+    """
+    formulas = [
+        *likely_assumptions(problem, [n.formula for n in found.lemmas.values()]),
+        *_apart(problem, found),
+    ]
+    return list(dict.fromkeys(formulas))
+
+
+def _apart(problem: Problem, found: Synthesised) -> Iterator[Term]:
+    for result in found.checked.unproved:
+        verdict = result.verdict
+        if not isinstance(verdict, Refuted) or not isinstance(verdict.counterexample, Refutation):
+            continue
+        yield from disjoint(problem.system, verdict.counterexample.counterexample.constants)

@@ -1,0 +1,199 @@
+"""The proof of a temporal property, or the reason for its failure, as text for a terminal."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Iterator, MutableSet
+from shlex import quote
+
+from tlaverify.explain.refute import Refutation
+from tlaverify.explain.render.trace_text import path_lines
+from tlaverify.kernel.term import Apply, Term, conjunction, is_builtin, negation
+from tlaverify.kernel.verdict import Refuted, Unknown
+from tlaverify.kernel.words import plural
+from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.report.answers.text import lemma_lines, outcome_lines
+from tlaverify.search.answers.answer import ProofAttempt
+from tlaverify.search.infer.certify.check import Checked
+from tlaverify.search.infer.outcome import Synthesised
+from tlaverify.search.properties.outcome import PropertyOutcome
+from tlaverify.search.properties.parts import FALSE, TRUE, PropertyPart, for_all
+from tlaverify.search.properties.ranking.rules import (
+    Component,
+    Helpful,
+    Measure,
+    Monotone,
+    Position,
+    Shrinking,
+)
+from tlaverify.search.properties.step_map import MappedAction
+
+
+def property_lines(
+    name: str, attempt: ProofAttempt, command: str, width: int, quiet: bool, shown: MutableSet[Term] | None
+) -> Iterator[str]:
+    """The step map, the rankings, the lemmas and the verdict. For the arguments see ``outcome_lines``."""
+    temporal, problem, outcome = attempt.temporal, attempt.problem, attempt.outcome
+    assert temporal is not None
+    if attempt.violation is not None:
+        trace = attempt.violation.trace
+        given = f"if {' and '.join(trace.given)}: " if trace.given else ""
+        yield from textwrap.wrap(f"{given}{name} is false in this behaviour of a small instance", width)
+        yield from path_lines(trace, "initial state", width)
+    elif temporal.unranked is not None:
+        part = for_all(temporal.unranked.bounds, temporal.unranked.formula)
+        yield f"{name} is not proved: {temporal.missing}; the open part is"
+        yield f"  {show(part, width, 2)}"
+    elif attempt.proved and temporal.checked is not None and outcome is None:
+        yield from _verdict(name, attempt, temporal.checked, "by the strategies of verify prove", width)
+    elif problem is None or outcome is None:
+        yield f"{name} is not proved: the premises of each ranking that was tried are false in some instance"
+    else:
+        yield from () if quiet and attempt.proved else _reduction_lines(name, temporal, attempt.proved, width)
+        if temporal.checked is None or not isinstance(outcome, Synthesised):
+            yield from outcome_lines(problem, outcome, command, width, quiet, shown=shown)
+            return
+        for lemma in () if quiet else outcome.lemmas.values():
+            known = shown is not None and lemma.formula in shown
+            yield from ("", f"{lemma.name}, as above") if known else lemma_lines(problem, lemma, width)
+            if shown is not None:
+                shown.add(lemma.formula)
+        count = len(outcome.lemmas)
+        how = f"with {plural(count, 'lemma')}" if count else "without lemmas"
+        yield from _verdict(name, attempt, temporal.checked, how, width)
+    yield from missing_lines(name, attempt, command, width)
+
+
+def missing_lines(name: str, attempt: ProofAttempt, command: str, width: int) -> Iterator[str]:
+    """The fairness conditions and finite sets that a property lacks."""
+    temporal = attempt.temporal or PropertyOutcome()
+    if temporal.fairness:
+        yield ""
+        said = f"{name} {temporal.missing}: small instances have a ranking if the specification also has"
+        yield from textwrap.wrap(said, width)
+        yield from (f"  {show(fair.source, width, 2)}" for fair in temporal.fairness)
+    elif temporal.finite:
+        options = " ".join(f"--assume {quote(f'IsFiniteSet({_flat(s)})')}" for s in temporal.finite)
+        yield from (
+            "",
+            f"hint: the proof of {name} {temporal.missing}; if that is meant:",
+            f"  {command} {options}",
+        )
+
+
+def step_map_rows(temporal: PropertyOutcome) -> Iterator[tuple[str, str]]:
+    """Each concrete action, with the abstract steps that it implements. Conditions appear only if proved."""
+    proved = temporal.plan.exact if temporal.plan else ()
+    for mapped in (a for part in temporal.parts for a in part.mapped):
+        call = mapped.action.formula
+        own = (
+            _flat(call)
+            if isinstance(call, Apply) and call.op.name == mapped.action.name
+            else mapped.action.name
+        )
+        exact = mapped.exact in (*proved, mapped.premise)
+        yield _flat(mapped.case[0]) if mapped.case else own, _targets(mapped, exact)
+
+
+def ranking_rows(temporal: PropertyOutcome) -> Iterator[tuple[str, list[str]]]:
+    """Each liveness part, with the components of its ranking in words."""
+    for reduced in temporal.parts:
+        if (ranking := reduced.ranking) is not None:
+            kept = [f"holds throughout: {_flat(conjunction(ranking.kept))}"] if ranking.kept else []
+            yield _title(reduced.part), [*kept, *map(_words, ranking.components)]
+
+
+def _title(part: PropertyPart) -> str:
+    r"""The part's formula. An INSTANCE spells out ``WF_v(A)`` as ``... \/ []<><<A>>_v``, which is long."""
+    step = part.formula.args[-1] if is_builtin(part.formula, "\\/") else None
+    for operator in ("[]", "<>"):
+        step = step.args[0] if is_builtin(step, operator) else None
+    if is_builtin(step, "<<>>_"):
+        return f"the fairness of {_flat(step.args[0])}"
+    return _flat(for_all(part.bounds, part.formula))
+
+
+def _reduction_lines(name: str, temporal: PropertyOutcome, proved: bool, width: int) -> Iterator[str]:
+    guessed = "" if proved else ", as seen in small instances"
+    if rows := list(step_map_rows(temporal)):
+        yield f"step map of {name}{guessed}:"
+        column = min(max(len(action) for action, _ in rows), width // 3)
+        for action, targets in rows:
+            yield from _wrapped(f"  {action:{column}}  ", targets, width)
+    for formula, components in ranking_rows(temporal):
+        yield from textwrap.wrap(f"ranking for {textwrap.shorten(formula, 2 * width)}{guessed}:", width)
+        for number, words in enumerate(components, 1):
+            yield from _wrapped(f"  {number}. ", words, width)
+
+
+def _targets(mapped: MappedAction, exact: bool) -> str:
+    if not mapped.targets:
+        return f"implements {_flat(mapped.abstract.args[0])}, or stutters"
+    if not exact:  # the premise may allow stuttering
+        actions = [f"implements {_flat(t.shown)}" for t in mapped.targets if t.action is not None]
+        return ", or ".join(dict.fromkeys([*actions, "stutters"]))
+    return "; else ".join(
+        ("stutters" if t.action is None else f"implements {_flat(t.shown)}")
+        + (f" if {_flat(t.condition)}" if t.condition is not None and t.condition != TRUE else "")
+        for t in mapped.targets
+    )
+
+
+def _words(component: Component) -> str:
+    each = ", ".join(f"{b.symbol.name} \\in {_flat(b.domain)}" for b in component.bounds if b.domain)
+    case = component.case if isinstance(component, Helpful | Measure) else TRUE
+    phrases = [_role(component)]
+    if case != TRUE:
+        phrases.append(f"while {_flat(case)}")
+    if each:
+        phrases.append(f"for each {each}")
+    return ", ".join(phrases)
+
+
+def _role(component: Component) -> str:
+    match component:
+        case Helpful(fair=fair) if fair.taken == FALSE:
+            return f"recurs: {_flat(negation(fair.enabled))}"
+        case Helpful():
+            return f"helpful: {_flat(component.fair.formula)}"
+        case Monotone():
+            return f"stays true: {_flat(component.predicate)}"
+        case Measure():
+            return f"{'advances' if component.is_label else 'decreases'}: {_flat(component.title)}"
+        case Shrinking():
+            return f"decreases: the size of {_flat(component.elements)}"
+        case Position():
+            which = f"the {'last' if component.last else 'first'} element with {_flat(component.element)}"
+            return f"decreases: the position in {_flat(component.queue)} of {which}"
+
+
+def _verdict(name: str, attempt: ProofAttempt, checked: Checked, how: str, width: int) -> Iterator[str]:
+    if attempt.assumptions:
+        yield from ("", "assumed:")
+        yield from (
+            f"  {origin + ': ' if origin else ''}{show(f, width, 4)}" for origin, f in attempt.assumptions
+        )
+    yield ""
+    if attempt.proved:
+        said = f"{name} is proved for constants of every size, {how} ({len(checked.results)} obligations)"
+        yield from textwrap.wrap(said, width)
+        return
+    yield f"{name} is not proved: {len(checked.unproved)} of {len(checked.results)} obligations are open"
+    for result in checked.unproved:
+        yield from ("", f"  {checked.statement(result) or result.step}")
+        if isinstance(result.verdict, Unknown):
+            yield from _wrapped("     ", f"unknown: {result.verdict.reason}", width)
+        elif isinstance(result.verdict, Refuted):
+            yield "     this step is false"
+            if isinstance(result.verdict.counterexample, Refutation):
+                yield from (f"     {line}" for line in result.verdict.counterexample.lines(width - 5))
+
+
+def _wrapped(head: str, text: str, width: int) -> list[str]:
+    return textwrap.wrap(
+        text, width, initial_indent=head, subsequent_indent=" " * len(head), break_on_hyphens=False
+    )
+
+
+def _flat(term: Term) -> str:
+    return show(term, ONE_LINE)

@@ -1,0 +1,231 @@
+"""The result of a search as text for a terminal."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Iterator, MutableSet, Sequence
+from shlex import quote
+from typing import Final
+
+from tlaverify.check.session.consistency import fact_label
+from tlaverify.explain.refute import Refutation
+from tlaverify.explain.render.trace_text import path_lines
+from tlaverify.kernel.term import Term, builtin, is_builtin
+from tlaverify.kernel.verdict import Cause, Refuted, Unknown
+from tlaverify.kernel.words import plural
+from tlaverify.language.semantics.printing import show
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.report.answers.missing import missing_assumptions
+from tlaverify.search.infer.certify.plan import Conjunct
+from tlaverify.search.infer.clauses.lemma import Lemma
+from tlaverify.search.infer.learn.reasons import TYPES
+from tlaverify.search.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
+from tlaverify.search.infer.premises.model_assumptions import instantiated
+from tlaverify.search.infer.problem.problem import Problem
+
+_MAX_SHOWN: Final = 12
+"""The number of lemmas to print after an unsuccessful search."""
+_PREDICATE: Final = "hint: name a predicate that holds in all reachable states and not in this one:"
+
+
+def goal_name(problem: Problem) -> str:
+    return problem.title or problem.name or "the property"
+
+
+def outcome_lines(
+    problem: Problem,
+    outcome: Inference,
+    command: str,
+    width: int,
+    quiet: bool = False,
+    shown: MutableSet[Term] | None = None,
+) -> Iterator[str]:
+    """The lines of the result; the verdict comes last.
+
+    command  the command line that repeats the search: ``verify infer M.tla -p P``.
+    quiet    whether to leave out the lemmas of a proof.
+    shown    the lemmas that were printed before, which are only named; new ones are added.  None prints all.
+    """
+    match outcome:
+        case Falsified():
+            yield from false_lines(goal_name(problem), outcome, command, width)
+        case Inconclusive():
+            yield from _stuck(problem, outcome, command, width)
+        case Synthesised():
+            yield from _found(problem, found=outcome, command=command, width=width, quiet=quiet, shown=shown)
+
+
+def false_lines(name: str, outcome: Falsified, command: str, width: int) -> Iterator[str]:
+    """The behaviour that makes the property false; ``name`` is the property's name.  For the rest see
+    ``outcome_lines``."""
+    steps = len(outcome.trace.actions)
+    where = f"after {plural(steps, 'step')}" if steps else "an initial one"
+    missing = outcome.missing_assumptions[0] if outcome.missing_assumptions else None
+    if is_builtin(missing, "\\notin"):
+        where += ", where " + show(builtin("\\in", *missing.args))
+    given = f"if {' and '.join(outcome.trace.given)}: " if outcome.trace.given else ""
+    yield from textwrap.wrap(f"{given}{name} is false in a reachable state, {where}", width)
+    yield from path_lines(outcome.trace, "initial state", width)
+    if outcome.missing_assumptions:
+        yield ""
+        known = instantiated(outcome.trace.instance.system.module)
+        for fact in (known[f] for f in outcome.missing_assumptions if f in known):
+            note = (
+                f"ASSUME {fact.name} of {fact.module} is not an assumption of a module that instantiates it"
+            )
+            yield from textwrap.wrap(note, width)
+        said = [show(formula) for formula in outcome.missing_assumptions]
+        options = " ".join(f"--assume {quote(text)}" for text in said)
+        yield f"hint: no assumption says that {' and '.join(said)}; if it is meant:"
+        yield f"  {command} {options}"
+
+
+def lemma_lines(problem: Problem, named: Conjunct, width: int) -> Iterator[str]:
+    yield ""
+    yield f"{named.name} =="
+    yield "  " + show(said(problem, named), width, 2)
+
+
+def said(problem: Problem, named: Conjunct) -> Term:
+    """The formula of a part of the invariant; a name that the module defines for it is expanded."""
+    return unfold_head(named.formula, problem.system.definitions) if named.defined else named.formula
+
+
+def _stuck(problem: Problem, stuck: Inconclusive, command: str, width: int) -> Iterator[str]:
+    for named in stuck.lemmas[:_MAX_SHOWN]:
+        yield from lemma_lines(problem, named, width)
+    if len(stuck.lemmas) > _MAX_SHOWN:
+        yield from ("", f"and {len(stuck.lemmas) - _MAX_SHOWN} more, which --json lists")
+    yield ""
+    name = goal_name(problem)
+    why = "the budget is spent" if stuck.spent else "no invariant was found"
+    why = "interrupted" if stuck.interrupted else why
+    if stuck.open is None:
+        yield f"{why}; {name} is neither proved nor refuted"
+        return
+    count = len(stuck.lemmas)
+    found = {0: f"{name} holds", 1: "this lemma holds"}.get(count, f"these {count} lemmas hold")
+    broken, step = stuck.open.broken or name, stuck.open
+    effect = f"the next step makes {broken} false"
+    if not step.way.actions:
+        effect = f"{step.action} or {broken} evaluates an expression without a value"
+    yield from textwrap.wrap(f"{why}; {found} in this state, and {effect}:", width)
+    yield from path_lines(stuck.open.way, "state", width)
+    yield ""
+    yield f"the open step: Inv /\\ {step.action} => P', where Inv is the invariant so far, and P is"
+    yield "  " + show(unfold_head(step.way.goal, problem.system.definitions), width, 2)
+    yield ""
+    yield from textwrap.wrap(stuck.open.apart.words(), width)
+    if stuck.spent:
+        yield "hint: let it search for longer:"
+        yield f"  {command} --budget {4 * stuck.spent:g}"
+        yield "or " + _PREDICATE.removeprefix("hint: ")
+    elif not stuck.interrupted:
+        yield _PREDICATE
+    if not stuck.interrupted:
+        yield f"  {command} --hint 'PREDICATE'"
+
+
+def _found(
+    problem: Problem,
+    found: Synthesised,
+    command: str,
+    width: int,
+    quiet: bool,
+    shown: MutableSet[Term] | None,
+) -> Iterator[str]:
+    names: dict[Lemma | None, str] = {None: goal_name(problem), TYPES: "the types"}
+    names.update((x, n.name) for x, n in found.lemmas.items())
+    for lemma, named in () if quiet and not found.checked.unproved else found.lemmas.items():
+        if shown is not None and named.formula in shown:
+            yield from ("", f"{named.name}, as above")
+            continue
+        if shown is not None:
+            shown.add(named.formula)
+        yield from lemma_lines(problem, named, width)
+        for reason in found.reasons:
+            if reason.lemma == lemma:
+                against = f", against {reason.action}" if reason.action else ""
+                yield f"     for {names[reason.target]}{against}"
+    if not quiet:
+        yield ""
+    yield from _assumptions(problem, found, width)
+    steps, left = len(found.checked.results), found.checked.unproved
+    if not left:
+        count = len(found.lemmas)
+        lemmas = "by itself" if not count else f"with {count} lemma{'s' if count > 1 else ''}"
+        lemmas = f"for each of its {found.states} states" if found.states else lemmas
+        said = f"{names[None]} is proved for constants of every size, {lemmas} ({steps} obligations)"
+        if found.unmet:
+            holds = "holds" if len(found.unmet) == 1 else "hold"
+            unmet = " and ".join(map(fact_label, found.unmet))
+            said += f", if there are any for which {unmet} {holds}: none were found"
+        yield from textwrap.wrap(said, width)
+        return
+    if found.checked.interrupted:
+        yield f"interrupted: {len(left)} of {steps} obligations of the proof were not checked to the end"
+        return
+    sizes = ", ".join(f"{n} for {s.name}" for s, n in found.largest)
+    if not any(isinstance(r.verdict, Refuted) for r in left):
+        upto = f" (up to {sizes})" if sizes else ""
+        lemmas = " with these lemmas" if found.lemmas else ""
+        said = f"{names[None]} is inductive{lemmas} in all instances that were looked at{upto}"
+        if not found.inductive:
+            said = f"the SAT solver could not decide whether {names[None]} is inductive{lemmas}"
+        yield from textwrap.wrap(f"{said}; what keeps it from a proof for every size:", width)
+    yield f"not proved: {len(left)} of {steps} obligations"
+    for result in left:
+        yield from ("", f"  {found.checked.statement(result) or result.step}")
+        if isinstance(result.verdict, Unknown):
+            yield from textwrap.wrap(
+                f"unknown: {result.verdict.reason}", width, initial_indent="     ", subsequent_indent="     "
+            )
+        elif isinstance(result.verdict, Refuted) and isinstance(result.verdict.counterexample, Refutation):
+            yield from (f"     {line}" for line in result.verdict.counterexample.lines(width - 5))
+    yield ""
+    if found.apart is not None:
+        yield from textwrap.wrap(f"the first of these states: {found.apart.words()}", width)
+    known = (r.verdict.counterexample for r in left if isinstance(r.verdict, Refuted))
+    refuted = [k.reading.stepwise for k in known if isinstance(k, Refutation)]
+    attempts = [a for r in left if isinstance(r.verdict, Unknown) for a in r.verdict.attempts]
+    spent = any(a.cause is Cause.BUDGET for a in attempts)
+    yield from _hints(missing_assumptions(problem, found), command, refuted, spent)
+
+
+def _assumptions(problem: Problem, found: Synthesised, width: int) -> Iterator[str]:
+    """The assumptions of the proof.  Those that the module lacks are printed such that they can be copied
+    into it."""
+    given = list(problem.assumptions(found.unused_assumptions))
+    models = {n for n in problem.additions.assumed.values() if n != "--assume"}
+    if own := [(name, formula) for name, formula in given if name not in models]:
+        yield "assumed:"
+        for name, formula in own:
+            yield f"  {name + ': ' if name else ''}{show(formula, width, 4)}"
+        yield ""
+    if from_models := [(name, formula) for name, formula in given if name in models]:
+        yield f"also assumed, from {from_models[0][0]}:"
+        yield from (f"  ASSUME {show(formula, width, 9)}" for _, formula in from_models)
+        yield ""
+
+
+def _hints(assumptions: Sequence[Term], command: str, refuted: Sequence[bool], spent: bool) -> Iterator[str]:
+    """Print the next step to try.
+
+    refuted  for each proof step with a counterexample, whether this is a step of the system.
+    spent    whether a solver gave up for lack of resources; only then more of them can help.
+    """
+    missing = [show(formula) for formula in assumptions]
+    if missing:
+        options = " ".join(f"--assume {quote(text)}" for text in missing)
+        yield f"hint: no assumption says that {' and '.join(missing)}; if it is meant:"
+        yield f"  {command} {options}"
+    elif refuted and not any(refuted):
+        yield "hint: if there are no such constants, say so:"
+        yield f"  {command} --assume 'FORMULA'"
+    elif refuted:
+        yield _PREDICATE
+        yield f"  {command} --hint 'PREDICATE'"
+        yield "or, if there are no such constants, say so with --assume 'FORMULA'"
+    elif spent:
+        yield "hint: the solvers used up their resources; more may help:"
+        yield f"  {command} --budget 4"

@@ -1,0 +1,1 @@
+"""Print the table of ``verify inductive`` as text, HTML or JSON."""

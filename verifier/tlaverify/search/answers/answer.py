@@ -1,0 +1,138 @@
+"""The results of ``verify infer``: an answer for each check, and a report with all of them."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from enum import Enum
+from typing import TYPE_CHECKING
+
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.term import Term
+from tlaverify.models.modelcheck.decision import Decision, Proof, decide
+from tlaverify.models.modelcheck.results import Check, CheckKind, Finding, Status, Violation
+from tlaverify.search.answers.subject import Question, Subject
+
+if TYPE_CHECKING:  # the search is slow to import, and a violation does not need it
+    from tlaverify.search.infer.outcome import Inference
+    from tlaverify.search.infer.problem.problem import Problem
+    from tlaverify.search.properties.outcome import PropertyOutcome
+
+
+@dataclass(frozen=True, slots=True)
+class ProofAttempt:
+    """The result of the search for a proof of one invariant or temporal property.
+
+    problem      the problem that was searched; None if the search could not begin.
+    outcome      the result of the search; None without a problem.
+    proof        the text of the module with the proof; None unless the proof is complete and its theorem
+                 answers the question (``session.certificate``).
+    objection    why a complete proof does not answer the question.
+    assumptions  what the proof assumes, each with its name, or with ``--assume`` or the configuration's name.
+    violation    a behaviour of a small instance that violates the invariant.
+    refused      why the search could not begin.
+    partial      an unfinished proof, whose open steps are OMITTED; only if the options ask for it.
+    temporal     for a temporal property, its reduction. The first two fields are then about its premises.
+    """
+
+    problem: Problem | None = None
+    outcome: Inference | None = None
+    proof: str | None = None
+    objection: str = ""
+    assumptions: tuple[tuple[str, Term], ...] = ()
+    violation: Violation | None = None
+    refused: tuple[Diagnostic, ...] = ()
+    interrupted: bool = False
+    seconds: float = 0.0
+    partial: str | None = None
+    temporal: PropertyOutcome | None = None
+
+    @property
+    def proved(self) -> bool:
+        return self.proof is not None
+
+
+@dataclass(frozen=True, slots=True)
+class CheckAnswer:
+    """The answer to one check.
+
+    finding   what the states have shown: those of the TLC model, or else those of a small instance.
+    attempt   the search for a proof; None if there was none.
+    selected  whether the answer counts for the report's verdict.
+    proof     what the attempt's proof is worth for the model; None without one.
+    initial_only  whether the check is a state predicate under PROPERTY.
+    """
+
+    check: Check
+    finding: Finding
+    attempt: ProofAttempt | None = None
+    selected: bool = True
+    proof: Proof | None = None
+    initial_only: bool = False
+
+    @property
+    def violation(self) -> Violation | None:
+        """The behaviour that violates the check, if possible a certain one of the TLC model."""
+        both = (self.finding.violation, self.attempt.violation if self.attempt else None)
+        return max((v for v in both if v is not None), key=lambda v: v.certain, default=None)
+
+    @property
+    def decision(self) -> Decision:
+        """A violation in a small instance counts like one in the model."""
+        finding, violation = self.finding, self.violation
+        if finding.status is not Status.VIOLATED and violation is not None:
+            status = Status.VIOLATED if violation.certain else Status.NOT_CHECKED
+            finding = replace(finding, status=status, violation=violation)
+        return decide(finding, self.proof)
+
+    @property
+    def status(self) -> Status:
+        return self.decision.status
+
+    @property
+    def holds(self) -> bool:
+        """Whether the check is answered positively.  For a property that takes a proof for every size."""
+        if self.check.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY):
+            return self.status is Status.PROVED
+        return self.decision.passed
+
+
+class Conclusion(Enum):
+    """What the selected answers of a report amount to."""
+
+    HOLDS = "holds"
+    OPEN = "open"
+    VIOLATED = "violated"
+    CONTRADICTORY = "contradictory"
+    """A check is both proved and violated, which is a defect of this program."""
+    INTERRUPTED = "interrupted"
+
+
+@dataclass(frozen=True, slots=True)
+class InferReport:
+    """The answers to a question, in the order of the configuration.
+
+    warnings  those about the text, and those that say that a proof may mean less than it seems to.
+    """
+
+    question: Question
+    subject: Subject
+    answers: tuple[CheckAnswer, ...]
+    warnings: tuple[Diagnostic, ...] = ()
+    interrupted: bool = False
+    seconds: float = 0.0
+
+    @property
+    def first_violation(self) -> Violation | None:
+        """The behaviour that violates the first selected check that has one."""
+        return next((a.violation for a in self.answers if a.selected and a.violation is not None), None)
+
+    @property
+    def conclusion(self) -> Conclusion:
+        selected = [a for a in self.answers if a.selected]
+        if self.interrupted:
+            return Conclusion.INTERRUPTED
+        if any(a.decision.contradictory for a in selected):
+            return Conclusion.CONTRADICTORY
+        if any(a.status is Status.VIOLATED for a in selected):
+            return Conclusion.VIOLATED
+        return Conclusion.HOLDS if selected and all(a.holds for a in selected) else Conclusion.OPEN

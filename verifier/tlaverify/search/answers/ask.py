@@ -1,0 +1,314 @@
+"""Search for the proof of one invariant of a subject, and check the result against the question."""
+
+from __future__ import annotations
+
+import os
+import time
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from itertools import count
+from pathlib import Path
+from typing import Final
+
+from tlaverify.check.proofs.draft import Draft
+from tlaverify.check.session.certificate import Conjecture, certify_module
+from tlaverify.check.session.consistency import possibly_vacuous
+from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.explain.refute import Refutation
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import Symbol, Term, builtin, conjunction
+from tlaverify.kernel.verdict import Refuted
+from tlaverify.language.semantics.load import own_folders
+from tlaverify.models.evaluate.values import Value
+from tlaverify.models.modelcheck.results import CheckKind, Violation
+from tlaverify.models.states.constants.modelled import SystemWithExamples
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.read import in_module
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.search.answers.answer import ProofAttempt
+from tlaverify.search.answers.subject import Question, Subject
+from tlaverify.search.infer.certify.check import Checked, ProofChecker
+from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
+from tlaverify.search.infer.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
+from tlaverify.search.infer.partial_proof import partial_proof
+from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE, likely_assumptions
+from tlaverify.search.infer.premises.model_assumptions import (
+    choices,
+    excluding,
+    holds_in_model,
+    model_assumptions,
+)
+from tlaverify.search.infer.problem.additions import Additions, open_module, with_assumptions
+from tlaverify.search.infer.problem.problem import ModelStates, Problem
+from tlaverify.search.infer.problem.types import Typing
+from tlaverify.search.infer.question import SafetyGoal, goal_of, problem_of, typed
+from tlaverify.search.infer.stages import infer_in_turns
+from tlaverify.search.infer.stages.state import SharedState, Turns, finish
+
+NO_GOAL: Final = SafetyGoal(builtin("TRUE"), "")
+_OTHER_CHOICES: Final = "false for other choices than those of the model: looking for a proof for these"
+
+
+class _NotQuick(Exception):
+    """A brief attempt has found no quick proof."""
+
+
+@dataclass
+class InvariantSearch:
+    """Searches for proofs of the invariants of one subject. They share types, assumptions and lemmas.
+
+    roots, proof_file, complete  as in ``run.InferOptions``.
+    partial                      likewise.
+    status                       as in ``run.Listener``.
+    explored                     returns states of the TLC model; none if replacements have changed them, and
+                                 None if the model's constants do not fit the question.
+
+    Raises DiagnosticError if a file beside ``proof_file`` would shadow a module of the specification.
+    """
+
+    question: Question
+    subject: Subject
+    workspace: Workspace
+    prover: Prover
+    roots: tuple[Path, ...]
+    proof_file: Path | None
+    complete: Callable[[Checked], Mapping[str, Draft] | None]
+    status: Callable[[str], None]
+    explored: Callable[[], Sequence[Mapping[Symbol, Value]] | None] = lambda: None
+    partial: bool = False
+    _typing: Typing | None = None
+    _systems: dict[tuple[Term, ...], tuple[TransitionSystem, Additions]] = field(default_factory=dict)
+    _shared: dict[TransitionSystem, SharedState] = field(default_factory=dict)
+
+    def __post_init__(self) -> None:
+        own, numbers = self.question.file, count(1)
+        self._file = Path(self.subject.program.main.path)
+        roots = tuple(dict.fromkeys((self._file.parent, own.parent, *self.roots)))
+        self.checker = ProofChecker(
+            path=self.proof_file or own.with_name(f"{own.stem}Inductive.tla"),
+            roots=roots,
+            workspace=self.workspace,
+            prover=self.prover,
+            on_result=lambda _: self.status(f"obligations checked: {next(numbers)}"),
+            complete=self.complete,
+        )
+        for module in self.subject.program.modules.values() if self.proof_file else ():
+            nearby = [folder / f"{module.name}.tla" for folder in own_folders(self.checker.path)]
+            other = next(filter(Path.is_file, nearby), nearby[0])
+            if (
+                not module.library
+                and other.is_file()
+                and os.path.realpath(other) != os.path.realpath(module.path)
+            ):
+                message = f"a proof in {self.checker.path} would be about {other}, not about {module.path}"
+                hint = "write the proof beside the specification, or into a folder without a copy of it"
+                raise DiagnosticError([Diagnostic("other-question", message, hints=(hint,))])
+
+    def system(self) -> TransitionSystem:
+        """The transition system with the assumptions of the command line."""
+        return self._opened(())[0]
+
+    def assuming(self) -> tuple[TransitionSystem, Additions]:
+        """The transition system with the assumptions of the command line and of the TLC model.
+
+        The model suggests none if no state can be explored.  Its exploration reports why.
+        """
+        try:
+            return self._opened(self.assumptions)
+        except NotExplored:
+            return self._opened(())
+
+    def attempt(
+        self,
+        name: str,
+        formula: Term,
+        budget: float,
+        true_in_model: Callable[[], bool],
+        progress: Callable[[str], None],
+    ) -> Turns[ProofAttempt]:
+        """Search for a proof that the state predicate is an invariant. Other searches may run in its pauses.
+
+        true_in_model  explores more states of the TLC model, and tells whether the formula is true in them.
+                       It is called when there is no quick proof.  An exception from it ends the search.
+
+        Raises DiagnosticError if an input cannot be read, or if the assumptions are contradictory.
+        """
+        started = time.perf_counter()
+        try:
+            goal = goal_of(self.subject.program.main, formula)
+            problem, outcome = yield from self.search(goal, budget, true_in_model, progress)
+            attempt = self._certified(formula, replace(problem, title=name), outcome)
+            if self.partial and is_open(outcome):
+                attempt = replace(attempt, partial=partial_proof(outcome, self.checker))
+        except (NotExplored, NotSearched, *TOO_LARGE) as error:
+            attempt = ProofAttempt(refused=refusal_reasons(error))
+        except KeyboardInterrupt:
+            attempt = ProofAttempt(interrupted=True)
+        return replace(attempt, seconds=time.perf_counter() - started)
+
+    def attempt_briefly(self, name: str, formula: Term, budget: float) -> ProofAttempt:
+        """Like ``attempt``, but without messages, and only as long as a quick proof is possible."""
+
+        def give_up(*_: object) -> bool:
+            raise _NotQuick
+
+        try:
+            return finish(self.attempt(name, formula, budget, give_up, lambda _: None))
+        except _NotQuick:
+            return ProofAttempt()
+
+    def warnings(self, attempt: ProofAttempt) -> list[Diagnostic]:
+        """A warning if no constants are known that satisfy the proof's assumptions."""
+        unmet = attempt.outcome.unmet if isinstance(attempt.outcome, Synthesised) else ()
+        return [possibly_vacuous(None, unmet)] if unmet else []
+
+    def _certified(self, formula: Term, problem: Problem, outcome: Inference) -> ProofAttempt:
+        """Turn the outcome into a ProofAttempt.  Only this method may report an invariant as proved."""
+        if isinstance(outcome, Falsified):
+            violation = Violation(outcome.trace, certain=not outcome.trace.given)
+            return ProofAttempt(problem, outcome, violation=violation)
+        if isinstance(outcome, Inconclusive):
+            return ProofAttempt(problem, outcome, interrupted=outcome.interrupted)
+        checked = outcome.checked
+        attempt = ProofAttempt(
+            problem,
+            outcome,
+            assumptions=tuple(problem.assumptions(outcome.unused_assumptions)),
+            interrupted=outcome.interrupted or checked.interrupted,
+        )
+        if checked.unproved:
+            return attempt
+        system = self.subject.system
+        asked = Conjecture(
+            system.module,
+            builtin("=>", system.specification, builtin("[]", formula)),
+            tuple(assumption for _, assumption in attempt.assumptions),
+        )
+        objection = certify_module(asked, checked.module, checked.results, self.prover).objection
+        return replace(attempt, objection=objection) if objection else replace(attempt, proof=checked.text)
+
+    def search(
+        self,
+        goal: SafetyGoal,
+        budget: float,
+        true_in_model: Callable[[], bool],
+        progress: Callable[[str], None],
+        assumed: tuple[Term, ...] = (),
+    ) -> Turns[tuple[Problem, Inference]]:
+        """Search for an invariant, as for ``attempt``. ``assumed`` are further assumptions from the model."""
+
+        def search(problem: Problem, small: Problem | None = None) -> Turns[Inference]:
+            shared = self._shared.setdefault(problem.system, SharedState())
+            return infer_in_turns(
+                problem,
+                self.checker,
+                on_stage=progress,
+                on_status=self.status,
+                budget=budget,
+                small=small,
+                on_slow=true_in_model,
+                shared=shared,
+            )
+
+        problem = self.problem(goal, (*self.assumptions, *assumed))
+        fixed = choices(problem.system)
+        small = self.problem(goal, tuple(dict.fromkeys((*problem.from_model, *fixed)))) if fixed else None
+        outcome = yield from search(problem, small)
+        if small is not None and isinstance(outcome, Synthesised) and outcome.states:
+            problem = small
+        while (others := _refuting_constants(outcome)) is not None and true_in_model():
+            more = [f for f in excluding(problem.system, others) if f not in problem.from_model]
+            if not more:
+                break
+            progress(_OTHER_CHOICES)
+            problem = self.problem(goal, (*problem.from_model, *more))
+            outcome = yield from search(problem)
+        return problem, outcome
+
+    @cached_property
+    def _goals(self) -> tuple[SafetyGoal, ...]:
+        """The invariants of the subject."""
+        formulas = (c.formula for c in self.subject.checks if c.kind is CheckKind.INVARIANT and c.formula)
+        return tuple(goal_of(self.subject.program.main, formula) for formula in formulas)
+
+    @cached_property
+    def assumptions(self) -> tuple[Term, ...]:
+        """The assumptions that the TLC model suggests for all its invariants."""
+        system = self.system()
+        if not isinstance(system, SystemWithExamples):
+            return ()
+        checked = conjunction([c.formula for c in self.subject.checks if c.formula is not None])
+        stated = tuple(model_assumptions(system, checked))
+        system, additions = self._opened(stated)
+        assert isinstance(system, SystemWithExamples)
+        self._typing = typed(system, self.question.typing, additions, partial=True)
+        problems = (problem_of(system, goal, self._typing, additions) for goal in self._goals or [NO_GOAL])
+        likely = dict.fromkeys(f for problem in problems for f in likely_assumptions(problem))
+        return (*stated, *(f for f in likely if f not in stated and holds_in_model(system, f)))
+
+    def problem(self, goal: SafetyGoal, from_model: tuple[Term, ...]) -> Problem:
+        """The problem for a goal, with these assumptions from the TLC model."""
+        system, additions = self._opened(from_model)
+        if IS_FINITE in symbols_in(goal.term) and IS_FINITE not in system.definitions:
+            system, additions = self._opened(from_model, (goal.term,))
+        if self._typing is None:  # all properties share it
+            self._typing = typed(system, self.question.typing, additions, partial=True)
+        goals = (problem_of(system, g, self._typing) for g in dict.fromkeys((*self._goals, goal)))
+        problem = problem_of(system, goal, self._typing, additions)
+        return replace(problem, related=tuple(p.searched for p in goals), model=self._model_states)
+
+    @cached_property
+    def _model_states(self) -> ModelStates | None:
+        system = self.system()
+        if not isinstance(system, SystemWithExamples) or any(
+            c not in system.examples for c in system.constants if not c.arity
+        ):
+            return None
+        states = self.explored()
+        return None if states is None else ModelStates({**system.examples, **system.atoms}, states)
+
+    def _opened(
+        self, from_model: tuple[Term, ...], using: tuple[Term, ...] = ()
+    ) -> tuple[TransitionSystem, Additions]:
+        """The system with the additions of the command line and these assumptions from the TLC model.
+
+        The system uses the TLC model's values as example values for its constants.
+
+        using  further formulas whose standard operators must be in scope.
+        """
+        if (key := (*from_model, *using)) not in self._systems:
+            question, model = self.question, self.subject.model
+            module, additions = open_module(
+                self.workspace,
+                self._file,
+                roots=tuple(r for r in self.checker.roots if r != self._file.parent),
+                assumed=question.assumed,
+                hints=question.hints,
+                using=key,
+            )
+            system = in_module(self.subject.system, module)
+            self._systems[key] = (
+                (system, additions)
+                if model is None
+                else with_assumptions(model.examples(system), additions, from_model, model.name)
+            )
+        return self._systems[key]
+
+
+def _refuting_constants(outcome: Inference) -> Mapping[Symbol, Value] | None:
+    """The constants for which the property or a step of its proof is false; None if none are known."""
+    if isinstance(outcome, Falsified):
+        return outcome.trace.instance.constants
+    unproved = outcome.checked.unproved if isinstance(outcome, Synthesised) and is_open(outcome) else ()
+    refutations = (r.verdict.counterexample for r in unproved if isinstance(r.verdict, Refuted))
+    return next((r.counterexample.constants for r in refutations if isinstance(r, Refutation)), None)
+
+
+def refusal_reasons(error: Exception) -> tuple[Diagnostic, ...]:
+    """What to say of an error that ended the search."""
+    if isinstance(error, DiagnosticError):
+        return tuple(error.diagnostics)
+    return (Diagnostic("not-searched", "its values are nested too deeply, or there are too many"),)

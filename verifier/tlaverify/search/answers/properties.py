@@ -1,0 +1,265 @@
+"""Search for the proof of a temporal property of a subject, and check the result against the question."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from typing import Final, TypeVar, cast
+
+from tlaverify.check.session.certificate import Conjecture, certify_module
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import Apply, Term, builtin, conjunction, ref
+from tlaverify.models.modelcheck.instances import check_small_instances
+from tlaverify.models.modelcheck.results import Check, Finding, Status, Violation
+from tlaverify.models.states.constants.modelled import SystemWithExamples
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.search.answers.answer import ProofAttempt
+from tlaverify.search.answers.ask import NO_GOAL, InvariantSearch, refusal_reasons
+from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
+from tlaverify.search.infer.outcome import Falsified, Synthesised, is_open
+from tlaverify.search.infer.premises.consistency import require_consistent
+from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
+from tlaverify.search.infer.premises.model_assumptions import excluding, holds_in_model
+from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.infer.question import SafetyGoal
+from tlaverify.search.infer.stages.state import Cost, Turns
+from tlaverify.search.properties.certify import check_property, prove_as_theorem
+from tlaverify.search.properties.graphs import StateGraph, small_graphs
+from tlaverify.search.properties.outcome import PropertyOutcome
+from tlaverify.search.properties.parts import Liveness
+from tlaverify.search.properties.proof.module import PropertyPlan
+from tlaverify.search.properties.ranking.rules import Shrinking
+from tlaverify.search.properties.reduction import Reduced, Reducer
+
+T = TypeVar("T")
+
+FIRST_TURN: Final = Cost.FALLBACK
+"""No turn of a property is cheaper, so that the invariants' lemmas are usually proved by then."""
+_MAX_ROUNDS: Final = 4
+"""How often the search starts again: with another instance, another assumption, or without the step map."""
+_SMALL_STATES: Final = 5_000
+
+
+@dataclass
+class PropertySearch:
+    """The search for one property. It shares types, assumptions and proved lemmas with the invariants.
+
+    finding   what the TLC model has shown about the property.
+    budget    multiplies the limits of the search for lemmas.
+    progress  is called with a message for each stage.
+    """
+
+    invariants: InvariantSearch
+    check: Check
+    finding: Finding
+    budget: float
+    progress: Callable[[str], None]
+
+    def attempt(self) -> Turns[ProofAttempt]:
+        """Search for a proof; for a property that the model violates, only for the missing fairness.
+
+        Raises DiagnosticError if an input cannot be read, or if the assumptions are contradictory.
+        """
+        started = time.perf_counter()
+        attempt = yield from _no_cheaper(self.by_reduction())
+        settled = attempt.proved or attempt.interrupted or attempt.violation or self.finding.violation
+        if not settled and not (attempt.temporal and attempt.temporal.finite):
+            yield Cost.LONG_SEARCH
+            try:
+                attempt = self._by_strategies() or attempt
+            except KeyboardInterrupt:
+                attempt = replace(attempt, interrupted=True)
+        return replace(attempt, seconds=time.perf_counter() - started)
+
+    def by_reduction(self) -> Turns[ProofAttempt]:
+        """Like ``attempt``, but without the strategies of ``verify prove``."""
+        try:
+            return (
+                self._explained() if self.finding.status is Status.VIOLATED else (yield from self._searched())
+            )
+        except (NotExplored, NotSearched, *TOO_LARGE) as error:
+            return ProofAttempt(refused=refusal_reasons(error))
+        except KeyboardInterrupt:
+            return ProofAttempt(interrupted=True)
+
+    def _by_strategies(self) -> ProofAttempt | None:
+        """State the property as a theorem under the model's assumptions, and let ``verify prove`` search."""
+        self.progress("searching for a proof as verify prove does")
+        with suppress(NotExplored, NotSearched, *TOO_LARGE):
+            problem = self.invariants.problem(NO_GOAL, self.invariants.assumptions)
+            if require_consistent(problem, self.invariants.prover):  # the proof might be vacuous
+                return None
+            if (found := prove_as_theorem(problem, self._formula, self.invariants.checker)) is not None:
+                checked, unused = found
+                stated = tuple(problem.assumptions(unused))
+                return self._answer(
+                    ProofAttempt(problem, None, assumptions=stated), PropertyOutcome(checked=checked)
+                )
+        return None
+
+    def _answer(self, attempt: ProofAttempt, found: PropertyOutcome) -> ProofAttempt:
+        """Compare a complete proof with the question. Only this method may report a property as proved."""
+        system, checked = self.invariants.subject.system, found.checked
+        assert checked is not None
+        claim = builtin("=>", system.specification, self._formula)
+        asked = Conjecture(system.module, claim, tuple(formula for _, formula in attempt.assumptions))
+        objection = certify_module(asked, checked.module, checked.results, self.invariants.prover).objection
+        attempt = replace(attempt, temporal=found)
+        return replace(attempt, objection=objection) if objection else replace(attempt, proof=checked.text)
+
+    @property
+    def _formula(self) -> Term:
+        assert self.check.formula is not None
+        return self.check.formula
+
+    @property
+    def _true_in_model(self) -> bool:
+        return self.finding.status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR, Status.WITHIN_CONSTRAINT)
+
+    def _reducer(self, assumed: tuple[Term, ...]) -> Reducer:
+        problem = self.invariants.problem(NO_GOAL, (*self.invariants.assumptions, *assumed))
+        self.invariants.status("exploring small instances")
+        graphs: list[StateGraph] = []
+        with suppress(NotExplored):  # the prover may not need them
+            graphs = small_graphs(problem.system)
+        with suppress(NotExplored):
+            if len(graphs) < 2 and problem.model is not None:
+                own = StateGraph(Instance(problem.system, problem.model.constants, in_order=True))
+                is_new = all(graph.states != own.states for graph in graphs)
+                if own.states and is_new:
+                    graphs.append(own)
+        return Reducer(problem.system, self._formula, problem.typing.types, graphs)
+
+    def _explained(self) -> ProofAttempt:
+        violation = self.finding.violation
+        if violation is None or violation.trace.loop is None:
+            return ProofAttempt()
+        reducer = self._reducer(())
+        live = (p for p in reducer.parts if isinstance(p.claim, Liveness) and reducer.reduce(p) is None)
+        fairness = dict.fromkeys(f for part in live for f in reducer.missing_fairness(part))
+        return ProofAttempt(temporal=PropertyOutcome(fairness=tuple(fairness)))
+
+    def _searched(self) -> Turns[ProofAttempt]:
+        assumed: tuple[Term, ...] = ()
+        reducer, mapped, attempt = self._reducer(assumed), True, ProofAttempt()
+        for _ in range(_MAX_ROUNDS):
+            self.invariants.status("reducing the property to premises")
+            reduced = {part: reducer.reduce(part, mapped) for part in reducer.parts}
+            parts = tuple(filter(None, reduced.values()))
+            unranked = next((part for part, found in reduced.items() if found is None), None)
+            violation = self._violation(reducer) if unranked or any(map(reducer.is_false, parts)) else None
+            if violation is not None and self._true_in_model:
+                more = excluding(reducer.system, violation.trace.instance.constants)
+                if not {*more} <= {*assumed}:
+                    reducer = self._reducer(assumed := (*assumed, *more))
+                    continue
+            if violation or unranked:
+                fairness = reducer.missing_fairness(unranked) if unranked and violation else ()
+                return ProofAttempt(
+                    violation=violation, temporal=PropertyOutcome(parts, unranked, (*fairness,))
+                )
+            attempt = yield from self._from_premises(parts, reducer, assumed)
+            if attempt.outcome is None:  # the reducer has a new instance
+                continue
+            premises_open = attempt.temporal is not None and attempt.temporal.checked is None
+            if (
+                attempt.interrupted
+                or not premises_open
+                or not any(a.targets for r in parts for a in r.mapped)
+            ):
+                break
+            mapped = False
+            yield Cost.LONG_SEARCH
+        return attempt
+
+    def _from_premises(
+        self, parts: tuple[Reduced, ...], reducer: Reducer, assumed: tuple[Term, ...]
+    ) -> Turns[ProofAttempt]:
+        """Prove the premises, and then the property.
+
+        A false premise need not violate the property, because the ranking may be wrong. Its instance is
+        added to the reducer, and the attempt has no outcome.
+        """
+        states, steps = conjunction([s for r in parts for s in r.states]), [s for r in parts for s in r.steps]
+        conjectures = reducer.holders() if any(r.ranking for r in parts) else ()
+        problem, outcome = yield from self.invariants.search(
+            SafetyGoal(states, "", tuple(steps), tuple(conjectures)),
+            self.budget,
+            lambda: self._true_in_model,
+            self.progress,
+            (*assumed, *_finite_sets(parts, reducer)),
+        )
+        problem = replace(problem, title=f"a premise of {self.check.name}")
+        if isinstance(outcome, Falsified):
+            seeds = [tuple(state[v] for v in problem.system.variables) for state in outcome.trace.states]
+            reducer.graphs.append(StateGraph(outcome.trace.instance, seeds))
+            return ProofAttempt(temporal=PropertyOutcome(parts))
+        if isinstance(outcome, Synthesised) and not outcome.checked.unproved:
+            attempt = self._certified(problem, outcome, parts, reducer)
+            return replace(attempt, interrupted=outcome.interrupted)
+        return ProofAttempt(
+            problem, outcome, interrupted=not is_open(outcome), temporal=PropertyOutcome(parts)
+        )
+
+    def _violation(self, reducer: Reducer) -> Violation | None:
+        """A behaviour of one of the small instances that violates the property."""
+        instances = [graph.instance for graph in reducer.graphs]
+        return check_small_instances(reducer.system, self.check, _SMALL_STATES, instances).violation
+
+    def _certified(
+        self, problem: Problem, outcome: Synthesised, parts: tuple[Reduced, ...], reducer: Reducer
+    ) -> ProofAttempt:
+        """Derive the property from its premises."""
+        finite = _finite_constants(parts, reducer)
+        system, unused = problem.system, outcome.unused_assumptions
+        given = [f for f in finite if isinstance(system, SystemWithExamples) and holds_in_model(system, f)]
+        assumed = tuple(dict.fromkeys([*(f for f in problem.from_model if f in unused), *given]))
+        exact = tuple(a.exact for r in parts for a in r.mapped if a.exact and a.exact != a.premise)
+        self.progress("deriving the property from its premises")
+        plan, checked = check_property(
+            PropertyPlan(
+                self._formula,
+                parts,
+                premises=outcome.checked.plan,
+                variables=(*reducer.variables.names,),
+                assumed=assumed,
+                exact=exact,
+            ),
+            self.invariants.checker,
+        )
+        model, stated = self.invariants.subject.model, list(problem.assumptions(unused))
+        stated += [(model.name if model else "", f) for f in plan.assumed if all(f != g for _, g in stated)]
+        temporal = PropertyOutcome(parts, plan=plan, checked=checked)
+        attempt = ProofAttempt(problem, outcome, assumptions=tuple(stated), temporal=temporal)
+        if checked.unproved:
+            open_ = any(checked.statement(r).startswith(IS_FINITE.name) for r in checked.unproved)
+            unsaid = tuple(f.args[0] for f in finite if open_ and f not in (*given, *system.assumed))
+            return replace(attempt, temporal=replace(temporal, finite=unsaid))
+        return self._answer(attempt, temporal)
+
+
+def _finite_constants(parts: Sequence[Reduced], reducer: Reducer) -> list[Apply]:
+    """``IsFiniteSet(S)`` for the constant sets from which the rankings' finite sets are built."""
+    used = symbols_in(conjunction([s for r in parts for s in r.finite_sets]), reducer.system.definitions)
+    values = reducer.graphs[0].instance.constants if reducer.graphs else {}
+    return [Apply(IS_FINITE, (ref(c),)) for c in used if isinstance(values.get(c), frozenset)]
+
+
+def _no_cheaper(turns: Turns[T]) -> Turns[T]:
+    try:
+        while True:
+            yield max(next(turns), FIRST_TURN)
+    except StopIteration as end:
+        return cast("T", end.value)
+
+
+def _finite_sets(parts: Sequence[Reduced], reducer: Reducer) -> list[Apply]:
+    """If a ranking counts a set of the state: that the model's constant sets are finite."""
+    system = reducer.system
+    counts = any(isinstance(c, Shrinking) for r in parts if r.ranking for c in r.ranking.components)
+    examples = system.examples if counts and isinstance(system, SystemWithExamples) else {}
+    finite = (Apply(IS_FINITE, (ref(c),)) for c, value in examples.items() if isinstance(value, frozenset))
+    return [formula for formula in finite if formula not in system.assumed]

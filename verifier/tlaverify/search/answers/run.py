@@ -1,0 +1,434 @@
+"""Answer a question: explore the TLC model for all checks at once, and prove the invariants in between.
+
+Exploration and proofs take turns in one process, at points that depend on numbers of states only.  So what is
+found depends neither on time nor on the number of jobs.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from functools import cached_property
+from heapq import heappop, heappush
+from itertools import count
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.term import Symbol, builtin
+from tlaverify.models.evaluate.values import Value
+from tlaverify.models.modelcheck.decision import Proof, contradiction
+from tlaverify.models.modelcheck.exploration import (
+    FAIRNESS_HINT,
+    MAX_STATES,
+    NO_FAIR_BEHAVIOUR,
+    Exploration,
+    ExplorationListener,
+)
+from tlaverify.models.modelcheck.instances import (
+    check_small_instances,
+    lacks_fair_behaviours,
+    lacks_initial_state,
+)
+from tlaverify.models.modelcheck.results import (
+    ASSERTIONS,
+    ASSUMPTIONS,
+    DEADLOCK,
+    EVALUATION,
+    FAIRNESS,
+    INITIAL,
+    Check,
+    CheckKind,
+    Finding,
+    Status,
+)
+from tlaverify.models.modelcheck.warnings import is_about_initial_states, outside_subscript, subscript_problem
+from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
+from tlaverify.search.answers.opening import open_exploration
+from tlaverify.search.answers.subject import Question, Subject, read_subject
+
+if TYPE_CHECKING:
+    from tlaverify.check.proofs.draft import Draft
+    from tlaverify.search.answers.ask import InvariantSearch
+    from tlaverify.search.infer.certify.check import Checked
+
+_STATES_BEFORE_PROOFS: Final = 5_000
+"""Exploring this many states takes about as long as a proof without lemmas."""
+_STATES_BEFORE_NAMED_PROOFS: Final = 500
+"""The same if only named invariants are asked for."""
+_STATES_BEFORE_SEARCHES: Final = 120_000
+"""The states to explore as soon as a proof is slow.  That takes about as long as a search that fails."""
+_SMALL_STATES: Final = 10_000
+"""The states to explore in a small instance, at budget 1."""
+_EVIDENCE_STATES: Final = 3_000
+"""The number of the model's states in which the search tests each lemma."""
+_BRIEF_BUDGET: Final = 0.05
+"""The part of the budget for a proof of freedom from deadlock, or of an invariant that the model violates."""
+
+
+@dataclass(frozen=True, slots=True)
+class Listener:
+    """Callbacks for what happens during a run.
+
+    progress  a message for each stage.
+    status    a message, often, about what is being done.
+    warned    each warning of the report.
+    violated  a check, as soon as a behaviour of the model violates it.
+    answered  an invariant, as soon as its search has a final result.
+    """
+
+    progress: Callable[[str], None] = lambda _: None
+    status: Callable[[str], None] = lambda _: None
+    warned: Callable[[Diagnostic], None] = lambda _: None
+    violated: Callable[[CheckAnswer], None] = lambda _: None
+    answered: Callable[[CheckAnswer], None] = lambda _: None
+
+
+@dataclass(frozen=True, slots=True)
+class InferOptions:
+    """How to answer a question.
+
+    roots       the folders in which to find modules, after that of the specification.
+    budget      multiplies the limits of the search for lemmas; the prover has its own budget.
+    max_states  the number of states after which only random walks follow.
+    prove       whether to search for proofs, or only to explore the model.
+    partial     whether an attempt that fails gets the text of its unfinished proof.
+    proof_file  where the module with the proof would stand; it is not written.  None: beside the module.
+    complete    searches proofs of the open steps of a proof; returns them by the steps' ids, or None.
+    """
+
+    roots: tuple[Path, ...] = ()
+    budget: float = 1.0
+    max_states: int = MAX_STATES
+    proof_file: Path | None = None
+    complete: Callable[[Checked], Mapping[str, Draft] | None] = lambda _: None
+    prove: bool = True
+    partial: bool = False
+
+
+def answer_question(
+    question: Question,
+    prover: Prover,
+    options: InferOptions | None = None,
+    listener: Listener | None = None,
+    workspace: Workspace | None = None,
+) -> InferReport:
+    """Answer every check of the question.  Prints nothing, and writes no file.
+
+    A KeyboardInterrupt, also from a callback, ends the run; the report then has what is known so far.
+    Raises DiagnosticError if an input cannot be read, or if the assumptions are contradictory.
+    """
+    options, workspace = options or InferOptions(), workspace or Workspace()
+    subject = read_subject(question, workspace, options.roots)
+    return answer_subject(question, subject, workspace, prover, options, listener=listener or Listener())
+
+
+def answer_subject(
+    question: Question,
+    subject: Subject,
+    workspace: Workspace,
+    prover: Prover,
+    options: InferOptions,
+    listener: Listener,
+) -> InferReport:
+    """Like ``answer_question``, for a subject that has been read. Its checks need not be the question's."""
+    return _Session(question, subject, workspace, prover, options, listener=listener).report()
+
+
+class _Refuted(Exception):
+    """The exploration has violated the invariant whose proof is being searched."""
+
+
+class _Session:
+    def __init__(
+        self,
+        question: Question,
+        subject: Subject,
+        workspace: Workspace,
+        prover: Prover,
+        options: InferOptions,
+        listener: Listener,
+    ) -> None:
+        self._question, self._subject, self._workspace = question, subject, workspace
+        self._prover, self._options, self._listener = prover, options, listener
+        self._checks = subject.checks or ((EVALUATION,) if subject.system.variables else ())
+        self._exploration: Exploration | None = None
+        self._unexplored = Finding(Status.NOT_CHECKED, reason="interrupted")
+        """The finding of every check as long as there is no exploration."""
+        self._vacuity: dict[Check, Finding] = {}
+        """What small instances show about the specification as a whole."""
+        self._finished = False
+        self._small: dict[Check, Finding] = {}
+        self._attempts: dict[Check, ProofAttempt] = {}
+        self._proofs: dict[Check, Proof] = {}
+        self._announced: set[Check] = set()
+        self._warnings: list[Diagnostic] = []
+
+    def report(self) -> InferReport:
+        started, interrupted = time.perf_counter(), False
+        try:
+            self._run()
+        except KeyboardInterrupt:
+            interrupted = True
+        for check in self._attempts:
+            self._announce(check)
+        problems = self._problems()
+        faults = [check for check in problems if check in (ASSERTIONS, EVALUATION)]
+        answers = (
+            *(CheckAnswer(check, finding) for check, finding in problems.items() if check not in faults),
+            *map(self._answer, self._checks),
+            *(CheckAnswer(check, problems[check]) for check in faults),
+            *(self._skipped(check, why) for check, why in self._subject.skipped if check not in faults),
+        )
+        self._warn(() if self._exploration is None else self._exploration.warnings)
+        self._warn([contradiction(answer.check) for answer in answers if answer.decision.contradictory])
+        seconds = time.perf_counter() - started
+        return InferReport(
+            self._question,
+            self._subject,
+            answers,
+            warnings=tuple(self._warnings),
+            interrupted=interrupted,
+            seconds=seconds,
+        )
+
+    def _run(self) -> None:
+        self._warn(self._subject.warnings)
+        self._open_model()
+        if self._problems().get(ASSUMPTIONS, self._unexplored).status is Status.VIOLATED:
+            return
+        invariants = [c for c in self._checks if c.kind is CheckKind.INVARIANT]
+        only_named = self._question.properties and len(invariants) == len(self._checks)
+        self._explore(_STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS)
+        self._prove([*invariants, *(c for c in self._checks if c.kind is CheckKind.PROPERTY)])
+        if self._needs_proof_of_no_deadlock():
+            self._explore(_STATES_BEFORE_SEARCHES)
+        if self._needs_proof_of_no_deadlock():  # the model is not small
+            self._prove([DEADLOCK])
+        self._finish()
+        for check in self._checks:
+            self._check_small(check)
+        if self._proofs:
+            self._check_vacuity()
+
+    def _open_model(self) -> None:
+        listener = ExplorationListener(
+            lambda check, finding: self._listener.violated(CheckAnswer(check, finding)), self._listener.status
+        )
+        opened = open_exploration(
+            self._question,
+            replace(self._subject, checks=self._checks),
+            self._workspace,
+            self._options.roots,
+            listener,
+        )
+        self._exploration, self._unexplored = opened.exploration, opened.unexplored
+        self._warn(opened.warnings)
+
+    def _problems(self) -> dict[Check, Finding]:
+        return self._vacuity | ({} if self._exploration is None else self._exploration.problems())
+
+    def _needs_proof_of_no_deadlock(self) -> bool:
+        if self._exploration is None or (checker := self._exploration.checker) is None:
+            return False
+        return (
+            checker.is_open(DEADLOCK)
+            and checker.needs_states
+            and not self._exploration.proof(DEADLOCK, ()).gap
+        )
+
+    def _explore(self, states: int) -> None:
+        if self._exploration is not None:
+            self._exploration.explore(min(states, self._options.max_states))
+
+    def _finish(self) -> None:
+        """Explore the model up to the limit.  A second call does nothing."""
+        if self._exploration is not None and not self._finished:
+            self._finished = True
+            self._exploration.finish(self._options.max_states, self._proofs)
+
+    def _finding(self, check: Check) -> Finding:
+        if check in self._small:
+            return self._small[check]
+        return self._unexplored if self._exploration is None else self._exploration.finding(check)
+
+    def _skipped(self, check: Check, why: str) -> CheckAnswer:
+        return CheckAnswer(
+            check, Finding(Status.NOT_CHECKED, reason=why), selected=not self._question.properties
+        )
+
+    def _answer(self, check: Check) -> CheckAnswer:
+        return CheckAnswer(
+            check,
+            self._finding(check),
+            self._attempts.get(check),
+            proof=self._proofs.get(check),
+            initial_only=is_about_initial_states(check, self._subject.system),
+        )
+
+    @cached_property
+    def _search(self) -> InvariantSearch:
+        from tlaverify.search.answers.ask import InvariantSearch
+
+        options, listener = self._options, self._listener
+        return InvariantSearch(
+            self._question,
+            self._subject,
+            self._workspace,
+            self._prover,
+            options.roots,
+            proof_file=options.proof_file,
+            complete=options.complete,
+            status=listener.status,
+            explored=self._explored_states,
+            partial=options.partial,
+        )
+
+    def _explored_states(self) -> list[dict[Symbol, Value]] | None:
+        if self._exploration is None or (checker := self._exploration.checker) is None:
+            return None
+        instance = checker.model.instance
+        if instance.replaced or instance.constants.keys() - {*instance.system.constants}:
+            return []
+        variables = instance.system.variables
+        return [dict(zip(variables, s, strict=True)) for s in checker.some_states(_EVIDENCE_STATES)]
+
+    def _prove(self, checks: Sequence[Check]) -> None:
+        """Search for proofs in turns, the cheapest first, so that a hard check delays no easy one."""
+        if not self._options.prove:
+            return
+        order = count()
+        waiting = [(0, next(order), self._proving(check, len(checks) > 1)) for check in checks]
+        while waiting:
+            *_, turns = heappop(waiting)
+            with suppress(StopIteration, _Refuted):
+                heappush(waiting, (next(turns), next(order), turns))
+
+    def _proving(self, check: Check, named: bool) -> Iterator[int]:
+        """Search for a proof, unless a behaviour of the specification itself violates the check.
+
+        After a lasso, it searches only for the missing fairness.
+
+        named  whether messages begin with the name of the check.
+        """
+
+        def stop_if_refuted() -> None:
+            violation = self._finding(check).violation
+            if violation is not None and not violation.trace.given and violation.trace.loop is None:
+                raise _Refuted
+
+        def true_in_model() -> bool:
+            self._explore(_STATES_BEFORE_SEARCHES)
+            stop_if_refuted()
+            return self._finding(check).status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR)
+
+        def progress(message: str) -> None:
+            self._listener.progress(f"{check.name}: {message}" if named else message)
+
+        stop_if_refuted()
+        finding, budget = self._finding(check), self._options.budget
+        if self._is_unconstrained(check):
+            attempt = ProofAttempt(
+                refused=(Diagnostic("weak-check", subscript_problem(self._subject.system)),)
+            )
+        elif check.kind is CheckKind.PROPERTY:
+            from tlaverify.search.answers.properties import FIRST_TURN, PropertySearch
+
+            yield FIRST_TURN
+            self._finish()  # so that no violation waits for this search
+            search = PropertySearch(self._search, check, self._finding(check), budget, progress)
+            attempt = yield from search.attempt()
+        elif check.formula is None or finding.status is Status.VIOLATED:
+            formula = check.formula or builtin("ENABLED", self._subject.system.next)
+            attempt = self._search.attempt_briefly(check.name, formula, _BRIEF_BUDGET * budget)
+        else:
+            if finding.coverage.states:
+                self._listener.progress(f"{check.name} is {finding.phrase}; looking for a proof")
+            attempt = yield from self._search.attempt(
+                check.name, check.formula, budget, true_in_model, progress
+            )
+        if attempt.violation is not None and self._is_about_other_behaviours(check):
+            attempt = ProofAttempt(interrupted=attempt.interrupted)
+        if check.formula is not None or attempt.proved:
+            self._attempts[check] = attempt
+        if attempt.proved:
+            assumed = [formula for _, formula in attempt.assumptions]
+            self._proofs[check] = (
+                Proof() if self._exploration is None else self._exploration.proof(check, assumed)
+            )
+        elif self._exploration is not None and (attempt.violation is not None or attempt.refused):
+            self._exploration.explore_unreduced(min(_STATES_BEFORE_SEARCHES, self._options.max_states))
+        if attempt.proved or attempt.violation is not None:  # more states may still explain a failure
+            self._announce(check)
+            self._warn(self._search.warnings(attempt))
+        if attempt.interrupted:
+            raise KeyboardInterrupt
+
+    def _is_unconstrained(self, check: Check) -> bool:
+        """Whether an invariant reads a variable that a stuttering step may change.  No lemma helps then."""
+        if check.kind is not CheckKind.INVARIANT or check.formula is None:
+            return False
+        system = self._subject.system
+        return not set(variables_in(check.formula, system.definitions)).isdisjoint(outside_subscript(system))
+
+    def _is_about_other_behaviours(self, check: Check) -> bool:
+        """Whether the configuration replaces temporal parts, which the search for a proof ignores."""
+        model, terms = self._subject.model, (self._subject.system.specification, check.formula)
+        return model is not None and any(model.replaces_temporal(t) for t in terms if t is not None)
+
+    def _check_small(self, check: Check) -> None:
+        """Explore small instances for a property that has no answer, and of which the model says nothing."""
+        answer = self._answer(check)
+        if (
+            check.kind not in (CheckKind.INVARIANT, CheckKind.PROPERTY)
+            or answer.status is not Status.NOT_CHECKED
+            or answer.proof is not None
+        ):
+            return
+        if answer.violation is not None or answer.finding.coverage.states or INITIAL in self._problems():
+            return
+        if (not self._options.prove and self._subject.model is not None) or self._is_about_other_behaviours(
+            check
+        ):
+            return
+        self._listener.status("exploring small instances")
+        limit = min(int(_SMALL_STATES * self._options.budget), self._options.max_states)
+        finding = check_small_instances(self._search.system(), check, max(limit, _STATES_BEFORE_NAMED_PROOFS))
+        if self._subject.model is None:
+            self._small[check] = finding
+        elif finding.coverage.states:
+            self._small[check] = replace(finding, model_refused=answer.finding.reason)
+        if finding.violation is not None:
+            self._listener.violated(CheckAnswer(check, finding))
+
+    def _check_vacuity(self) -> None:
+        """Say so if the proofs may be about a specification that does nothing."""
+        from tlaverify.explain.vacuity.dead_actions import idle_actions
+
+        system = next(a.problem.system for a in self._attempts.values() if a.proved and a.problem is not None)
+        explored = self._exploration is not None and self._exploration.coverage.states
+        if not explored and INITIAL not in self._problems():
+            if lacks_initial_state(system):
+                why = "none was found in small instances, so the proofs may be about no behaviour"
+                self._vacuity[INITIAL] = Finding(Status.NOT_CHECKED, reason=why)
+            elif lacks_fair_behaviours(system):
+                why = f"in small instances, {NO_FAIR_BEHAVIOUR}"
+                self._vacuity[FAIRNESS] = Finding(Status.NOT_CHECKED, reason=why, hints=(FAIRNESS_HINT,))
+        if INITIAL not in self._problems():
+            self._warn(tuple(idle_actions(system)))
+
+    def _announce(self, check: Check) -> None:
+        if check not in self._announced:
+            self._announced.add(check)
+            self._listener.answered(self._answer(check))
+
+    def _warn(self, warnings: Sequence[Diagnostic]) -> None:
+        for warning in warnings:
+            if warning not in self._warnings:
+                self._warnings.append(warning)
+                self._listener.warned(warning)

@@ -1,0 +1,187 @@
+"""Decide the cells of a table. Each cell tries ever more costly plans, and all cells advance in rounds."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Final, TypeAlias
+
+from tlaverify.explain.refute import Refutation
+from tlaverify.kernel.term import Term
+from tlaverify.search.inductive.checker import CellChecker, CellEffort
+from tlaverify.search.inductive.conjuncts import CandidateInvariant
+from tlaverify.search.inductive.counterexamples import CounterexampleSearch, Refinement, Scopes
+from tlaverify.search.inductive.proof import CellKey, CellPlan, columns_of, plan_of
+from tlaverify.search.infer.certify.finite_sets import is_about_sizes, other_facts, with_first_facts
+from tlaverify.search.infer.certify.plan import StepKey, StepPlan
+from tlaverify.search.infer.problem.problem import Problem
+
+_MAX_PROOF_SEARCHES: Final = 4
+"""``verify prove`` searches for proofs only if no more cells than this are unknown."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Attempt:
+    plan: CellPlan
+    effort: CellEffort = CellEffort.FIRST_PASSES
+
+
+_Attempts: TypeAlias = Iterator[_Attempt]
+"""The attempts at one cell. It is resumed only if the last attempt has failed."""
+
+
+def _without_repetitions(attempts: _Attempts) -> _Attempts:
+    seen: set[_Attempt] = set()
+    for attempt in attempts:
+        if attempt not in seen:
+            seen.add(attempt)
+            yield attempt
+
+
+class CellSolver:
+    """Fills one table. The attributes are valid at any time, also after Ctrl-C.
+
+    types    a type invariant that the candidate lacks, if one is known. Counterexamples prefer to satisfy it.
+    plans    the last plan of each cell.
+    proved   the cells whose plans are proved.
+    refuted  the cells with counterexamples.
+    reasons  for the other cells, why the last attempt has failed.
+    """
+
+    def __init__(
+        self,
+        problem: Problem,
+        candidate: CandidateInvariant,
+        checker: CellChecker,
+        search: CounterexampleSearch,
+        types: Sequence[Term],
+    ) -> None:
+        self._problem, self._candidate, self._checker = problem, candidate, checker
+        self._search, self._types = search, types
+        self._conjuncts: Final = {c.name: c for c in candidate.conjuncts}
+        self._columns: Final = columns_of(problem.system)
+        keys = (CellKey(name, column) for name in self._conjuncts for column in range(len(self._columns)))
+        self._first_facts: Final[dict[tuple[str, ...], tuple[str, ...]]] = {}
+        self._lack_types: Final[set[CellKey]] = set()
+        self.plans: Final = {key: self._plan(key, self._premises(key, ())) for key in keys}
+        self.proved: Final[set[CellKey]] = set()
+        self.refuted: Final[dict[CellKey, Refutation]] = {}
+        self.reasons: Final[dict[CellKey, str]] = {}
+
+    def solve(self, remembered: Mapping[CellKey, CellPlan]) -> None:
+        """Decide all cells, beginning with the plans of an earlier run. Raises KeyboardInterrupt."""
+        for key in self.plans.keys() & remembered.keys():
+            self.plans[key] = replace(remembered[key], premises=self._premises(key, remembered[key].premises))
+        self._checker.drop_unproved_conjectures(self.plans)
+        self._rounds({key: self._quick_attempts(key) for key in self.plans})
+        self._rounds({key: self._long_attempts(key) for key in self._open()})
+        if len(unknown := self._open()) <= _MAX_PROOF_SEARCHES and not (self.refuted or self._lack_types):
+            for key in unknown:  # a proof can cite only earlier cells
+                self._rounds({key: self._searched_attempts(key)})
+
+    def _open(self) -> list[CellKey]:
+        settled = {*self.proved, *self.refuted, *self._lack_types}
+        return [key for key in self.plans if key not in settled]
+
+    def _rounds(self, cells: Mapping[CellKey, _Attempts]) -> None:
+        """Advance all cells by one attempt at a time, so that they share the text and the workers."""
+        distinct = {key: _without_repetitions(attempts) for key, attempts in cells.items()}
+        while attempts := {
+            key: attempt
+            for key, own in distinct.items()
+            if key not in self.proved and (attempt := next(own, None)) is not None
+        }:
+            self.plans.update({key: attempt.plan for key, attempt in attempts.items()})
+            proof = self._checker.elaborate(self.plans)
+            for effort in CellEffort:
+                keys = [key for key, attempt in attempts.items() if attempt.effort is effort]
+                for key, reason in self._checker.check(proof, keys, effort) if keys else ():
+                    if reason:
+                        self.reasons[key] = reason
+                    else:
+                        self.proved.add(key)
+                        self.plans[key] = replace(self.plans[key], hard=effort is not CellEffort.FIRST_PASSES)
+
+    def _quick_attempts(self, key: CellKey) -> _Attempts:
+        """Brief attempts, between searches for counterexamples that add the missing premises."""
+        optional, premises = bool(self._problem.from_model), self.plans[key].premises
+        yield _Attempt(self.plans[key], CellEffort.BRIEF if self.plans[key].hard else CellEffort.FIRST_PASSES)
+        for scopes in (Scopes.SMALLEST, Scopes.LARGER):
+            if self._refutes(key, self._search.refine(key, premises, scopes, self._types)):
+                return
+            premises = self.plans[key].premises
+            yield _Attempt(self._plan(key, premises))
+            yield _Attempt(self._plan(key, premises, optional))
+            yield _Attempt(self._plan(key, premises, optional), CellEffort.BRIEF)
+            if self._types and self._fails_without_types(key, premises):
+                return
+        yield from map(_Attempt, self._other_citations(key, self._plan(key, premises, optional)))
+        yield _Attempt(self._plan(key, self._search.fewest(key, premises, self._premises(key, ())), optional))
+        yield _Attempt(self._plan(key, self._premises(key, tuple(self._conjuncts)), optional))
+        self.plans[key] = self._plan(key, premises, optional)
+
+    def _long_attempts(self, key: CellKey) -> _Attempts:
+        """All passes of the portfolio, with the premises found and then with all conjuncts."""
+        plan, every = self.plans[key], self._premises(key, tuple(self._conjuncts))
+        if self._refutes(key, self._search.refine(key, every, Scopes.ALL), keep=False):
+            return
+        yield _Attempt(plan, CellEffort.FULL)
+        yield _Attempt(replace(plan, expanded=bool(self._checker.families)), CellEffort.FULL)
+        yield _Attempt(self._plan(key, every, plan.step.optional), CellEffort.FULL)
+        self.plans[key] = plan
+
+    def _searched_attempts(self, key: CellKey) -> _Attempts:
+        """A proof from the search of ``verify prove``, unless it cites a cell that is still open."""
+        checker, plan = self._checker, self.plans[key]
+        if (draft := checker.search_proof(checker.elaborate(self.plans), key)) is not None:
+            searched = replace(plan, searched=draft)
+            proof = checker.elaborate({**self.plans, key: searched})
+            if not checker.rests_on_open_cell(proof, key, self._open()):
+                yield _Attempt(searched, CellEffort.FULL)
+                self.plans[key] = plan
+
+    def _fails_without_types(self, key: CellKey, premises: Sequence[str]) -> bool:
+        """Whether the cell has an ill-typed counterexample, or a quick proof from the missing types."""
+        if self._refutes(key, self._search.refine(key, premises, Scopes.SMALLEST), keep=False):
+            return True
+        typed = self._search.obligation(key, premises, self._types)
+        ((_, result),) = self._checker.results([typed], CellEffort.FIRST_PASSES)
+        if result.proved:
+            self._lack_types.add(key)
+            self.reasons[key] = "the solvers prove this step only if they may assume the type invariant"
+        return result.proved
+
+    def _refutes(self, key: CellKey, found: Refinement, keep: bool = True) -> bool:
+        """Record the result of a search. ``keep`` says whether its premises become those of the cell."""
+        if keep:
+            self.plans[key] = replace(self.plans[key], premises=self._premises(key, found.premises))
+        if found.refutation is not None:
+            self.refuted[key] = found.refutation
+        return found.refutation is not None
+
+    def _premises(self, key: CellKey, names: Sequence[str]) -> tuple[str, ...]:
+        """The named conjuncts that exist, with the cell's own. An action also assumes the types."""
+        kind = self._columns[key.column].kind
+        wanted = {key.conjunct, *names, *(self._candidate.types if kind == "action" else ())}
+        return () if kind == "init" else tuple(name for name in self._conjuncts if name in wanted)
+
+    def _plan(self, key: CellKey, premises: tuple[str, ...], optional: bool = False) -> CellPlan:
+        """The plan that ``verify infer`` would try first."""
+        names = (key.conjunct, *premises)
+        if names not in self._first_facts:
+            own = replace(self._conjuncts[key.conjunct], needs=premises)
+            plan = plan_of(self._problem, [own, *(self._conjuncts[n] for n in premises if n != own.name)])
+            step = with_first_facts(plan).step(StepKey("consecution", own.name))
+            self._first_facts[names] = step.facts or ()
+        return CellPlan(premises, StepPlan(self._first_facts[names], optional))
+
+    def _other_citations(self, key: CellKey, plan: CellPlan) -> Iterator[CellPlan]:
+        """The plan with other definitions and theorems. A needless citation can mislead a solver."""
+        families = self._checker.families
+        yield replace(plan, opaque=True)
+        for choice in range(max(map(len, families.values())) + 1) if families else ():
+            yield replace(plan, step=replace(plan.step, quorum_fact=choice))
+        yield (plan := replace(plan, expanded=bool(families)))
+        sizes = plan_of(self._problem, [self._conjuncts[name] for name in (key.conjunct, *plan.premises)])
+        for facts in (*other_facts(sizes), ("AtMostOneElement",)) if is_about_sizes(sizes) else ():
+            yield replace(plan, step=replace(plan.step, facts=facts))

@@ -1,0 +1,60 @@
+"""Check a candidate in the TLC model.  The cells are about the module as written, and know no errors."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from tlaverify.kernel.term import Term
+from tlaverify.models.modelcheck.exploration import ExplorationListener
+from tlaverify.models.modelcheck.results import Check, CheckKind, Status
+from tlaverify.search.answers.answer import CheckAnswer
+from tlaverify.search.answers.ask import InvariantSearch
+from tlaverify.search.answers.opening import open_exploration
+from tlaverify.search.inductive.table import ModelOutcome
+
+
+def check_in_model(
+    search: InvariantSearch,
+    given: Sequence[tuple[str, Term]],
+    assumptions: Sequence[Term] | None,
+    max_states: int,
+) -> ModelOutcome:
+    """Explore the subject's model for the named state predicates. Raises KeyboardInterrupt.
+
+    assumptions  those of the proof; None if the candidate is not proved.  The model is then explored only if
+                 it replaces definitions, because the conjuncts have been tested already.
+
+    The predicates are not split into conjuncts, because the model may replace a whole conjunction.
+    """
+    checks = tuple(Check(CheckKind.INVARIANT, name, formula) for name, formula in dict.fromkeys(given))
+    subject = replace(search.subject, checks=checks)
+    opened = open_exploration(
+        search.question, subject, search.workspace, search.roots, ExplorationListener(status=search.status)
+    )
+    if (exploration := opened.exploration) is None:
+        return ModelOutcome(warnings=opened.warnings)
+    replaced = exploration.replaced_in([*subject.system.assumed, *(formula for _, formula in given)])
+    if assumptions is None and not replaced:
+        return ModelOutcome()
+    proofs = {} if assumptions is None else {c: exploration.proof(c, assumptions) for c in checks}
+    exploration.finish(max_states, proofs, until_violated=True)
+    answers = [CheckAnswer(check, finding) for check, finding in exploration.problems().items()]
+    answers += (CheckAnswer(c, exploration.finding(c), proof=proofs.get(c)) for c in checks)
+    outcome = ModelOutcome(replaced=replaced, warnings=exploration.warnings)
+    if violated := tuple(answer for answer in answers if answer.status is Status.VIOLATED):
+        return replace(outcome, violated=violated)
+    if failures := [why for answer in answers if (why := _failure(answer))]:
+        return replace(outcome, failure=failures[0])
+    covered = all(answer.decision.covered for answer in answers)
+    return outcome if covered else replace(outcome, extent=exploration.coverage.extent)
+
+
+def _failure(answer: CheckAnswer) -> str:
+    """Why the model does not pass the check; empty if it does, or if an unproved candidate is true so far."""
+    finding = answer.finding
+    if answer.decision.passed:
+        return ""
+    if finding.status is Status.NOT_CHECKED or finding.coverage.stopped or answer.proof is None:
+        return finding.reason or finding.coverage.stopped
+    return f"only {finding.coverage.extent} were explored, and {answer.proof.gap}"

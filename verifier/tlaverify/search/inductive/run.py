@@ -1,0 +1,361 @@
+"""Check a candidate invariant: read the question, fill the table, and certify the proof."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import Final, TypeVar
+
+from tlaverify.check.proofs.draft import Draft
+from tlaverify.check.session.certificate import Conjecture, certify_module
+from tlaverify.check.session.consistency import possibly_vacuous
+from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError, error_at
+from tlaverify.kernel.term import Level, Term, builtin
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.load import library_modules
+from tlaverify.language.semantics.naming import NamesAt
+from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.models.modelcheck.decision import contradiction
+from tlaverify.models.modelcheck.exploration import MAX_STATES
+from tlaverify.models.modelcheck.instances import lacks_initial_state
+from tlaverify.models.modelcheck.results import Check, CheckKind
+from tlaverify.models.states.bounds import StateBounds
+from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.models.systems.verification_conditions import implication
+from tlaverify.search.answers.answer import CheckAnswer
+from tlaverify.search.answers.ask import InvariantSearch
+from tlaverify.search.answers.subject import Question, Subject, read_subject, state_predicates
+from tlaverify.search.inductive.cells import CellSolver
+from tlaverify.search.inductive.checker import CellChecker, CellEffort, reason_of
+from tlaverify.search.inductive.conjuncts import split_candidate
+from tlaverify.search.inductive.counterexamples import CounterexampleSearch
+from tlaverify.search.inductive.in_model import check_in_model
+from tlaverify.search.inductive.lemmas import is_keyword, require_new_names, split_lemma
+from tlaverify.search.inductive.memory import Memory
+from tlaverify.search.inductive.proof import CellKey, CellProofBuilder, columns_of
+from tlaverify.search.inductive.reachable import doubtful_conjuncts, find_violations
+from tlaverify.search.inductive.table import (
+    UNREADABLE,
+    Cell,
+    CellStatus,
+    ConjunctRow,
+    InductionTable,
+    ModelOutcome,
+)
+from tlaverify.search.infer.certify.check import Checked
+from tlaverify.search.infer.grammar.families import facts_of_families, facts_of_operators
+from tlaverify.search.infer.premises.consistency import require_consistent
+from tlaverify.search.infer.premises.missing_assumptions import likely_assumptions
+from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.infer.problem.types import Typing, find_typing, typing_of
+from tlaverify.search.infer.question import typed
+from tlaverify.search.infer.samples.sample import Sample
+from tlaverify.solvers.schedule.cache import DISAGREES
+from tlaverify.solvers.schedule.module_cache import ModuleCache
+
+T = TypeVar("T")
+
+_SEARCHED_STATES: Final = 5_000
+"""The number of states in which false conjuncts are sought, unless the user gives another."""
+_FORMULA_WIDTH: Final = 88
+_NO_TYPES: Final = Typing({}, builtin("TRUE"))
+
+
+@dataclass(frozen=True, slots=True)
+class InductiveOptions:
+    """How to check a candidate.
+
+    roots       the folders in which to find modules, after that of the specification.
+    max_states  the number of states to explore in the TLC model, and in each small instance.  If None, a
+                proved candidate is checked in as many states as by ``verify infer``, and others in fewer.
+    proof_file  where the proof module would stand; it is not written. None: beside the module.
+    cache       the results of earlier runs; None if there is no cache.
+    complete    searches for proofs of open steps, as in ``answers.run.InferOptions``.
+    status      is called often with a line about the progress. It may raise KeyboardInterrupt.
+    """
+
+    roots: tuple[Path, ...] = ()
+    max_states: int | None = None
+    proof_file: Path | None = None
+    cache: ModuleCache | None = None
+    complete: Callable[[Checked], Mapping[str, Draft] | None] = lambda _: None
+    status: Callable[[str], None] = lambda _: None
+
+
+def check_candidate(
+    question: Question, prover: Prover, options: InductiveOptions, workspace: Workspace
+) -> InductionTable:
+    """Fill the table for the conjunction of the question's properties and lemmas. No file is written.
+
+    If the question names no property, the invariants of the TLC configuration take their place. After a
+    KeyboardInterrupt, the cells without an answer are unknown.
+
+    Raises DiagnosticError if an input cannot be read, or if the assumptions are contradictory. Raises
+    KeyboardInterrupt if the input has not been read yet.
+    """
+    try:
+        return _Run(question, prover, options, workspace).table()
+    except DiagnosticError as error:
+        raise DiagnosticError([_with_own_flags(d) for d in error.diagnostics]) from None
+
+
+def _with_own_flags(diagnostic: Diagnostic) -> Diagnostic:
+    """Rename the flags of ``verify infer``, whose code reads the question."""
+    hints = tuple(hint.replace("--property", "--invariant") for hint in diagnostic.hints)
+    return replace(diagnostic, message=re.sub("^--hint +", "--lemma ", diagnostic.message), hints=hints)
+
+
+def _require_new_module(file: Path | None, subject: Subject) -> None:
+    """Raise DiagnosticError if the proof module cannot have the name of this file."""
+    if file is None:
+        return
+    own = subject.program.modules
+    if is_keyword(file.stem):
+        why = "is a keyword"
+    elif file.stem in library_modules():
+        why = "is a module of the library"
+    elif file.stem in own or any(file.resolve() == Path(module.path).resolve() for module in own.values()):
+        why = "is a module of the specification"
+    else:
+        return
+    message = f"the proof cannot be written to {file}: {file.stem} {why}"
+    raise DiagnosticError([Diagnostic("usage", message, hints=("name another file",))])
+
+
+def _left_out(question: Question, subject: Subject) -> Iterator[tuple[str, str]]:
+    """If the user names no invariant, the other properties and open theorems, each with the reason."""
+    if not question.properties:
+        others = (c for c in subject.checks if c.kind is not CheckKind.INVARIANT and c.formula is not None)
+        yield from ((c.name, "only invariants are checked; use verify infer") for c in others)
+        yield from ((c.name, why) for c, why in subject.skipped if c.formula is not None)
+
+
+def _invariants(question: Question, subject: Subject) -> list[tuple[str, Term]]:
+    """The state predicates among the subject's checks. Raises DiagnosticError if there are none."""
+    module = subject.program.main
+    found = [(c.name, c.formula) for c in subject.checks if c.kind is CheckKind.INVARIANT and c.formula]
+    others = [c.name for c in subject.checks if c.kind is not CheckKind.INVARIANT and question.properties]
+    if others or not (found or question.lemmas):
+        message = f"{others[0]} is not a state predicate" if others else "no invariant is named"
+        hint = f"name a state predicate with --invariant: {', '.join(state_predicates(module)) or 'Inv'}"
+        raise error_at("usage", message, module.source.place(module.node.span), hints=(hint,))
+    return found
+
+
+def _require_predicates(question: Question, system: TransitionSystem, lemmas: Sequence[Term]) -> None:
+    """Raise DiagnosticError unless each lemma is a state predicate."""
+    for text, formula in zip(question.lemmas, lemmas, strict=True):
+        if level_of(formula, system.definitions) > Level.STATE:
+            hint = "a lemma has no primes and no temporal operators"
+            message = f"--lemma {text}: this is not a state predicate"
+            raise DiagnosticError([Diagnostic("usage", message, hints=(hint,))])
+
+
+class _Run:
+    def __init__(
+        self, question: Question, prover: Prover, options: InductiveOptions, workspace: Workspace
+    ) -> None:
+        self._question, self._prover, self._options = question, prover, options
+        self._subject = subject = read_subject(question, workspace, options.roots)
+        self._invariants = _invariants(question, subject)
+        _require_new_module(options.proof_file, subject)
+        split = enumerate(map(split_lemma, question.lemmas), 1)
+        lemmas = [(name or f"Lemma{number}", formula) for number, (name, formula) in split]
+        self._search = InvariantSearch(
+            question=replace(question, hints=tuple(formula for _, formula in lemmas)),
+            subject=subject,
+            workspace=workspace,
+            prover=prover,
+            roots=options.roots,
+            proof_file=options.proof_file,
+            complete=options.complete,
+            status=options.status,
+        )
+        self._system, additions = self._search.assuming()
+        require_new_names(question.lemmas, self._system.module, workspace)
+        self._given = [*self._invariants, *zip((name for name, _ in lemmas), additions.hints, strict=True)]
+        _require_predicates(question, self._system, additions.hints)
+        self._candidate = candidate = split_candidate(self._system, self._given)
+        typing = typing_of(self._system, candidate.formula, "") or _NO_TYPES
+        self._problem = Problem(self._system, candidate.formula, "", typing, additions)
+        self._columns = columns_of(self._system)
+        self._memory = Memory(options.cache, question.file, self._search.checker.path)
+        self._asked = 0
+        self._violated: dict[str, CheckAnswer] = {}
+        self._untyped = [v for v in self._system.variables if v not in typing.types]
+        self._types = self._missing_types()
+        families = self._search_unless_failed("quorums", self._conjectures) or {}
+        self._checker = CellChecker(
+            self._problem, candidate, families, self._search.checker, self._memory, on_ask=self._on_ask
+        )
+        counterexamples = CounterexampleSearch(
+            self._system, candidate, self._memory, prover.pool.open_context, self._on_ask
+        )
+        types = [self._types.formula] if self._types else []
+        self._solver = CellSolver(self._problem, candidate, self._checker, counterexamples, types)
+
+    def table(self) -> InductionTable:
+        solver, names = self._solver, [column.name for column in self._columns]
+        proof, objection, vacuous, interrupted, warnings = None, "", False, False, self._subject.warnings
+        in_model, assumed, states = ModelOutcome(), None, self._options.max_states
+        try:
+            unmet = self._search_unless_failed(
+                "contradiction", lambda: require_consistent(self._problem, self._prover)
+            )
+            solver.solve(self._memory.plans(names))
+            if len(solver.proved) < len(solver.plans):
+                self._explore()
+            else:
+                proof, objection, work, assumed = self._certified()
+                unmet = unmet and require_consistent(self._problem, self._prover, work)
+                warnings += (possibly_vacuous(None, unmet),) if unmet else ()
+                vacuous = bool(
+                    self._search_unless_failed("vacuity", lambda: lacks_initial_state(self._system))
+                )
+            if not self._violated:
+                states = states or (MAX_STATES if proof else _SEARCHED_STATES)
+                in_model = check_in_model(self._search, self._given, assumed if proof else None, states)
+        except KeyboardInterrupt:
+            proof, interrupted = None, True
+        warnings += in_model.warnings
+        warnings += tuple(contradiction(a.check) for a in in_model.violated if a.decision.contradictory)
+        self._memory.save(solver.plans, names)
+        builder = CellProofBuilder(self._problem, self._candidate, solver.plans, {}, "")
+        used = any(solver.plans[key].step.optional for key in solver.proved) or bool(solver.refuted)
+        assumptions = self._problem.assumptions(() if used else self._problem.from_model)
+        unsaid = () if proof or interrupted else likely_assumptions(self._problem)
+        return InductionTable(
+            self._question,
+            self._subject,
+            title=" /\\ ".join(name for name, _ in self._given),
+            invariants=tuple(name for name, _ in self._invariants),
+            columns=self._columns,
+            rows=tuple(self._rows(builder)),
+            assumptions=tuple((name, self._show(formula)) for name, formula in assumptions),
+            untyped=tuple(v.name for v in self._untyped),
+            types=self._flag_for_types(),
+            unsaid=tuple(map(self._show, unsaid)),
+            proof=None if in_model.violated else proof,
+            objection=objection,
+            vacuous=vacuous,
+            warnings=warnings,
+            interrupted=interrupted,
+            asked=self._asked,
+            in_model=in_model,
+            left_out=tuple(_left_out(self._question, self._subject)),
+        )
+
+    def _on_ask(self) -> None:
+        self._asked += 1
+        solver = self._solver
+        self._options.status(
+            f"cells decided: {len(solver.proved) + len(solver.refuted)} of {len(solver.plans)}"
+        )
+
+    def _missing_types(self) -> Typing | None:
+        """A type invariant for the variables to which the candidate gives no type, if one is found."""
+        with suppress(DiagnosticError, NotExplored):
+            if self._untyped:
+                found = typed(self._system, "", self._problem.additions, partial=True)
+                found = found if found.name else find_typing(self._system) or found
+                return found if any(v in found.types for v in self._untyped) else None
+        return None
+
+    def _flag_for_types(self) -> tuple[str, ...]:
+        if self._types is None:
+            return ()
+        if self._types.name:
+            return "--invariant", self._types.name
+        return "--lemma", f"Types == {self._show(self._types.only(self._untyped).formula)}"
+
+    def _conjectures(self) -> dict[Term, dict[str, Term]]:
+        """The facts about quorums that hold in small instances. They mention no variable."""
+        with suppress(NotExplored):
+            instances = (small_instances(self._system, size)[0] for size in (3, 2))
+            samples = [Sample(instance, [()], False, StateBounds((0,), 0)) for instance in instances]
+            return facts_of_operators(samples, self._problem.typing.types) | facts_of_families(samples)
+        return {}
+
+    def _search_unless_failed(self, name: str, search: Callable[[], T]) -> T | None:
+        """Run ``search``, unless the cache records that it failed for this specification and these types."""
+        system, types = self._system, self._problem.typing.formula
+        key = implication(system, builtin("/\\", system.init, system.next), types)
+        if self._memory.failure(name, key):
+            return None
+        if not (found := search()):
+            self._memory.add_failure(name, key, "nothing found")
+        return found
+
+    def _explore(self) -> None:
+        solver, premises = self._solver, dict[str, frozenset[str] | None]()
+        for conjunct in self._candidate.conjuncts:
+            keys = [CellKey(conjunct.name, column) for column in range(len(self._columns))]
+            own = frozenset(name for key in keys for name in solver.plans[key].premises)
+            premises[conjunct.name] = own if solver.proved.issuperset(keys) else None
+        doubtful = doubtful_conjuncts(premises)
+        checks = [
+            Check(CheckKind.INVARIANT, c.name, c.formula)
+            for c in self._candidate.conjuncts
+            if c.name in doubtful
+        ]
+        find_violations(
+            self._search,
+            self._system,
+            checks,
+            self._options.max_states or _SEARCHED_STATES,
+            lambda answer: self._violated.update({answer.check.name: answer}),
+        )
+
+    def _certified(self) -> tuple[str | None, str, float, tuple[Term, ...]]:
+        """The proof's text or an objection, the nominal seconds of its hardest step, and its assumptions."""
+        proof = self._checker.elaborate(self._solver.plans)
+        obligations = [o for theorem in proof.snapshot.theorems.values() for o in theorem.obligations]
+        found = dict(self._checker.results(obligations, CellEffort.FULL))
+        results = [found[number] for number in range(len(obligations))]
+        system, used = self._subject.system, self._problem.assumptions(proof.builder.plan.left_out)
+        claim = builtin("=>", system.specification, builtin("[]", self._candidate.formula))
+        assumed = tuple(formula for _, formula in used)
+        asked = Conjecture(system.module, claim, assumed)
+        objections = (
+            *(f"{UNREADABLE}: {d.message}" for d in proof.snapshot.diagnostics),
+            *(f"{r.id}: {DISAGREES}" for r in self._checker.disagreements),
+            *(f"{r.step} is not proved: {reason_of(r)}" for r in results if not r.proved),
+            certify_module(asked, proof.snapshot, results, self._prover).objection or "",
+        )
+        return (
+            None if objections[0] else proof.text,
+            objections[0],
+            max((r.work for r in results), default=0.0),
+            assumed,
+        )
+
+    def _rows(self, builder: CellProofBuilder) -> Iterator[ConjunctRow]:
+        for conjunct in self._candidate.conjuncts:
+            cells = (self._cell(CellKey(conjunct.name, i), builder) for i in range(len(self._columns)))
+            body = unfold_head(conjunct.formula, self._system.own) if conjunct.defined else conjunct.formula
+            formula = self._show(body, _FORMULA_WIDTH)
+            yield ConjunctRow(
+                conjunct.name, formula, conjunct.defined, tuple(cells), self._violated.get(conjunct.name)
+            )
+
+    def _cell(self, key: CellKey, builder: CellProofBuilder) -> Cell:
+        solver, column = self._solver, self._columns[key.column]
+        if key in solver.proved:
+            premises = solver.plans[key].premises
+            return Cell(key.conjunct, column, CellStatus.PROVED, builder.statement(key, premises), premises)
+        formula = builder.statement(key, (c.name for c in self._candidate.conjuncts))
+        cell = Cell(key.conjunct, column, CellStatus.UNKNOWN, formula)
+        if (found := solver.refuted.get(key)) is None:
+            return replace(cell, reason=solver.reasons.get(key, "interrupted"))
+        return replace(cell, status=CellStatus.COUNTEREXAMPLE, refutation=found)
+
+    def _show(self, formula: Term, width: int = ONE_LINE) -> str:
+        return show(formula, width, names=NamesAt(self._system.module.scope))

@@ -1,0 +1,87 @@
+"""Prove a property of a system with few states by proving, for each state, where its steps lead."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+from tlaverify.kernel.binders import bind, fresh
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import (
+    Binder,
+    Bound,
+    Num,
+    Str,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    disjunction,
+    is_builtin,
+    ref,
+)
+from tlaverify.models.evaluate.values import ORDER, Boolean, Function, Value
+from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.explore import State
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.search.infer.problem.problem import Problem
+
+_MAX_STATES: Final = 64
+"""The largest number of states.  Each of them takes about half a second."""
+
+
+def few_states(problem: Problem) -> dict[Term, Term]:
+    """Map the formula of each reachable state to the disjunction of its successors.
+
+    Empty if there are too many, or if they may depend on constants: an assumption has to give the value of
+    each constant that the specification uses.
+
+        {x = 1 /\\ on = TRUE: x = 2 /\\ on = TRUE  \\/  x = 1 /\\ on = FALSE, ...}
+    """
+    system = problem.system
+    used = symbols_in(builtin("/\\", system.init, system.next, problem.goal), system.definitions)
+    fixed = {s.args[0] for s in system.assumed if is_builtin(s, "=")}
+    if any(c in used and ref(c) not in fixed for c in system.constants):
+        return {}
+    try:
+        instance = small_instances(system, 2)[0]
+        reached = instance.explore(_MAX_STATES + 1)
+        if not reached.complete or reached.cut or len(reached.states) > _MAX_STATES:
+            return {}
+        formulas = {s: _formula(system.variables, s) for s in reached.states}
+        after = {s: dict.fromkeys(instance.successors(s)) for s in formulas}
+        return {formulas[s]: disjunction([formulas[t] for t in after[s]]) for s in formulas}
+    except NotExplored:
+        return {}
+
+
+def _formula(variables: Sequence[Symbol], state: State) -> Term:
+    return conjunction([builtin("=", ref(v), _term(x)) for v, x in zip(variables, state, strict=True)])
+
+
+def _term(value: Value) -> Term:
+    """Convert a value to a term. Raises NotExplored if the value depends on the instance."""
+    match value:
+        case int():
+            return Num(value) if value >= 0 else builtin("-.", Num(-value))
+        case str():
+            return Str(value)
+        case Boolean():
+            return builtin("TRUE" if value.value else "FALSE")
+        case tuple():
+            return builtin("<<>>", *map(_term, value))
+        case frozenset():
+            return builtin("{}", *map(_term, ORDER.sorted(value)))
+        case Function():
+            return _function(value)
+    raise NotExplored("a value depends on the instance", None)
+
+
+def _function(value: Function) -> Term:
+    keys = list(ORDER.sorted(frozenset(value)))
+    if all(isinstance(k, str) for k in keys):
+        return builtin("REC", *(part for k in keys for part in (Str(str(k)), _term(value[k]))))
+    argument = fresh("a")
+    tests = ((builtin("=", ref(argument), _term(k)), _term(value[k])) for k in keys)
+    bounds = (Bound(argument, builtin("{}", *map(_term, keys))),)
+    return bind(Binder.FUNCTION, bounds, builtin("CASE", *(part for case in tests for part in case)))

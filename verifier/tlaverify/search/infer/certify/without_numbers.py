@@ -1,0 +1,140 @@
+r"""Restate lemmas without the bound numbers that only stand for a term.
+
+The search says ``\A s \in Server, i \in Nat : term[s] = i => P(i)``.  Solvers have no trigger for ``i``, and
+people prefer ``\A s \in Server : P(term[s])``.  The proof is checked for the restated lemmas, so nothing here
+is trusted.
+"""
+
+from collections.abc import Callable
+
+from tlaverify.kernel.binders import forall, map_body, open_bind
+from tlaverify.kernel.rewrite import conjuncts, substitute
+from tlaverify.kernel.term import (
+    Bind,
+    Binder,
+    Bound,
+    Num,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
+from tlaverify.search.infer.clauses.statement import implication
+from tlaverify.search.infer.problem.types import INDICES
+
+_Clause = tuple[list[Term], list[Term]]
+"""Premises, and conclusions of which one follows from them."""
+
+
+def readable(formula: Term, holds: Callable[[Term], bool]) -> Term:
+    r"""Apply ``without_numbers``, and write ``\A i \in 1..Len(q)`` for an index. See there for ``holds``."""
+    formula = without_numbers(formula, holds)
+    if not isinstance(formula, Bind) or formula.binder is not Binder.FORALL:
+        return formula
+    bounds, body = open_bind(formula)
+    if not is_builtin_of(body, ("=>", "~")):
+        return formula
+    given, plain, indices = list(conjuncts(body.args[0])), list(bounds), list[Bound]()
+    for premise in list(given):
+        if is_builtin(premise, "\\in") and is_builtin(interval := premise.args[1], ".."):
+            bound = next((b for b in plain if ref(b.symbol) == premise.args[0]), None)
+            ranged = {b.symbol for b in bounds if b.domain in (builtin("Nat"), INDICES)}
+            if (
+                bound
+                and bound.symbol in ranged
+                and interval.args[0] == Num(1)
+                and ranged.isdisjoint(interval.free)
+            ):
+                given.remove(premise)
+                plain.remove(bound)
+                indices.append(Bound(bound.symbol, interval))
+    restated = implication(given, list(body.args[1:])) if given or body.args[1:] else builtin("FALSE")
+    return forall([*plain, *indices], restated) if indices else formula
+
+
+def without_numbers(formula: Term, holds: Callable[[Term], bool]) -> Term:
+    """The lemma with fewer bound numbers; a formula of another form is returned unchanged.
+
+    holds  whether a state predicate is true in all known states.  The restated lemma need not be, because
+           the term that replaces a variable may be outside the variable's domain.
+    """
+    if not isinstance(formula, Bind) or formula.binder is not Binder.FORALL:
+        return formula
+    variables, body = open_bind(formula)
+    if not is_builtin_of(body, ("=>", "~")):
+        return formula
+    given = list(conjuncts(body.args[0]))
+    shown = [d for t in body.args[1:] for d in (t.args if is_builtin(t, "\\/") else (t,))]
+    bounds = list(variables)
+    for bound in variables:
+        if not is_builtin_of(bound.domain, ("Nat", "Int")):
+            continue
+        if found := _at_bound(bound.symbol, given, shown) or _greatest(bound.symbol, given, shown):
+            given, shown = found
+            bounds.remove(bound)
+    shown = [conjunction([c for c in conjuncts(t) if c not in given]) for t in shown]
+    restated = implication(list(dict.fromkeys(given)), shown)
+    restated = forall(bounds, restated)
+    return restated if len(bounds) == len(formula.bounds) or holds(restated) else formula
+
+
+def _at_bound(number: Symbol, given: list[Term], shown: list[Term]) -> _Clause | None:
+    """``t = i => P(i)`` as ``P(t)`` (the one-point rule); also ``t <= i => P(i)`` if P is monotone.
+
+    The premises that guard ``t`` stay before it.
+    """
+    for premise in sorted(given, key=lambda t: not is_builtin(t, "=")):
+        if not is_builtin_of(premise, ("=", "<=")) or ref(number) not in premise.args:
+            continue
+        term = premise.args[premise.args[0] == ref(number)]
+        rest = sorted((t for t in given if t != premise), key=lambda t: number in t.free)
+        if number not in term.free and _slopes(number, implication(rest, shown)) <= _slopes(number, premise):
+            value = {number: term}
+            return [substitute(t, value) for t in rest], [substitute(t, value) for t in shown]
+    return None
+
+
+def _slopes(number: Symbol, formula: Term) -> set[int]:
+    """The polarities of ``number`` in the formula: 1 for increasing, -1 for decreasing."""
+    if number not in formula.free:
+        return set()
+    if isinstance(formula, Bind) and formula.binder in (Binder.FORALL, Binder.EXISTS):
+        in_domain = any(b.domain is not None and number in b.domain.free for b in formula.bounds)
+        return {1, -1} if in_domain else _slopes(number, formula.body)
+    if is_builtin_of(formula, ("/\\", "\\/", "~", "=>")):
+        first = -1 if formula.op.name in ("~", "=>") else 1
+        return {s if n else first * s for n, part in enumerate(formula.args) for s in _slopes(number, part)}
+    if is_builtin_of(formula, ("<", "<=")):
+        for side, slope in enumerate((-1, 1)):
+            if formula.args[side] == ref(number) and number not in formula.args[1 - side].free:
+                return {slope}
+    return {1, -1}
+
+
+def _greatest(number: Symbol, given: list[Term], shown: list[Term]) -> _Clause | None:
+    """``u <= i => t <= i`` as ``~(u < t)``: it is enough to take the greatest ``i`` below ``t``."""
+    about = [t for t in shown if number in t.free]
+    if len(about) != 1 or (term := _lower_bound(number, about[0])) is None:
+        return None
+
+    def strict(premise: Term) -> Term:
+        if isinstance(premise, Bind) and premise.binder in (Binder.FORALL, Binder.EXISTS):
+            return map_body(premise, strict)
+        lower = _lower_bound(number, premise)
+        return premise if lower is None else builtin("<", lower, term)
+
+    premises = [strict(t) for t in given]
+    if any(number in t.free for t in premises):
+        return None
+    return premises, [t for t in shown if t not in about]
+
+
+def _lower_bound(number: Symbol, formula: Term) -> Term | None:
+    """Return t for ``t <= number`` and ``t < number + 1``, unless t mentions ``number``."""
+    upper = builtin("+", ref(number), Num(1)) if is_builtin(formula, "<") else ref(number)
+    if is_builtin_of(formula, ("<", "<=")) and formula.args[1] == upper:
+        return None if number in formula.args[0].free else formula.args[0]
+    return None

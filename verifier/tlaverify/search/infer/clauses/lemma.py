@@ -1,0 +1,203 @@
+"""Lemmas: universally quantified clauses over atoms."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import permutations, product
+from typing import Any, Final
+
+from tlaverify.kernel.dataclass import dataclass
+from tlaverify.kernel.term import Symbol, Term, builtin, ref
+from tlaverify.search.infer.problem.atoms import Atom
+from tlaverify.search.infer.samples.sample import Sample, ones
+
+_OPEN: Final = object()
+"""Stands for the value of a variable that has none yet."""
+
+
+@dataclass(frozen=True, slots=True)
+class Literal:
+    """An atom applied to variables of the lemma, or its negation."""
+
+    atom: Atom
+    variables: tuple[int, ...]
+    positive: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Guard:
+    r"""A relation between two variables of the lemma: ``#``, ``<``, ``\in`` or ``\notin``.
+
+    The elements of a set may be numbers in one instance and model values in another; ``<`` is false of these.
+    """
+
+    relation: str
+    left: int
+    right: int
+
+    def holds(self, elements: Sequence[Any]) -> bool:
+        a, b = elements[self.left], elements[self.right]
+        match self.relation:
+            case "#":
+                return bool(a != b)
+            case "<":
+                return isinstance(a, int) and isinstance(b, int) and a < b
+            case "\\in":
+                return a in b
+        return a not in b
+
+
+class Lemma:
+    r"""``\A variables : ~(guards /\ literals)``, which holds in all samples.
+
+    sorts  the sets that the variables range over.
+    key    equal for lemmas that differ only in the order and names of their variables and literals.
+    """
+
+    def __init__(self, sorts: Sequence[Term], guards: Sequence[Guard], literals: Sequence[Literal]) -> None:
+        used = sorted(
+            {v for x in literals for v in x.variables} | {v for g in guards for v in (g.left, g.right)}
+        )
+        place = {v: i for i, v in enumerate(used)}
+        self.sorts: Final = tuple(sorts[v] for v in used)
+        self.guards: Final = tuple(Guard(g.relation, place[g.left], place[g.right]) for g in guards)
+        self.literals: Final = tuple(
+            Literal(x.atom, tuple(place[v] for v in x.variables), x.positive) for x in literals
+        )
+        self.key: Final = self._key()
+        self._hash: Final = hash(self.key)
+        self._instances: Final[dict[Sample, list[tuple[int, int]]]] = {}
+
+    def __hash__(self) -> int:
+        return self._hash
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, Lemma) and self.key == other.key
+
+    def _key(self) -> tuple[Any, ...]:
+        uses = [(v, (x.atom.index, i, x.positive)) for x in self.literals for i, v in enumerate(x.variables)]
+        # only variables that stand in the same places can be exchanged
+        names = [f"{s!r} {sorted(p for v, p in uses if v == n)}" for n, s in enumerate(self.sorts)]
+        order = sorted(range(len(names)), key=lambda i: names[i])
+        blocks: dict[str, list[int]] = {}
+        for i in order:
+            blocks.setdefault(names[i], []).append(i)
+
+        def renamed(arrangement: tuple[tuple[int, ...], ...]) -> tuple[Any, ...]:
+            to = {old: new for new, old in enumerate(v for block in arrangement for v in block)}
+            literals = ((x.atom.index, tuple(to[v] for v in x.variables), x.positive) for x in self.literals)
+            sides = ((g.relation, [to[g.left], to[g.right]]) for g in self.guards)
+            guards = ((relation, *(sorted(both) if relation == "#" else both)) for relation, both in sides)
+            return tuple(sorted(literals)), tuple(sorted(guards))
+
+        best = min(map(renamed, product(*(permutations(b) for b in blocks.values()))))
+        return (tuple(repr(self.sorts[i]) for i in order), *best)
+
+    @property
+    def weight(self) -> tuple[float, int, str]:
+        """A measure of complexity; simpler lemmas have a smaller weight."""
+        literals = 0.0
+        for literal in self.literals:
+            literals += 1.5 if literal.atom.tier > 0 else 1.0
+            literals += 0.5 if literal.atom.quantified else 0.0
+        return (literals + 0.5 * len(self.guards), len(self.sorts), repr(self.key))
+
+    def instances(self, sample: Sample) -> list[tuple[int, int]]:
+        """The ground cubes that the lemma denies, as bit vectors (true atoms, false atoms)."""
+        found = self._instances.get(sample)
+        if found is None:
+            found = self._instances[sample] = list(dict.fromkeys(self._ground(sample)))
+        return found
+
+    def _ground(self, sample: Sample) -> Iterator[tuple[int, int]]:
+        for elements in product(*(sample.elements(s) for s in self.sorts)):
+            if not all(g.holds(elements) for g in self.guards):
+                continue
+            true = false = 0
+            for x in self.literals:
+                bit = 1 << sample.index[x.atom.index, tuple(elements[v] for v in x.variables)]
+                if x.positive:
+                    true |= bit
+                else:
+                    false |= bit
+            if not true & false:
+                yield true, false
+
+    def excludes(self, sample: Sample, row: int) -> bool:
+        """Whether the lemma is false in a state. ``row`` has the bits of the state's true atoms."""
+        return any(row & true == true and not row & false for true, false in self.instances(sample))
+
+    def violation(self, sample: Sample) -> tuple[tuple[Any, ...], int] | None:
+        """Find a counterexample: (values of the variables, index of a sampled state).
+
+        Each variable must occur in a literal.
+        """
+        values: list[Any] = [_OPEN] * len(self.sorts)
+
+        def search(states: int, left: Sequence[Literal]) -> int:
+            """A bit of a state in which the literals are true, for some values of the open variables."""
+            if not left:
+                return states & -states
+            literal, rest = left[0], left[1:]
+            new = [v for v in dict.fromkeys(literal.variables) if values[v] is _OPEN]
+            for chosen in product(*(sample.elements(self.sorts[v]) for v in new)):
+                for v, value in zip(new, chosen, strict=True):
+                    values[v] = value
+                if self._guarded(values):
+                    elements = tuple([values[v] for v in literal.variables])
+                    column = sample.columns[sample.index[literal.atom.index, elements]]
+                    fewer = states & column if literal.positive else states & ~column
+                    if fewer and (found := search(fewer, rest)):
+                        return found
+            for v in new:
+                values[v] = _OPEN
+            return 0
+
+        found = search(sample.all, sorted(self.literals, key=lambda x: len(x.variables)))
+        return (tuple(values), found.bit_length() - 1) if found else None
+
+    def _guarded(self, values: Sequence[Any]) -> bool:
+        """Whether the partial assignment violates no guard."""
+        known = (g for g in self.guards if values[g.left] is not _OPEN and values[g.right] is not _OPEN)
+        return all(g.holds(values) for g in known)
+
+    def holds_in(self, sample: Sample) -> bool:
+        """Whether the lemma is true in all states of the sample."""
+        used = {v for x in self.literals for v in x.variables}
+        if len(used) == len(self.sorts) and sample not in self._instances:
+            return self.violation(sample) is None  # most candidates are false, and never need all instances
+        for true, false in self.instances(sample):
+            states = sample.all
+            for bit in ones(true):
+                states &= sample.columns[bit]
+                if not states:
+                    break
+            else:
+                for bit in ones(false):
+                    states &= ~sample.columns[bit]
+                    if not states:
+                        break
+            if states:
+                return False
+        return True
+
+
+class TypeLemma(Lemma):
+    r"""``variable \in type_`` as the target of a consecution query.
+
+    Every query assumes the types before the step, so this lemma excludes no state.
+    """
+
+    def __init__(self, variable: Symbol, type_: Term) -> None:
+        self.variable: Final = variable
+        self.formula: Final = builtin("\\in", ref(variable), type_)
+        super().__init__((), (), ())
+
+    def _key(self) -> tuple[Any, ...]:
+        return (self.variable,)
+
+    def _ground(self, sample: Sample) -> Iterator[tuple[int, int]]:
+        return iter(())
+
+    def holds_in(self, sample: Sample) -> bool:
+        return True

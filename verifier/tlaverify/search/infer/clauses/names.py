@@ -1,0 +1,96 @@
+"""Name lemmas after their content: ``DecisionHasQuorum``, ``OneOwner``, ``NoReaderWithWriter``."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Final
+
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.term import Apply, Bind, Kind, Term, is_builtin_of
+from tlaverify.search.infer.clauses.lemma import Lemma
+from tlaverify.search.infer.clauses.nouns import camel, first_words, noun
+from tlaverify.search.infer.problem.fresh_names import unused_name
+
+_MAX_NAME_LENGTH: Final = 28
+"""The largest length of a name, without its number."""
+
+
+def name_lemmas(lemmas: Sequence[Lemma], taken: Iterable[str]) -> dict[Lemma, str]:
+    """Give each lemma a unique name, and avoid the names in ``taken``."""
+    used = set(taken)
+    out = {}
+    for lemma in lemmas:
+        found = (n.replace("-", "Minus") for n in _names(lemma))  # a noun may be a negative number
+        names = list(dict.fromkeys(n for n in (*found, *_after_variables(lemma)) if n[0].isalpha()))
+        names = [n for n in names if len(n) <= _MAX_NAME_LENGTH]
+        first = names[0] if names else "Lemma"
+        name = next((n for n in names if n not in used), "") or unused_name(first, used)
+        used.add(name)
+        out[lemma] = name
+    return out
+
+
+def _after_variables(lemma: Lemma) -> Iterator[str]:
+    """Names such as ``LogHighestInv``, for a lemma that no short phrase describes."""
+    variables = [camel(v.name) for x in lemma.literals for v in variables_in(x.atom.term, {})]
+    yield from (f"{''.join(first_words(variables, most))}Inv" for most in (2, 3, 1) if variables)
+
+
+def _names(lemma: Lemma) -> Iterator[str]:
+    """Possible names, the most descriptive first."""
+    literals = sorted(lemma.literals, key=lambda x: (x.atom.index, x.variables))
+    given = [x.atom.term for x in literals if x.positive]
+    shown = [x.atom.term for x in literals if not x.positive]
+    if _unique(lemma):
+        what = noun(given[0]) or "State"
+        yield f"One{what}"
+        yield f"One{camel(_sort_name(lemma))}Of{what}"
+        return
+    if len(given) == len(shown) == 1 and given == shown:
+        yield f"{noun(given[0]) or 'State'}ForAll"
+        return
+    equal = not shown and len(given) == 2 and [g.relation for g in lemma.guards] == ["#"]
+    for most in (2, 1, len(literals)):
+        for one, two in ((False, False), (False, True), (True, False), (True, True)):
+            nouns = [noun(t, one) for t in given], [noun(t, two) for t in shown]
+            if equal:
+                yield "Equals".join(nouns[0])
+            yield from _phrases(*nouns, most, shown)
+
+
+def _phrases(given: list[str], shown: list[str], most: int, terms: Sequence[Term]) -> Iterator[str]:
+    """Yield names that read like a sentence, with at most ``most`` nouns on each side."""
+    one, two = first_words(given, most), first_words(shown, most)
+    if one and two:
+        two = [n for n in two if n not in one]
+        if two:
+            verb = "Has" if any(isinstance(t, Bind) for t in terms) else "Needs"
+            yield f"{'With'.join(one)}{verb}{'Or'.join(two)}"
+    elif one:
+        if most > 1 or len(set(given)) == 1:
+            yield f"No{'With'.join(one)}"
+    elif two:
+        if len(set(shown)) > 1:
+            if most > 1:
+                yield "Or".join(two)
+        else:
+            yield two[0] if _is_relation(terms[0]) else f"Always{two[0]}"
+
+
+def _is_relation(term: Term) -> bool:
+    """Whether the atom's name already states a relation, as in ``TicketUpToNext``."""
+    return is_builtin_of(term, ("=", "<=", "<", "\\subseteq"))
+
+
+def _unique(lemma: Lemma) -> bool:
+    """Whether the lemma says that at most one element satisfies an atom."""
+    if len(lemma.literals) != 2 or [g.relation for g in lemma.guards] not in (["#"], ["<"]):
+        return False
+    one, two = lemma.literals
+    return one.positive and two.positive and one.atom is two.atom
+
+
+def _sort_name(lemma: Lemma) -> str:
+    """The name of the sort that a uniqueness lemma quantifies over."""
+    sort = lemma.sorts[lemma.guards[0].left]
+    return sort.op.name if isinstance(sort, Apply) and sort.op.kind is not Kind.BUILTIN else ""

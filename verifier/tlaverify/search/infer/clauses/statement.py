@@ -1,0 +1,108 @@
+"""Lemmas as TLA+ formulas."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from typing import Final
+
+from tlaverify.kernel.binders import bind, fresh, fresh_like, instantiate
+from tlaverify.kernel.rewrite import conjuncts, map_children
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    disjunction,
+    is_builtin,
+    ref,
+)
+from tlaverify.language.semantics.printing import show
+from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
+
+_MADE: Final = re.compile(r"[axyz]\d+(\W\d+)?\Z")
+"""The names of variables that generated quantifiers bind."""
+
+
+def statement(lemma: Lemma, taken: Iterable[str] = ()) -> Term:
+    r"""``\A n, m \in Node : <<n, m>> \in votes => voted[n]``: the positive literals imply one of the others.
+
+    taken  names that the bound variables must not have.
+    """
+    if isinstance(lemma, TypeLemma):
+        return lemma.formula
+    used = set(taken)
+    symbols = _variables(lemma, used)
+    given: list[Term] = []
+    shown: list[Term] = []
+    for guard in lemma.guards:
+        left, right = ref(symbols[guard.left]), ref(symbols[guard.right])
+        match guard.relation:
+            case "#":
+                shown.append(builtin("=", left, right))
+            case "\\notin":
+                shown.append(builtin("\\in", left, right))
+            case relation:
+                given.append(builtin(relation, left, right))
+    for literal in lemma.literals:
+        formula = literal.atom.at(ref(symbols[v]) for v in literal.variables)
+        if literal.positive:
+            given += [part for part in conjuncts(formula) if part not in given]
+        else:
+            shown.append(formula)
+    shown = [conjunction([part for part in conjuncts(t) if part not in given]) for t in shown]
+    body = with_plain_names(implication(given, shown), used)
+    if not symbols:
+        return body
+    return bind(Binder.FORALL, tuple(Bound(s, d) for s, d in zip(symbols, lemma.sorts, strict=True)), body)
+
+
+def implication(given: list[Term], shown: list[Term]) -> Term:
+    """The formula that the premises ``given`` imply one of the formulas ``shown``."""
+    if given and shown:
+        return builtin("=>", conjunction(given), disjunction(shown))
+    return disjunction(shown) if shown else builtin("~", conjunction(given))
+
+
+def _variables(lemma: Lemma, taken: set[str]) -> tuple[Symbol, ...]:
+    """Name each variable after the first letter of its sort: ``n1``, ``n2`` for Node, ``q`` for Quorum."""
+    letters = [_letter(sort) for sort in lemma.sorts]
+    out = []
+    for i, letter in enumerate(letters):
+        alone = letters.count(letter) == 1
+        name = letter if alone else f"{letter}{letters[:i].count(letter) + 1}"
+        while name in taken:
+            name += "_"
+        taken.add(name)
+        out.append(fresh(name))
+    return tuple(out)
+
+
+def with_plain_names(term: Term, taken: set[str]) -> Term:
+    r"""Rename generated bound variables after their domains: ``\E a0 \in Quorum`` gets ``q``."""
+    if isinstance(term, Bind):
+        taken = set(taken)
+        bounds = []
+        for bound in term.bounds:
+            name = bound.symbol.name
+            if _MADE.match(name) and bound.domain is not None:
+                name = _letter(bound.domain)
+                while name in taken:
+                    name += "_"
+            bounds.append(Bound(fresh_like(bound.symbol, name), bound.domain))
+            taken.add(name)
+        body = instantiate(term, [ref(b.symbol) for b in bounds])
+        return bind(term.binder, bounds, with_plain_names(body, taken))
+    return map_children(term, lambda t: with_plain_names(t, taken))
+
+
+def _letter(sort: Term) -> str:
+    if is_builtin(sort, "SUBSET"):
+        return "s"
+    if isinstance(sort, Apply) and (is_builtin(sort, "..") or sort.op.name in ("Nat", "Int")):
+        return "i"
+    return next((c for c in show(sort) if c.isalpha()), "x").lower()

@@ -1,0 +1,418 @@
+"""Find counterexamples to induction in a small instance with a SAT solver, in milliseconds."""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Iterable, Mapping, Sequence
+from copy import copy
+from dataclasses import dataclass
+from enum import Enum, auto
+from functools import partial
+from itertools import chain
+from typing import Final
+
+from tlaverify.encodings.finite.circuit import FALSE, Lit
+from tlaverify.encodings.finite.combine import TooLarge
+from tlaverify.encodings.finite.step import StatePair
+from tlaverify.kernel.mentions import mentions_next, variables_in
+from tlaverify.kernel.term import Symbol, Term, conjunction
+from tlaverify.models.evaluate.show import explicit
+from tlaverify.models.evaluate.values import Value
+from tlaverify.models.states.explore import State
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.states.symmetry import representatives, symmetric_values
+from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
+from tlaverify.search.infer.cti.actions import ActionGrounder, GroundAction
+from tlaverify.search.infer.cti.refusal import TOO_LARGE
+from tlaverify.search.infer.cti.sat import SatSolver
+from tlaverify.search.infer.cti.steps import Unclear, Values, changes_only_others, parts_of_step
+from tlaverify.search.infer.problem.dependencies import dependencies_of
+from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.infer.samples.sample import Sample, ones
+from tlaverify.solvers.minimal import minimal
+
+_SHARES: Final = (0.1, 0.3, 0.5, 0.7, 0.9)
+"""The shares of the circuit's inputs that are true in random states."""
+_RANDOM_STATES: Final = 1_500
+"""The number of random states in which literals are compared."""
+
+
+class Consecution(Enum):
+    """The answer to the query whether all steps preserve a lemma. UNKNOWN means that the solver gave up."""
+
+    HOLDS = auto()
+    FAILS = auto()
+    UNKNOWN = auto()
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class CTI:
+    """A counterexample to induction: a step from the state ``before`` that falsifies ``target``.
+
+    target  the lemma that becomes false; None stands for the goal, here and in all queries.
+    model   the true inputs of the oracle's circuit.
+    """
+
+    oracle: CtiOracle
+    target: Lemma | None
+    before: State
+    model: frozenset[Lit]
+
+    @property
+    def row(self) -> int:
+        """The bits of the ground atoms that hold before the step."""
+        return self.oracle.sample.row(self.before)
+
+    def excluded_by(self, lemmas: Iterable[Lemma]) -> list[Lemma]:
+        """Return the lemmas that are false before the step."""
+        row = self.row
+        return [x for x in lemmas if x.excludes(self.oracle.sample, row)]
+
+
+class CtiOracle:
+    """A circuit for the steps between any two states that satisfy the type invariant.
+
+    Each lemma has two inputs: one assumes the lemma before the step, the other denies it after the step.
+
+    steps  the largest number of ground formulas. Raises one of TOO_LARGE if the circuit needs more.
+    wider  whether a step may leave the sample's bounds by one number or one element of a sequence.
+
+    While ``escaping`` is true, an assignment that escapes (``actions.py``) may assign any value of the type.
+    The unsat cores then include the lemmas that give the assigned expressions a value.
+    """
+
+    def __init__(self, problem: Problem, sample: Sample, steps: int, wider: bool = False) -> None:
+        system = sample.instance.system
+        self.sample: Final = sample
+        self._types, self._steps = problem.typing.types, steps
+        self._step: Final = StatePair(
+            sample.instance.constants,
+            self._types,
+            system.definitions,
+            integers=sample.bounds.numbers,
+            searched=sample.bounds.wider,
+            steps=steps,
+            longest=sample.longest or (sample.bounds.longest if wider else 0),
+        )
+        stated = conjunction((problem.searched, *problem.steps, *problem.related))
+        classes = symmetric_values(sample.instance, stated)
+        self._cases: Final = {a.closed: representatives(sample.instance, a, classes) for a in system.actions}
+        actions: dict[Term | None, Lit] = {a: g.possible for a, g in self._ground_actions({}).items()}
+        actions[None] = self._step.circuit.or_(actions.values())
+        true = [-self._step.formula(fact).fails for fact in problem.typing.frozen]
+        self._solver: Final = SatSolver(self._step.circuit, true)
+        self._literals: Final[dict[tuple[int, bool], Lit]] = {}
+        self._assume: Final[dict[Lemma, Lit]] = {}
+        self._false: Final[dict[Lemma, Lit]] = {}
+        self._fails: Final[dict[Lemma, Lit]] = {}
+        self._inexpressible: Final[set[Lemma]] = set()
+        self._true: Final[dict[Lit, Lit]] = {}
+        self._possible: Final = actions
+        self._actions: Final = {action: self._switch(holds) for action, holds in actions.items()}
+        self._escapes: Final[dict[Term, GroundAction]] = {}
+        self._typed: Sample | None = None
+        self.first_size: Final = self.size
+        self._aim_at(problem)
+
+    def for_goal(self, problem: Problem) -> CtiOracle:
+        """An oracle for a related goal, with the same circuit and solver. Raises one of TOO_LARGE."""
+        other = copy(self)
+        self._step.grounder.allow(self._steps)
+        other._aim_at(problem)
+        return other
+
+    def _aim_at(self, problem: Problem) -> None:
+        """Ground the goal. Without a value it may be true before a step, and it must not lose its value."""
+        goal, pair = problem.searched, self._step
+        self._stated = conjunction((goal, *problem.steps))
+        before, after = pair.formula(goal), pair.formula(goal, after=True)
+        self._goal = [self._switch(-before.fails)]
+        broken = (pair.formula(action).fails for action in problem.steps)
+        self._goal_fails = pair.circuit.or_(
+            [after.fails, pair.circuit.and_((before.holds, -after.holds)), *broken]
+        )
+        self.escaping = problem.typing.open
+        self._cores: dict[tuple[Lemma | None, Term | None], list[frozenset[Lemma]]] = {}
+        self.work = 0  # the number of gates in the circuit, added for each query
+
+    def _ground_actions(self, types: Mapping[Symbol, Term]) -> dict[Term, GroundAction]:
+        grounder = ActionGrounder(self._step, types)
+        return {a: grounder.any_of(grounder.ground(*case) for case in own) for a, own in self._cases.items()}
+
+    def _with_escapes(self) -> dict[Term, GroundAction]:
+        if not self._escapes:
+            self._step.grounder.allow(self._steps)
+            try:
+                self._escapes.update(self._ground_actions(self._types))
+            except TOO_LARGE:  # the prover decides
+                self._escapes.update({a: GroundAction(self._possible[a]) for a in self._cases})
+            self._step.grounder.allow(self._steps)
+        return self._escapes
+
+    def _escaping(self, variable: Symbol) -> dict[Term, Lit]:
+        """For each action, the literal that says that it assigns a value outside the variable's type."""
+        return {action: own.escapes.get(variable, FALSE) for action, own in self._with_escapes().items()}
+
+    def _breaking(self, target: Lemma | None, action: Term | None) -> list[Lit]:
+        """The inputs that say that a step of the action falsifies the target."""
+
+        def taken(cases: Mapping[Term, Lit]) -> Lit:
+            return self._input(cases[action] if action else self._step.circuit.or_(cases.values()))
+
+        if isinstance(target, TypeLemma):
+            return [taken(self._escaping(target.variable))]
+        fails = self._input(self._goal_fails if target is None else self._fails[target])
+        if self.escaping:
+            return [fails, taken({a: own.possible for a, own in self._with_escapes().items()})]
+        return [fails, self._actions[action]]
+
+    def implies(self, lemma: Lemma, other: Lemma) -> bool:
+        """Whether one installed lemma implies another in all states of this instance."""
+        return self._solver.satisfiable([self._assume[lemma], self._input(self._false[other])]) is False
+
+    def resolves(self, cti: CTI, lemmas: Iterable[Lemma]) -> bool:
+        """Whether the lemmas exclude all CTIs that have this CTI's target and action."""
+        action = self.escaping_action(cti) or self._action_of(cti)
+        return self.check(lemmas, cti.target, action) is Consecution.HOLDS
+
+    def _action_of(self, cti: CTI) -> Term | None:
+        cases = (
+            {a: own.possible for a, own in self._with_escapes().items()} if self.escaping else self._possible
+        )
+        return next((a for a in self._cases if self._step.holds(cases[a], cti.model)), None)
+
+    def escaping_action(self, cti: CTI) -> Term | None:
+        """The action of a CTI for a type; None for other CTIs."""
+        cases = self._escaping(cti.target.variable) if isinstance(cti.target, TypeLemma) else {}
+        return next((action for action, lit in cases.items() if self._step.holds(lit, cti.model)), None)
+
+    def check(
+        self, lemmas: Iterable[Lemma], target: Lemma | None, action: Term | None = None, goal: bool = True
+    ) -> Consecution:
+        """Ask whether ``target`` holds after every step from a state that satisfies the lemmas.
+
+        action  restricts the steps to one action of the system, with its parameters bound.
+        goal    whether the goal is assumed before the step, too.
+        """
+        lemmas = list(lemmas)
+        if goal and self._known_core(lemmas, target, action) is not None:
+            return Consecution.HOLDS
+        for lemma in (*lemmas, target):
+            if lemma is not None:
+                self._install(lemma)
+        self.work += self.size
+        switches = {self._assume[x]: x for x in lemmas}
+        denied, *step = self._breaking(target, action)
+        assumed = [denied, *switches, *step, *self._goal * goal]
+        answer = self._solver.satisfiable(assumed, sparse=True)
+        if answer is not False:
+            return Consecution.FAILS if answer else Consecution.UNKNOWN
+        if goal:
+            core = frozenset(switches[x] for x in self._solver.core() if x in switches)
+            self._cores.setdefault((target, action), []).append(core)
+        return Consecution.HOLDS
+
+    def counterexample(self, lemmas: Iterable[Lemma], target: Lemma | None) -> CTI | None:
+        """Return a CTI if ``check`` fails. None does not imply that ``target`` is inductive."""
+        if self.check(lemmas, target) is not Consecution.FAILS:
+            return None
+        model = self._solver.last_model()
+        return CTI(self, target, self._state(self._step.read(model).state), model)
+
+    def lemma_core(
+        self, lemmas: Sequence[Lemma], target: Lemma | None, action: Term | None = None
+    ) -> frozenset[Lemma] | None:
+        """Return the lemmas in the unsat core of ``check``; None unless consecution holds."""
+        self.check(lemmas, target, action)
+        return self._known_core(lemmas, target, action)
+
+    def successor(self, cti: CTI) -> State:
+        """The state after the step."""
+        return self._state(self._step.read(cti.model).next_state)
+
+    def _state(self, values: Mapping[Symbol, Value]) -> State:
+        return tuple(explicit(values[v]) for v in self.sample.instance.system.variables)
+
+    def harmless(self, cti: CTI) -> Lit | None:
+        """Return an input that says: the CTI's ground action is disabled or preserves the target.
+
+        Returns None if the disjunct of the next-state relation cannot be identified.
+        """
+        if isinstance(cti.target, TypeLemma):
+            action = self.escaping_action(cti)
+            return self._switch(-self._escaping(cti.target.variable)[action]) if action else None
+        guards: list[Lit] = []
+        changes: list[Lit] = []
+        try:
+            for term, values in self._conjuncts(cti):
+                given = {s: v for s, v in values.items() if s in term.free}
+                later = mentions_next(term, self.sample.instance.system.definitions)
+                (changes if later else guards).append(self._step.formula(term, given).holds)
+        except (Unclear, TooLarge, NotExplored):
+            return None
+        circuit = self._step.circuit
+        preserves = circuit.and_(
+            [*changes, -(self._goal_fails if cti.target is None else self._fails[cti.target])]
+        )
+        return self._switch(circuit.or_([*(-g for g in guards), preserves]))
+
+    def slice(self, cti: CTI) -> frozenset[Symbol]:
+        """The variables that decide whether the CTI's step falsifies its target (Schultz et al., 2024)."""
+        system = self.sample.instance.system
+        if isinstance(cti.target, TypeLemma) and (action := self.escaping_action(cti)):
+            dependencies = dependencies_of(system)
+            return frozenset(dependencies.sources(cti.target.variable) | dependencies.guards[action])
+        stated = [self._stated] if cti.target is None else [x.atom.term for x in cti.target.literals]
+        own = {v for term in stated for v in variables_in(term, system.definitions)}
+        try:
+            parts = [term for term, _ in self._conjuncts(cti) if not changes_only_others(term, own)]
+        except (Unclear, NotExplored):  # an expression has no value
+            if (action := self._action_of(cti)) is None:
+                return frozenset(system.variables)
+            dependencies = dependencies_of(system)
+            return frozenset(own.union(dependencies.guards[action], *map(dependencies.sources, own)))
+        return frozenset(own.union(*(variables_in(term, system.definitions) for term in parts)))
+
+    def _conjuncts(self, cti: CTI) -> list[tuple[Term, Values]]:
+        instance = self.sample.instance
+        return parts_of_step(instance, cti.before, self.successor(cti), instance.system.next)
+
+    def unsat_cores(self, harmless: Lit, row: int, usable: int, tries: int) -> list[int]:
+        """Return up to ``tries`` minimal sets of ground atoms whose values make a CTI's step harmful.
+
+        harmless  the input that ``harmless`` returned for the CTI.
+        row       the atoms that are true before the step. All sets of atoms are bit vectors.
+        usable    the atoms to choose from.
+
+        If the CTI's target is an invariant, no reachable state agrees with ``row`` on all atoms of a core.
+        """
+        bits: dict[Lit, int] = {}
+        for bit in ones(usable):
+            literal = self._literal(bit, False)
+            if abs(literal) != 1:  # 1 is TRUE
+                true = literal if row >> bit & 1 else -literal
+                bits.setdefault(self._input(true), bit)
+
+        def conflict(assumed: list[Lit]) -> list[Lit] | None:
+            self.work += self.size
+            if self._solver.satisfiable([harmless, *self._goal, *assumed]) is not False:
+                return None
+            core = self._solver.core()
+            return [x for x in assumed if x in core]
+
+        if (first := conflict(list(bits))) is None:
+            return []
+        out: dict[int, None] = {}
+        choose = random.Random(1)
+        for _ in range(tries):
+            start = list(bits)
+            choose.shuffle(start)
+            start = list(conflict(start) or first)
+            choose.shuffle(start)
+            core = minimal(start[::-1], lambda needed, untested: conflict(needed + untested[::-1]))
+            out[sum(1 << bits[x] for x in core)] = None
+        return list(out)
+
+    def _known_core(
+        self, lemmas: Sequence[Lemma], target: Lemma | None, action: Term | None
+    ) -> frozenset[Lemma] | None:
+        """Return a subset of the lemmas that was the unsat core of an earlier query, if there is one."""
+        own = frozenset(lemmas)
+        known = chain(self._cores.get((target, action), ()), self._cores.get((target, None), ()))
+        return next((core for core in known if core <= own), None)
+
+    @property
+    def size(self) -> int:
+        """The number of gates in the circuit."""
+        return len(self._step.circuit)
+
+    def can_express(self, lemma: Lemma) -> bool:
+        """Whether the circuit can express the lemma for both states."""
+        if lemma not in self._assume and lemma not in self._inexpressible:
+            try:
+                self._install(lemma)
+            except TOO_LARGE:
+                self._inexpressible.add(lemma)
+                self._step.grounder.allow(self._steps)
+        return lemma in self._assume
+
+    def misread(self, cti: CTI) -> frozenset[int]:
+        """The indices of the atoms on which the circuit and the evaluator disagree before the CTI's step.
+
+        This happens for atoms that contain CHOOSE, or that have no value in that state.
+        """
+        row = cti.row
+        return frozenset(
+            self.sample.ground[bit][0].index
+            for (bit, after), literal in self._literals.items()
+            if not after and self._step.holds(literal, cti.model) != bool(row >> bit & 1)
+        )
+
+    @property
+    def typed(self) -> Sample:
+        """Some states that satisfy the type invariant, most of them unreachable."""
+        if self._typed is None:
+            states, bounds = self.random_states(_RANDOM_STATES), self.sample.bounds
+            self._typed = Sample(self.sample.instance, states, False, bounds, self.sample.longest)
+        self._typed.extend(atom for atom, _ in self.sample.ground)
+        return self._typed
+
+    def random_states(self, count: int) -> list[State]:
+        """States that satisfy the type invariant, most of them unreachable; the same in each run."""
+        choose = random.Random(1)
+        shares = (share for share in _SHARES for _ in range(count // len(_SHARES)))
+        return [self._state(self._step.any_state(partial(_chance, choose, share))) for share in shares]
+
+    def breaking(self, cti: CTI, formula: Term) -> str:
+        """Name an action that falsifies the formula in the CTI's step; "" if none is found."""
+        instance, state = self.sample.instance, cti.before
+        if escaping := self.escaping_action(cti):
+            return next(a.name for a in instance.system.actions if a.closed == escaping)
+        try:
+            holds = instance.predicate(formula)
+            for action, after in instance.steps(state):
+                if not instance.call(holds, after):
+                    return instance.system.actions[action].name
+        except NotExplored:  # an expression has no value
+            pass
+        taken = self._action_of(cti)
+        return next((a.name for a in instance.system.actions if a.closed == taken), "")
+
+    def _install(self, lemma: Lemma) -> None:
+        if lemma in self._assume:
+            return
+        circuit = self._step.circuit
+        before: list[Lit] = []
+        after: list[Lit] = []
+        for true, false in lemma.instances(self.sample):
+            for literals, later in ((before, False), (after, True)):
+                cube = [self._literal(b, later) for b in ones(true)]
+                literals.append(circuit.and_(cube + [-self._literal(b, later) for b in ones(false)]))
+        self._false[lemma] = circuit.or_(before)
+        self._assume[lemma] = self._switch(-self._false[lemma])
+        self._fails[lemma] = circuit.or_(after)
+
+    def _literal(self, bit: int, after: bool) -> Lit:
+        """The circuit's literal for a ground atom, in the first or second state."""
+        found = self._literals.get((bit, after))
+        if found is None:
+            atom, elements = self.sample.ground[bit]
+            values = dict(zip(atom.parameters, elements, strict=True))
+            found = self._literals[bit, after] = self._step.formula(atom.term, values, after).holds
+        return found
+
+    def _input(self, literal: Lit) -> Lit:
+        """Like ``_switch``, but the same input for the same literal."""
+        if literal not in self._true:
+            self._true[literal] = self._switch(literal)
+        return self._true[literal]
+
+    def _switch(self, literal: Lit) -> Lit:
+        """A new input that implies the literal."""
+        switch = self._step.circuit.new_input()
+        self._solver.require(-switch, literal)
+        return switch
+
+
+def _chance(choose: random.Random, share: float) -> bool:
+    return choose.random() < share

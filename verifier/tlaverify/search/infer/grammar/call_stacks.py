@@ -1,0 +1,100 @@
+r"""Conjecture the shape of a call stack at each label, as for the procedures of PlusCal.
+
+    \A p \in Proc : \/ pc[p] \in {"start", "work"} /\ stack[p] = <<>>
+                    \/ pc[p] = "take" /\ Len(stack[p]) = 1 /\ stack[p][1].pc = "work"
+
+A stack is a sequence of records with a field that is named after a variable of labels. Clauses would need
+one lemma for each label, depth and field.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from itertools import product
+from typing import Final
+
+from tlaverify.kernel.binders import forall, fresh
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.rewrite import substitute, subterms
+from tlaverify.kernel.term import Bound, Num, Str, Term, builtin, conjunction, disjunction, is_builtin, ref
+from tlaverify.models.evaluate.values import FiniteFunction, Value, pairs
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.search.infer.problem.atoms import Template
+from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.infer.problem.type_structure import TypeStructure
+from tlaverify.search.infer.samples.sample import Sample
+
+_MAX_SHAPES: Final = 60
+
+Shape = tuple[tuple[tuple[str, str], ...], ...]
+"""For each frame, the fields that name its procedure and its return label, with their values."""
+
+
+def call_stacks(problem: Problem, samples: Sequence[Sample]) -> Iterator[Term]:
+    """Yield a conjecture for each stack in the state. It holds in the samples."""
+    definitions = problem.system.definitions
+    structure = TypeStructure(definitions)
+    parts = structure.state_parts(problem.typing.types)
+    for (stack, type_), (control, _) in product(parts, parts):
+        name = variables_in(control.term, definitions)[0].name
+        if (
+            is_builtin(structure.unfolded(type_), "Seq")
+            and Str(name) in subterms(type_)
+            and [b.domain for b in stack.parameters] == [b.domain for b in control.parameters]
+        ):
+            names = (fresh(unused_name("p", problem.system.module.scope.names)) for _ in stack.parameters)
+            bounds = tuple(Bound(s, b.domain) for s, b in zip(names, stack.parameters, strict=True))
+            with suppress(NotExplored):
+                yield from _conjecture(_at(control, bounds), _at(stack, bounds), name, bounds, samples)
+
+
+def _at(part: Template, bounds: Sequence[Bound]) -> Term:
+    return substitute(
+        part.term, {a.symbol: ref(b.symbol) for a, b in zip(part.parameters, bounds, strict=True)}
+    )
+
+
+def _conjecture(
+    control: Term, stack: Term, name: str, bounds: tuple[Bound, ...], samples: Sequence[Sample]
+) -> Iterator[Term]:
+    shapes: dict[str, set[Shape]] = {}
+    for sample in samples:
+        both = sample.instance.function(builtin("<<>>", control, stack), [b.symbol for b in bounds])
+        rows = list(product(*(sample.elements(b.domain) for b in bounds if b.domain is not None)))
+        for label, frames in {sample.instance.call(both, s, *row) for s in sample.states for row in rows}:
+            if not isinstance(label, str) or not isinstance(frames, tuple):
+                return
+            shapes.setdefault(label, set()).add(tuple(_fields(frame, name) for frame in frames))
+    labels: dict[tuple[Shape, ...], list[str]] = {}
+    for label, own in sorted(shapes.items()):
+        labels.setdefault(tuple(sorted(own)), []).append(label)
+    if sum(map(len, labels)) <= _MAX_SHAPES:
+        cases = (
+            builtin("/\\", _one_of(control, at), disjunction([_has_shape(stack, shape) for shape in own]))
+            for own, at in labels.items()
+        )
+        yield forall(bounds, disjunction(list(cases)))
+
+
+def _fields(frame: Value, name: str) -> tuple[tuple[str, str], ...]:
+    fields = pairs(frame) if isinstance(frame, FiniteFunction) else {}
+    return tuple((key, value) for key in ("procedure", name) if isinstance(value := fields.get(key), str))
+
+
+def _one_of(control: Term, labels: Sequence[str]) -> Term:
+    if len(labels) == 1:
+        return builtin("=", control, Str(labels[0]))
+    return builtin("\\in", control, builtin("{}", *map(Str, labels)))
+
+
+def _has_shape(stack: Term, shape: Shape) -> Term:
+    if not shape:
+        return builtin("=", stack, builtin("<<>>"))
+    fields = (
+        builtin("=", builtin("APPLY", builtin("APPLY", stack, Num(depth)), Str(key)), Str(value))
+        for depth, frame in enumerate(shape, 1)
+        for key, value in frame
+    )
+    return conjunction([builtin("=", builtin("Len", stack), Num(len(shape))), *fields])

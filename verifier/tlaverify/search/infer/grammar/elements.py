@@ -1,0 +1,68 @@
+r"""Atoms from comparisons that are nested in terms, or that mention elements of sets in the state.
+
+\E v \in msgs : known' = [known EXCEPT ![n] = [m \in Node |-> Max(@[m], v[m])]]
+gives   \E v \in msgs : known[n][m] < v[m]
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Final
+
+from tlaverify.kernel.binders import exists
+from tlaverify.kernel.mentions import mentions_next, variables_in
+from tlaverify.kernel.operators import RELATIONS
+from tlaverify.kernel.term import Apply, Bound, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.search.infer.grammar.walk import walk
+from tlaverify.search.infer.problem.atoms import Template, read_off
+from tlaverify.search.infer.problem.type_structure import TypeStructure
+
+_MAX_CHOSEN: Final = 2
+"""The largest number of existential variables in an atom."""
+
+
+def formulas_of_elements(system: TransitionSystem, texts: Sequence[Term]) -> Iterator[Template]:
+    """The comparisons in the formulas, also inside terms.
+
+    A variable that ranges over a set in the state is bound by an existential quantifier.  Others become
+    parameters.
+    """
+    definitions = system.definitions
+
+    def unfold(call: Apply) -> bool:
+        return call.op in system.own and bool(call.free or variables_in(call, definitions))
+
+    for term, sorts in walk(texts, definitions, unfold, lambda _: True, domains=True):
+        if is_builtin_of(term, RELATIONS) and not mentions_next(term, definitions):
+            used = _used(term, tuple(Bound(s, d) for s, d in sorts.items() if variables_in(d, definitions)))
+            for comparison in _both_ways(term) if len(used) <= _MAX_CHOSEN else ():
+                yield from read_off(exists(used, comparison), sorts, definitions)
+
+
+def has_sets_of_functions(structure: TypeStructure, types: Mapping[Symbol, Term]) -> bool:
+    """Whether the state has a set of functions. Its possible elements are too many for membership atoms."""
+    sets = (structure.unfolded(t) for v, own in types.items() for _, t in structure.parts(ref(v), own))
+    return any(is_builtin(s, "SUBSET") and is_builtin(structure.unfolded(s.args[0]), "[->]") for s in sets)
+
+
+def _both_ways(term: Apply) -> Iterator[Term]:
+    """The comparison and its negation; for numbers, also the other of ``<`` and ``<=``."""
+    yield term
+    yield builtin("~", term)
+    if term.op.name in ("<", "<="):
+        left, right = term.args
+        other = builtin("<=" if term.op.name == "<" else "<", left, right)
+        yield other
+        yield builtin("~", other)
+
+
+def _used(term: Term, chosen: tuple[Bound, ...]) -> tuple[Bound, ...]:
+    """The bounds on which the term depends, directly or through another bound's domain."""
+    out: list[Bound] = []
+    free = set(term.free)
+    for bound in reversed(chosen):
+        if bound.symbol in free and bound.domain is not None:
+            out.insert(0, bound)
+            free |= bound.domain.free
+    return tuple(out)

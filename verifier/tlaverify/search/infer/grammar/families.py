@@ -1,0 +1,154 @@
+r"""Formulas about the members of a family of sets: ``\A s \in Q : term[s] < t`` for a quorum Q.
+
+The families are those that quantifiers of the specification range over, such as ``Quorums(Server)``.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from itertools import islice
+
+from tlaverify.kernel.binders import bind, fresh
+from tlaverify.kernel.mentions import reached, symbols_in, variables_in
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import Apply, Bind, Binder, Bound, Kind, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.search.infer.clauses.nouns import noun
+from tlaverify.search.infer.problem.atoms import Template
+from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.infer.samples.sample import Sample
+
+_MEMBER_SET = fresh("Q")
+_ANY_SET = fresh("S")
+
+
+def families_in(instance: Instance, terms: Iterable[Term] | None = None) -> dict[Term, frozenset[object]]:
+    """Map each term whose value is a family of nonempty sets, such as Quorum, to the union of its sets.
+
+    terms  constant terms; by default the domains of the quantifiers in the next-state relation.
+    """
+    system = instance.system
+    if terms is None:
+        used = [s for s in symbols_in(system.next, system.definitions) if s in system.definitions]
+        texts = (system.next, *(system.definitions[s].body for s in used))
+        domains = (
+            b.domain for text in texts for t in subterms(text) if isinstance(t, Bind) for b in t.bounds
+        )
+        terms = (
+            d for d in domains if d is not None and not d.free and not variables_in(d, system.definitions)
+        )
+    out: dict[Term, frozenset[object]] = {}
+    for term in dict.fromkeys(terms):
+        with suppress(NotExplored):
+            value = instance.value(term)
+            if isinstance(value, frozenset) and value and all(isinstance(e, frozenset) and e for e in value):
+                out[term] = frozenset[object]().union(*value)  # type: ignore[arg-type]
+    return out
+
+
+def declared_families(instance: Instance) -> dict[Term, Term]:
+    """Map each declared set to the declared family that covers it: Node to Quorum."""
+    constants = [ref(c) for c in instance.system.constants if not c.arity]
+    families = families_in(instance, constants)
+    return {
+        s: family
+        for family, union in families.items()
+        for s in constants
+        if _evaluates_to(instance, s, union)
+    }
+
+
+def pairwise_intersection(system: TransitionSystem, family: Term) -> Term:
+    r"""``\A Q, R \in Quorum : Q \cap R # {}``."""
+    one, two = (fresh(unused_name(n, system.module.scope.names)) for n in ("Q", "R"))
+    common = builtin("~", builtin("=", builtin("\\cap", ref(one), ref(two)), builtin("{}")))
+    return bind(Binder.FORALL, (Bound(one, family), Bound(two, family)), common)
+
+
+def formulas_of_families(
+    formulas: Iterable[Template], families: Mapping[Term, frozenset[object]], instance: Instance
+) -> Iterator[Template]:
+    """Quantify a parameter of each formula, and of its negation, over the members of a quorum."""
+    for formula in formulas:
+        for bound in formula.parameters:
+            rest = tuple(b for b in formula.parameters if b is not bound)
+            if bound.domain is None or any(b.domain == bound.domain for b in rest):
+                continue
+            for family, members in families.items():
+                if _evaluates_to(instance, bound.domain, members):
+                    for body in (formula.term, builtin("~", formula.term)):
+                        inside = bind(Binder.FORALL, (Bound(bound.symbol, ref(_MEMBER_SET)),), body)
+                        yield Template(inside, (*rest, Bound(_MEMBER_SET, family)))
+
+
+def _evaluates_to(instance: Instance, domain: Term, members: frozenset[object]) -> bool:
+    try:
+        return instance.value(domain) == members
+    except NotExplored:
+        return False
+
+
+def facts_of_families(samples: Sequence[Sample]) -> dict[Term, dict[str, Term]]:
+    r"""Conjecture theorems about each defined family of sets. Keep those that hold in all samples.
+
+    Each fact has a name, such as ``QuorumsOverlap``.
+
+        \\A Q, R \\in Quorums(Server) : Q \\cap R # {}
+        \\A Q \\in Quorums(Server) : Q \\subseteq Server
+    """
+    instance = samples[0].instance
+    sets = [ref(c) for c in instance.system.constants if not c.arity]
+    out = {}
+    for family, members in families_in(instance).items():
+        if isinstance(family, Apply) and family.op.kind is Kind.CONSTANT:
+            continue  # the module's assumptions say what is known of it
+        one, name = Bound(_MEMBER_SET, family), noun(family) or "Family"
+        facts = {f"{name}Overlap": pairwise_intersection(instance.system, family)}
+        for whole in sets:
+            if _evaluates_to(instance, whole, members):
+                within = builtin("\\subseteq", ref(one.symbol), whole)
+                facts[f"{name}Within{noun(whole)}"] = bind(Binder.FORALL, (one,), within)
+                member, largest = Bound(fresh("s"), whole), builtin("\\in", whole, family)
+                facts[f"{noun(whole)}In{name}"] = bind(Binder.FORALL, (member,), largest)
+        out[family] = {n: f for n, f in facts.items() if all(s.always(f) for s in samples)}
+    return out
+
+
+def facts_of_operators(
+    samples: Sequence[Sample], types: Mapping[Symbol, Term]
+) -> dict[Term, dict[str, Term]]:
+    r"""Like ``facts_of_families``, for operators such as ``Quorums(S)`` with a variable argument.
+
+    \A S \in SUBSET Server : \A Q, R \in Quorums(S) : Q \cap R # {}
+    \A S \in SUBSET Server : \A Q \in Quorums(S) : Q \subseteq S
+    """
+    system = samples[0].instance.system
+    sorts = dict.fromkeys(t for type_ in types.values() for t in subterms(type_) if is_builtin(t, "SUBSET"))
+    out: dict[Term, dict[str, Term]] = {}
+    for operator in _operators_on_state(system):
+        family = Apply(operator, (ref(_ANY_SET),))
+        name, one = noun(family) or "Family", Bound(_MEMBER_SET, family)
+        within = bind(Binder.FORALL, (one,), builtin("\\subseteq", ref(_MEMBER_SET), ref(_ANY_SET)))
+        for sort in islice(sorts, 1):
+            facts = {f"{name}Overlap": pairwise_intersection(system, family), f"{name}Within": within}
+            every: dict[str, Term] = {
+                n: bind(Binder.FORALL, (Bound(_ANY_SET, sort),), f) for n, f in facts.items()
+            }
+            if all(s.always(f) for f in every.values() for s in samples):
+                out[family] = every
+    return out
+
+
+def _operators_on_state(system: TransitionSystem) -> Iterator[Symbol]:
+    r"""Operators like ``Quorums(S) == {Q \in SUBSET S : ...}`` that Next calls with a state-dependent S."""
+    terms = (t for whole in reached([system.next], system.definitions) for t in subterms(whole))
+    calls = (t for t in terms if isinstance(t, Apply) and len(t.args) == 1 and t.op in system.definitions)
+    for operator in dict.fromkeys(t.op for t in calls if variables_in(t.args[0], system.definitions)):
+        known = system.definitions[operator]
+        body, subsets = known.body, builtin("SUBSET", ref(known.params[0]))
+        selects = isinstance(body, Bind) and body.binder is Binder.FILTER and body.bounds[0].domain == subsets
+        if selects and not variables_in(body, system.definitions):
+            yield operator

@@ -1,0 +1,78 @@
+r"""Generalise formulas about messages and other elements: replace each field by a parameter.
+
+\A n \in sent : n.acc = a => m.bal > n.bal
+gives   \A n \in sent : n.acc = a => b > n.bal     for b \in Nat
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.rewrite import replace_terms, subterms
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Num, Str, Symbol, Term, is_builtin
+from tlaverify.search.infer.problem.atoms import Template, read_off
+from tlaverify.search.infer.problem.type_structure import TypeStructure
+
+
+class Members:
+    """Finds the types of the elements of sets in the state.
+
+    types  the type of each variable.
+    """
+
+    def __init__(self, structure: TypeStructure, types: Mapping[Symbol, Term]) -> None:
+        self._structure, self._types = structure, types
+
+    def free_of(self, term: Term, sorts: Mapping[Symbol, Term]) -> Iterator[Template]:
+        """Replace each field of a bound element, such as ``m.bal``, by a new parameter.
+
+        sorts  the domains of the variables bound around the formula.
+
+        Yields nothing if there is no such element, or if the formula mentions an element as a whole.
+        """
+        definitions = self._structure.definitions
+        kinds = {s: self._kind(sorts[s], sorts) for s in term.free if s in sorts}
+        members = {s: t for s, t in kinds.items() if t is not None and variables_in(sorts[s], definitions)}
+        if not members:
+            return
+        fields: dict[Term, Term] = {}
+        bounds = {s: t for s, t in sorts.items() if s not in members}
+        for part in dict.fromkeys(subterms(term)):
+            if is_builtin(part, "APPLY") and isinstance(part.args[0], Apply):
+                whole = members.get(part.args[0].op)
+                type_ = None if whole is None else self._field(whole, part.args[1])
+                if type_ is not None:
+                    fields[part], own = self._structure.variable(type_)
+                    bounds.update((b.symbol, type_) for b in own)
+        yield from read_off(replace_terms(term, fields), bounds, definitions)
+
+    def _kind(self, domain: Term, sorts: Mapping[Symbol, Term]) -> Term | None:
+        """The constant set that contains the elements of a set, if the types determine it."""
+        if isinstance(domain, Bind):
+            inner = domain.bounds[0].domain
+            return self._kind(inner, sorts) if domain.binder is Binder.FILTER and inner is not None else None
+        if not isinstance(domain, Apply) or domain.args:
+            return None
+        if domain.op.kind is Kind.BOUND:
+            around = sorts.get(domain.op)
+            if is_builtin(around, "SUBSET"):
+                return self._kind(around.args[0], sorts)
+            return None
+        whole = self._types.get(domain.op)
+        found = None if whole is None else self._structure.unfolded(whole)
+        return found.args[0] if is_builtin(found, "SUBSET") else None
+
+    def _field(self, type_: Term, key: Term) -> Term | None:
+        """The type of a field, if all records with this field agree on it."""
+        found = self._structure.unfolded(type_)
+        if not isinstance(found, Apply):
+            return None
+        if is_builtin(found, "\\cup"):
+            kinds = {t for a in found.args if (t := self._field(a, key)) is not None}
+            return kinds.pop() if len(kinds) == 1 else None
+        if is_builtin(found, "RECSET") and isinstance(key, Str):
+            return dict(zip(found.args[::2], found.args[1::2], strict=True)).get(key)
+        if is_builtin(found, "\\X") and isinstance(key, Num) and 0 < key.value <= len(found.args):
+            return found.args[key.value - 1]
+        return None

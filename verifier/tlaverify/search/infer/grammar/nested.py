@@ -1,0 +1,90 @@
+r"""Atoms that relate parts of the state to each other, and the conditions under which terms have values.
+
+watch[p] = myreq[q]                 two parts with values from one set
+requests[watch[p]] = "granted"      a nested term of the specification
+mark \in DOMAIN row                 the condition of row[mark]
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import combinations_with_replacement
+
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.term import Apply, Kind, Str, Symbol, Term, builtin, is_builtin, is_builtin_of, ref
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.search.infer.grammar.from_types import formulas_about
+from tlaverify.search.infer.grammar.variants import type_of
+from tlaverify.search.infer.grammar.walk import Domains, walk
+from tlaverify.search.infer.problem.atoms import Template, read_off
+from tlaverify.search.infer.problem.definedness import ALWAYS, own_condition
+from tlaverify.search.infer.problem.type_structure import TypeStructure
+
+
+def formulas_of_definedness(system: TransitionSystem, texts: Sequence[Term]) -> Iterator[Template]:
+    """The conditions of the partial operators in the texts, as far as they depend on the state."""
+    for term, sorts in _terms(system, texts):
+        field = is_builtin(term, "APPLY") and isinstance(term.args[1], Str)
+        if not field and (condition := own_condition(term)) != ALWAYS and variables_in(condition, system.own):
+            yield from read_off(condition, sorts, system.definitions)
+
+
+def formulas_of_nested_terms(
+    system: TransitionSystem, texts: Sequence[Term], types: Mapping[Symbol, Term]
+) -> Iterator[Template]:
+    """The atoms of the types for each part of the state that the texts index by another part.
+
+    A variable that is indexed by one part is also indexed by all other parts with values in its domain.
+    """
+    structure, seen = TypeStructure(system.definitions), set[Term]()
+    indexed: dict[Symbol, None] = {}
+    for term, sorts in _terms(system, texts):
+        nested = is_builtin(term, "APPLY") and variables_in(term.args[1], system.own)
+        if nested and isinstance(term, Apply) and (type_ := type_of(term, structure, types)) is not None:
+            for value in (v for v in read_off(term, sorts, system.definitions) if v.term not in seen):
+                seen.add(value.term)
+                for part, own in structure.parts(value.term, type_, value.parameters):
+                    yield from formulas_about(structure, part, own)
+            if isinstance(function := term.args[0], Apply) and function.op in types:
+                indexed[function.op] = None
+    for variable in indexed:
+        if not is_builtin(type_ := structure.unfolded(types[variable]), "[->]"):
+            continue
+        domain = {*structure.alternatives(type_.args[0])}
+        for index, values in structure.state_parts(types):
+            if len(index.parameters) < 2 and domain <= {*structure.alternatives(values)}:
+                target = builtin("APPLY", ref(variable), index.term)
+                for part, own in structure.parts(target, type_.args[1], index.parameters):
+                    yield from formulas_about(structure, part, own)
+
+
+def formulas_of_equal_parts(structure: TypeStructure, types: Mapping[Symbol, Term]) -> Iterator[Template]:
+    """Equations between parts of the state that hold identifiers from one set, or sequences of one type."""
+    parts = [
+        (
+            part,
+            {
+                a
+                for a in structure.alternatives(type_)
+                if not is_builtin_of(structure.unfolded(a), ("{}", "SUBSET"))
+            },
+        )
+        for part, type_ in structure.state_parts(types)
+        if not structure.is_plain_number(type_)
+    ]
+    for (one, own), (two, other) in combinations_with_replacement(parts, 2):
+        if own & other and (one is not two or one.parameters):
+            term, bounds = structure.apart(two.term, two.parameters)
+            yield Template(builtin("=", one.term, term), (*one.parameters, *bounds))
+
+
+def _terms(system: TransitionSystem, texts: Sequence[Term]) -> Iterator[tuple[Term, Domains]]:
+    own = system.own
+
+    def unfold(call: Apply) -> bool:
+        return call.op in own and bool(variables_in(call, own))
+
+    def enter(term: Term) -> bool:
+        return not isinstance(term, Apply) or term.op.kind is not Kind.DEFINED or term.op not in own
+
+    return walk(texts, own, unfold, enter, domains=True)

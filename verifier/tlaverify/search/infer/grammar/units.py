@@ -1,0 +1,99 @@
+"""Units of numbers: an index of a log is not a term, although both are in Nat.
+
+Two numbers have the same unit if the specification compares them, adds them, or stores them in one place.
+Source: P. Guo, J. Perkins, S. McCamant and M. Ernst, "Dynamic inference of abstract types", ISSTA 2006.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from typing import Final
+
+from tlaverify.kernel.rewrite import substitute
+from tlaverify.kernel.term import Apply, Bound, Num, Symbol, builtin, is_builtin, ref
+from tlaverify.models.evaluate.sorts import Env, Sort, Sorts
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.search.infer.problem.atoms import Template
+from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.infer.problem.types import INDICES
+
+
+class _Unifier(Sorts):
+    """Sorts in which each unit is a sort of its own; ``index`` is the unit of indices and lengths."""
+
+    def __init__(self, problem: Problem) -> None:
+        super().__init__(problem.system.definitions)
+        self.index = Sort("integer")
+
+    def _builtin(self, term: Apply, env: Env) -> Sort:
+        name = term.op.name
+        if name in ("<", "<=", "+", "-", ".."):
+            unit = Sort("integer")
+            for argument in term.args:
+                unit = unit.unify(self._sort(argument, env))
+            if name == "..":
+                return Sort("set", unit)
+            return unit if name in ("+", "-") else Sort("Boolean")
+        found = super()._builtin(term, env)
+        if name == "Seq":
+            self.index.unify(found.parts[0].parts[0])
+        return self.index if name == "Len" else found
+
+    def parameters(self, formula: Template) -> dict[Symbol, Sort]:
+        """Infer sorts from the formula, and return those of its parameters."""
+        sorts = {b.symbol: Sort() for b in formula.parameters}
+        self._sort(formula.term, sorts)
+        return sorts
+
+
+class AbstractTypes:
+    """The units of the numbers in the states of a problem."""
+
+    def __init__(self, problem: Problem) -> None:
+        self._problem: Final = problem
+        self._known: Final = _Unifier(problem)
+        self._known.analyse(builtin("\\in", ref(v), t) for v, t in problem.typing.types.items())
+        self._known.analyse((problem.system.next, problem.searched))
+
+    def agree(self, formula: Template) -> bool:
+        """Whether the formula relates only numbers of the same unit."""
+        unifier, units = self._copy()
+        unifier.parameters(formula)
+        return len({unit.representative for unit in units}) == len(units)
+
+    def with_indices(self, formulas: Iterable[Template]) -> Iterator[Template]:
+        """Give index parameters the domain INDICES. Also yield each formula with the index 0.
+
+        One variable of a lemma can then be an index in several atoms, and is never a term in another one.
+        """
+        definitions = self._problem.system.definitions
+        for formula in formulas:
+            unifier, _ = self._copy()
+            sorts = unifier.parameters(formula)
+            indices = [
+                b.symbol
+                for b in formula.parameters
+                if b.domain is not None
+                and is_builtin(unfold_head(b.domain, definitions), "Nat")
+                and sorts[b.symbol].representative is unifier.index.representative
+            ]
+            bounds = tuple(Bound(b.symbol, INDICES) if b.symbol in indices else b for b in formula.parameters)
+            yield Template(formula.term, bounds)
+            yield from (Template(substitute(formula.term, {i: Num(0)}), bounds) for i in indices)
+
+    def _copy(self) -> tuple[_Unifier, list[Sort]]:
+        """Return a private copy of the unifier, and the numeric sorts in it."""
+        copies: dict[Sort, Sort] = {}
+
+        def copied(sort: Sort) -> Sort:
+            if sort.representative not in copies:
+                new = copies[sort.representative] = Sort(sort.representative.shape)
+                new.parts = tuple(map(copied, sort.representative.parts))
+                new.fields = {name: copied(field) for name, field in sort.representative.fields.items()}
+            return copies[sort.representative]
+
+        unifier = _Unifier(self._problem)
+        unifier.index = copied(self._known.index)
+        for variable in self._problem.system.variables:
+            unifier.of(variable).unify(copied(self._known.of(variable)))
+        return unifier, [s for s in copies.values() if s.shape == "integer"]

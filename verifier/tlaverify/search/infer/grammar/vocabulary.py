@@ -1,0 +1,159 @@
+"""Admit formulas as atoms if they differ from all earlier atoms and have few ground instances."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from typing import Any, Final
+
+from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.term import Term, builtin, conjunction
+from tlaverify.models.states.explore import State
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.search.infer.problem.atoms import Atom, Template, normal
+from tlaverify.search.infer.problem.definedness import Definedness
+from tlaverify.search.infer.samples.columns import UNDEFINED, Columns
+from tlaverify.search.infer.samples.sample import Sample
+
+_ALONE: Final = 99
+"""The tier of atoms that clauses do not combine with others."""
+_MAX_CONDITIONS: Final = 2
+_MAX_GROUND: Final = (15, 15, 22.5, 22.5)
+"""The limit on the ground instances of all atoms up to each tier, in multiples of the limit for one atom."""
+
+
+class AtomTable:
+    """The atoms, which are the same for all samples.
+
+    max_instances  the largest number of ground instances of an atom.
+    trials  states for each sample, most of them unreachable.  Formulas with the same value in all of them
+            count as equivalent.
+    """
+
+    def __init__(
+        self, samples: Sequence[Sample], trials: Sequence[Sequence[State]], max_instances: int
+    ) -> None:
+        self._max_instances: Final = max_instances
+        self.atoms: Final[list[Atom]] = []
+        self._samples: Final = list(samples)
+        self._trials: Final = [_columns(s, t) for s, t in zip(samples, trials, strict=True)]
+        self._ground = [0] * len(samples)
+        system = samples[0].instance.system
+        numbers = builtin("Int" if system.module.scope.lookup("Int") else "Nat")
+        self._definedness: Final = Definedness(system.definitions, numbers)
+        self._seen: Final[set[Any]] = set()
+        self._by_formula: Final[dict[tuple[Term, tuple[Term, ...]], Atom]] = {}
+
+    def add(self, formulas: Iterable[Template], tier: int) -> list[Atom]:
+        """Admit the formulas that are not redundant, and return the new atoms."""
+        new: list[Atom] = []
+        for formula in formulas:
+            formula = normal(formula)
+            key = (formula.term, tuple(b.domain for b in formula.parameters))
+            if key in self._seen:
+                continue
+            self._seen.add(key)
+            sorts = tuple(b.domain for b in formula.parameters if b.domain is not None)
+            atom = Atom(
+                len(self.atoms), formula.term, tuple(b.symbol for b in formula.parameters), sorts, tier
+            )
+            if self._fits(atom) and (admitted := self._admitted(atom)) is not None:
+                atom = admitted
+                self._ground = [n + s.count(sorts) for n, s in zip(self._ground, self._samples, strict=True)]
+                self.atoms.append(atom)
+                self._by_formula[atom.term, sorts] = atom
+                new.append(atom)
+        for sample in self._samples:
+            sample.extend(new)
+        return new
+
+    def state_predicate(self, term: Term) -> Atom:
+        """An atom for a predicate that is a lemma by itself and is not combined with others."""
+        return self.adopt(Atom(-1, term, (), (), _ALONE))
+
+    def adopt(self, foreign: Atom) -> Atom:
+        """This table's atom for a formula. If it is new, the learners do not combine it with others."""
+        key = foreign.term, foreign.sorts
+        if key not in self._by_formula:
+            atom = self._by_formula[key] = replace(foreign, index=len(self.atoms), tier=_ALONE)
+            self.atoms.append(atom)
+            for sample in self._samples:
+                sample.extend([atom])
+        return self._by_formula[key]
+
+    def has(self, predicate: Term) -> bool:
+        """Whether the state predicate is an atom."""
+        return (predicate, ()) in self._by_formula
+
+    def relate(self, formulas: Iterable[Template]) -> None:
+        """Admit relations between constants. ``generalise`` uses them as side conditions."""
+        for formula in dict.fromkeys(map(normal, formulas)):
+            sorts = tuple(b.domain for b in formula.parameters if b.domain is not None)
+            names = tuple(b.symbol for b in formula.parameters)
+            atom = Atom(len(self.atoms), formula.term, names, sorts, _ALONE)
+            if self._fits(atom):
+                self.atoms.append(atom)
+                self._by_formula[atom.term, sorts] = atom
+                for sample in self._samples:
+                    sample.extend([atom])
+
+    def varying(self) -> list[Atom]:
+        """The atoms that are true in some reachable states and false in others.
+
+        A single lemma states the value of any other atom.
+        """
+        return [a for a in self.atoms if a.tier < _ALONE and any(s.varies(a) for s in self._samples)]
+
+    @property
+    def samples(self) -> Sequence[Sample]:
+        return self._samples
+
+    def join(self, sample: Sample, trials: Sequence[State]) -> None:
+        """Add a sample, and evaluate all atoms in it."""
+        sample.extend(self.atoms)
+        self._samples.append(sample)
+        self._ground.append(len(sample.ground))
+        self._trials.append(_columns(sample, trials))
+
+    def _fits(self, atom: Atom) -> bool:
+        """Whether the atom has few enough ground instances."""
+        try:
+            counts = [s.count(atom.sorts) for s in self._samples]
+        except NotExplored:  # a parameter ranges over an infinite set, such as SUBSET Nat
+            return False
+        most = _MAX_GROUND[min(atom.tier, len(_MAX_GROUND) - 1)] * self._max_instances
+        return all(
+            n <= self._max_instances and n + old <= most for n, old in zip(counts, self._ground, strict=True)
+        )
+
+    def _admitted(self, atom: Atom) -> Atom | None:
+        """The atom if it is new. If it lacks a value in some state, it gets the conditions for having one."""
+        with suppress(*UNDEFINED):
+            return atom if self._is_new(atom) else None
+        with suppress(*UNDEFINED):
+            needed: list[Term] = []
+            values = [[t.all] * s.count(atom.sorts) for t, s in zip(self._trials, self._samples, strict=True)]
+            for condition in conjuncts(self._definedness.condition(atom.term)):
+                partial = replace(atom, term=conjunction([*needed, condition]))
+                if (fewer := [t.of(partial) for t in self._trials]) != values:
+                    needed, values = [*needed, condition], fewer
+            atom = replace(atom, term=conjunction([*needed, atom.term]), tier=max(atom.tier, 1))
+            return atom if 0 < len(needed) <= _MAX_CONDITIONS and self._is_new(atom) else None
+        return None
+
+    def _is_new(self, atom: Atom) -> bool:
+        """Raises one of UNDEFINED."""
+        values = [(t.of(atom), t.all) for t in self._trials]
+        if all(v in (0, full) for found, full in values for v in found):
+            return False
+        same = tuple(frozenset(found) for found, _ in values)
+        opposite = tuple(frozenset(full ^ v for v in found) for found, full in values)
+        if same in self._seen or opposite in self._seen:
+            return False
+        self._seen.add(same)
+        return True
+
+
+def _columns(sample: Sample, states: Sequence[State]) -> Columns:
+    return Columns(sample.instance, states, sample.elements)

@@ -1,0 +1,106 @@
+"""Find small sets of literals that hold together in one state, but in no reachable state.
+
+In each reachable state, one of the literals must be false.  This is a set cover problem: a literal covers the
+reachable states in which it is false.
+
+The search branches on an uncovered state that differs from the given state in few atoms, because this leaves
+few literals to choose from.
+"""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Callable
+from typing import Final, TypeAlias
+
+from tlaverify.search.infer.samples.sample import Sample, ones
+
+Refute: TypeAlias = Callable[[tuple[int, ...]], int | None]
+"""Looks for an uncovered state outside the sample.  Returns the atoms in which it agrees with the given
+state; None if there is no such state."""
+
+_LOOKED_AT: Final = 10
+"""The number of uncovered states that are compared to find a close one."""
+_MAX_NODES: Final = 40_000
+"""The largest number of nodes in one search tree."""
+
+
+def covers(
+    sample: Sample,
+    row: int,
+    allowed: int,
+    most: int,
+    elements: int,
+    limit: int = 300,
+    refute: Refute = lambda _: None,
+) -> list[tuple[int, ...]]:
+    """Sets of atoms whose values in ``row`` do not occur together in any state of the sample.
+
+    row       the atoms that are true in the state to exclude.
+    allowed   the atoms to choose from.
+    most      the largest number of atoms in a set.
+    elements  the largest number of different elements that the atoms of a set may mention.
+    limit     the largest number of sets.
+    refute    finds more states that must be covered.
+    """
+    search = _SetCover(sample, row, elements, limit, refute)
+    search.cover(sample.all, (), frozenset(), allowed, most)
+    return list(search.found)
+
+
+class _SetCover:
+    def __init__(self, sample: Sample, row: int, elements: int, limit: int, refute: Refute) -> None:
+        self.found: Final[dict[tuple[int, ...], None]] = {}
+        self._rows, self._columns, self._named = sample.rows, sample.columns, sample.named
+        self._row, self._elements, self._limit, self._refute = row, elements, limit, refute
+        self._steps = _MAX_NODES
+        self._random = random.Random(1)
+
+    def cover(
+        self, left: int, chosen: tuple[int, ...], named: frozenset[object], allowed: int, size: int
+    ) -> None:
+        """Cover the states ``left`` with at most ``size`` more atoms."""
+        alike = 0 if left else self._refute(chosen)
+        if alike is None:
+            self.found[tuple(sorted(chosen))] = None
+            return
+        if not size or len(self.found) >= self._limit or self._steps <= 0:
+            return
+        self._steps -= 1
+        if not left:
+            choices = allowed & ~alike
+        else:
+            choices = self._closest(left, allowed) if size > 1 else self._common(left, allowed)
+        for bit in ones(choices):
+            more = named | self._named[bit]
+            if len(more) <= self._elements:
+                self.cover(self._uncovered(left, bit), (*chosen, bit), more, allowed, size - 1)
+            allowed &= ~(1 << bit)
+
+    def _uncovered(self, left: int, bit: int) -> int:
+        return left & (self._columns[bit] if self._row >> bit & 1 else ~self._columns[bit])
+
+    def _closest(self, left: int, allowed: int) -> int:
+        """The atoms in which an uncovered state differs from the given state.  A state with few of them is
+        preferred."""
+        best, fewest = 0, -1
+        rest = left
+        for _ in range(_LOOKED_AT):
+            differs = (self._rows[(rest & -rest).bit_length() - 1] ^ self._row) & allowed
+            count = differs.bit_count()
+            if fewest < 0 or count < fewest:
+                best, fewest = differs, count
+            if count <= 1:
+                break
+            shift = self._random.randrange(len(self._rows))
+            rest = left >> shift << shift or left
+        return best
+
+    def _common(self, left: int, allowed: int) -> int:
+        """The candidates for the last atom: those in which several uncovered states differ from the state."""
+        rest = left
+        for _ in range(_LOOKED_AT):
+            allowed &= self._rows[rest.bit_length() - 1] ^ self._row
+            if not allowed or not (rest := self._uncovered(left, allowed.bit_length() - 1)):
+                break
+        return allowed

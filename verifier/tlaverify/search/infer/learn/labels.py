@@ -1,0 +1,54 @@
+r"""Widen a lemma about one label to all labels at which it holds.
+
+    pc[p] = "write" => lock = p   becomes   pc[p] \in {"read", "write", "release"} => lock = p
+
+Without this step, mutual exclusion of n labels needs a lemma for each of their pairs.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+
+from tlaverify.kernel.term import Apply, Kind, Str, Term, builtin, is_builtin
+from tlaverify.search.infer.clauses.lemma import Lemma, Literal
+from tlaverify.search.infer.grammar.vocabulary import AtomTable
+from tlaverify.search.infer.problem.atoms import Atom
+
+
+def widen_labels(lemma: Lemma, table: AtomTable, holds: Callable[[Lemma], bool]) -> Lemma:
+    """Widen each premise that compares a part of the state with a label. ``holds`` tests a lemma."""
+
+    def occurs(atom: Atom) -> bool:
+        return not holds(Lemma(atom.sorts, (), [Literal(atom, tuple(range(len(atom.sorts))), True)]))
+
+    alone = len(lemma.literals) == 1
+    for n, literal in enumerate(lemma.literals):
+        if not literal.positive or (compared := _comparison(literal.atom)) is None:
+            continue
+        labels = [
+            other[1]
+            for atom in table.atoms
+            if atom.sorts == literal.atom.sorts
+            and (other := _comparison(atom))
+            and other[0] == compared[0]
+            and (atom is literal.atom or (holds(_with_atom(lemma, n, atom)) and (alone or occurs(atom))))
+        ]
+        if len(labels) > 1:
+            term = builtin("\\in", compared[0], builtin("{}", *labels))
+            lemma = _with_atom(lemma, n, table.adopt(replace(literal.atom, term=term)))
+    return lemma
+
+
+def _with_atom(lemma: Lemma, n: int, atom: Atom) -> Lemma:
+    literals = [replace(x, atom=atom) if i == n else x for i, x in enumerate(lemma.literals)]
+    return Lemma(lemma.sorts, lemma.guards, literals)
+
+
+def _comparison(atom: Atom) -> tuple[Term, Term] | None:
+    """The two sides of an equation with a label: a string or a declared constant. None for other atoms."""
+    if not is_builtin(atom.term, "="):
+        return None
+    subject, label = atom.term.args
+    constant = isinstance(label, Apply) and label.op.kind is Kind.CONSTANT and not label.args
+    return (subject, label) if isinstance(label, Str) or constant else None

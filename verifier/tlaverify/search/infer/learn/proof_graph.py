@@ -1,0 +1,154 @@
+"""Inductive proof graphs: starting from the goal, find a minimal set of supporting lemmas for each lemma."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Final, TypeAlias
+
+from tlaverify.kernel.term import Term
+from tlaverify.models.systems.houdini import houdini
+from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
+from tlaverify.search.infer.cti.oracle import Consecution, CtiOracle
+from tlaverify.solvers.minimal import minimal
+
+_MAX_MINIMISED: Final = 30
+
+
+@dataclass(frozen=True, slots=True)
+class ProofGraph:
+    """An inductive invariant as a graph of dependencies.
+
+    lemmas  the needed lemmas, in breadth-first order from the goal.
+    needs   for each lemma, and for the goal (None), the other lemmas that must hold before a step so that it
+            holds after the step. A ``TypeLemma`` can be a key, too. Lemmas that were proved before are not.
+    """
+
+    lemmas: tuple[Lemma, ...]
+    needs: dict[Lemma | None, tuple[Lemma, ...]]
+    by_action: dict[Lemma | None, tuple[tuple[Lemma | None, ...], ...]] = field(default_factory=dict)
+    """What must hold before a step of each action, if the actions are to be proved separately."""
+
+    def check(self, oracle: CtiOracle) -> Consecution:
+        """Check each node against its support in one instance, and return the weakest answer."""
+        weakest = Consecution.HOLDS
+        for target, needs in self.needs.items():
+            answer = oracle.check((*needs, *([target] if target else [])), target)
+            if answer is Consecution.FAILS:
+                return answer
+            weakest = weakest if answer is Consecution.HOLDS else answer
+        return weakest
+
+
+TypesOf: TypeAlias = Callable[[Lemma | None], Iterable[Lemma]]
+"""Returns the types that a lemma or the goal depends on, if they need lemmas themselves."""
+
+
+def proof_graph(
+    oracles: Sequence[CtiOracle],
+    lemmas: Sequence[Lemma],
+    proved: Sequence[Lemma] = (),
+    types_of: TypesOf = lambda _: (),
+) -> ProofGraph:
+    """A small subset of the lemmas that is inductive together with the goal in all instances.
+
+    proved  lemmas that need no support. They are preferred.
+    """
+    needs: dict[Lemma | None, tuple[Lemma, ...]] = {}
+    todo: list[Lemma | None] = [None]
+    have: list[Lemma] = []
+    for target in todo:  # grows during the iteration
+        new = sorted((x for x in lemmas if x not in have), key=lambda x: x.weight, reverse=True)
+        old = sorted((x for x in have if x not in proved), key=lambda x: x.weight, reverse=True)
+        needs[target] = _enough(oracles, [x for x in (*new, *old, *proved) if x != target], target)
+        have += [x for x in needs[target] if x not in have]
+        todo += [x for x in (*needs[target], *types_of(target)) if x not in todo and x not in proved]
+    return ProofGraph(tuple(have), needs)
+
+
+def split_by_action(oracles: Sequence[CtiOracle], graph: ProofGraph) -> ProofGraph:
+    """The graph with the lemmas that each action needs."""
+    actions = [a.closed for a in oracles[0].sample.instance.system.actions]
+
+    def needs(target: Lemma | None, action: Term) -> tuple[Lemma | None, ...]:
+        own = () if target is None else (target,)
+        kept = _enough(oracles, graph.needs[target], target, action)
+        alone = all(o.check((*own, *kept), target, action, goal=False) is Consecution.HOLDS for o in oracles)
+        return kept if alone else (None, *kept)
+
+    return replace(graph, by_action={t: tuple(needs(t, a) for a in actions) for t in graph.needs})
+
+
+def needed_so_far(
+    oracles: Sequence[CtiOracle],
+    lemmas: Sequence[Lemma],
+    found_for: Mapping[Lemma, Lemma | None],
+    proved: Sequence[Lemma],
+    types_of: TypesOf,
+) -> list[Lemma]:
+    """The lemmas on which the goal depends, while some lemmas are not yet inductive.
+
+    The others are dropped.  Most of them were found before a better lemma.
+
+    found_for  for each lemma, the lemma that it was meant to make inductive; None for the goal.
+    """
+    assumed = [*proved, *lemmas]
+    open_ = {x for x in lemmas if has_cti(oracles, assumed, x)}
+    todo: list[Lemma | None] = [None]
+    for target in todo:  # grows during the iteration
+        if target in open_ or (isinstance(target, TypeLemma) and has_cti(oracles, assumed, target)):
+            needs = [x for x in lemmas if found_for.get(x) == target]  # its premises are not yet all known
+        else:
+            others = sorted((x for x in lemmas if x != target), key=lambda x: x.weight, reverse=True)
+            others.sort(key=lambda x: (x in todo, x not in open_))
+            needs = list(_enough(oracles, [*others, *proved], target))
+        todo += [x for x in (*needs, *types_of(target)) if x not in todo and x not in proved]
+    return [x for x in lemmas if x in todo]
+
+
+def _enough(
+    oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], target: Lemma | None, action: Term | None = None
+) -> tuple[Lemma, ...]:
+    """Return a minimal set of lemmas that makes ``target`` inductive. Earlier lemmas are dropped first."""
+    own = () if target is None else (target,)
+
+    def core(needed: list[Lemma], untested: list[Lemma]) -> set[Lemma] | None:
+        union: set[Lemma] = set()
+        for oracle in oracles:
+            if (found := oracle.lemma_core((*own, *needed, *untested), target, action)) is None:
+                return None
+            union |= found
+        return union
+
+    return tuple(sorted(minimal(lemmas, core), key=lambda x: x.weight))
+
+
+def has_cti(oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], target: Lemma | None) -> bool:
+    """Whether some instance has a CTI for ``target`` that the lemmas do not exclude."""
+    return any(o.check(lemmas, target) is Consecution.FAILS for o in oracles)
+
+
+def without_ctis(
+    oracles: Sequence[CtiOracle], lemmas: Sequence[Lemma], proved: Sequence[Lemma] = ()
+) -> list[Lemma]:
+    """Return the largest subset of the lemmas that has no CTI relative to the goal and to ``proved``."""
+    expressible = (x for x in lemmas if x not in proved and all(o.can_express(x) for o in oracles))
+    return houdini(expressible, lambda kept: [x for x in kept if has_cti(oracles, [*proved, *kept], x)])
+
+
+def smaller_graph(
+    oracles: Sequence[CtiOracle], graph: ProofGraph, proved: Sequence[Lemma], types_of: TypesOf
+) -> ProofGraph:
+    """Drop lemmas while the rest has an inductive subset that suffices. Each lemma costs the prover a step.
+
+    The support of each node of ``graph`` is minimal, but a chain of lemmas may still be needless as a whole.
+    """
+    lemmas = own = [x for x in graph.lemmas if x not in proved]
+    for lemma in sorted(own, key=lambda x: x.weight, reverse=True) if len(own) <= _MAX_MINIMISED else ():
+        rest = [x for x in lemmas if x != lemma]
+        if len(rest) < len(lemmas) and not has_cti(oracles, [*proved, *rest], None):
+            rest = without_ctis(oracles, rest, proved)
+            roots = dict.fromkeys([None, *(t for x in (None, *rest) for t in types_of(x))])
+            if not any(has_cti(oracles, [*proved, *rest], root) for root in roots):
+                lemmas = rest
+    return graph if lemmas == own else proof_graph(oracles, lemmas, proved, types_of)

@@ -1,0 +1,74 @@
+"""The learner that proposes the cheapest clauses that exclude a CTI and hold in all sampled states."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from tlaverify.kernel.term import Symbol, is_builtin
+from tlaverify.search.infer.clauses.lemma import Lemma
+from tlaverify.search.infer.cti.oracle import CTI
+from tlaverify.search.infer.learn.cover import covers
+from tlaverify.search.infer.learn.generalise import refuter
+from tlaverify.search.infer.learn.learner import Learner, SynthesisState
+
+_MAX_REFUTATIONS: Final = 60
+
+
+@dataclass(frozen=True, kw_only=True)
+class SetCover(Learner):
+    """A clause costs 1 for each atom, plus the cost of its highest tier, plus 1 if it leaves the CTI's slice.
+
+    max_elements  for each tier, the largest number of distinct elements in a clause.
+    """
+
+    max_atoms: int
+    max_cost: int
+    tier_costs: Sequence[int]
+    max_elements: Sequence[int]
+
+    def clauses(self, cti: CTI, state: SynthesisState, written: list[Lemma]) -> list[Lemma]:
+        # a written predicate may be much harder to prove than the clause that this CTI needs
+        if resolving := [x for x in super().clauses(cti, state, written) if state.resolves(x, cti)]:
+            return resolving
+        relevant, every = cti.oracle.slice(cti), frozenset(cti.oracle.sample.instance.system.variables)
+        out: dict[Lemma, None] = {}
+        for cost in range(1, self.max_cost + 2):
+            enough = bool(out)
+            if cost <= self.max_cost:
+                out.update(dict.fromkeys(self._of_cost(cti, state, relevant, cost)))
+            if not out and relevant != every:
+                out.update(dict.fromkeys(self._of_cost(cti, state, every, cost - 1)))
+            # a lemma over all subsets is hard to prove; the next cost level usually has a simpler one
+            subsets = any(is_builtin(s, "SUBSET") for x in out if len(x.literals) > cost for s in x.sorts)
+            if enough or (out and not subsets):
+                break
+        return sorted(out, key=lambda x: x.weight)
+
+    def _of_cost(
+        self, cti: CTI, state: SynthesisState, variables: frozenset[Symbol], cost: int
+    ) -> Iterator[Lemma]:
+        constants = cti.oracle.sample.instance.constants
+        same = (o.sample for o in state.oracles if o.sample.instance.constants == constants)
+        sample = max(same, key=lambda s: len(s.bounds.numbers))  # more numbers: fewer chance matches
+        for tier, tier_cost in enumerate(self.tier_costs):
+            if not 0 < cost - tier_cost <= self.max_atoms:
+                continue
+            while state.grammar.tier < tier:
+                if not state.grammar.extend():
+                    return
+                state.generaliser.forget()
+            row, usable = sample.row(cti.before), state.usable(sample, tier, variables)
+            found = covers(
+                sample,
+                row,
+                usable,
+                cost - tier_cost,
+                self.max_elements[tier],
+                refute=refuter(state.generaliser, sample, row, usable, _MAX_REFUTATIONS)
+                if state.model in state.held
+                else lambda _: None,
+            )
+            lemmas = (state.generaliser.lemma(sample, row, cover) for cover in found)
+            yield from cti.excluded_by(x for x in lemmas if x and x not in state.banned)

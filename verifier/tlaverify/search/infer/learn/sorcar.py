@@ -1,0 +1,61 @@
+"""The learner that proposes only short clauses, and learns from the ones that are not inductive (ADR 029).
+
+If no short clause excludes a state, every invariant of short clauses holds in that state, and therefore in
+its successor. Both states then join the sample, where they refute clauses that held only by chance.
+
+Source: Neider et al., "Sorcar: property-driven algorithms for learning conjunctive invariants" (SAS 2019).
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.states.walks import spread
+from tlaverify.search.infer.clauses.lemma import Lemma
+from tlaverify.search.infer.cti.oracle import CTI
+from tlaverify.search.infer.learn.cover import covers
+from tlaverify.search.infer.learn.generalise import refuter
+from tlaverify.search.infer.learn.learner import Learner, SynthesisState
+
+
+@dataclass(frozen=True, kw_only=True)
+class Sorcar(Learner):
+    """``walks`` is the number of random walks that start from the states of an abandoned lemma's CTI."""
+
+    max_atoms: int
+    max_elements: int
+    max_candidates: int
+    walks: int
+
+    def candidates(self, cti: CTI, state: SynthesisState) -> list[Lemma]:
+        """Return the shortest clauses that exclude the CTI; within its slice, if possible."""
+        if written := state.written_against(cti):
+            return written
+        sample, row = cti.oracle.sample, cti.row
+        for variables in dict.fromkeys((cti.oracle.slice(cti), frozenset(sample.instance.system.variables))):
+            usable = state.usable(sample, 1, variables)
+            refute = refuter(state.generaliser, sample, row, usable)
+            for size in range(1, self.max_atoms + 1):
+                found = covers(
+                    sample,
+                    row,
+                    allowed=usable,
+                    most=size,
+                    elements=self.max_elements,
+                    limit=self.max_candidates,
+                    refute=refute,
+                )
+                lemmas = dict.fromkeys(state.generaliser.lemma(sample, row, cover) for cover in found)
+                if new := cti.excluded_by(x for x in lemmas if x and x not in state.banned):
+                    return sorted(new, key=lambda x: x.weight)
+        return []
+
+    def abandon(self, lemma: Lemma, cti: CTI, state: SynthesisState) -> None:
+        super().abandon(lemma, cti, state)
+        sample, both = cti.oracle.sample, (cti.before, cti.oracle.successor(cti))
+        try:
+            sample.add(*spread(sample.instance, self.walks, sample.bounds, both))
+        except NotExplored:
+            sample.add(*both)
+        state.restart(x for x in state.lemmas if x.holds_in(sample))

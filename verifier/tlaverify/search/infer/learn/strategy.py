@@ -1,0 +1,117 @@
+"""Strategies: the data that configures the synthesis loop. ``strategies.toml`` has their values."""
+
+from __future__ import annotations
+
+import math
+import tomllib
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, Final
+
+from tlaverify.models.states.constants import small_instances
+from tlaverify.search.infer.grammar.families import families_in
+from tlaverify.search.infer.grammar.grammar import GrammarRules
+from tlaverify.search.infer.grammar.sequences import formulas_of_sequences
+from tlaverify.search.infer.learn.learner import Learner
+from tlaverify.search.infer.learn.set_cover import SetCover
+from tlaverify.search.infer.learn.sorcar import Sorcar
+from tlaverify.search.infer.learn.unsat_cores import UnsatCores
+from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.infer.samples.instances import Instances
+from tlaverify.search.infer.samples.sample import Sample
+
+_LEARNERS: Final[Mapping[str, type[Learner]]] = {
+    "written": Learner,
+    "set-cover": SetCover,
+    "unsat-cores": UnsatCores,
+    "sorcar": Sorcar,
+}
+_SAMPLES: Final[Mapping[str, Callable[[Instances, SizePlan], Iterable[Sample]]]] = {
+    "small": lambda instances, _: instances.first(),
+    "largest-complete": lambda instances, _: instances.largest_complete(),
+    "first-deep": lambda instances, plan: instances.deep(plan.deep)[:1],
+    "other-deep": lambda instances, plan: instances.deep(plan.deep)[1:],
+    "smaller": lambda instances, _: instances.smaller(),
+    "larger": lambda instances, _: instances.larger(),
+    "others": lambda instances, _: instances.others(),
+}
+_REQUIREMENTS: Final[Mapping[str, Callable[[Problem], bool]]] = {
+    "sequences": lambda problem: any(formulas_of_sequences(problem.system, problem.typing.types)),
+    "quorums": lambda problem: bool(families_in(small_instances(problem.system, 2)[0])),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class SizePlan:
+    """Chooses the instances of a search; ``strategies.toml`` explains the fields."""
+
+    search: str
+    held: str
+    tests: str
+    ground_limits: tuple[int, int, int]
+    states: int = 4000
+    sequences: bool = False
+    wider_steps: bool = False
+    deep: Sequence[tuple[int, int]] = ()
+
+    def samples(self, which: str, instances: Instances) -> Iterable[Sample]:
+        """Sample the instances that ``search``, ``held`` or ``tests`` names. Raises Violated, NotExplored."""
+        return _SAMPLES[which](instances, self)
+
+
+@dataclass(frozen=True, slots=True)
+class InferenceStrategy:
+    """One configuration of the synthesis loop; ``strategies.toml`` explains the fields."""
+
+    sizes: SizePlan
+    grammar: GrammarRules
+    learners: tuple[Learner, ...]
+    max_work: float
+    max_gates: float
+    max_eager_gates: int
+    max_lemmas: int
+    quick_share: float
+    announcement: str = ""
+    requires: Sequence[str] = ()
+    first_rounds: float = math.inf
+    first_share: float = 0.0
+    max_rounds: float = math.inf
+    refinements: int = 0
+    quorum_facts: bool = False
+    reported: bool = True
+    shared: bool = True
+    minimises: bool = False
+    prefers_resolving: bool = False
+
+    def applies(self, problem: Problem) -> bool:
+        """Whether the problem has what the strategy's atoms are about. Raises NotExplored."""
+        return all(_REQUIREMENTS[name](problem) for name in self.requires)
+
+
+def read_strategies(text: str) -> dict[str, InferenceStrategy]:
+    """Parse strategies in the format of ``strategies.toml``, and return them by name."""
+    data = tomllib.loads(text)
+
+    def learner(name: str) -> Learner:
+        fields: dict[str, Any] = {}
+        while name in data["learner"]:  # a learner inherits the fields of its kind
+            fields = data["learner"][name] | fields
+            name = fields.pop("kind")
+        return _LEARNERS[name](**fields)
+
+    return {
+        name: InferenceStrategy(
+            **data["defaults"]
+            | own
+            | {
+                "sizes": SizePlan(**own["sizes"]),
+                "grammar": GrammarRules(**own.get("grammar", {})),
+                "learners": tuple(map(learner, own["learners"])),
+            }
+        )
+        for name, own in data["strategy"].items()
+    }
+
+
+STRATEGIES: Final = read_strategies((Path(__file__).parents[1] / "strategies.toml").read_text("utf-8"))

@@ -1,0 +1,186 @@
+"""The learner that builds clauses from the unsat cores of a CTI.
+
+Most properties of a CTI's state are irrelevant to the lemma that its step falsifies. A clause that excludes
+an irrelevant property needs further lemmas, so the search diverges. An unsat core has only relevant literals.
+
+Source: Een, Mishchenko and Brayton, "Efficient implementation of property directed reachability" (2011).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from itertools import combinations
+from typing import Any, Final
+
+from tlaverify.encodings.finite.circuit import Lit
+from tlaverify.kernel.term import Apply, is_builtin
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.search.infer.clauses.lemma import Lemma
+from tlaverify.search.infer.cti.oracle import CTI, CtiOracle
+from tlaverify.search.infer.learn.generalise import Generaliser
+from tlaverify.search.infer.learn.learner import SynthesisState
+from tlaverify.search.infer.learn.set_cover import SetCover
+from tlaverify.search.infer.problem.atoms import Atom
+from tlaverify.search.infer.samples.sample import Sample, ones
+
+_TRIES: Final = 2
+"""The number of cores that are looked for among the same atoms."""
+_MAX_CORE_LITERALS: Final = 12
+"""The largest number of literals in a core."""
+_MAX_LITERALS: Final = 7
+"""The largest number of literals in a clause."""
+_MAX_VARIABLES: Final = 5
+_SHORT: Final = 2
+"""The number of literals with which a clause is short enough to look for no other."""
+_MAX_CLAUSES: Final = 8
+"""The number of clauses from which lemmas are made."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class UnsatCores(SetCover):
+    """Falls back to set cover. A core may mention at most ``max_members`` single members of quorums."""
+
+    max_members: int
+
+    def clauses(self, cti: CTI, state: SynthesisState, written: list[Lemma]) -> list[Lemma]:
+        oracle, sample, row, generaliser = cti.oracle, cti.oracle.sample, cti.row, state.generaliser
+        found: dict[Lemma | None, None] = {}
+        if (harmless := oracle.harmless(cti)) is not None:
+            usable = _bits(sample, lambda atom: atom.tier == 0 and atom.index not in state.misread)
+            # instead of "not all members of Q are secondaries", a lemma names the member that is not one
+            usable &= ~_bits(sample, lambda atom: atom.quantified) | row
+            clauses = _clauses(oracle, generaliser, harmless, row, usable, max_members=self.max_members)
+            for clause in sorted(clauses, key=len)[:_MAX_CLAUSES]:
+                for chosen in (clause, _strongest(oracle, generaliser, row, clause, usable)):
+                    found[generaliser.lemma(sample, row, chosen)] = None
+        lemmas = cti.excluded_by(x for x in found if x and x not in state.banned)
+        return sorted(lemmas, key=lambda x: x.weight) or super().clauses(cti, state, written)
+
+
+def _clauses(
+    oracle: CtiOracle, generaliser: Generaliser, harmless: Lit, row: int, usable: int, max_members: int
+) -> list[tuple[int, ...]]:
+    """Return clauses that negate a subset of an unsat core and hold in all samples.
+
+    Cores that mention few single servers are tried first.  What is true of each quorum is true for any
+    number of servers, but two servers are a quorum only if there are three.
+    """
+    sample = oracle.sample
+    unequal = _bits(sample, lambda atom: _compares(atom, "=")) & ~row  # x = 2 says more than x # 0
+    members = _members(sample)
+    found: dict[tuple[int, ...], None] = {}
+    for count in range(max_members + 1):
+        for named in combinations(members, count):
+            allowed = usable
+            for member, bits in members.items():
+                allowed &= usable if member in named else ~bits
+            for some in (allowed & ~unequal, allowed):
+                for core in oracle.unsat_cores(harmless, row, some, _TRIES):
+                    found.update(dict.fromkeys(_true_parts(generaliser, sample, row, core)))
+        if found and min(map(len, found)) <= _SHORT:
+            break
+    return list(found)
+
+
+def _true_parts(generaliser: Generaliser, sample: Sample, row: int, core: int) -> list[tuple[int, ...]]:
+    """Return the shortest subsets of the core whose generalised clauses hold in all samples.
+
+    A clause can be true of the elements in the core only because one of them is special, such as the least
+    number.  Other elements then refute it, and each such refutation also rules out other clauses.
+    """
+    literals = list(ones(core))
+    if len(literals) > _MAX_CORE_LITERALS:
+        return []
+    refuted: list[frozenset[int]] = []
+    for size in range(1, min(_MAX_LITERALS, len(literals)) + 1):
+        found = []
+        for chosen in combinations(literals, size):
+            if not _is_short(sample, chosen) or any(known.issuperset(chosen) for known in refuted):
+                continue
+            against = generaliser.refutation(sample, row, chosen, literals)
+            if against is None:
+                found.append(chosen)
+            else:
+                refuted.append(against)
+        if found:
+            return found
+    return []
+
+
+def _strongest(
+    oracle: CtiOracle, generaliser: Generaliser, row: int, clause: tuple[int, ...], usable: int
+) -> tuple[int, ...]:
+    """Replace literals by weaker ones as long as the clause that denies them stays true.
+
+    ``term[q] = 1`` for all members q of a quorum may become ``term[q] < 2``.  The stronger clause excludes
+    more states, so that fewer lemmas are needed.
+    """
+    sample, typed = oracle.sample, oracle.typed
+    holds = [c if row >> i & 1 else typed.all & ~c for i, c in enumerate(typed.columns)]
+    choices = [i for i in ones(usable) if holds[i] != typed.all]
+    choices.sort(key=lambda i: holds[i].bit_count(), reverse=True)
+    refuted: list[frozenset[int]] = []
+    todo = list(clause)
+    while todo:
+        old = todo.pop(0)
+        rest = [x for x in clause if x != old]
+        weaker = [i for i in choices if i not in clause and not holds[old] & ~holds[i]]
+        elements = _elements(sample, clause)
+        for new in weaker:
+            chosen = (*rest, new)
+            if holds[new] == holds[old] and _elements(sample, chosen) >= elements:
+                continue  # it says the same of no fewer elements
+            if not _is_short(sample, chosen) or any(known.issuperset(chosen) for known in refuted):
+                continue
+            against = generaliser.refutation(sample, row, chosen, [*rest, *weaker])
+            if against is None:
+                clause = chosen
+                todo = [x for x in clause if x != new]
+                break
+            refuted.append(against)
+    return clause
+
+
+def _is_short(sample: Sample, clause: Iterable[int]) -> bool:
+    """Whether the atoms mention few enough elements."""
+    return _elements(sample, clause) <= _MAX_VARIABLES
+
+
+def _elements(sample: Sample, clause: Iterable[int]) -> int:
+    """The number of elements that the atoms mention."""
+    ground = (sample.ground[bit] for bit in clause)
+    return len({e for atom, own in ground for e in zip(own, atom.sorts, strict=True)})
+
+
+def _members(sample: Sample) -> dict[Any, int]:
+    """Map each member of a quorum, such as a server, to the bits of the atoms that mention it."""
+    everything = [e for sort in sample.sorts for e in sample.elements(sort)]
+    inside = {e for whole in everything if isinstance(whole, frozenset) for e in whole}
+    out = {e: 0 for e in everything if e in inside}
+    for i, (_, elements) in enumerate(sample.ground):
+        for element in elements:
+            if element in out:
+                out[element] |= 1 << i
+    return out
+
+
+def _bits(sample: Sample, chosen: Callable[[Atom], bool]) -> int:
+    """The ground instances of the chosen atoms."""
+    known: dict[int, bool] = {}
+    out = 0
+    for i, (atom, _) in enumerate(sample.ground):
+        if atom.index not in known:
+            known[atom.index] = chosen(atom)
+        out |= known[atom.index] << i
+    return out
+
+
+def _compares(atom: Atom, relation: str) -> bool:
+    """Whether the atom compares a part of the state with a parameter: ``term[s] = t``."""
+    last = unfold_head(atom.term, {})
+    if is_builtin(last, "/\\"):
+        last = last.args[-1]
+    return is_builtin(last, relation) and any(
+        isinstance(a, Apply) and a.op in atom.parameters for a in last.args
+    )

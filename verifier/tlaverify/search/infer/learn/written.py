@@ -1,0 +1,128 @@
+"""Use the module's own state predicates as lemmas.  Many modules define an inductive invariant for TLC."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from typing import Final
+
+from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
+from tlaverify.models.states.problems import NotExplored, OutOfSteps
+from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
+from tlaverify.search.infer.clauses.lemma import Lemma, Literal
+from tlaverify.search.infer.grammar.vocabulary import AtomTable
+from tlaverify.search.infer.problem.atoms import Atom
+from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.infer.samples.instances import Instances
+from tlaverify.search.infer.samples.sample import Sample
+
+_MAX_PREDICATES: Final = 60
+"""The largest number of predicates to try."""
+_ANSWERS: Final = 100
+"""How often the evaluator may be asked about one predicate.  It can need 0.1 s for a state."""
+_FORMULAS: Final = ("/\\", "\\/", "~", "=>", "<=>", "=", "\\in", "\\subseteq", "<=", "<")
+
+
+def written_lemmas(
+    problem: Problem, vocabulary: AtomTable, samples: Sequence[Sample], conjectures: Sequence[Term] = ()
+) -> list[Lemma]:
+    """A lemma for each hint, conjecture and conjunct of a state predicate that holds in all samples."""
+    out, variables = [], set(problem.system.variables)
+    own = [c for c in problem.conjectures if variables >= {*variables_in(c, problem.system.definitions)}]
+    for term in [*list(dict.fromkeys(_predicates(problem)))[:_MAX_PREDICATES], *conjectures, *own]:
+        try:
+            if vocabulary.has(term) or all(_always(s, term) for s in samples):
+                lemma = Lemma((), (), (Literal(vocabulary.state_predicate(term), (), False),))
+                if all(map(lemma.holds_in, samples)):
+                    out.append(lemma)
+        except (NotExplored, OutOfSteps, RecursionError):
+            continue  # such as ENABLED, or a quantifier over an infinite set
+    return out
+
+
+def true_definitions(instances: Instances) -> list[Apply]:
+    """Return the module's predicates that hold in the smallest instance, except goal and types.
+
+    Conjunctions of earlier ones are left out.  Raises Violated.
+    """
+    system, new = instances.problem.system, set(_predicates(instances.problem))
+    out = []
+    for term in map(ref, _defined_predicates(instances.problem)):
+        parts = {term, *all_conjuncts(term, system.definitions)}
+        if term != system.init and term.op.name in system.module.scope.names and not new.isdisjoint(parts):
+            with suppress(NotExplored, OutOfSteps, RecursionError):
+                if (sample := instances.smallest()) is not None and _always(sample, term):
+                    out.append(term)
+                    new -= parts
+    return out
+
+
+def lemma_of(predicate: Term, number: int) -> Lemma:
+    """Wrap a predicate as a lemma, without an atom table. ``number`` is the lemma's identity."""
+    return Lemma((), (), (Literal(Atom(number, predicate, (), (), 0), (), False),))
+
+
+def _always(sample: Sample, term: Term) -> bool:
+    """Whether the predicate is true in all states.  Raises OutOfSteps if that is slow to find out."""
+    sample.instance.allow(None, _ANSWERS)
+    try:
+        return sample.always(term)
+    finally:
+        sample.instance.allow(None)
+
+
+def _defined_predicates(problem: Problem) -> list[Symbol]:
+    """The state-level definitions without parameters that a proof can mention."""
+    system, original = problem.system, problem.additions.module
+    # The module that adds the hints defines a name for each, but no proof extends that module.
+    temporary = system.module.name if original and original != system.module.name else None
+    return [s for s in system.own if not s.arity and s.level is Level.STATE and s.scope != temporary]
+
+
+def _predicates(problem: Problem) -> Iterator[Term]:
+    system = problem.system
+    types = problem.typing.types.items()
+    known: set[Term] = {builtin("\\in", ref(v), t) for v, t in types}
+    known |= {builtin("\\subseteq", ref(v), t.args[0]) for v, t in types if is_builtin(t, "SUBSET")}
+    known |= {problem.goal, *all_conjuncts(problem.goal, system.definitions)}
+    given = (*problem.additions.hints, *problem.related)
+
+    def is_recursive(term: Term) -> bool:
+        """Whether the term uses a recursive operator. Its recursion need not end in an unreachable state."""
+        return any(s in system.own and system.own[s].recursive for s in symbols_in(term, system.definitions))
+
+    for term in (*given, *map(ref, _defined_predicates(problem))):
+        parts = list(all_conjuncts(term, system.definitions))
+        for part in parts if len(parts) > 1 else (term,):
+            in_scope = set(system.variables).issuperset(variables_in(part, system.definitions))
+            formula = term in problem.additions.hints or _is_formula(unfold_head(part, system.definitions))
+            if in_scope and part not in known and formula and (term in given or not is_recursive(part)):
+                yield part
+
+
+def _is_formula(term: Term) -> bool:
+    if isinstance(term, Bind):
+        return term.binder in (Binder.FORALL, Binder.EXISTS)
+    return is_builtin_of(term, _FORMULAS)
+
+
+def definition_of(lemma: Lemma) -> Symbol | None:
+    """Return the defined symbol if the lemma is just that definition; else None."""
+    if len(lemma.literals) != 1 or lemma.sorts or lemma.literals[0].positive:
+        return None
+    term = lemma.literals[0].atom.term
+    named = isinstance(term, Apply) and term.op.kind is Kind.DEFINED and not term.args
+    return term.op if isinstance(term, Apply) and named else None

@@ -1,0 +1,85 @@
+"""The possible results of the search for an invariant."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import TypeAlias
+
+from tlaverify.kernel.sequent import Hypothesis
+from tlaverify.kernel.term import Symbol, Term
+from tlaverify.models.traces.trace import Trace
+from tlaverify.search.infer.apart import Apart
+from tlaverify.search.infer.certify.check import Checked
+from tlaverify.search.infer.certify.plan import Conjunct, ProofPlan
+from tlaverify.search.infer.clauses.lemma import Lemma
+from tlaverify.search.infer.learn.reasons import Reason
+from tlaverify.search.infer.open_step import OpenStep
+
+
+@dataclass(frozen=True, slots=True)
+class Synthesised:
+    """An invariant with a proof attempt. The property is proved only if ``checked`` has no unproved step.
+
+    lemmas       the conjunct of the invariant that states each lemma.
+    reasons      why each lemma is needed.
+    inductive    whether the SAT solver showed consecution in every instance in which it was asked.
+    largest      the sizes of the constants in the largest of these instances.
+    apart        the values that distinguish the state of the first refuted step from the reachable states.
+    unmet        assumptions for which neither a model nor a contradiction was found.
+    states       the number of states if the proof enumerates them; else 0.
+    interrupted  whether Ctrl-C came after the proof was checked.
+    """
+
+    checked: Checked
+    lemmas: dict[Lemma, Conjunct] = field(default_factory=dict)
+    reasons: tuple[Reason, ...] = ()
+    inductive: bool = False
+    largest: tuple[tuple[Symbol, int], ...] = ()
+    apart: Apart | None = None
+    unmet: tuple[Hypothesis, ...] = ()
+    states: int = 0
+    interrupted: bool = False
+
+    @property
+    def unused_assumptions(self) -> frozenset[Term]:
+        """The assumptions from a TLC configuration that the proof does not need."""
+        return self.checked.plan.left_out
+
+
+@dataclass(frozen=True, slots=True)
+class Inconclusive:
+    """The search ended without an invariant; ``open`` is a step that the lemmas do not exclude.
+
+    interrupted  whether Ctrl-C ended the search.
+    spent        the budget if it was used up; else 0.
+    plan         the plan of a proof with these lemmas, some of whose steps are false.
+    """
+
+    lemmas: tuple[Conjunct, ...]
+    open: OpenStep | None
+    interrupted: bool = False
+    spent: float = 0.0
+    plan: ProofPlan | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Falsified:
+    """``trace`` violates the goal, under the conditions ``trace.given``.
+
+    missing_assumptions  missing assumptions that would exclude the behaviour.
+    """
+
+    trace: Trace
+    missing_assumptions: tuple[Term, ...] = ()
+
+
+Inference: TypeAlias = Synthesised | Inconclusive | Falsified
+
+
+def is_open(outcome: Inference) -> bool:
+    """Whether the property is neither proved nor refuted, although the search was not interrupted."""
+    if isinstance(outcome, Falsified):
+        return False
+    if isinstance(outcome, Inconclusive):
+        return not outcome.interrupted
+    return bool(outcome.checked.unproved) and not (outcome.checked.interrupted or outcome.interrupted)

@@ -1,0 +1,168 @@
+"""Find contradictory and missing assumptions."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from itertools import combinations
+from typing import Final
+
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
+from tlaverify.kernel.hypotheses import module_assumption
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import Apply, Kind, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.language.semantics.printing import show
+from tlaverify.models.evaluate.evaluate import Interpretation, truth
+from tlaverify.models.evaluate.reach import Reach
+from tlaverify.models.evaluate.values import ORDER, Value
+from tlaverify.models.states.bounds import StateBounds
+from tlaverify.models.states.constants import are_satisfiable, small_instances
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.traces.trace import Trace, search_instance
+from tlaverify.obligations.context import ContextFact
+from tlaverify.search.infer.grammar.families import pairwise_intersection
+from tlaverify.search.infer.premises.missing_assumptions import likely_assumptions
+from tlaverify.search.infer.premises.model_assumptions import instantiated
+from tlaverify.search.infer.problem.problem import Problem
+
+_MAX_STATES: Final = 2_000
+_MAX_STEPS: Final = 30_000
+_NUMBERS: Final = 3
+_SIZES: Final = (2, 3)
+"""The limits for testing a suggestion: states, evaluation steps, natural numbers, and sizes of sets."""
+
+
+def require_instance(system: TransitionSystem, added: Sequence[str] = ()) -> None:
+    """Raise DiagnosticError, and blame assumptions, if no small constants satisfy them all.
+
+    added  the names of assumptions that are not in the module's text.
+    """
+    try:
+        small_instances(system, 2)
+        return
+    except NotExplored as error:
+        refused = error
+    assumed = system.assumptions
+    if _satisfiable(system, assumed):
+        raise refused
+    blamed = [f for f in assumed if _satisfiable(system, [a for a in assumed if a is not f])]
+    if not blamed and _satisfiable(system, []):
+        blamed = [f for f in assumed if not _satisfiable(system, [f])] or list(assumed)
+    if not blamed:
+        raise refused
+    alone = [f for f in blamed if not _satisfiable(system, [f])]
+    blamed = alone or blamed
+    marks = []
+    notes = []
+    for fact in blamed:
+        hypothesis = fact.hypothesis
+        if hypothesis.name in added and isinstance(hypothesis.statement, Term):
+            notes.append(f"--assume {show(hypothesis.statement)}")
+        elif hypothesis.place is not None:
+            marks.append(Annotation(hypothesis.place))
+    message = "no small constants satisfy " + (
+        "this assumption" if len(blamed) == 1 else "these assumptions together"
+    )
+    hint = "correct it, or give the constants values in a TLC configuration beside the module"
+    raise DiagnosticError([Diagnostic("invariant", message, tuple(marks), notes=tuple(notes), hints=(hint,))])
+
+
+def _satisfiable(system: TransitionSystem, assumptions: Sequence[ContextFact]) -> bool:
+    return are_satisfiable(replace(system, assumptions=tuple(assumptions)))
+
+
+def false_without(problem: Problem) -> Iterator[tuple[Term, Trace]]:
+    r"""Find missing assumptions, such as ``"none" \notin Node``.
+
+    Yields each one with a behaviour that violates it and in which the goal becomes false.
+    """
+    for formula in likely_assumptions(problem):
+        if not is_builtin(formula, "\\notin"):
+            continue
+        try:
+            trace = _trace(problem, *formula.args)
+        except NotExplored:
+            continue
+        if trace is not None:
+            yield formula, trace
+
+
+def lacking(problem: Problem, trace: Trace) -> Iterator[Term]:
+    r"""Assumptions that would exclude the trace.
+
+    They are ASSUMEs of an instantiated module, which are no assumptions of the module that instantiates it;
+    ``\A Q, R \in Quorum : Q \cap R # {}`` if some quorums of its instance are disjoint; and
+    ``S \cap T = {}`` if two of its sets have common elements.  A formula is only suggested if the goal holds
+    in small instances that satisfy it.
+    """
+    system = problem.system
+    values = trace.instance.constants
+    for formula in (*_instantiated(system, values), *_meeting(system, trace), *disjoint(system, values)):
+        assumed = ContextFact(module_assumption(formula), True)
+        if _holds(problem.goal, replace(system, assumptions=(*system.assumptions, assumed))):
+            yield formula
+
+
+def _instantiated(system: TransitionSystem, constants: Mapping[Symbol, Value]) -> Iterator[Term]:
+    meaning = Interpretation(dict(constants), definitions=system.definitions, steps=_MAX_STEPS)
+    yield from (f for f in instantiated(system.module) if truth(f, meaning) is False)
+
+
+def disjoint(system: TransitionSystem, constants: Mapping[Symbol, Value]) -> Iterator[Term]:
+    r"""``S \cap T = {}`` for the constant sets that have common elements here."""
+    values = [(c, constants[c]) for c in system.constants if c in constants]
+    sets = [(c, v) for c, v in values if isinstance(v, frozenset)]
+    for (s, some), (t, more) in combinations(sets, 2):
+        if some & more:
+            yield builtin("=", builtin("\\cap", ref(s), ref(t)), builtin("{}"))
+
+
+def _meeting(system: TransitionSystem, trace: Trace) -> Iterator[Term]:
+    for constant, value in trace.instance.constants.items():
+        members = list(value) if isinstance(value, frozenset) else []
+        sets = [m for m in members if isinstance(m, frozenset)]
+        if not sets or len(sets) < len(members) or all(a & b for a in sets for b in sets):
+            continue
+        yield pairwise_intersection(system, ref(constant))
+
+
+def _holds(goal: Term, system: TransitionSystem) -> bool:
+    """Whether the goal holds in all explored states of small instances."""
+    try:
+        found = [i for size in _SIZES for i in small_instances(system, size)]
+    except NotExplored:
+        return False
+    listed = (search_instance(goal, i, _MAX_STATES, StateBounds.of(_NUMBERS, i.constants)) for i in found)
+    return all(search.trace is None and search.reached is not None for search in listed)
+
+
+def _trace(problem: Problem, element: Term, family: Term) -> Trace | None:
+    """A behaviour that makes the goal false if the element is in the set; None if there is none."""
+    system = problem.system
+    assert isinstance(element, Apply | Term) and isinstance(family, Apply)
+    usual = small_instances(system, 2)[0]
+    value, known = usual.value(element), usual.constants.get(family.op)
+    if not isinstance(known, frozenset):
+        return None
+    given: dict[Symbol, Value] = {family.op: frozenset([value, *ORDER.sorted(known)[1:]])}
+    if isinstance(element, Apply) and element.op.kind is Kind.CONSTANT:
+        given[element.op] = value
+    constants = small_instances(system, 2, given)[0].constants
+    if not _allowed(system, constants, family.op):
+        return None
+    bounds = StateBounds.of(_NUMBERS, constants)
+    reach = Reach(bounds.wider or None, _NUMBERS)
+    instance = Instance(system, constants, reach=reach, in_order=True)
+    return search_instance(problem.goal, instance, _MAX_STATES, bounds).trace
+
+
+def _allowed(system: TransitionSystem, constants: dict[Symbol, Value], changed: Symbol) -> bool:
+    """Whether no assumption is false, and all assumptions about ``changed`` are true."""
+    for statement in system.assumed:
+        meaning = Interpretation(dict(constants), definitions=system.definitions, steps=_MAX_STEPS)
+        found = truth(statement, meaning)
+        if found is False or (found is not True and changed in symbols_in(statement, system.definitions)):
+            return False
+    return True

@@ -1,0 +1,249 @@
+r"""Generalise the constants of a TLC configuration to assumptions that a proof may use.
+
+``Leader = Leader  Follower = Follower  Node = {n1, n2}`` describes a single model.  But its author most
+likely assumes ``Leader # Follower`` and ``Leader \notin Node`` for all models.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from itertools import combinations, islice, permutations, product
+
+from tlaverify.kernel.binders import bind, forall, fresh
+from tlaverify.kernel.mentions import reached, symbols_in, variables_in
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Num,
+    Str,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    ref,
+)
+from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.language.semantics.scope import FactEntry
+from tlaverify.models.evaluate.evaluate import Interpretation, truth
+from tlaverify.models.evaluate.sorts import Sort
+from tlaverify.models.evaluate.values import Boolean, FiniteFunction, Model, Value, domain, pairs
+from tlaverify.models.states.constants.modelled import SystemWithExamples
+from tlaverify.models.states.constants.sorts import sorts_of
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.search.infer.grammar.equations import cardinality_of
+from tlaverify.search.infer.grammar.families import pairwise_intersection
+from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
+from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.infer.problem.sums import sums_in
+
+
+def model_assumptions(system: SystemWithExamples, goal: Term) -> list[Term]:
+    """Formulas that hold for the constants' examples and that no ASSUME states.
+
+    They only relate constants of the same sort: one role with another role, but not a role with a message.
+    Constants that neither the specification nor the goal mentions are left out.
+    """
+    used = symbols_in(builtin("/\\", system.init, system.next, goal), system.definitions)
+    examples = {c: v for c, v in system.examples.items() if c in used}
+    stated = {part for s in system.assumed for part in subterms(s)}
+    found = [*_types(system, examples), *_operators(system, goal), *_relations(system, examples)]
+    found += [f for f in instantiated(system.module) if holds_in_model(system, f)]
+    predicates = (ref(s) for s in system.own if not s.arity)  # they may become lemmas
+    terms = [t for whole in reached([system.init, system.next, goal], system.own) for t in subterms(whole)]
+    counts_down = any(is_builtin(t, "-") and variables_in(t.args[0], system.own) for t in terms)
+    sets = [ref(c) for c, v in examples.items() if isinstance(v, frozenset)]
+    counted = any(s.name == "Cardinality" for p in predicates for s in symbols_in(p, system.definitions))
+    added = any(found.over == "set" for found in sums_in([system.next, goal], system.definitions))
+    if counted or added or (counts_down and cardinality_of(system) is not None):
+        found += [Apply(IS_FINITE, (s,)) for s in sets]
+    chosen = {t.bounds[0].domain for t in terms if isinstance(t, Bind) and t.binder is Binder.CHOOSE}
+    chosen.update(sets if any(is_builtin(t, "ENABLED") for t in terms) else ())
+    found += [f for s in sets if s in chosen and holds_in_model(system, f := _nonempty(s))]
+    return [f for f in dict.fromkeys(found) if f not in stated]
+
+
+def instantiated(module: ModuleInfo) -> dict[Term, FactEntry]:
+    """The named ASSUMEs of instantiated modules, after substitution."""
+    facts = (e for e in module.scope.names.values() if isinstance(e, FactEntry))
+    others = (e for e in facts if not (e.assumed or e.theorem or e.params))
+    return {e.statement: e for e in others if isinstance(e.statement, Term)}
+
+
+def choices(system: TransitionSystem, others: Mapping[Symbol, Value] | None = None) -> list[Term]:
+    """Fix each Boolean or string constant to its value in the model: ``Mode = "fast"``.
+
+    others  leave out the constants that have the same value here.
+    """
+    examples = system.examples.items() if isinstance(system, SystemWithExamples) else ()
+    out: list[Term] = []
+    for constant, value in examples:
+        other = None if others is None else others.get(constant, value)
+        if isinstance(value, Boolean | str) and other != value:
+            stated = Str(value) if isinstance(value, str) else builtin(str(value.value).upper())
+            out.append(builtin("=", ref(constant), stated))
+    return out
+
+
+def excluding(system: TransitionSystem, others: Mapping[Symbol, Value]) -> list[Term]:
+    """Assumptions that are true of the model's constants and false of ``others``. None bounds a size.
+
+    They are the ``choices``; if there are none, that sets are not empty; else orders between numbers.
+    """
+    if not isinstance(system, SystemWithExamples):
+        return []
+    own = system.examples
+    empty = [_nonempty(ref(c)) for c, v in own.items() if v != frozenset() == others.get(c)]
+    numbers = [
+        (c, v, w) for c, v in own.items() if isinstance(v, int) and isinstance(w := others.get(c), int)
+    ]
+    pairs_ = list(permutations(numbers, 2))
+    weak = [builtin("<=", ref(c), ref(d)) for (c, a, x), (d, b, y) in pairs_ if a <= b and x > y]
+    strict = [builtin("<", ref(c), ref(d)) for (c, a, x), (d, b, y) in pairs_ if a < b and x == y]
+    return [*(choices(system, others) or empty or weak or strict)]
+
+
+def _nonempty(set_: Term) -> Term:
+    return builtin("~", builtin("=", set_, builtin("{}")))
+
+
+def holds_in_model(system: SystemWithExamples, formula: Term) -> bool:
+    """Whether the formula is true for the constants' examples."""
+    constants = {**system.examples, **system.atoms}
+    if is_builtin(formula, "\\notin"):
+        formula = builtin("~", builtin("\\in", *formula.args))
+    return truth(formula, Interpretation(constants, definitions=system.definitions)) is True
+
+
+def _types(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterator[Term]:
+    """The types of numbers, Booleans, functions and sets, and the formulas about families of sets."""
+    sorts = sorts_of(system)
+    for constant, value in examples.items():
+        term = ref(constant)
+        if isinstance(value, int):
+            yield builtin("\\in", term, builtin("Nat" if value >= 0 else "Int"))
+            if value > 0:
+                yield builtin("<", Num(0), term)
+        elif isinstance(value, Boolean):
+            yield builtin("\\in", term, builtin("BOOLEAN"))
+        elif isinstance(value, Model | str) and sorts.of(constant).shape == "Boolean":
+            yield builtin("\\notin", term, builtin("BOOLEAN"))
+        elif isinstance(value, Model | str) and sorts.of(constant).shape == "integer":
+            yield builtin("\\notin", term, builtin("Int"))
+        elif isinstance(value, frozenset) and value:
+            if all(isinstance(e, int) for e in value):
+                negative = any(isinstance(e, int) and e < 0 for e in value)
+                yield builtin("\\subseteq", term, builtin("Int" if negative else "Nat"))
+            elif all(isinstance(e, frozenset) for e in value):
+                yield from _family(system, constant, value, examples)
+            elif all(isinstance(e, tuple) and len(e) == 2 for e in value):
+                yield from _graph(system, constant, examples)
+        elif isinstance(value, FiniteFunction):
+            yield from _function(constant, value, examples)
+
+
+def _graph(system: SystemWithExamples, edges: Symbol, examples: dict[Symbol, Value]) -> Iterator[Term]:
+    """Yield the true ones of these claims: the edges join nodes, are symmetric, are irreflexive."""
+    names = [fresh(unused_name(n, system.module.scope.names)) for n in "ab"]
+    a, b = map(ref, names)
+    ab, ba = (builtin("\\in", builtin("<<>>", *pair), ref(edges)) for pair in ((a, b), (b, a)))
+    for nodes in (ref(c) for c, v in examples.items() if isinstance(v, frozenset)):
+        within = builtin("\\subseteq", ref(edges), builtin("\\X", nodes, nodes))
+        if holds_in_model(system, within):
+            bounds = tuple(Bound(name, nodes) for name in names)
+            results = (ba, builtin("~", builtin("=", a, b)))
+            facts = (bind(Binder.FORALL, bounds, builtin("=>", ab, result)) for result in results)
+            yield from (within, *(f for f in facts if holds_in_model(system, f)))
+            return
+
+
+def _function(constant: Symbol, value: FiniteFunction, examples: dict[Symbol, Value]) -> Iterator[Term]:
+    r"""``Next \in [Node -> Node]``, or ``[Node -> SUBSET Node]``, for constant sets."""
+    sets = [(c, v) for c, v in examples.items() if isinstance(v, frozenset) and v]
+    arguments = next((c for c, elements in sets if elements == domain(value)), None)
+    if arguments is None:
+        return
+    values = frozenset(pairs(value).values())
+    if all(isinstance(v, int) and v >= 0 for v in values):
+        yield builtin("\\in", ref(constant), builtin("[->]", ref(arguments), builtin("Nat")))
+    members = [v for v in values if isinstance(v, frozenset)]
+    for other, elements in sets:
+        if values <= elements:
+            yield builtin("\\in", ref(constant), builtin("[->]", ref(arguments), ref(other)))
+            return
+        if len(members) == len(values) and any(members) and all(m <= elements for m in members):
+            whole = builtin("SUBSET", ref(other))
+            yield builtin("\\in", ref(constant), builtin("[->]", ref(arguments), whole))
+            return
+
+
+def _operators(system: SystemWithExamples, goal: Term) -> Iterator[Term]:
+    r"""``\A n \in Node : Weight(n) \in Nat`` for the constant operators that the specification applies."""
+    sets = [c for c, v in system.examples.items() if isinstance(v, frozenset) and v]
+    kinds = [*map(ref, sets), builtin("BOOLEAN"), builtin("Nat"), builtin("Int")]
+    domains: dict[str, Term] = {}
+    calls: dict[Apply, None] = {}
+    for whole in reached([system.init, system.next, goal], system.module.definitions):
+        for term in subterms(whole):
+            if isinstance(term, Bind):
+                domains |= {b.symbol.name: b.domain for b in term.bounds if b.domain is not None}
+            elif isinstance(term, Apply) and term.args and term.op in system.constants:
+                calls[term] = None
+    for call in calls:
+        arguments = [a.op for a in call.args if isinstance(a, Apply) and a.op.kind is Kind.BOUND]
+        if len(set(arguments)) < len(call.args):
+            continue
+        # the parameter of a definition may be an element of any constant set
+        choices = [[domains[a.name]] if a.name in domains else list(map(ref, sets)) for a in arguments]
+        for row in product(*choices):
+            bounds = tuple(Bound(fresh(a.name), d) for a, d in zip(arguments, row, strict=True))
+            value = Apply(call.op, tuple(ref(b.symbol) for b in bounds))
+            typed = (forall(bounds, builtin("\\in", value, kind)) for kind in kinds)
+            yield from islice((f for f in typed if not f.free and holds_in_model(system, f)), 1)
+
+
+def _family(
+    system: SystemWithExamples, constant: Symbol, value: frozenset[Value], examples: dict[Symbol, Value]
+) -> Iterator[Term]:
+    """``Quorum \\subseteq SUBSET Node``, and that any two quorums meet."""
+    members = [e for e in value if isinstance(e, frozenset)]
+    union = frozenset[Value]().union(*members)
+    for other, whole in examples.items():
+        if isinstance(whole, frozenset) and whole >= union and whole:
+            yield builtin("\\subseteq", ref(constant), builtin("SUBSET", ref(other)))
+            break
+    if all(a & b for a in members for b in members):
+        yield pairwise_intersection(system, ref(constant))
+
+
+def _relations(system: SystemWithExamples, examples: dict[Symbol, Value]) -> Iterator[Term]:
+    r"""Relate constants of one sort by ``#``, ``\in``, ``\notin``, inclusion or disjointness."""
+    sorts = sorts_of(system)
+
+    def element(constant: Symbol) -> Sort:
+        parts = sorts.of(constant).parts
+        return parts[0].representative if parts else Sort()
+
+    single = [(c, v) for c, v in examples.items() if isinstance(v, Model | str)]
+    sets = [
+        (c, v)
+        for c, v in examples.items()
+        if isinstance(v, frozenset) and v and all(isinstance(e, Model | str) for e in v)
+    ]
+    for (c, v), (d, w) in combinations(single, 2):
+        if v != w and sorts.of(c) is sorts.of(d):
+            yield builtin("~", builtin("=", ref(c), ref(d)))
+    for c, v in single:
+        for s, elements in sets:
+            if sorts.of(c) is element(s):
+                yield builtin("\\in" if v in elements else "\\notin", ref(c), ref(s))
+    for (s, some), (t, more) in combinations(sets, 2):
+        if not some & more and element(s) is element(t):
+            yield builtin("=", builtin("\\cap", ref(s), ref(t)), builtin("{}"))
+        elif some <= more:
+            yield builtin("\\subseteq", ref(s), ref(t))
+        elif more <= some:
+            yield builtin("\\subseteq", ref(t), ref(s))

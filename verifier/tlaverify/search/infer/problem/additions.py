@@ -1,0 +1,119 @@
+"""Add assumptions and hints from the command line or a TLC configuration to a module."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import Final
+
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.hypotheses import module_assumption
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.term import Term, builtin, is_builtin
+from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.language.semantics.scope import Defined
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.obligations.context import ContextFact
+from tlaverify.search.infer.problem.fresh_names import unused_name
+
+_FINITE: Final = ("Cardinality", "IsFiniteSet")
+_HOMES: Final = {"Nat": "Naturals", "Int": "Integers", **dict.fromkeys(_FINITE, "FiniteSets")}
+"""The standard modules that define the operators in added assumptions."""
+
+
+@dataclass(frozen=True, slots=True)
+class Additions:
+    """What was added to a module.
+
+    module   the name of the original module.
+    assumed  for each added assumption, its name and its origin: ``--assume`` or a TLC configuration.
+    hints    the added predicates.
+    extends  the standard modules that the additions need.
+    """
+
+    module: str = ""
+    assumed: Mapping[str, str] = field(default_factory=dict)
+    hints: tuple[Term, ...] = ()
+    extends: tuple[str, ...] = ()
+
+
+def open_module(
+    workspace: Workspace,
+    file: Path,
+    roots: Sequence[Path],
+    assumed: Sequence[str],
+    hints: Sequence[str],
+    using: Sequence[Term] = (),
+) -> tuple[ModuleInfo, Additions]:
+    """Read the module in ``file``. If there are additions, return a module that extends it with them.
+
+    assumed, hints  formulas in the module's scope, from the command line.
+    using           formulas for ``with_assumptions``, whose standard operators must be in scope.
+
+    Raises DiagnosticError for a module or formula that cannot be read.
+    """
+    snapshot = workspace.snapshot(file, roots)
+    if snapshot.program is None:
+        raise DiagnosticError(snapshot.diagnostics)
+    module = snapshot.program.main
+    operators = {s.name for formula in using for s in symbols_in(formula)}
+    operators |= {name for name in _FINITE for text in (*assumed, *hints) if name in text}
+    extends = tuple(
+        dict.fromkeys(m for n, m in _HOMES.items() if n in operators and not module.scope.lookup(n))
+    )
+    if not assumed and not hints and not extends:
+        return module, Additions(module.name)
+    name, taken = f"{module.name}_with", module.scope.names
+    names = tuple(unused_name(f"Assumed{i}", taken) for i in range(1, len(assumed) + 1))
+    own = tuple(unused_name(f"Hint{i}", taken) for i in range(1, len(hints) + 1))
+    lines = [f"---- MODULE {name} ----", f"EXTENDS {', '.join([module.name, *extends])}"]
+    begins: dict[int, str] = {}
+    given = [("--assume", f"ASSUME {n} ==", f) for n, f in zip(names, assumed, strict=True)]
+    # LOCAL keeps a hint from being taken for the module's type invariant, which a proof would cite by name.
+    given += [("--hint", f"LOCAL {n} ==", f) for n, f in zip(own, hints, strict=True)]
+    for flag, head, formula in given:
+        if (shown := formula.encode("utf-8", "replace").decode()) != formula:
+            raise DiagnosticError([Diagnostic("usage", f"{flag} {shown}: the formula is not UTF-8 text")])
+        begins[len(lines) + 1] = f"{flag} {formula}"
+        lines += [head, *(f"  {line}" for line in formula.split("\n"))]
+    text = "\n".join([*lines, "===="])
+    wider = workspace.change(file.with_name(f"{name}.tla"), text, (file.parent, *roots))
+    if wider.program is None:
+        raise DiagnosticError([_on_command_line(d, begins) for d in wider.diagnostics[:1]])
+    found = wider.program.main
+    if [unit.span.line for unit in found.node.units] != [*begins] or found.node.span.end_line <= len(lines):
+        hint = "give each formula its own --assume, --hint or --lemma"
+        message = "a formula contains an ASSUME, a definition, or the end of a module"
+        raise DiagnosticError([Diagnostic("usage", message, hints=(hint,))])
+    bodies = [found.scope.lookup(n) for n in own]
+    terms = tuple(b.definition.body for b in bodies if isinstance(b, Defined))
+    return found, Additions(module.name, dict.fromkeys(names, "--assume"), terms, extends)
+
+
+def with_assumptions(
+    system: TransitionSystem, additions: Additions, formulas: Sequence[Term], origin: str
+) -> tuple[TransitionSystem, Additions]:
+    """Add constant formulas to the system's assumptions. ``origin`` is the name of the TLC configuration."""
+    origins, facts = dict(additions.assumed), list(system.assumptions)
+    for formula in formulas:
+        name = unused_name(f"Assumed{len(origins) + 1}", {*system.module.scope.names, *origins})
+        origins[name] = origin
+        if is_builtin(formula, "\\notin"):  # the parser's form, in which the written proof will have it
+            formula = builtin("~", builtin("\\in", *formula.args))
+        facts.append(ContextFact(module_assumption(formula, name, system.place), usable=True))
+    return replace(system, assumptions=tuple(facts)), replace(additions, assumed=origins)
+
+
+def _on_command_line(diagnostic: Diagnostic, begins: Mapping[int, str]) -> Diagnostic:
+    """Rewrite a diagnostic for a formula of the command line: quote the formula, which is in no file.
+
+    begins  for each formula, the line of the generated module on which it begins.
+    """
+    line = diagnostic.annotations[0].place.line if diagnostic.annotations else 0
+    said = [formula for first, formula in begins.items() if first <= line]
+    if not said:
+        return diagnostic
+    message = diagnostic.message.replace("unexpected ====: what stands before it", "it")
+    return replace(diagnostic, code="usage", message=f"{said[-1]}: {message}", annotations=())

@@ -1,0 +1,105 @@
+r"""Restate "at most one element" without cardinalities, which are hard for the search and the solvers.
+
+Cardinality({p \in Proc : pc[p] = "cs"}) <= 1
+becomes   \A x, y \in Proc : pc[x] = "cs" /\ pc[y] = "cs" => x = y
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Final
+
+from tlaverify.kernel.binders import bind, fresh, instantiate
+from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.kernel.rewrite import map_parts, subterms
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Num,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
+from tlaverify.models.systems.unfold import unfold_head
+
+_COUNT: Final = "Cardinality"
+
+
+def without_counting(formula: Term, definitions: Mapping[Symbol, Definition]) -> Term | None:
+    """Replace each ``Cardinality(S) <= 1`` in the formula.
+
+    The new formula implies the old one; for finite sets they are equivalent.  None if there is no such
+    comparison in a positive position.
+    """
+    found = _rewritten(formula, definitions)
+    return None if found == formula else found
+
+
+def counts_state(formula: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+    """Whether the formula mentions the cardinality of a set in the state."""
+    return any(variables_in(s, definitions) for s in counted_sets(formula, definitions))
+
+
+def counted_sets(formula: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
+    """The sets whose cardinality the formula mentions, directly or through definitions."""
+    used = (definitions[s].body for s in symbols_in(formula, definitions) if s in definitions)
+    for part in (formula, *used):
+        for term in subterms(part):
+            if _is_count(term):
+                assert isinstance(term, Apply)
+                yield term.args[0]
+
+
+def _is_count(term: Term) -> bool:
+    """Whether the term applies FiniteSets!Cardinality."""
+    return isinstance(term, Apply) and (term.op.scope, term.op.name) == ("FiniteSets", _COUNT)
+
+
+def _rewritten(term: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+    if all(s.name != _COUNT for s in symbols_in(term, definitions)):
+        return term
+    found = unfold_head(term, definitions)
+    if isinstance(found, Bind) and found.binder in (Binder.FORALL, Binder.EXISTS):
+        out = map_parts(found, lambda body: _rewritten(body, definitions))
+        return term if out == found else out
+    if not isinstance(found, Apply):
+        return term
+    args = found.args
+    if is_builtin_of(found, ("/\\", "\\/")):
+        new = tuple(_rewritten(a, definitions) for a in args)
+    elif is_builtin(found, "=>"):
+        new = (args[0], _rewritten(args[1], definitions))
+    else:
+        counted = _counted(found)
+        return term if counted is None else _one(counted, unfold_head(counted, definitions))
+    return term if new == args else builtin(found.op.name, *new)
+
+
+def _counted(term: Apply) -> Term | None:
+    """The set S if the comparison means that S has at most one element."""
+    if len(term.args) != 2:
+        return None
+    left, right = term.args
+    if not isinstance(left, Apply) or not _is_count(left):
+        return None
+    few = {"<=": Num(1), "<": Num(2), "\\in": builtin("..", Num(0), Num(1))}.get(term.op.name)
+    listed = term.op.name == "\\in" and right == builtin("{}", Num(0), Num(1))
+    return left.args[0] if listed or (few is not None and right == few) else None
+
+
+def _one(s: Term, inside: Term) -> Term:
+    """The formula "any two elements of s are equal".  ``inside`` is the definition of s, if it has a name."""
+    s = inside if isinstance(inside, Bind) and inside.binder is Binder.FILTER else s
+    one, two = fresh("x"), fresh("y")
+    same = builtin("=", ref(one), ref(two))
+    if isinstance(s, Bind) and s.binder is Binder.FILTER and len(s.bounds) == 1 and s.bounds[0].domain:
+        domain = s.bounds[0].domain
+        both = builtin("/\\", *(instantiate(s, (ref(x),)) for x in (one, two)))
+        return bind(Binder.FORALL, (Bound(one, domain), Bound(two, domain)), builtin("=>", both, same))
+    return bind(Binder.FORALL, (Bound(one, s), Bound(two, s)), same)

@@ -1,0 +1,104 @@
+"""The variables from which the steps of a system compute each variable: its data dependencies."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
+from typing import Final
+from weakref import WeakKeyDictionary
+
+from tlaverify.kernel.binders import free_variables
+from tlaverify.kernel.mentions import mentions_next, reached, variables_in
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import Apply, Bind, Kind, Symbol, Term, is_builtin, is_builtin_of, ref
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import unfold_head
+
+_ARITHMETIC: Final = ("+", "-", "*", "^", "%", "\\div", "Len", "Cardinality")
+
+
+def assigned_variable(term: Term) -> Symbol | None:
+    r"""The variable v if the formula is ``v' = e`` or ``v' \in S``; else None."""
+    if not is_builtin_of(term, ("=", "\\in")) or not is_builtin(left := term.args[0], "'"):
+        return None
+    return x.op if isinstance(x := left.args[0], Apply) and x.op.kind is Kind.VARIABLE else None
+
+
+class DataDependencies:
+    """``guards`` has, for each action, the variables that decide whether it is enabled.
+
+    ``assigned`` has the variables to which it assigns a value other than their old one. ``_arithmetic`` has
+    those for which some step computes a number.
+    """
+
+    def __init__(self, system: TransitionSystem) -> None:
+        self._definitions: Final = system.definitions
+        self._sources: Final[defaultdict[Symbol, set[Symbol]]] = defaultdict(set)
+        self._arithmetic: Final[set[Symbol]] = set()
+        self.guards: Final[dict[Term, set[Symbol]]] = {a.closed: set() for a in system.actions}
+        self.assigned: Final[dict[Term, set[Symbol]]] = {action: set() for action in self.guards}
+        for action in self.guards:
+            self._visit(action, {}, action)
+
+    def sources(self, variable: Symbol) -> set[Symbol]:
+        """The variable, and the variables in the values that are assigned to it."""
+        return {variable, *self._sources[variable]}
+
+    def closure(self, variables: Iterable[Symbol]) -> set[Symbol]:
+        """The variables with their direct and indirect sources."""
+        found, todo = set[Symbol](), list(variables)
+        while todo:
+            if (variable := todo.pop()) not in found:
+                found.add(variable)
+                todo.extend(self._sources[variable])
+        return found
+
+    def may_grow(self, variable: Symbol) -> bool:
+        """Whether the variable can receive a computed number. Other numbers are only copied identifiers."""
+        return not self._arithmetic.isdisjoint(self.closure([variable]))
+
+    def _computes(self, value: Term) -> bool:
+        terms = (t for whole in reached([value], self._definitions) for t in subterms(whole))
+        computed = (t for t in terms if isinstance(t, Apply) and t.op.name in _ARITHMETIC)
+        return any(t.free or variables_in(t, self._definitions) for t in computed)
+
+    def _visit(self, formula: Term, bound: Mapping[Symbol, set[Symbol]], action: Term) -> None:
+        """``bound`` has the variables in the domain of each enclosing quantifier."""
+
+        def read(term: Term) -> set[Symbol]:
+            indirect = (bound.get(s, ()) for s in free_variables(term))
+            return set(variables_in(term, self._definitions)).union(*indirect)
+
+        guards = self.guards[action]
+        if not mentions_next(formula, self._definitions):
+            guards |= read(formula)
+            return
+        term = unfold_head(formula, self._definitions)
+        if isinstance(term, Bind):
+            domains = {b.symbol: read(b.domain) for b in term.bounds if b.domain is not None}
+            guards.update(*domains.values())
+            if any(b.domain is not None and self._computes(b.domain) for b in term.bounds):
+                assigned = map(
+                    assigned_variable, (t for w in reached([term], self._definitions) for t in subterms(w))
+                )
+                self._arithmetic.update(filter(None, assigned))
+            self._visit(term.body, {**bound, **domains}, action)
+        elif isinstance(term, Apply) and (variable := assigned_variable(term)) is not None:
+            self._sources[variable] |= read(term.args[1])
+            if self._computes(term.args[1]):
+                self._arithmetic.add(variable)
+            if term.args[1] != ref(variable):
+                self.assigned[action].add(variable)
+        elif is_builtin_of(term, ("/\\", "\\/", "IF", "CASE", "=>")):
+            for part in term.args:
+                self._visit(part, bound, action)
+
+
+_COMPUTED: Final[WeakKeyDictionary[TransitionSystem, DataDependencies]] = WeakKeyDictionary()
+
+
+def dependencies_of(system: TransitionSystem) -> DataDependencies:
+    """The dependencies of the system, computed once."""
+    if system not in _COMPUTED:
+        _COMPUTED[system] = DataDependencies(system)
+    return _COMPUTED[system]

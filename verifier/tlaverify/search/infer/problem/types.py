@@ -1,0 +1,167 @@
+"""The type invariant, which gives a set for the values of each variable."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Mapping
+from dataclasses import dataclass, replace
+from typing import Final
+
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import (
+    Apply,
+    Kind,
+    Level,
+    Num,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
+from tlaverify.language.semantics.scope import Defined
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
+
+INDICES: Final = builtin("\\", builtin("Nat"), builtin("{}", Num(0)))
+"""The set of all indices of sequences."""
+
+
+@dataclass(frozen=True, slots=True)
+class Typing:
+    r"""A type invariant.
+
+    types    a constant set for each typed variable.
+    formula  the conjunction of ``v \in S`` for these variables, and of the facts about frozen variables.
+    name     the name of its definition in the module; empty if there is none.
+    frozen   formulas about frozen variables, and conditional types, which always hold.
+    missing  the error to raise if a search is needed, because some variables have no type; else None.
+    open     whether the types may need lemmas, because the prover did not find them inductive.
+    corollaries  consequences of the types that solvers do not find inside a step.
+    """
+
+    types: Mapping[Symbol, Term]
+    formula: Term
+    name: str = ""
+    frozen: tuple[Term, ...] = ()
+    missing: DiagnosticError | None = None
+    open: bool = False
+    corollaries: tuple[Term, ...] = ()
+
+    def with_frozen(self, facts: tuple[Term, ...]) -> Typing:
+        """The type invariant together with facts about frozen variables; this formula has no name."""
+        if not facts:
+            return self
+        known = (*self.frozen, *facts)
+        return replace(self, formula=builtin("/\\", self.formula, *facts), name="", frozen=known)
+
+    def only(self, variables: Container[Symbol]) -> Typing:
+        """The type invariant for these variables only, without facts about frozen variables."""
+        return _of({v: t for v, t in self.types.items() if v in variables})
+
+    def wider(
+        self, definitions: Mapping[Symbol, Definition], below: bool = False, sets: bool = False
+    ) -> Typing:
+        """The type invariant with Nat or Int in place of intervals.
+
+        A proof that a number stays in an interval may need lemmas, but the type invariant must be inductive
+        by itself.
+
+        below  whether to put Int in place of Nat, too.
+        sets   whether to do the same for the elements of sets.
+        """
+        return self.with_types({v: _wider(t, definitions, below, sets) for v, t in self.types.items()})
+
+    def with_types(self, types: Mapping[Symbol, Term]) -> Typing:
+        """The type invariant with other types, and with the same facts about frozen variables."""
+        return self if types == self.types else replace(_of(types).with_frozen(self.frozen), open=self.open)
+
+
+def _of(types: Mapping[Symbol, Term]) -> Typing:
+    return Typing(types, conjunction([builtin("\\in", ref(v), t) for v, t in types.items()]))
+
+
+def _wider(type_: Term, definitions: Mapping[Symbol, Definition], to_int: bool, sets: bool = False) -> Term:
+    found = unfold_head(type_, definitions)
+    if to_int and is_builtin(found, "Nat"):
+        return builtin("Int")
+    if is_builtin(found, ".."):
+        below = any(is_builtin_of(t, ("-", "-.")) for t in subterms(found.args[0]))
+        return builtin("Int" if below or to_int else "Nat")
+    if is_builtin(found, "[->]"):
+        inner: tuple[Term, ...] = (found.args[0], _wider(found.args[1], definitions, to_int, sets))
+    elif is_builtin(found, "SUBSET") and sets:
+        inner = (_wider_elements(found.args[0], definitions),)
+    elif is_builtin_of(found, ("\\cup", "\\X", "Seq")):
+        inner = tuple(_wider(a, definitions, to_int, sets) for a in found.args)
+    elif is_builtin(found, "RECSET"):
+        inner = tuple(_wider(a, definitions, to_int, sets) if i % 2 else a for i, a in enumerate(found.args))
+    else:
+        return type_
+    return type_ if inner == found.args else builtin(found.op.name, *inner)
+
+
+def _wider_elements(type_: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+    r"""Like ``_wider``, for the elements of a set.
+
+    ``1 .. n`` becomes ``Nat \ {0}``, so that lemmas do not confuse an index with other numbers.
+    """
+    found = unfold_head(type_, definitions)
+    if is_builtin(found, "..") and found.args[0] == Num(1):
+        return INDICES
+    if is_builtin(found, "\\X"):
+        return builtin("\\X", *(_wider_elements(a, definitions) for a in found.args))
+    return _wider(type_, definitions, False, True)
+
+
+def find_typing(system: TransitionSystem, name: str = "") -> Typing | None:
+    """Read the type invariant ``name``. Without a name, take the definition that types most variables."""
+    best: Typing | None = None
+    for other, entry in system.module.exports.items():
+        if not isinstance(entry, Defined) or entry.definition.params or entry.info.level is not Level.STATE:
+            continue
+        if name in ("", other):
+            found = typing_of(system, ref(entry.definition.symbol), other)
+            if found is not None and (best is None or _rank(found) > _rank(best)):
+                best = found
+    return best
+
+
+def _rank(typing: Typing) -> tuple[int, bool]:
+    return len(typing.types), bool(typing.name)
+
+
+def typing_of(system: TransitionSystem, formula: Term, name: str) -> Typing | None:
+    """Read types from the conjuncts of a formula.
+
+    The formula itself is the type invariant if it has no other conjuncts.
+    """
+    parts = [unfold_head(p, system.definitions) for p in all_conjuncts(formula, system.definitions)]
+    types: dict[Symbol, Term] = {}
+    for part in parts:
+        found = _typing(system, part)
+        if found is not None:
+            types.setdefault(*found)
+    if not types:
+        return None
+    if len(types) == len(parts):
+        return Typing(types, formula, name)
+    return Typing(types, builtin("/\\", *(builtin("\\in", ref(v), t) for v, t in types.items())))
+
+
+def _typing(system: TransitionSystem, part: Term) -> tuple[Symbol, Term] | None:
+    r"""The variable and its type if the formula is ``v \in S`` or ``v \subseteq S`` with a constant set S."""
+    if not is_builtin_of(part, ("\\in", "\\subseteq")):
+        return None
+    left, right = part.args
+    if (
+        not isinstance(left, Apply)
+        or left.op.kind is not Kind.VARIABLE
+        or variables_in(right, system.definitions)
+    ):
+        return None
+    return left.op, right if is_builtin(part, "\\in") else builtin("SUBSET", right)

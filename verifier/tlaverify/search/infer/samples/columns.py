@@ -1,0 +1,366 @@
+r"""Evaluate formulas in many states at once.  The result is a bit vector with a bit for each state.
+
+Connectives and quantifiers are operations on bit vectors.  Only the other subformulas are evaluated in each
+state, once for all formulas that contain them.  A part need not have a value in every state: in
+``i \in 1 .. Len(log) /\ log[i] = t``, the second conjunct counts only where the first one is true.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import suppress
+from functools import cache
+from itertools import product
+from math import prod
+from operator import itemgetter
+from typing import Any, Final, TypeVar
+
+from tlaverify.kernel.binders import placeholder
+from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.kernel.rewrite import replace_terms
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_builtin, is_builtin_of, ref
+from tlaverify.models.evaluate.values import Unlisted
+from tlaverify.models.states.explore import State
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.search.infer.problem.atoms import Atom
+
+Elements = tuple[Any, ...]
+Bits = tuple[int, int]
+"""The states in which a formula is true, and those in which it has no value."""
+Column = Callable[[Elements], Bits]
+"""The bit vectors of a formula as a function of the values of its free variables."""
+
+Partition = tuple[dict[Any, int], int]
+"""For each value of a term, the states in which it has this value; and the states in which it has none."""
+T = TypeVar("T")
+
+_SIMPLE: Final = ("APPLY", "Len", "Head", "DOMAIN", "..", "+", "-", "=", "<", "<=", "\\in", "\\subseteq")
+_MAX_SET_ELEMENTS: Final = 32
+"""The largest number of elements for which a quantifier over a set in the state works on bit vectors."""
+UNDEFINED: Final = (
+    TypeError,
+    KeyError,
+    IndexError,
+    NotImplementedError,
+    AttributeError,
+    ValueError,
+    ArithmeticError,
+    RecursionError,
+    Unlisted,
+    NotExplored,
+)
+"""The exceptions for a formula without a value in a state."""
+
+
+def _and(a: Bits, b: Bits) -> Bits:
+    return a[0] & b[0], a[1] | a[0] & b[1]
+
+
+def _not(a: Bits) -> Bits:
+    return ~(a[0] | a[1]), a[1]
+
+
+def _or(a: Bits, b: Bits) -> Bits:
+    return a[0] | b[0] & ~a[1], a[1] | b[1] & ~a[0]
+
+
+_JOINED: Final[dict[str, Callable[[Bits, Bits], Bits]]] = {
+    "/\\": _and,
+    "\\/": _or,
+    "=>": lambda a, b: _or(_not(a), b),
+    "<=>": lambda a, b: (~(a[0] ^ b[0]) & ~(a[1] | b[1]), a[1] | b[1]),
+}
+
+
+class Columns:
+    """Computes bit vectors of formulas for some states of an instance.
+
+    elements  gives the elements of a constant set.
+    """
+
+    def __init__(
+        self, instance: Instance, states: Sequence[State], elements: Callable[[Term], Elements]
+    ) -> None:
+        self.all: Final = (1 << len(states)) - 1
+        self._tests: dict[Term, Column] = {}
+        self._instance, self._states, self._elements = instance, states, elements
+        self._definitions = instance.system.definitions
+        self._places = {v: i for i, v in enumerate(instance.system.variables)}
+        self._alike: dict[tuple[int, ...], list[tuple[State, int]]] = {}
+        self._used: dict[Term, tuple[int, ...]] = {}
+        self._partitions: dict[Term, Callable[[Elements], Partition]] = {}
+        self._few: dict[tuple[object, ...], dict[Any, int] | None] = {}
+        self._members: dict[Term, Callable[[Elements], dict[Any, int] | None]] = {}
+
+    def of(self, atom: Atom) -> list[int]:
+        """The bit vectors of an atom, for all arguments in the order of ``product``.
+
+        Raises one of UNDEFINED if the atom has no value for some of them.
+        """
+        slots = {p: i for i, p in enumerate(atom.parameters)}
+        rows = list(product(*(self._elements(s) for s in atom.sorts)))
+        try:
+            column = self._formula(atom.term, slots, len(slots))
+            found = [column(row) for row in rows]
+        except UNDEFINED:
+            found = [(0, self.all)]
+        if any(undefined & self.all for _, undefined in found):  # the whole can have a value nevertheless
+            holds = self._instance.predicate(atom.term, atom.parameters)
+            states = self._differing(atom.term)
+            return [sum(bits for state, bits in states if holds(state, *row)) for row in rows]
+        return [true & self.all for true, _ in found]
+
+    def _formula(self, term: Term, slots: dict[Symbol, int], depth: int) -> Column:
+        """The bit vector of a formula as a function of a row of values.
+
+        slots  the position of each variable in the row.
+        depth  the length of the row.
+        """
+        if not variables_in(term, self._definitions):
+            return self._per_state(term, slots)
+        if isinstance(term, Bind):
+            domains = [b.domain for b in term.bounds if b.domain is not None]
+            constant = not any(variables_in(d, self._definitions) for d in domains)
+            bounded = constant and len(domains) == len(term.bounds)
+            if bounded and term.binder in (Binder.FORALL, Binder.EXISTS):
+                return self._quantified(term, domains, slots, depth)
+            if len(domains) == len(term.bounds) == 1 and term.binder in (Binder.FORALL, Binder.EXISTS):
+                return self._over_state(term, domains[0], slots, depth)
+        elif isinstance(term, Apply) and term.op.kind is Kind.DEFINED:
+            body = unfold_head(term, self._definitions)
+            if body != term:
+                return self._formula(body, slots, depth)
+        elif is_builtin(term, "~"):
+            inner = self._formula(term.args[0], slots, depth)
+            return lambda row: _not(inner(row))
+        elif is_builtin_of(term, _JOINED):
+            join = _JOINED[term.op.name]
+            first, *others = [self._formula(a, slots, depth) for a in term.args]
+
+            def joined(row: Elements) -> Bits:
+                out = first(row)
+                for other in others:
+                    out = join(out, other(row))
+                return out
+
+            return joined
+        return self._per_state(term, slots)
+
+    def _quantified(
+        self, term: Bind, domains: Sequence[Term], slots: dict[Symbol, int], depth: int
+    ) -> Column:
+        inner = slots | {b.symbol: depth + i for i, b in enumerate(term.bounds)}
+        body = self._formula(term.body, inner, depth + len(term.bounds))
+        ranges = [self._range(d, slots) for d in domains]
+        some = term.binder is Binder.EXISTS
+        join, none = (_or, (0, 0)) if some else (_and, (self.all, 0))
+
+        def quantified(row: Elements) -> Bits:
+            out = none
+            for values in product(*(r(row) for r in ranges)):
+                out = join(out, body(row + values))
+            return out
+
+        return quantified
+
+    def _over_state(self, term: Bind, domain: Term, slots: dict[Symbol, int], depth: int) -> Column:
+        """A quantifier over a set that depends on the state, such as ``Quorums(config[s])``."""
+        body = self._formula(term.body, slots | {term.bounds[0].symbol: depth}, depth + 1)
+        own, asked = [s for s in slots if s in domain.free], self._per_state(term, slots)
+        some = term.binder is Binder.EXISTS
+
+        def quantified(row: Elements) -> Bits:
+            elements = self._few_elements(domain, own, tuple(row[slots[s]] for s in own))
+            if elements is None:
+                return asked(row)
+            out = 0, 0
+            for element, inside in elements.items():
+                holds = body((*row, element))
+                out = _or(out, _and((inside, 0), holds if some else _not(holds)))
+            return out if some else _not(out)
+
+        return quantified
+
+    def _few_elements(self, domain: Term, own: Sequence[Symbol], values: Elements) -> dict[Any, int] | None:
+        """Map each value to the states whose set contains it. Returns None for large or undefined sets."""
+        key = domain, tuple(own), values
+        if key not in self._few:
+            self._few[key], found = None, dict[Any, int]()
+            with suppress(*UNDEFINED):
+                members = self._instance.members(domain, own)
+                for state, bits in self._differing(domain):
+                    for element in members(state, *values):
+                        found[element] = found.get(element, 0) | bits
+                        if len(found) > _MAX_SET_ELEMENTS:
+                            return None
+                self._few[key] = found
+        return self._few[key]
+
+    def _range(self, domain: Term, slots: dict[Symbol, int]) -> Callable[[Elements], Iterable[Any]]:
+        """The elements of a set that is constant, or that depends only on bound variables."""
+        if not domain.free:
+            elements = self._elements(domain)
+            return lambda _: elements
+        own = [s for s in slots if s in domain.free]
+        members = self._instance.members(domain, own)
+        known: dict[Elements, Elements] = {}
+
+        def ranged(row: Elements) -> Elements:
+            values = tuple(row[slots[s]] for s in own)
+            if values not in known:
+                known[values] = tuple(members((), *values))
+            return known[values]
+
+        return ranged
+
+    def _per_state(self, term: Term, slots: dict[Symbol, int]) -> Column:
+        """Evaluate an atomic formula once for each combination of values of its free variables."""
+        return self._shared(term, slots, self._tests, self._test)
+
+    def _shared(
+        self,
+        term: Term,
+        slots: Mapping[Symbol, int],
+        known: dict[Term, Callable[[Elements], T]],
+        compile_: Callable[[Term, Sequence[Symbol]], Callable[[Elements], T]],
+    ) -> Callable[[Elements], T]:
+        """Compile the term once for all names of its free variables, and remember its results."""
+        own = [s for s in symbols_in(term) if s in term.free and s in slots]
+        names = [placeholder(f"p{i}") for i in range(len(own))]
+        normal = replace_terms(term, {ref(old): ref(new) for old, new in zip(own, names, strict=True)})
+        if normal not in known:
+            known[normal] = cache(compile_(normal, names))
+        compiled, places = known[normal], [slots[s] for s in own]
+        return lambda row: compiled(tuple([row[p] for p in places]))
+
+    def _test(self, term: Term, names: Sequence[Symbol]) -> Column:
+        if is_builtin(term, "\\in") and not variables_in(term.args[0], self._definitions):
+            owner = term.args[1]
+            if is_builtin(owner, "APPLY") or (isinstance(owner, Apply) and owner.op in self._places):
+                return self._member(term, names)
+        return self._truth(term, names)
+
+    def _truth(self, term: Term, names: Sequence[Symbol]) -> Column:
+        partition = self._partition(term, names, self._instance.predicate)
+
+        def test(values: Elements) -> Bits:
+            classes, undefined = partition(values)
+            return sum(bits for value, bits in classes.items() if value), undefined
+
+        return test
+
+    def _member(self, term: Apply, names: Sequence[Symbol]) -> Column:
+        r"""For ``e \in s`` with a constant e: look up the states whose set s contains e."""
+        slots = {name: i for i, name in enumerate(names)}
+        members = self._shared(term.args[1], slots, self._members, self._with_each)
+        value = self._instance.function(term.args[0], names)
+        otherwise = cache(lambda: self._truth(term, names))
+
+        def test(values: Elements) -> Bits:
+            found = members(values)
+            return otherwise()(values) if found is None else (found.get(value((), *values), 0), 0)
+
+        return test
+
+    def _with_each(self, term: Term, names: Sequence[Symbol]) -> Callable[[Elements], dict[Any, int] | None]:
+        """Map each value to the states whose set contains it. The map is None unless all sets are finite."""
+        partition = self._values_of(term, names)
+
+        def members(values: Elements) -> dict[Any, int] | None:
+            sets, undefined = partition(values)
+            if undefined or not all(isinstance(whole, frozenset) for whole in sets):
+                return None
+            found: dict[Any, int] = {}
+            for whole, bits in sets.items():
+                for member in whole:
+                    found[member] = found.get(member, 0) | bits
+            return found
+
+        return members
+
+    def _values_of(self, term: Term, names: Sequence[Symbol]) -> Callable[[Elements], Partition]:
+        return self._partition(term, names, self._instance.function)
+
+    def _partition(
+        self, term: Term, names: Sequence[Symbol], compile_: Callable[[Term, Sequence[Symbol]], Any]
+    ) -> Callable[[Elements], Partition]:
+        """Group the states by the term's value.
+
+        A simple operator is applied to each combination of values of its operands, not in each state.
+        """
+        whole = cache(lambda: compile_(term, names))
+
+        def by_states(values: Elements) -> Partition:
+            function = whole()
+            return _grouped(function, (((state, *values), bits) for state, bits in self._differing(term)), 0)
+
+        if not is_builtin_of(term, _SIMPLE) or not self._is_simple(term):
+            return by_states
+        varying = {
+            a: placeholder(f"v{i}") for i, a in enumerate(term.args) if variables_in(a, self._definitions)
+        }
+        slots = {name: i for i, name in enumerate(names)}
+        operands = [self._shared(a, slots, self._partitions, self._values_of) for a in varying]
+        outer = Apply(term.op, tuple(ref(varying[a]) if a in varying else a for a in term.args))
+        operator = compile_(outer, [*names, *varying.values()])
+
+        def by_operands(values: Elements) -> Partition:
+            parts = [operand(values) for operand in operands]
+            if prod(len(classes) for classes, _ in parts) > 2 * len(self._states):
+                return by_states(values)
+            rows, undefined = [(((), *values), self.all)], 0
+            for classes, missing in parts:
+                undefined |= missing
+                rows = [((*row, v), both) for row, a in rows for v, b in classes.items() if (both := a & b)]
+            return _grouped(operator, rows, undefined)
+
+        return by_operands
+
+    def _is_simple(self, term: Term) -> bool:
+        """Whether the term is constant, or only applies simple operators to variables."""
+        if is_builtin_of(term, _SIMPLE):
+            return all(map(self._is_simple, term.args))
+        return (isinstance(term, Apply) and term.op in self._places) or not variables_in(
+            term, self._definitions
+        )
+
+    def _differing(self, term: Term) -> list[tuple[State, int]]:
+        """Group the states by the term's variables. Returns pairs (one state, bits of its group)."""
+        if term not in self._used:
+            self._used[term] = tuple(sorted(self._places[v] for v in variables_in(term, self._definitions)))
+        used = self._used[term]
+        if used not in self._alike:
+            values: Callable[[State], Any] = itemgetter(*used) if used else lambda _: None
+            alike: dict[Any, list[int]] = {}
+            for number, state in enumerate(self._states):
+                alike.setdefault(values(state), []).append(number)
+            self._alike[used] = [
+                (self._states[numbers[0]], sum(1 << n for n in numbers)) for numbers in alike.values()
+            ]
+        return self._alike[used]
+
+
+def _grouped(function: Callable[..., Any], rows: Iterable[tuple[Elements, int]], undefined: int) -> Partition:
+    """Apply the function to the arguments of each row, and join the rows' states by the result."""
+    classes: dict[Any, int] = {}
+    for arguments, bits in rows:
+        try:
+            value = function(*arguments)
+        except NotExplored:
+            raise
+        except UNDEFINED:
+            undefined |= bits
+        else:
+            classes[value] = classes.get(value, 0) | bits
+    return classes, undefined
+
+
+def with_columns(rows: Sequence[int], columns: Sequence[int], first: int) -> list[int]:
+    """Append the new columns to the rows; their bits begin at ``first``."""
+    if not columns or not rows:
+        return list(rows)
+    texts = [format(c, f"0{len(rows)}b") for c in reversed(columns)]
+    found = [int("".join(bits), 2) for bits in zip(*texts, strict=True)]
+    return [row | new << first for row, new in zip(rows, reversed(found), strict=True)]

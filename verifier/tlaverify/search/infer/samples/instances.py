@@ -1,0 +1,483 @@
+"""The small instances in which the search looks for an invariant."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from copy import copy
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import Final
+
+from tlaverify.explain.counterexample.finite_search import Counterexample
+from tlaverify.kernel.mentions import reached, symbols_in
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import Kind, Num, Symbol, Term, builtin, conjunction, is_builtin, is_builtin_of
+from tlaverify.models.evaluate.reach import Reach
+from tlaverify.models.evaluate.values import Boolean, FiniteFunction, Value, pairs
+from tlaverify.models.states.bounds import StateBounds, numbers_in
+from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.constants.modelled import SystemWithExamples
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.states.walks import spread, walks
+from tlaverify.models.systems.numerals import numerals_in
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.models.traces.trace import Trace, TraceSearch, search_instance
+from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.infer.samples.sample import Sample
+
+_MAX_ELEMENTS: Final = 3
+_MAX_NUMBERS: Final = 5
+_MAX_WRITTEN: Final = 1_000
+"""The largest number that is taken from a counterexample."""
+_SMALLER_STATES: Final = 300
+_LARGER_STATES: Final = 2500
+_TEST_STATES: Final = 1200
+"""The numbers of states sampled in instances that only test lemmas."""
+_MAX_MODEL_NUMBERS: Final = 10
+_POOR_SAMPLE: Final = 20
+"""If the user's model has this many times the states of each small instance, it is searched first."""
+_ANY_LENGTH: Final = 1_000_000
+
+
+class Violated(Exception):
+    """The goal is false in a reachable state; ``trace`` is a behaviour that leads to it."""
+
+    def __init__(self, trace: Trace) -> None:
+        super().__init__()
+        self.trace = trace
+
+
+@dataclass(frozen=True, slots=True)
+class Size:
+    """The size of an instance.
+
+    sets     for each constant: the number of elements of a set, or the value of a number.  For a Boolean or a
+             string, it says which of the possible values to take.
+    numbers  the number of natural numbers in states.
+    longest  the largest length of sequences; 0 if ``numbers`` bounds it.
+    other    whether to take the second choice for families of sets (``small_instances``).
+    """
+
+    sets: tuple[tuple[Symbol, int], ...]
+    numbers: int
+    other: bool = False
+    longest: int = 0
+
+    def with_set(self, symbol: Symbol, size: int) -> Size:
+        """The size with another value for one constant."""
+        return replace(self, sets=tuple((s, size if s == symbol else n) for s, n in self.sets))
+
+
+class Instances:
+    """Makes instances of a problem, and explores them.
+
+    limit      the largest number of states explored in each instance.
+    sequences  whether the length of sequences is a size of its own, apart from the range of numbers.
+    refused    why an instance could not be explored.
+    doubtful   a behaviour that violates the goal in an instance for which an ASSUME could not be decided.
+    """
+
+    def __init__(self, problem: Problem, limit: int = 4000, sequences: bool = False) -> None:
+        self.problem = problem
+        system = problem.system
+        parts = [
+            t
+            for type_ in problem.typing.types.values()
+            for t in _unfolded_subterms(type_, system.definitions)
+        ]
+        self._longest: Final = int(sequences)
+        self._spread = bool(self._longest)
+        self._width: Final = max((len(t.args) for t in parts if is_builtin_of(t, ("\\X", "<<>>"))), default=1)
+        self.limit: Final = limit
+        whole = builtin("/\\", system.init, system.next, *problem.typing.types.values())
+        used = {s.name for s in symbols_in(whole, system.definitions) if s.kind is Kind.BUILTIN}
+        texts = (system.init, system.next, problem.goal, *problem.related, *problem.typing.types.values())
+        written = {n.value for n in numerals_in(system, texts)}
+        self._counts: Final = bool(used & {"Nat", "Int", "Seq"}) or any(n > 1 for n in written)
+        self._large: Final = frozenset(n for n in written if n >= _MAX_NUMBERS)
+        self._written = self._large
+        self._lowest: Final = self._least()
+        self._made: Final[dict[Size, Sample | None]] = {}
+        self._seen: Final[set[tuple[object, ...]]] = set()
+        self._partial: Final[dict[tuple[object, ...], TraceSearch]] = {}
+        self._checked: set[Sample] = set()
+        self._of_model: Final[list[Sample | None]] = []
+        self._used: frozenset[Symbol] = frozenset(problem.system.constants)
+        self.largest = Size((), 2)
+        self.refused: NotExplored | None = None
+        self.doubtful: Trace | None = None
+
+    def for_goal(self, problem: Problem) -> Instances:
+        """The same instances and samples, for a problem with another goal."""
+        other = copy(self)
+        other.problem, other.doubtful, other._checked = problem, None, set()
+        return other
+
+    def of_model(self) -> Sample | None:
+        """The states of the user's TLC model that have small numbers. None if there are none."""
+        if not self._of_model:
+            self._of_model.append(None)
+            with suppress(NotExplored):
+                self._of_model[0] = self._model_sample()
+        return self._of_model[0]
+
+    def _model_sample(self) -> Sample | None:
+        model, system = self.problem.model, self.problem.system
+        if model is None:
+            return None
+        states = list(dict.fromkeys(tuple(state[v] for v in system.variables) for state in model.states))
+        values = {*model.constants.values(), *(value for state in states for value in state)}
+        seen = {n for value in values for n in numbers_in(value)}
+        numbers = sorted(seen | set(range(self._lowest, 2 if states else _MAX_NUMBERS)), key=abs)[
+            :_MAX_MODEL_NUMBERS
+        ]
+        lengths = (len(x) for value in values for x in _sequences_in(value))
+        bounds = StateBounds(
+            tuple(sorted(numbers)), min(max((2, *lengths)), _MAX_NUMBERS) if states else _MAX_NUMBERS
+        )
+        instance = Instance(system, model.constants, reach=Reach(bounds.wider, _MAX_NUMBERS), in_order=True)
+        states = list(filter(bounds, states)) if states else spread(instance, _TEST_STATES, bounds)
+        return Sample(instance, states, False, bounds) if states else None
+
+    def first(self) -> list[Sample]:
+        """Sample the largest instance that can be explored completely, and some of its neighbours.
+
+        Some specifications have no state if all sets have three elements, but have states if one set has
+        four, for example if nodes are linked in pairs.  Such an instance is then used.
+
+        Raises Violated if the goal is false in one of them, and NotExplored if no instance has states.
+        """
+        best = self._grown(self._small)
+        sets = tuple((s, max(n, _MAX_ELEMENTS) if s in self._sets else n) for s, n in best.sets)
+        top = replace(best, sets=sets, numbers=best.numbers + 1 if self._counts else best.numbers)
+        more = (top.with_set(s, _MAX_ELEMENTS + 1) for s, _ in top.sets if s in self._sets)
+        if self.sample(top) is not None:
+            self.largest = top
+        else:
+            self.largest = next((size for size in more if self._has_size(size)), best)
+        # numbers such as Term are 2, so that ``n + Term`` differs from ``n + 1``
+        twos = tuple((s, n if s in self._open | self._first else 2) for s, n in best.sets)
+        chosen = [best, self.largest, replace(self.largest, other=True), replace(best, sets=twos)]
+        # each value of a Boolean or string constant
+        chosen += [best.with_set(s, n) for s in self._either for n in (1, 2)]
+        samples = self._samples(dict.fromkeys(chosen))
+        if not samples and self.doubtful is not None:
+            raise Violated(self.doubtful)
+        model, most = self.of_model(), max((len(s.states) for s in samples), default=0)
+        if model is not None and most * _POOR_SAMPLE < min(len(model.states), self.limit):
+            samples = [model, *(s for s in samples if len(s.states) > 1)]
+        return self._required(samples)
+
+    def largest_complete(self) -> list[Sample]:
+        """Like ``first``, but only the largest instance that can be explored completely."""
+        self.largest = self._grown(self._small)
+        return self._required(self._samples([self.largest]))
+
+    def _samples(self, sizes: Iterable[Size], limit: int = 0) -> list[Sample]:
+        return [s for size in sizes if (s := self.sample(size, limit)) is not None]
+
+    def _required(self, samples: list[Sample]) -> list[Sample]:
+        if not samples:
+            raise self.refused or NotExplored("no small instance has a state", self.problem.system.place)
+        return samples
+
+    def shrinking(self) -> Iterator[Sample]:
+        """Lazily sample ever smaller instances, for a system whose circuits are too large."""
+        small = self._small
+        ones = tuple((s, n if s in self._sets or s in self._either else min(n, 1)) for s, n in small.sets)
+        for size in dict.fromkeys((small, replace(small, sets=ones))):
+            yield from self._samples([size])
+
+    def smallest(self) -> Sample | None:
+        """The states of the smallest instance that ``first`` looks at.  Raises as ``first`` does."""
+        return self.sample(self._small)
+
+    def extent(self, samples: Container[Sample]) -> tuple[tuple[Symbol, int], ...]:
+        """The sizes of the constants in the largest of these samples."""
+        sizes = [size for size, sample in self._made.items() if sample is not None and sample in samples]
+        top = max(sizes, key=lambda s: (s == self.largest, sum(n for _, n in s.sets)), default=Size((), 0))
+        return tuple((s, n) for s, n in top.sets if s not in self._either)
+
+    def deep(self, sizes: Iterable[Sequence[int]]) -> list[Sample]:
+        """Sample random walks for each pair (elements in a set, numbers). Raises as ``first`` does."""
+        small, self._spread = self._small, True
+        out = []
+        for elements, numbers in sizes:
+            sets = tuple((s, elements if s in self._open else n) for s, n in small.sets)
+            size = replace(small, sets=sets, numbers=numbers if self._counts else small.numbers)
+            if (found := self.sample(size, _TEST_STATES)) is not None:
+                out.append(found)
+                self.largest = size if elements == _MAX_ELEMENTS else self.largest
+        return self._required(out)
+
+    def smaller(self) -> list[Sample]:
+        """Sample the instances in which one set is a singleton. They refute many "not all" lemmas."""
+        sizes = (self._small.with_set(s, 1) for s, _ in self._small.sets if s in self._sets)
+        return self._samples((size for size in sizes if size not in self._made), _SMALLER_STATES)
+
+    def larger(self) -> list[Sample]:
+        """Sample larger instances. They refute lemmas that hold in small ones by chance."""
+        size = self.largest
+        sizes = [replace(size, longest=size.longest + 1)]
+        fewer = replace(size, numbers=max(2, size.numbers - 1))
+        for more in (1, 2):
+            sets = tuple((s, n + more if s in self._sets else n) for s, n in size.sets)
+            sizes.append(replace(fewer, sets=sets))
+        return self._samples(sizes, _LARGER_STATES)
+
+    def _has_size(self, size: Size) -> bool:
+        """Whether there is an instance whose sets have exactly these sizes."""
+        sample = self.sample(size)
+        constants = {} if sample is None else sample.instance.constants
+        sets = {s: v for s, v in constants.items() if s in self._sets and isinstance(v, frozenset)}
+        return bool(sets) and all(len(v) == dict(size.sets)[s] for s, v in sets.items())
+
+    @cached_property
+    def _small(self) -> Size:
+        """The size with two elements in each set, or the nearest size that satisfies the assumptions."""
+        found = small_instances(self.problem.system, 2)[0]
+        constants = {s: v for s, v in found.constants.items() if not s.arity}
+        sizes = {s: len(v) for s, v in constants.items() if isinstance(v, frozenset) and not _has_sets(v)}
+        self._sets = set(sizes)
+        bounds = conjunction([t.args[1] for t in self._parts() if is_builtin(t, "..")])
+        ends = symbols_in(bounds, self.problem.system.definitions)  # N in 1..N
+        read = symbols_in(self.problem.system.next, self.problem.system.definitions)
+        numbers = {s: v for s, v in constants.items() if isinstance(v, int)}
+        # a number that only the initial states have is the least one, which leaves room for others
+        examples = self.problem.system.examples if isinstance(self.problem.system, SystemWithExamples) else {}
+        initial = (s for s in numbers if s not in read and s not in ends)
+        self._first = {s for s in initial if examples.get(s) == 0}
+        sizes |= {s: n if s in ends else int(s not in self._first) for s, n in numbers.items()}
+        # a limit such as MaxRetries = 1 would hide most behaviours of the user's model
+        sizes |= {s: 2 for s in numbers if sizes[s] < 2 and isinstance(n := examples.get(s), int) and n > 1}
+        self._open = {s for s in sizes if s in self._sets or s in ends}
+        self._either = [s for s, v in constants.items() if isinstance(v, Boolean | str)]
+        sizes |= dict.fromkeys(self._either, 0)
+        if self._longest or examples:  # a constant may occur only in the model's constraint
+            system, types = self.problem.system, self.problem.typing.types.values()
+            goals = (self.problem.goal, *self.problem.related)
+            texts = conjunction([system.init, system.next, *goals, *types, *system.assumed])
+            self._used = frozenset(symbols_in(texts, system.definitions))
+        chosen = tuple((s, sizes[s]) for s in constants if s in sizes and s in self._used)
+        size = Size(chosen, 2, longest=self._longest)
+        found_all = self.sample(size)
+        # the specification's large numbers lead to too many states
+        if self._written and (found_all is None or not found_all.complete):
+            self._written = frozenset()
+            self._made.clear()
+        self.sample(size)
+        return size
+
+    def _least(self) -> int:
+        """The smallest number in states.
+
+        It is negative if the specification writes a negative number, such as ``-1`` for "none", or if a type
+        is Int.
+        """
+        negated = (t.args[0] for t in self._parts() if is_builtin(t, "-."))
+        types = subterms(conjunction([*self.problem.typing.types.values()]))
+        integers = [-1] if any(is_builtin(t, "Int") for t in types) else []
+        written = (-n.value for n in negated if isinstance(n, Num) and n.value <= _MAX_NUMBERS)
+        return min((*integers, *written), default=0)
+
+    def _parts(self) -> Iterator[Term]:
+        """All subterms of the specification and the types, also in definitions."""
+        system = self.problem.system
+        texts = (system.init, system.next, *self.problem.typing.types.values())
+        for whole in reached(texts, system.definitions):
+            yield from subterms(whole)
+
+    def _grown(self, size: Size) -> Size:
+        """Increase the size as long as the exploration is complete."""
+        open_: list[Symbol | str | None] = [s for s, _ in size.sets if s in self._open]
+        if self._counts:
+            open_.append(None)
+        if self._longest:
+            open_.append("longest")
+        if (start := self.sample(size)) is not None and not start.complete:
+            return size
+        while open_:
+            for symbol in list(open_):
+                wider = self._raised(size, symbol)
+                found = None if wider is None else self._tried(wider)
+                if wider is not None and found is not None and found.complete:
+                    size = wider
+                else:
+                    open_.remove(symbol)
+        return size
+
+    def _tried(self, size: Size) -> Sample | None:
+        """The sample of this size; None if it has too many states."""
+        if size in self._made:
+            return self.sample(size)
+        found = self._sampled(size, self.limit, partly=False)
+        if found is not None:
+            self._made[size] = found
+        return found
+
+    def _raised(self, size: Size, symbol: Symbol | str | None) -> Size | None:
+        """The size with one more element or number, or with longer sequences; None at the limit."""
+        if isinstance(symbol, str):
+            return replace(size, longest=size.longest + 1) if size.longest < _MAX_NUMBERS else None
+        if symbol is None:
+            sample = self._made.get(size)  # constants and numerals may have added numbers
+            count = max(
+                size.numbers, sum(0 <= n < _MAX_NUMBERS for n in sample.bounds.numbers) if sample else 0
+            )
+            return replace(size, numbers=count + 1) if count < _MAX_NUMBERS else None
+        n = dict(size.sets)[symbol]
+        return size.with_set(symbol, n + 1) if n < _MAX_ELEMENTS else None
+
+    def resized(self) -> list[Sample]:
+        """Sample instances with smaller sets, and with each numeric constant increased by one."""
+        size, sample = self.largest, self.sample(self.largest)
+        numbers = {s: v for s, v in sample.instance.constants.items() if isinstance(v, int)} if sample else {}
+        sizes = [replace(size, sets=tuple((s, min(n, 2)) for s, n in size.sets))]
+        sizes += [size.with_set(s, numbers[s] + 1) for s, _ in size.sets if s in numbers]
+        return Instances(self.problem)._samples(sizes, _TEST_STATES)  # ``self`` makes each sample only once
+
+    def others(self) -> Iterator[Sample]:
+        """Lazily sample the sizes at which lemmas learned in the largest instance may be false."""
+        size = self.largest
+        small = replace(size, sets=tuple((s, min(n, 2)) for s, n in size.sets))
+        sizes = [size.with_set(s, n) for n in (4, 1) for s, _ in size.sets if s in self._open]
+        sizes += [small.with_set(s, 0) for s, _ in size.sets if s in self._sets]
+        sizes += [small.with_set(s, 5) for s, _ in size.sets if s in self._open]
+        closed = [(s, n) for s, n in size.sets if s not in self._open | self._first]
+        sizes += [small.with_set(s, 2) for s, _ in closed]
+        sizes += [size.with_set(s, n + 1) for s, n in closed]
+        if self._counts:
+            sizes.append(replace(small, numbers=size.numbers + 2))
+        for other in dict.fromkeys(sizes):
+            if other != size:
+                yield from self._samples([other], _TEST_STATES)
+
+    def sample(self, size: Size, limit: int = 0) -> Sample | None:
+        """Sample the instance of this size. Returns None if it does not exist or repeats another size.
+
+        Raises Violated.
+        """
+        if size not in self._made:
+            self._made[size] = self._sampled(size, limit or self.limit)
+        if (sample := self._made[size]) is not None and sample not in self._checked:
+            self._check_goal(sample)
+        return sample
+
+    def _check_goal(self, sample: Sample) -> None:
+        """Raise Violated if the goal is false in a sample that was explored for another goal."""
+        self._checked.add(sample)
+        if not sample.always(self.problem.goal):
+            reachable = set(sample.states).__contains__
+            search = search_instance(self.problem.goal, sample.instance, self.limit, sample.bounds)
+            if search.trace is None and not sample.complete:
+                search = search_instance(self.problem.goal, sample.instance, keep=reachable)
+            if search.trace is not None:
+                raise Violated(search.trace)
+            self.doubtful = self.doubtful or search.doubtful
+
+    def _sampled(self, size: Size, limit: int, partly: bool = True) -> Sample | None:
+        system = self.problem.system
+        try:
+            found = small_instances(system, 2, sizes=dict(size.sets))[-1 if size.other else 0]
+        except NotExplored:
+            return None
+        width = self._width if size.longest else _ANY_LENGTH
+        used = {s: v for s, v in found.constants.items() if s in self._used}
+        bounds = StateBounds.of(
+            size.numbers,
+            constants=used,
+            least=self._lowest,
+            written=self._written,
+            longest=size.longest,
+            width=width,
+        )
+        reach = size.longest or size.numbers
+        return self._explored(found.constants, bounds, reach, limit, size.longest, partly=partly)
+
+    def like(self, found: Counterexample) -> Sample | None:
+        """Sample the instance of a counterexample, with bounds that include its numbers.
+
+        None as for ``sample``.  Raises Violated.
+        """
+        given = {c: v for c, v in found.constants.items() if c in self.problem.system.constants}
+        states = (*found.state.values(), *found.next_state.values())
+        numbers = {n for v in states for n in numbers_in(v) if n <= _MAX_WRITTEN}
+        try:
+            constants = small_instances(self.problem.system, 2, given)[0].constants
+        except NotExplored:
+            return None
+        least = max(min((self._lowest, *numbers)), -_MAX_NUMBERS)
+        bounds = StateBounds.of(self.largest.numbers, constants, least, self._large | numbers)
+        return self._explored(constants, bounds, self.largest.numbers, self.limit)
+
+    def _explored(
+        self,
+        constants: Mapping[Symbol, Value],
+        bounds: StateBounds,
+        reach: int,
+        limit: int,
+        longest: int = 0,
+        partly: bool = True,
+    ) -> Sample | None:
+        """Explore an instance. Returns None if it was explored before, or has no state.
+
+        partly  whether to return a partial sample if there are more than ``limit`` states, instead of None.
+        """
+        system = self.problem.system
+        key = (tuple(constants.items()), bounds.numbers, longest)
+        if key in self._seen:
+            return None
+        self._seen.add(key)
+        search = self._partial.pop(key, None)
+        if search is None:
+            made = Instance(system, constants, reach=Reach(bounds.wider or None, reach), in_order=True)
+            search = search_instance(self.problem.goal, made, limit, bounds)
+        instance = search.instance
+        assert instance is not None
+        if search.trace is not None:
+            self._seen.discard(key)  # a related goal may hold in it
+            raise Violated(search.trace)
+        if search.doubtful is not None:  # another instance may violate the goal without doubt
+            self.doubtful = self.doubtful or search.doubtful
+            return None
+        reached = search.reached
+        if reached is None or not reached.states:
+            self.refused = self.refused or search.error
+            return None
+        states = reached.states
+        if not reached.complete and not partly:
+            self._seen.discard(key)
+            self._partial[key] = search
+            return None
+        if self._spread and not reached.complete:
+            states = spread(instance, limit, bounds)
+        elif not reached.complete:
+            smaller = [s for s in self._made.values() if s and s.instance.constants == instance.constants]
+            known = smaller[-1].states if smaller else []
+            states = list(dict.fromkeys([*known, *walks(instance, reached, limit, bounds)]))
+        self._checked.add(sample := Sample(instance, states, reached.complete, bounds, longest))
+        return sample
+
+
+def _unfolded_subterms(type_: Term, definitions: Mapping[Symbol, Definition]) -> Iterator[Term]:
+    """The subterms of a type, also of the definitions that it uses."""
+    for term in subterms(type_):
+        found = unfold_head(term, definitions)
+        yield found
+        if found != term:
+            yield from _unfolded_subterms(found, definitions)
+
+
+def _sequences_in(value: Value) -> Iterator[tuple[Value, ...]]:
+    if isinstance(value, tuple):
+        yield value
+    if isinstance(value, FiniteFunction):
+        for part in pairs(value).values():
+            yield from _sequences_in(part)
+
+
+def _has_sets(value: frozenset[Value]) -> bool:
+    return any(isinstance(e, frozenset) for e in value)

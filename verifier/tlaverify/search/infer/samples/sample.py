@@ -1,0 +1,211 @@
+"""Reachable states of a small instance, with bit vectors for the atoms that hold in them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from itertools import islice, product
+from math import prod
+from operator import itemgetter
+from typing import Any, Final
+
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.term import Symbol, Term
+from tlaverify.models.states.bounds import StateBounds
+from tlaverify.models.states.explore import State
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.search.infer.problem.atoms import Atom
+from tlaverify.search.infer.samples.columns import UNDEFINED, Columns, with_columns
+
+Ground = tuple[Atom, tuple[Any, ...]]
+"""An atom with elements as arguments."""
+_MAX_SUCCESSORS: Final = 300
+_SOME: Final = 50
+"""The number of states in which a predicate is tried first."""
+
+
+def ones(bits: int) -> Iterable[int]:
+    """The positions of the bits that are set."""
+    while bits:
+        low = bits & -bits
+        yield low.bit_length() - 1
+        bits ^= low
+
+
+class _Group:
+    """Atoms over the same variables. They are evaluated once for each combination of values."""
+
+    def __init__(self, instance: Instance, used: Sequence[int]) -> None:
+        self._instance: Final = instance
+        self._values: Final[Callable[[State], Any]] = itemgetter(*used) if used else lambda _: None
+        self._atoms: Final[list[tuple[int, Atom, list[tuple[Any, ...]]]]] = []
+        self._tests: Final[list[Callable[..., bool]]] = []
+        self._known: Final[dict[Any, int]] = {}
+
+    def add(self, first: int, atom: Atom, elements: Iterable[tuple[Any, ...]]) -> None:
+        """Add the ground instances of an atom; their bits begin at ``first``."""
+        self._atoms.append((first, atom, list(elements)))
+        self._known.clear()
+
+    def row(self, state: State) -> int:
+        """The bits of the group's atoms that hold in the state."""
+        key = self._values(state)
+        found = self._known.get(key)
+        if found is None:
+            for _, atom, _ in self._atoms[len(self._tests) :]:
+                self._tests.append(self._instance.predicate(atom.term, atom.parameters))
+            found = self._known[key] = sum(
+                1 << first + i
+                for test, (first, _, rows) in zip(self._tests, self._atoms, strict=True)
+                for i, elements in enumerate(rows)
+                if _holds(test, state, elements)
+            )
+        return found
+
+
+def _alone(predicate: Term) -> Atom:
+    """An atom that is not part of the vocabulary."""
+    return Atom(-1, predicate, (), (), 0)
+
+
+def _holds(test: Callable[..., Any], state: State, elements: tuple[Any, ...]) -> bool:
+    """Whether an atom holds.  It is false if it has no value, like ``pc[1]`` if there is no process 1."""
+    try:
+        return bool(test(state, *elements))
+    except UNDEFINED:
+        return False
+
+
+class Sample:
+    """Reachable states of an instance.
+
+    complete  whether these are all reachable states.
+    longest   the largest length of sequences; 0 if the system has none.
+    ground    the atoms with all possible arguments; the position is the number of the bit.
+    named     for each ground atom, its elements with their sorts.
+    rows      for each state, the bits of the atoms that hold in it.
+    columns   for each ground atom, the bits of the states in which it holds.
+    relations  the atoms about constants and elements only, which are the same in all states.
+    """
+
+    def __init__(
+        self,
+        instance: Instance,
+        states: Sequence[State],
+        complete: bool,
+        bounds: StateBounds,
+        longest: int = 0,
+    ) -> None:
+        self.instance: Final = instance
+        self.bounds: Final = bounds
+        self.longest: Final = longest
+        self.states: Final = list(states)
+        self.complete: Final = complete
+        self.ground: Final[list[Ground]] = []
+        self.named: Final[list[frozenset[object]]] = []
+        self.index: Final[dict[tuple[int, tuple[Any, ...]], int]] = {}
+        self.rows: list[int] = [0] * len(states)
+        self.columns: Final[list[int]] = []
+        self.all = (1 << len(states)) - 1
+        self.relations: Final[list[Atom]] = []
+        self._atoms: Final[dict[int, frozenset[Symbol]]] = {}
+        self._elements: Final[dict[Term, tuple[Any, ...]]] = {}
+        self._found = Columns(instance, self.states, self.elements)
+        self._groups: Final[dict[tuple[int, ...], _Group]] = {}
+        self._successors: Final[dict[State, list[State]]] = {}
+
+    def add(self, *states: State) -> None:
+        """Add states that all lemmas must admit."""
+        new = Sample(self.instance, states, False, self.bounds, self.longest)
+        new.extend(dict.fromkeys(atom for atom, _ in self.ground))
+        self.columns[:] = (a | b << len(self.states) for a, b in zip(self.columns, new.columns, strict=True))
+        self.states.extend(states)
+        self.rows.extend(new.rows)
+        self.all = (1 << len(self.states)) - 1
+        self._found = Columns(self.instance, self.states, self.elements)
+
+    def successors(self, state: State) -> list[State]:
+        """The first successors of a state within the bounds; none if the evaluator fails."""
+        if state not in self._successors:
+            try:
+                found = dict.fromkeys(islice(self.instance.successors(state), _MAX_SUCCESSORS))
+            except NotExplored:
+                found = {}
+            self._successors[state] = list(filter(self.bounds, found))
+        return self._successors[state]
+
+    def holds(self, bit: int, state: State) -> bool:
+        """Whether one ground atom holds in a state."""
+        atom, elements = self.ground[bit]
+        return _holds(self.instance.predicate(atom.term, atom.parameters), state, elements)
+
+    def elements(self, sort: Term) -> tuple[Any, ...]:
+        """The elements of a constant set; for Nat and Int, the numbers in ``bounds.wider``."""
+        found = self._elements.get(sort)
+        if found is None:
+            members = self.instance.members(sort)
+            found = self._elements[sort] = tuple(self.instance.call(members, ()))
+        return found
+
+    @property
+    def sorts(self) -> tuple[Term, ...]:
+        """The sorts of all atoms."""
+        return tuple(dict.fromkeys(s for atom, _ in self.ground for s in atom.sorts))
+
+    def count(self, sorts: Iterable[Term]) -> int:
+        """The number of tuples of elements of these sorts."""
+        return prod(len(self.elements(sort)) for sort in sorts)
+
+    def extend(self, atoms: Iterable[Atom]) -> None:
+        """Evaluate the atoms in all states, unless they are known."""
+        first = len(self.ground)
+        places = {v: i for i, v in enumerate(self.instance.system.variables)}
+        for atom in atoms:
+            if self.knows(atom):
+                continue
+            self._atoms[atom.index] = frozenset(variables_in(atom.term, self.instance.system.definitions))
+            self.columns.extend(self._where(atom))
+            used = sorted(places[v] for v in self._atoms[atom.index])
+            if not used:
+                self.relations.append(atom)
+            group = self._groups.setdefault(tuple(used), _Group(self.instance, used))
+            group.add(len(self.ground), atom, product(*(self.elements(s) for s in atom.sorts)))
+            for elements in product(*(self.elements(s) for s in atom.sorts)):
+                self.index[atom.index, elements] = len(self.ground)
+                self.ground.append((atom, elements))
+                self.named.append(frozenset(zip(atom.sorts, elements, strict=True)))
+        self.rows = with_columns(self.rows, self.columns[first:], first)
+
+    def _where(self, atom: Atom) -> list[int]:
+        """The columns of the atom's ground instances."""
+        try:
+            return self._found.of(atom)
+        except UNDEFINED:
+            test = self.instance.predicate(atom.term, atom.parameters)
+            return [
+                sum(1 << n for n, state in enumerate(self.states) if _holds(test, state, elements))
+                for elements in product(*(self.elements(s) for s in atom.sorts))
+            ]
+
+    def knows(self, atom: Atom) -> bool:
+        """Whether the atom has been evaluated."""
+        return atom.index in self._atoms
+
+    def variables(self, atom: Atom) -> frozenset[Symbol]:
+        """The variables that a known atom mentions."""
+        return self._atoms[atom.index]
+
+    def always(self, predicate: Term) -> bool:
+        """Whether a state predicate holds in all states. An undefined value counts as false."""
+        test = self.instance.predicate(predicate)
+        some = self.states[:: len(self.states) // _SOME + 1]
+        return all(_holds(test, s, ()) for s in some) and self._where(_alone(predicate)) == [self.all]
+
+    def varies(self, atom: Atom) -> bool:
+        """Whether some ground instance of the atom is true in some states and false in others."""
+        rows = product(*(self.elements(s) for s in atom.sorts))
+        return any(self.columns[self.index[atom.index, row]] not in (0, self.all) for row in rows)
+
+    def row(self, state: State) -> int:
+        """The bits of all ground atoms that hold in a state, which may be unreachable."""
+        return sum(group.row(state) for group in self._groups.values())

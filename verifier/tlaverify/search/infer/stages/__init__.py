@@ -1,0 +1,159 @@
+"""Prove a property in stages, the cheapest first. If a stage fails, the next one follows.
+
+    without_lemmas        the property with its types, with fewer types, or with other invariants' lemmas
+    by_enumeration        the disjunction of all states, if there are few
+    quorum-sequences      clauses from unsat cores, about indices and quorums; skipped if either is absent
+    with_own_predicates   the module's predicates, selected by SAT
+    general               the cheapest clauses by set cover, then longer ones, then unsat cores
+    with_hints            the hints, or the module's predicates, selected by the prover
+    with_other_types      conditional types, and weaker types
+    short-clauses         clauses of three atoms, on long random walks (ADR 029)
+
+The searches of a model share a ``SharedState``.  Each strategy first runs on the system without its unread
+variables, but proofs and traces are always about the whole system.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import replace
+from functools import partial
+from typing import Final, TypeAlias
+
+from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.traces.trace import find_trace
+from tlaverify.search.infer.apart import apart_from_reachable
+from tlaverify.search.infer.certify.check import ProofChecker
+from tlaverify.search.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
+from tlaverify.search.infer.premises.assumptions import lacking, require_instance
+from tlaverify.search.infer.premises.consistency import require_consistent
+from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.infer.samples.instances import Violated
+from tlaverify.search.infer.stages.state import Cost, InferenceRun, SharedState, Turns, finish
+from tlaverify.search.infer.stages.step_goals import with_proved_lemmas, without_types
+from tlaverify.search.infer.stages.with_lemmas import refuted_steps, take_turn
+from tlaverify.search.infer.stages.without_search import (
+    by_enumeration,
+    with_hints,
+    with_other_types,
+    with_own_predicates,
+    without_circuit,
+    without_lemmas,
+)
+
+_UNBOUNDED_SIZES: Final = (2, 3)
+_UNBOUNDED_STATES: Final = 20_000
+"""The sizes of sets, and the number of states, for a last exploration without bounds on numbers."""
+
+Stage: TypeAlias = Callable[[InferenceRun], Turns[Inference | None]]
+"""Returns None if the next stage is needed. Raises Violated and KeyboardInterrupt."""
+
+_begin_quorums: Final = partial(take_turn, name="quorum-sequences", first=True)
+_begin_general: Final = partial(take_turn, name="general", first=True)
+_LONG_SEARCHES: Final = (
+    partial(take_turn, name="short-clauses"),
+    partial(take_turn, name="quorum-sequences"),
+    partial(take_turn, name="general"),
+)
+STAGES: Final[tuple[Stage, ...]] = (
+    without_lemmas,
+    by_enumeration,
+    _begin_quorums,
+    with_own_predicates,
+    _begin_general,
+    with_hints,
+    with_other_types,
+    without_circuit,
+    *_LONG_SEARCHES,
+)
+_STAGES_FOR_STEPS: Final[tuple[Stage, ...]] = (
+    without_lemmas,
+    without_types,
+    _begin_quorums,
+    with_own_predicates,
+    _begin_general,
+    with_proved_lemmas,
+    with_hints,
+    with_other_types,
+    without_circuit,
+    by_enumeration,
+    *_LONG_SEARCHES,
+)
+"""Proving a step goal for each enumerated state is slow, so lemmas come first."""
+
+
+def infer(problem: Problem, checker: ProofChecker, on_stage: Callable[[str], None]) -> Inference:
+    """Like ``infer_in_turns``, for a single goal."""
+    return finish(infer_in_turns(problem, checker, on_stage))
+
+
+def infer_in_turns(
+    problem: Problem,
+    checker: ProofChecker,
+    on_stage: Callable[[str], None],
+    on_status: Callable[[str], None] = lambda _: None,
+    budget: float = 1.0,
+    small: Problem | None = None,
+    on_slow: Callable[[], object] = lambda: None,
+    shared: SharedState | None = None,
+) -> Turns[Inference]:
+    """Search for an invariant and prove it. After Ctrl-C, return the partial result.
+
+    on_stage   is called with a message when a stage begins.
+    on_status  is called often, with a line about the progress.
+    budget     multiplies the limits of the search. The prover has its own budget.
+    small      the same problem with more assumptions. It is solved instead if it has few states.
+    on_slow    is called when it becomes clear that there will be no quick proof.
+    shared     is shared by the searches for all goals of the problem's system.
+
+    Raises DiagnosticError if no instance can be searched, or if the assumptions are contradictory.
+    """
+    on_status("trying a proof without lemmas")
+    possibly_inconsistent = require_consistent(problem, checker.prover)
+    run = InferenceRun(
+        problem,
+        checker,
+        on_stage,
+        on_status,
+        on_slow,
+        budget=budget,
+        small=small,
+        shared=shared or SharedState(),
+    )
+    result: Inference | None = None
+    try:
+        for stage in (*(_STAGES_FOR_STEPS if problem.steps else STAGES), _give_up):
+            if (result := (yield from stage(run))) is not None:
+                break
+    except Violated as violated:
+        return Falsified(violated.trace, tuple(lacking(run.problem, violated.trace)))
+    except KeyboardInterrupt:
+        return replace(run.partial(), interrupted=True)
+    if isinstance(result, Synthesised) and not result.checked.unproved:
+        run.shared.add(result)
+    assert result is not None
+    if possibly_inconsistent and isinstance(result, Synthesised) and not result.checked.unproved:
+        hardest = max(r.work for r in result.checked.results)  # look for a contradiction with as much effort
+        return replace(result, unmet=require_consistent(run.problem, checker.prover, hardest))
+    return result
+
+
+def _give_up(run: InferenceRun) -> Turns[Inference]:
+    """Return the best result, unless a last exploration finds a violation."""
+    system = run.problem.system
+    if run.best is None and run.refused is not None:
+        if isinstance(run.refused, NotExplored):
+            require_instance(system, tuple(run.problem.additions.assumed))
+        raise run.refused
+    best = run.best or Inconclusive((), None)
+    run.partial = lambda: best
+    yield Cost.FALLBACK
+    if isinstance(best, Synthesised) and (refuted := refuted_steps(best)):
+        best = replace(best, apart=apart_from_reachable(system, refuted[0]))
+    for size in _UNBOUNDED_SIZES:
+        with suppress(NotExplored):
+            if trace := find_trace(run.problem.goal, small_instances(system, size), _UNBOUNDED_STATES).trace:
+                raise Violated(trace)
+    return best if run.doubtful is None else Falsified(run.doubtful)

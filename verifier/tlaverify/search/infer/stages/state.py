@@ -1,0 +1,162 @@
+"""The state that the stages of one inference share."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Generator, Hashable, Sequence
+from dataclasses import dataclass, field, replace
+from enum import IntEnum, auto
+from functools import cached_property
+from typing import TypeAlias, TypeVar, cast
+
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.term import Term
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unread import without_unread
+from tlaverify.models.traces.trace import Trace
+from tlaverify.search.infer.certify.check import ProofChecker
+from tlaverify.search.infer.certify.plan import ProofPlan, ProvedConjuncts, invariant_of
+from tlaverify.search.infer.learn.proof_graph import ProofGraph
+from tlaverify.search.infer.learn.space import SynthesisSpace
+from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
+from tlaverify.search.infer.learn.synthesis import Synthesis
+from tlaverify.search.infer.outcome import Inconclusive, Synthesised
+from tlaverify.search.infer.premises.types_from_states import read_typing
+from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.infer.problem.types import Typing
+
+T = TypeVar("T")
+
+
+class Cost(IntEnum):
+    """How expensive the next part of a search is. Of several searches, the cheapest part runs first."""
+
+    PLAIN = auto()
+    WRITTEN = auto()
+    SEARCH = auto()
+    PROOF = auto()
+    FALLBACK = auto()
+    FULL_PROOF = auto()
+    LONG_SEARCH = auto()
+
+
+Turns: TypeAlias = Generator[Cost, None, T]
+"""A computation that announces the cost of each of its parts, and pauses before it."""
+
+
+def finish(turns: Turns[T]) -> T:
+    """Run all parts without a pause."""
+    try:
+        while True:
+            next(turns)
+    except StopIteration as end:
+        return cast("T", end.value)
+
+
+@dataclass
+class SharedState:
+    """What the inferences for the goals of one system share.
+
+    open_types  the type invariants that the prover did not find inductive.
+    failed      whether a proof without lemmas has failed.
+    typing      a proved type invariant for all variables.
+    """
+
+    proved: ProvedConjuncts = field(default_factory=ProvedConjuncts)
+    open_types: set[Term] = field(default_factory=set)
+    typing: Typing | None = None
+    failed: bool = False
+    _spaces: dict[Hashable, SynthesisSpace] = field(default_factory=dict)
+    _cones: dict[Hashable, tuple[TransitionSystem, Typing]] = field(default_factory=dict)
+
+    def add(self, result: Synthesised) -> None:
+        """Record a complete proof."""
+        plan = result.checked.plan
+        self.proved.add(plan, result.lemmas)
+        typing = plan.problem.typing
+        if len(typing.types) == len(plan.problem.system.variables) and self.proved.find(typing.formula):
+            self.typing = self.typing or typing
+
+    def space(self, problem: Problem, strategy: InferenceStrategy) -> SynthesisSpace:
+        """The instances, circuits and atoms for the problem's variables and types."""
+        if not strategy.shared:
+            return SynthesisSpace(problem, strategy)
+        typing = problem.typing
+        goals = (*problem.related, *problem.steps)
+        key = id(strategy), problem.system, tuple(typing.types.items()), typing.frozen, goals
+        if key not in self._spaces:
+            self._spaces[key] = SynthesisSpace(problem, strategy)
+        return self._spaces[key]
+
+    def cone(self, problem: Problem) -> Problem:
+        """The problem without the variables that cannot influence its goal."""
+        typing = problem.typing
+        system = without_unread(problem.system, (problem.goal, *problem.additions.hints, *problem.steps))
+        if system is problem.system:
+            return problem
+        read, key = set(system.variables), (system.variables, typing.formula)
+        if key not in self._cones:
+            types = typing.only(read).types
+            if not typing.name and (sampled := read_typing(system, types)):  # unread variables hid states
+                types = {**sampled.types, **{v: t for v, t in types.items() if v not in sampled.types}}
+            frozen = tuple(f for f in typing.frozen if read.issuperset(variables_in(f, system.definitions)))
+            missing = None if read <= types.keys() else typing.missing
+            reduced = typing.only(()).with_types(types).with_frozen(frozen)
+            self._cones[key] = system, replace(reduced, missing=missing)
+        system, reduced = self._cones[key]
+        related = tuple(g for g in problem.related if read.issuperset(variables_in(g, system.definitions)))
+        return replace(problem, system=system, typing=replace(reduced, open=typing.open), related=related)
+
+
+@dataclass
+class InferenceRun:
+    """One inference; ``stages.infer`` explains the first fields. Stages may replace the types of ``problem``.
+
+    widened    whether the types had to be widened, because steps may leave their intervals.
+    given_types  the original types, if the stage ``with_other_types`` has yet to try to repair them.
+    unsearched  a problem without a circuit, and the module's predicates that may be its lemmas.
+    syntheses  the searches that have started, by strategy and index in ``variants``; None if one has ended.
+    closed     the indices of the variants for which no further strategy is started.
+    best       the result to report if nothing is proved.
+    doubtful   a violation in an instance for which an ASSUME could not be decided.
+    refused    the error to raise if no search could start.
+    partial    computes the result to report after Ctrl-C.
+    completed  the proofs for whose open steps ``verify prove`` has already searched.
+    """
+
+    problem: Problem
+    checker: ProofChecker
+    on_stage: Callable[[str], None]
+    on_status: Callable[[str], None]
+    on_slow: Callable[[], object]
+    budget: float
+    small: Problem | None
+    shared: SharedState
+    widened: bool = False
+    syntheses: dict[tuple[str, int], Synthesis | None] = field(default_factory=dict)
+    closed: set[int] = field(default_factory=set)
+    best: Synthesised | Inconclusive | None = None
+    doubtful: Trace | None = None
+    refused: DiagnosticError | None = None
+    partial: Callable[[], Synthesised | Inconclusive] = lambda: Inconclusive((), None)
+    completed: set[str] = field(default_factory=set)
+    given_types: Typing | None = None
+    unsearched: tuple[Problem, Sequence[Term]] | None = None
+
+    def few(self) -> SynthesisSpace:
+        """Instances of the current problem with a few states each."""
+        return self.shared.space(self.problem, STRATEGIES["own-predicates"])
+
+    def plan(self, problem: Problem | None = None, graph: ProofGraph | None = None) -> ProofPlan:
+        """Plan a proof with the graph's lemmas; by default, for the current problem without lemmas."""
+        problem = problem or self.problem
+        return ProofPlan(problem, invariant_of(problem, graph, self.shared.proved))
+
+    @cached_property
+    def variants(self) -> tuple[Problem, ...]:
+        """The problems to search: first the goal's cone of influence, if it is smaller, and then all.
+
+        An unread variable multiplies the states and the atoms, but some invariants need a history variable.
+        """
+        cone = self.shared.cone(self.problem)
+        return (cone,) if cone is self.problem else (cone, self.problem)

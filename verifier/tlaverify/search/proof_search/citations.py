@@ -1,0 +1,274 @@
+"""Find the facts and definitions that prove an open leaf.
+
+Several selections of premises are tried, the cheapest and likeliest first. Each is tried with a small budget,
+then with a larger one.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from typing import Final
+
+from tlaverify.explain.citations.missing import Addition, definitions_around, with_additions
+from tlaverify.explain.refute import Refutation
+from tlaverify.kernel.rewrite import conjuncts, subterms
+from tlaverify.kernel.sequent import Hypothesis, Obligation
+from tlaverify.kernel.term import Bind, Binder, Level, Symbol, Term, is_builtin
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.obligations.replace import terms_of
+from tlaverify.search.proof_search.divide import is_divisible
+from tlaverify.search.proof_search.facts import Citable, relevant, symbols_in
+from tlaverify.search.proof_search.premise_selection import (
+    Selection,
+    distinct,
+    facts_without_next,
+    first_selections,
+    helpful_steps,
+    selections,
+    temporal_selections,
+    without_other_conjuncts,
+)
+from tlaverify.search.proof_search.prover import BRIEF, LONG, QUICK, TYPED, WHOLE, BudgetedProver, Effort
+from tlaverify.search.proof_search.shapes import needs_induction, terms_assumed
+
+_COMPLETE_INDEX: Final = 1
+"""Index of the selection that has all assumptions. A counterexample to it refutes the goal itself."""
+_MAX_EXPENSIVE_SELECTIONS: Final = 4
+"""The first this many selections, and the largest selection, are also tried with a large budget."""
+
+_NEXT_STEP_SHARE: Final = 0.1
+"""Share of the budget for a goal about every step of Next: proving it action by action is cheaper."""
+_ONE_ACTION_SHARE: Final = 0.08
+"""Share of the budget for a goal about one action: proving it by cases or conjuncts is cheaper."""
+_REFINEMENT_SHARE: Final = 0.02
+"""Share of the budget for the goal ``[High]_w``: finding the action of High first is cheaper."""
+
+_DIVISIBLE_GOAL_SECONDS: Final = 0.2
+"""Nominal seconds after which a goal that can be divided gets no more queries."""
+_CHEAP_QUERY_SECONDS: Final = 0.2
+"""If the first queries took less than this many nominal seconds, a counterexample search follows."""
+_STATE_GOAL_SECONDS: Final = 0.6
+"""If the first attempts on a state predicate took less nominal time, the other selections are tried too."""
+_MAX_LEMMAS: Final = 6
+"""How many action-level theorems are cited in the first attempt on a divisible goal."""
+_PRE_INDUCTION_SHARE: Final = 0.03
+"""Share of the budget for a theorem that most likely needs induction."""
+
+PRAGMAS: Final = ("PTL", "ExpandENABLED")
+"""Names in a BY that select a TLAPS backend instead of citing a fact."""
+
+
+@dataclass(frozen=True, slots=True)
+class Premises:
+    """The premises of a proof: facts to cite and definitions to expand."""
+
+    facts: tuple[Hypothesis, ...]
+    definitions: tuple[Symbol, ...]
+    pragmas: tuple[str, ...] = ()
+    """Backend pragmas that TLAPS needs: ``PTL``, ``ExpandENABLED``."""
+    minimal: bool = False
+    """Whether every premise was tested for being needed."""
+
+
+@dataclass(frozen=True, slots=True)
+class SufficientPremises:
+    """A selection of premises that proves an obligation, and the effort of that proof.
+
+    bare  the obligation without these premises.
+    """
+
+    bare: Obligation
+    selection: Selection
+    effort: Effort
+    pragmas: tuple[str, ...] = ()
+
+    @property
+    def whole(self) -> Premises:
+        """All selected premises."""
+        return self.found(self.selection)
+
+    def found(self, additions: Sequence[Addition]) -> Premises:
+        """Split ``additions``, a subset of the selected premises, into facts and definitions."""
+        facts = tuple(a for a in additions if isinstance(a, Hypothesis))
+        return Premises(facts, tuple(a for a in additions if isinstance(a, Symbol)), self.pragmas)
+
+
+def cite(
+    obligation: Obligation,
+    facts: Sequence[Citable],
+    prover: BudgetedProver,
+    offered: Sequence[Hypothesis] = (),
+    share: float = 1.0,
+    part: float = 1.0,
+    thorough: bool = False,
+) -> SufficientPremises | Refutation | None:
+    """Search for premises that prove the obligation of an open leaf.
+
+    Returns a counterexample if one is found first, and None if neither is found.
+
+    facts     the theorems and assumptions that may be cited.
+    offered   additional hypotheses that may be used, besides the earlier steps of the proof.
+    share     the largest share of the budget to spend; below 1, no counterexample is searched for.
+    part      like ``share``, but a counterexample is searched for, and the selections are the same.
+    thorough  try all selections, even if the goal can be divided.
+    """
+    own = (*offered, *helpful_steps(obligation))
+    lean = own if thorough else without_other_conjuncts(obligation, own)
+    if len(lean) < len(own) and (alone := _try_own_steps(obligation, facts, lean, prover)) is not None:
+        return alone
+    bare = replace(obligation, omitted=False, hidden=(), around=())
+    temporal = level_of(obligation.goal, obligation.definitions) is Level.TEMPORAL
+    pragmas: tuple[str, ...] = ()
+    if temporal:
+        pragmas = ("PTL",)
+    elif _mentions_enabled(obligation):
+        pragmas = ("ExpandENABLED",)
+    bare = replace(bare, backends=bare.backends | {p.lower() for p in pragmas})
+    if temporal:
+        found = _first_order(obligation, own, prover)
+        if found is not None:
+            return found
+    first = [] if temporal else distinct(first_selections(obligation, own))
+    for selection, effort in (*((s, TYPED) for s in first), *((s, WHOLE) for s in first[-1:])):
+        taken = prover.prove(with_additions(bare, selection), effort)
+        if taken is not None:
+            return SufficientPremises(bare, selection, taken, pragmas)
+    goal_share = min(share, _share_of(obligation, own))
+    if not temporal and not thorough and share == 1 and is_divisible(obligation):
+        start = prover.spent
+        brief = _try_likeliest(obligation, facts, own, prover, SufficientPremises(bare, (), WHOLE, pragmas))
+        if brief is not None or prover.spent - start > _STATE_GOAL_SECONDS or _is_about_a_step(obligation):
+            return brief
+        # the queries for this goal are small, and the goal may need other theorems
+        goal_share = min(goal_share, _ONE_ACTION_SHARE)
+    if any(f.rule for f in facts) and needs_induction(obligation):
+        goal_share = min(goal_share, _PRE_INDUCTION_SHARE)
+    passes = (
+        [(QUICK, distinct(temporal_selections(obligation, facts, own)))]
+        if temporal
+        else _passes(obligation, facts, own, share, goal_share)
+    )
+    refutable = not temporal and share == 1 and goal_share > _REFINEMENT_SHARE
+    end = prover.spent + min(part, goal_share) * prover.budget
+    for effort, chosen in passes:
+        for number, selection in enumerate(chosen):
+            if prover.spent > end:
+                return None
+            variant = with_additions(bare, selection)
+            enough: Effort | Refutation | None
+            if number == _COMPLETE_INDEX and effort is QUICK and refutable:
+                enough = prover.decide([variant])[0]
+                # a counterexample to this selection also holds with more theorems
+                if isinstance(enough, Refutation):
+                    return enough
+            else:
+                enough = prover.prove(variant, effort)
+            if enough is not None:
+                return SufficientPremises(bare, selection, enough, pragmas)
+    return None
+
+
+def _is_about_a_step(obligation: Obligation) -> bool:
+    stated = (obligation.goal, *terms_assumed(obligation))
+    return any(level_of(t, obligation.definitions) is Level.ACTION for t in stated)
+
+
+def _try_own_steps(
+    obligation: Obligation, facts: Sequence[Citable], own: Sequence[Hypothesis], prover: BudgetedProver
+) -> SufficientPremises | None:
+    """Try one query with all definitions and assumptions, but only the proof steps in ``own``."""
+    bare = replace(obligation, omitted=False, hidden=(), around=())
+    _, _, every, *_ = selections(obligation, facts, own, [])
+    taken = prover.prove(with_additions(bare, every), BRIEF)
+    return None if taken is None else SufficientPremises(bare, every, taken)
+
+
+def _try_likeliest(
+    obligation: Obligation,
+    facts: Sequence[Citable],
+    own: Sequence[Hypothesis],
+    prover: BudgetedProver,
+    nothing: SufficientPremises,
+) -> SufficientPremises | Refutation | None:
+    """Try the likeliest selections for a divisible goal. Stop early if the queries are expensive."""
+    likely: list[Selection] = []
+    near, whole, every, *_ = selections(obligation, facts, own, likely)
+    about_steps = [f for f in facts if f.level is Level.ACTION and not f.assumed and not f.schema]
+    lemmas = [f.hypothesis for f in relevant(about_steps, symbols_in([obligation.goal]), _MAX_LEMMAS)]
+    start = prover.spent
+    tries = [(every, BRIEF), *([((*near, *lemmas), QUICK)] if lemmas else [])]
+    for number, (selection, effort) in enumerate((*tries, *((s, TYPED) for s in likely[:2]), (near, QUICK))):
+        if number >= len(tries) and prover.spent - start > _DIVISIBLE_GOAL_SECONDS:
+            return None
+        if (taken := prover.prove(with_additions(nothing.bare, selection), effort)) is not None:
+            return replace(nothing, selection=selection, effort=taken)
+    if prover.spent - start > _CHEAP_QUERY_SECONDS:
+        return None
+    found = prover.decide([with_additions(nothing.bare, whole)])[0]
+    return replace(nothing, selection=whole, effort=found) if isinstance(found, Effort) else found
+
+
+def _passes(
+    obligation: Obligation,
+    facts: Sequence[Citable],
+    own: Sequence[Hypothesis],
+    share: float,
+    goal_share: float,
+) -> list[tuple[Effort, list[Selection]]]:
+    """Return the passes as (effort, selections). With a small ``share``, likely selections come first."""
+    likely: list[Selection] = []
+    every = list(selections(obligation, facts, own, likely))
+    tries = distinct(every)
+    # with no assumptions, the first selection is already complete, so it also gets a large budget
+    alone = [every[0]] if goal_share == 1 and frozenset(every[0]) == frozenset(every[_COMPLETE_INDEX]) else []
+    if share < 1:
+        return [(TYPED, distinct(likely)), (QUICK, tries)]
+    promising = distinct(
+        (*likely, *tries[_COMPLETE_INDEX + 1 : _MAX_EXPENSIVE_SELECTIONS], max(tries, key=len))
+    )
+    first = (
+        [(TYPED, distinct((*tries[_COMPLETE_INDEX : _COMPLETE_INDEX + 1], *likely)))]
+        if goal_share < 1
+        else []
+    )
+    return [*first, (LONG, alone), (QUICK, tries), (LONG, promising)]
+
+
+def _share_of(obligation: Obligation, own: Sequence[Hypothesis]) -> float:
+    """The share of the budget to spend on the goal before a strategy splits it."""
+    goal = obligation.goal
+    if is_builtin(goal, "[]_"):
+        return _REFINEMENT_SHARE
+    premises = conjuncts(goal.args[0]) if is_builtin(goal, "=>") else ()
+    given = facts_without_next(obligation, own)
+    assumed = terms_of(h.statement for h in (*given, *own))
+    if any(is_builtin(t, "[]_") for t in (*premises, *assumed)):
+        return _NEXT_STEP_SHARE
+    return 1 if given == obligation.hypotheses else _ONE_ACTION_SHARE
+
+
+def _first_order(
+    obligation: Obligation, own: Sequence[Hypothesis], prover: BudgetedProver
+) -> SufficientPremises | None:
+    """Prove a quantified temporal formula by first-order reasoning: PTL does not instantiate quantifiers."""
+    near, far, _ = definitions_around(replace(obligation, hypotheses=(*own, *obligation.hypotheses)))
+    temporal = [d for d in (*near, *far) if d.level is Level.TEMPORAL]
+    terms = (obligation.goal, *(obligation.definitions[d].body for d in temporal))
+    if not any(_is_quantified(t, obligation) for term in terms for t in subterms(term)):
+        return None
+    bare = replace(obligation, omitted=False, hidden=(), around=())
+    selection: Selection = (*own, *temporal)
+    enough = prover.by_solver(with_additions(bare, selection))
+    return None if enough is None else SufficientPremises(bare, selection, enough)
+
+
+def _is_quantified(term: Term, obligation: Obligation) -> bool:
+    quantifier = isinstance(term, Bind) and term.binder in (Binder.FORALL, Binder.EXISTS)
+    return quantifier and level_of(term, obligation.definitions) is Level.TEMPORAL
+
+
+def _mentions_enabled(obligation: Obligation) -> bool:
+    """Whether ENABLED occurs in the goal or in a hypothesis."""
+    statements = (obligation.goal, *(h.statement for h in obligation.hypotheses))
+    return any(is_builtin(t, "ENABLED") for term in terms_of(statements) for t in subterms(term))

@@ -1,0 +1,43 @@
+"""Search for proofs of the steps that stay open in a proof that ``verify infer`` has written."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from tlaverify.check.proofs.draft import Draft
+from tlaverify.check.session import prove
+from tlaverify.obligations.generate import proof_contexts
+from tlaverify.search.infer.certify.check import Checked
+from tlaverify.search.proof_search.facts import citable_facts
+from tlaverify.search.proof_search.find import find_proof
+from tlaverify.search.proof_search.prover import BudgetedProver
+
+_STEP_LIMITS: Final = 8.0, 3
+_THEOREM_LIMITS: Final = 60.0, 4
+"""Nominal seconds and depth for each step, and those of ``verify prove`` for the whole claim."""
+
+
+def complete_proof(checked: Checked, prover: prove.Prover) -> dict[str, Draft] | None:
+    """Return proofs of all unproved steps by step id; None if one is not found. Raises KeyboardInterrupt.
+
+    The proofs cite no theorem from the user's other modules, because this run does not check those theorems.
+    """
+    program = checked.module.program
+    assert program is not None
+    trusted = {m.source.path for m in program.modules.values() if m.library or m is program.main}
+    theorems = {t.id: t for t in proof_contexts(program.main)}
+    proofs: dict[str, Draft] = {}
+    for step in dict.fromkeys(r.step for r in reversed(checked.unproved)):
+        module, name, *_ = step.split("!")
+        theorem = theorems[f"{module}!{name}"]
+        places = (f.hypothesis.place for f in citable_facts(theorem.context) if not f.assumed)
+        without = {p for p in places if p is not None and p.path not in trusted}
+        seconds, depth = _THEOREM_LIMITS if step == [*theorems][-1] else _STEP_LIMITS
+        within = BudgetedProver(prover.options, prover.pool, seconds * prover.options.budget)
+        attempt = find_proof(theorem, within, depth, without, step)
+        if attempt.interrupted:
+            raise KeyboardInterrupt
+        if attempt.open(step):
+            return None
+        proofs[step] = attempt.draft
+    return proofs

@@ -1,0 +1,183 @@
+"""Sets and functions that a proof may have to construct, because solvers do not invent them.
+
+They are built from terms in the goal and the facts. Examples: the set of elements that are not in their own
+image, the composition of two functions, and a function that chooses a witness for each ``\\E``.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from itertools import islice, permutations
+from typing import Final
+
+from tlaverify.kernel.binders import bind, fresh, instantiate
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.sequent import Definition, Obligation
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Num,
+    Str,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    ref,
+)
+from tlaverify.kernel.work import OutOfWork
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.obligations.prepare import prepare
+
+_MAX_PARTS: Final = 3
+"""Maximum number of functions, images and existential facts to build from."""
+
+_X: Final = fresh("x")
+_Y: Final = fresh("y")
+
+
+@dataclass(frozen=True, slots=True)
+class SearchSpace:
+    """The set ``SUBSET over``, or ``[over -> to]`` if ``to`` is given, or ``Seq(over)``."""
+
+    over: Term
+    to: Term | None = None
+    sequences: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class BuildingBlocks:
+    """The terms of an obligation, with all definitions expanded, that constructions are built from.
+
+    functions  the terms that are applied as functions.
+    images     sets of the form ``{e(x) : x \\in S}``.
+    exist      facts of the form ``\\A x \\in S : \\E y \\in T : P(x, y)``.
+    sequences  the terms whose lengths are mentioned or that are in a ``Seq(S)``.
+    elements   the constants that are assumed to be in a set.
+    """
+
+    functions: tuple[Term, ...]
+    images: tuple[Bind, ...]
+    exist: tuple[Bind, ...]
+    sequences: tuple[Term, ...] = ()
+    elements: tuple[Term, ...] = ()
+
+    def members(self, space: SearchSpace) -> Iterator[Term]:
+        """Constructed elements of the space, the likeliest first."""
+        if space.sequences:
+            yield from self._sequences()
+            return
+        yield from self._sets(space.over) if space.to is None else self._functions(space.over, space.to)
+
+    def _sequences(self) -> Iterator[Term]:
+        r"""Yield the split of t at ``Len(s)`` and ``s \o t`` for each pair s, t; then short sequences."""
+        for s, t in permutations(self.sequences, 2):
+            length, end = builtin("Len", s), builtin("Len", t)
+            yield builtin("SubSeq", t, builtin("+", length, Num(1)), end)
+            yield builtin("SubSeq", t, Num(1), length)
+            yield builtin("\\o", s, t)
+        for s in self.sequences:
+            yield builtin("Tail", s)
+        yield builtin("<<>>")
+        yield from (builtin("<<>>", element) for element in self.elements)
+
+    def _sets(self, over: Term) -> Iterator[Term]:
+        x = ref(_X)
+        for image in (*(builtin("APPLY", f, x) for f in self.functions), x):
+            yield bind(Binder.FILTER, (Bound(_X, over),), builtin("~", builtin("\\in", x, image)))
+        yield over
+        yield builtin("{}")
+
+    def _functions(self, over: Term, to: Term) -> Iterator[Term]:
+        x, y = ref(_X), ref(_Y)
+
+        def made(value: Term) -> Term:
+            return bind(Binder.FUNCTION, (Bound(_X, over),), value)
+
+        for image in self.images:
+            if len(image.bounds) == 1 and image.bounds[0].domain == over:
+                yield made(instantiate(image, (x,)))
+        for fact in self.exist:
+            inner = fact.body
+            assert isinstance(inner, Bind)
+            if len(fact.bounds) == len(inner.bounds) == 1 and fact.bounds[0].domain == over:
+                inner = instantiate(fact, (x,))
+                assert isinstance(inner, Bind)
+                holds = instantiate(inner, (y,))
+                yield made(bind(Binder.CHOOSE, (Bound(_Y, inner.bounds[0].domain),), holds))
+        for f in self.functions:
+            for g in self.functions:
+                if f != g:
+                    yield made(builtin("APPLY", g, builtin("APPLY", f, x)))
+        for f in self.functions:
+            yield made(bind(Binder.CHOOSE, (Bound(_Y, to),), builtin("=", builtin("APPLY", f, y), x)))
+        yield made(x)
+
+
+def building_blocks(obligation: Obligation) -> BuildingBlocks:
+    try:
+        whole = prepare(replace(obligation, visible=frozenset(obligation.definitions), omitted=False))
+    except OutOfWork:
+        return BuildingBlocks((), (), ())
+    terms = (whole.goal, *whole.hypotheses)
+    parts = [t for term in terms for t in subterms(term)]
+    applied = (t.args[0] for t in parts if is_builtin(t, "APPLY") and not isinstance(t.args[1], Str))
+    mapped = (
+        t.args[0]
+        for t in parts
+        if is_builtin(t, "\\in") and _has_functions(t.args[1], obligation.definitions)
+    )
+    every = dict.fromkeys((*applied, *mapped))
+    named = [f for f in every if isinstance(f, Apply) and not f.args and not f.free]
+    sequences = (
+        t.args[0]
+        for t in parts
+        if is_builtin(t, "Len") or (is_builtin(t, "\\in") and is_builtin(t.args[1], "Seq"))
+    )
+    closed = [t for t in dict.fromkeys(parts) if isinstance(t, Bind) and not t.free]
+    return BuildingBlocks(
+        tuple(islice((f for f in named if f.op.kind is not Kind.BUILTIN), _MAX_PARTS)),
+        tuple(islice((t for t in closed if t.binder is Binder.MAP), _MAX_PARTS)),
+        tuple(islice((t for t in closed if _states_existence(t)), _MAX_PARTS)),
+        tuple(
+            islice((t for t in dict.fromkeys(sequences) if isinstance(t, Apply) and not t.free), _MAX_PARTS)
+        ),
+        tuple(h.args[0] for h in reversed(whole.hypotheses) if is_builtin(h, "\\in"))[:_MAX_PARTS],
+    )
+
+
+def _has_functions(domain: Term, definitions: Mapping[Symbol, Definition]) -> bool:
+    space = space_of(domain, definitions)
+    return space is not None and space.to is not None
+
+
+def _states_existence(t: Bind) -> bool:
+    return t.binder is Binder.FORALL and isinstance(t.body, Bind) and t.body.binder is Binder.EXISTS
+
+
+def space_of(domain: Term | None, definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:
+    """The powerset or function space that ``domain`` is a subset of, after expanding definitions.
+
+    {f \\in [S -> T] : P(f)}   gives   SearchSpace(S, T)
+    """
+    if domain is None:
+        return None
+    shown = unfold_head(domain, definitions)
+    if isinstance(shown, Bind) and shown.binder is Binder.FILTER:
+        return space_of(shown.bounds[0].domain, definitions)
+    if is_builtin(shown, "SUBSET"):
+        return SearchSpace(shown.args[0])
+    if is_builtin(shown, "Seq"):
+        return SearchSpace(shown.args[0], sequences=True)
+    if is_builtin(shown, "[->]"):
+        return SearchSpace(shown.args[0], shown.args[1])
+    if is_builtin(shown, "\\cap"):
+        return _first_space(shown.args, definitions)
+    return None
+
+
+def _first_space(sets: Sequence[Term], definitions: Mapping[Symbol, Definition]) -> SearchSpace | None:
+    return next((s for s in (space_of(t, definitions) for t in sets) if s is not None), None)

@@ -1,0 +1,130 @@
+"""Offer the user ways to split an open step, based on the form of its goal or of a fact.
+
+Before: ``<1>2. Inv'`` where ``Inv == TypeOK /\\ Safe``.
+After:  its proof has the open steps ``<2>1. TypeOK'`` and ``<2>2. Safe'``.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from functools import partial
+from itertools import islice
+from typing import Final
+
+from tlaverify.check.proofs.draft import StepsProof
+from tlaverify.kernel.binders import instantiate
+from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
+from tlaverify.kernel.term import Bind, Binder, Level, Term, builtin, is_builtin
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.printing import show
+from tlaverify.search.proof_search.problem import Subgoal, with_qed
+from tlaverify.search.proof_search.shapes import goal_as_sequent, head_unfolded
+
+_MAX_FACTS: Final = 6
+"""The largest number of facts that are offered, the most recent first."""
+_MAX_TITLE_CHARS: Final = 40
+
+
+@dataclass(frozen=True, slots=True)
+class Decomposition:
+    """A way to split a goal: its title for the user, and the function that makes the steps."""
+
+    title: str
+    steps: Callable[[Subgoal], StepsProof]
+
+
+def decompositions(obligation: Obligation) -> Iterator[Decomposition]:
+    """List the splits by the goal's outermost operator, then the splits by a fact. No solver is called.
+
+    Definitions are expanded to find these operators.
+    """
+    if level_of(obligation.goal, obligation.definitions) is not Level.TEMPORAL:
+        yield from _goal_splits(obligation)
+        yield from islice(_fact_splits(obligation), _MAX_FACTS)
+
+
+def _goal_splits(obligation: Obligation) -> Iterator[Decomposition]:
+    shown = head_unfolded(obligation.goal, obligation.definitions)
+    if is_builtin(shown, "=>") or _binds(shown, Binder.FORALL):
+        yield Decomposition("Assume what the goal assumes", _suffices_step)
+    elif is_builtin(shown, "/\\"):
+        yield Decomposition("Prove each conjunct of the goal by itself", partial(_step_per_goal, shown.args))
+    elif is_builtin(shown, "<=>"):
+        a, b = shown.args
+        both = builtin("=>", a, b), builtin("=>", b, a)
+        yield Decomposition("Prove both directions of the goal", partial(_step_per_goal, both))
+    elif is_builtin(shown, "\\/"):
+        for part in shown.args:
+            title = f"Prove {_abbreviated(part, obligation)}, should the rest of the goal be false"
+            yield Decomposition(title, partial(_prove_disjunct, shown.args, part))
+    elif isinstance(shown, Bind) and shown.binder is Binder.EXISTS and len(shown.bounds) == 1:
+        (bound,) = shown.bounds
+        for value in _members(obligation, bound.domain):
+            title = f"Prove that {_abbreviated(value, obligation)} is a witness"
+            formula = instantiate(shown, (value,))
+            yield Decomposition(title, partial(_step_per_goal, (formula,)))
+
+
+def _fact_splits(obligation: Obligation) -> Iterator[Decomposition]:
+    """Yield a split for each fact, cited or not, that is a disjunction, an implication or an existential."""
+    assumed = (fact for fact in obligation.around if fact.is_assumption)
+    for fact in reversed((*assumed, *obligation.hypotheses, *obligation.hidden)):
+        if not isinstance(fact.statement, Term):
+            continue
+        for part in conjuncts(fact.statement):
+            name = _fact_title(fact, part, obligation)
+            shown = head_unfolded(part, obligation.definitions)
+            if is_builtin(shown, "\\/"):
+                yield Decomposition(f"Use {name}: a case for each disjunct", partial(_cases, shown.args))
+            elif is_builtin(shown, "=>"):
+                yield Decomposition(f"Use {name}: prove what it assumes", partial(_step_per_goal, shown.args))
+            elif _binds(shown, Binder.EXISTS):
+                yield Decomposition(f"Use {name}: pick what exists", partial(_pick_step, shown))
+
+
+def _fact_title(fact: Hypothesis, part: Term, obligation: Obligation) -> str:
+    return fact.name or _abbreviated(part, obligation)
+
+
+def _abbreviated(term: Term, obligation: Obligation) -> str:
+    """The term on one line, cut off if it is long."""
+    text = " ".join(show(term, names=obligation.names).split())
+    return text if len(text) <= _MAX_TITLE_CHARS else f"{text[: _MAX_TITLE_CHARS - 3]}..."
+
+
+def _binds(term: Term, binder: Binder) -> bool:
+    return isinstance(term, Bind) and term.binder is binder
+
+
+def _members(obligation: Obligation, domain: Term | None) -> Iterator[Term]:
+    r"""Return each term t for which a hypothesis states ``t \in domain``."""
+    for fact in obligation.hypotheses:
+        if is_builtin(fact.statement, "\\in") and fact.statement.args[1] == domain:
+            yield fact.statement.args[0]
+
+
+def _suffices_step(problem: Subgoal) -> StepsProof:
+    sequent = goal_as_sequent(problem.obligation.goal, problem.obligation.definitions, problem.taken)
+    return with_qed(problem.step("", sequent, keyword="SUFFICES"))
+
+
+def _step_per_goal(goals: tuple[Term, ...], problem: Subgoal) -> StepsProof:
+    return with_qed(*(problem.step(n, goal) for n, goal in enumerate(goals, 1)))
+
+
+def _cases(disjuncts: tuple[Term, ...], problem: Subgoal) -> StepsProof:
+    return with_qed(*(problem.step(n, part, keyword="CASE") for n, part in enumerate(disjuncts, 1)))
+
+
+def _prove_disjunct(disjuncts: tuple[Term, ...], part: Term, problem: Subgoal) -> StepsProof:
+    others = tuple(builtin("~", other) for other in disjuncts if other is not part)
+    return with_qed(problem.step("", Sequent(others, part), keyword="SUFFICES"))
+
+
+def _pick_step(formula: Term, problem: Subgoal) -> StepsProof:
+    assert isinstance(formula, Bind)
+    return with_qed(
+        problem.pick(formula, [problem.free(b.symbol.name.split("$")[0]) for b in formula.bounds])
+    )

@@ -1,0 +1,164 @@
+"""The facts that a proof could cite, ranked by relevance to the goal.
+
+A fact is relevant if it shares symbols with the goal. Rare symbols count more. The symbols of each relevant
+fact then count as symbols of the goal.  Source: J. Meng and L. Paulson, "Lightweight relevance filtering for
+machine-generated resolution problems", 2009.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence, Set
+from dataclasses import dataclass
+from math import log
+from typing import Final
+
+from tlaverify.kernel import mentions
+from tlaverify.kernel.operators import RELATIONS
+from tlaverify.kernel.sequent import Hypothesis, New, Sequent
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Symbol, Term, is_builtin, is_builtin_of
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.naming import NamesAt
+from tlaverify.language.semantics.printing import show
+from tlaverify.language.semantics.scope import Entry, FactEntry, InstanceEntry
+from tlaverify.obligations.cite import stated
+from tlaverify.obligations.context import Context
+from tlaverify.obligations.replace import terms_of
+
+_COMMON_OPERATORS: Final = frozenset((
+    "/\\", "\\/", "~", "=>", "<=>", "=", "TRUE", "FALSE", "\\in", "IF", "CASE", "{}", "<<>>", "APPLY", "'",
+    "BOOLEAN", "STRING", "+", "-", "<", "<=", "..", "Nat", "Int",
+))  # fmt: skip
+"""Built-in operators that are too common to indicate relevance."""
+
+
+_SAME_RELATION_WEIGHT: Final = 1.25
+
+
+@dataclass(frozen=True, slots=True)
+class Citable:
+    """A theorem or assumption that BY can name.
+
+    symbols  the symbols in its statement (``symbols_in``).
+    heads    the relations in its conclusion (``heads_of``).
+    level    the highest level of a term in its statement.
+    schema   whether it declares operators, so that it can only be used through instances.
+    rule     whether it is a schema that concludes one of these operators, as an induction rule does.
+    """
+
+    name: str
+    hypothesis: Hypothesis
+    symbols: frozenset[Symbol]
+    level: Level = Level.CONSTANT
+    schema: bool = False
+    assumed: bool = False
+    rule: bool = False
+    heads: frozenset[str] = frozenset()
+
+
+def citable_facts(context: Context) -> tuple[Citable, ...]:
+    """The theorems and assumptions that a proof in this context may cite, in the order of the module."""
+    entries = {id(e): e for e in _entries(context.scope.names.values())}
+    found: dict[Term | Sequent, Citable] = {}
+    names = NamesAt(context.scope)
+    for entry in entries.values():
+        fact = stated(context.scope, entry, entry.statement).hypothesis
+        found.setdefault(fact.statement, _citable(entry.name, fact, entry.assumed, context))
+    for other in context.before:  # an assumption without a name is cited by its formula
+        fact = other.hypothesis
+        if fact.statement not in found and isinstance(fact.statement, Term) and fact.name.startswith("line "):
+            found[fact.statement] = _citable(show(fact.statement, 10_000, names=names), fact, True, context)
+    return tuple(found.values())
+
+
+def _citable(name: str, fact: Hypothesis, assumed: bool, context: Context) -> Citable:
+    schema = isinstance(fact.statement, Sequent) and any(
+        isinstance(e, New) and e.symbol.arity for e in fact.statement.context
+    )
+    level = max(level_of(t, context.definitions) for t in terms_of((fact.statement,)))
+    rule = isinstance(fact.statement, Sequent) and _proves_operator(fact.statement)
+    heads = heads_of(fact.statement if isinstance(fact.statement, Term) else fact.statement.goal)
+    return Citable(
+        name,
+        hypothesis=fact,
+        symbols=symbols_in((fact.statement,)),
+        level=level,
+        schema=schema,
+        assumed=assumed,
+        rule=rule,
+        heads=heads,
+    )
+
+
+def heads_of(goal: Term) -> frozenset[str]:
+    r"""Return the built-in relations, such as ``<`` or ``\in``, in the conclusion of a formula."""
+    while (isinstance(goal, Bind) and goal.binder is Binder.FORALL) or is_builtin(goal, "=>"):
+        goal = goal.body if isinstance(goal, Bind) else goal.args[-1]
+    if is_builtin(goal, "/\\"):
+        return frozenset(h for part in goal.args for h in heads_of(part))
+    is_relation = is_builtin_of(goal, RELATIONS)
+    return frozenset((goal.op.name,)) if is_relation else frozenset()  # type: ignore[attr-defined]
+
+
+def _proves_operator(statement: Sequent) -> bool:
+    """Whether the conclusion, below quantifiers and premises, applies an operator declared by the schema."""
+    goal = statement.goal
+    while (isinstance(goal, Bind) and goal.binder is Binder.FORALL) or is_builtin(goal, "=>"):
+        goal = goal.body if isinstance(goal, Bind) else goal.args[-1]
+    declared = {e.symbol for e in statement.context if isinstance(e, New) and e.symbol.arity}
+    return isinstance(goal, Apply) and goal.op in declared
+
+
+def _entries(entries: Iterable[Entry]) -> Iterator[FactEntry]:
+    for entry in entries:
+        if isinstance(entry, InstanceEntry) and not entry.params:
+            yield from (e for e in _entries(entry.members.values()) if not e.library)
+        elif isinstance(entry, FactEntry) and (entry.theorem or entry.assumed) and not entry.params:
+            yield entry
+
+
+def symbols_in(statements: Iterable[Term | Sequent]) -> frozenset[Symbol]:
+    """The operators, constants and variables in the statements, without the common built-in operators."""
+    return frozenset(
+        s
+        for term in terms_of(statements)
+        for s in mentions.symbols_in(term)
+        if s.kind is not Kind.BOUND and not (s.kind is Kind.BUILTIN and s.name in _COMMON_OPERATORS)
+    )
+
+
+def relevant(
+    facts: Sequence[Citable], symbols: Iterable[Symbol], most: int, heads: Set[str] = frozenset()
+) -> list[Citable]:
+    """The facts most relevant to the given symbols, at most ``most`` of them, the best first.
+
+    heads  the relations in the goal: a fact that concludes one of them ranks higher.
+    """
+    near = set(symbols)
+    left = [f for f in facts if f.symbols]
+    count: dict[Symbol, int] = {}
+    for fact in left:
+        for symbol in fact.symbols:
+            count[symbol] = count.get(symbol, 0) + 1
+    weight = {s: 1.0 + 2.0 / log(n + 1.0) for s, n in count.items()}
+
+    def score(fact: Citable) -> float:
+        shared = sum(weight[s] for s in fact.symbols if s in near)
+        other = sum(1 for s in fact.symbols if s not in near)
+        nearer = 1.0 if heads.isdisjoint(fact.heads) else _SAME_RELATION_WEIGHT
+        return nearer * shared / (shared + other) if shared else 0.0
+
+    out: list[Citable] = []
+    threshold = 0.6
+    while left and len(out) < most:
+        scored = sorted(((score(f), -n, f) for n, f in enumerate(left)), key=lambda s: (-s[0], s[1]))
+        taken = [f for s, _, f in scored if s >= threshold and s > 0][: most - len(out)]
+        if not taken:
+            taken = [f for s, _, f in scored[:1] if s > 0]
+            if not taken:
+                break
+        out.extend(taken)
+        gone = set(map(id, taken))
+        left = [f for f in left if id(f) not in gone]
+        near.update(s for f in taken for s in f.symbols)
+        threshold += (1 - threshold) / 2.4
+    return out

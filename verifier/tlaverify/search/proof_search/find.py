@@ -1,0 +1,399 @@
+"""Search for a proof: prove each open leaf by citations, or reduce it to other leaves, until none is open."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence, Set
+from contextlib import AbstractContextManager, nullcontext
+from dataclasses import dataclass, field, replace
+from typing import Final
+
+from tlaverify.check.proofs.draft import (
+    ByProof,
+    Draft,
+    DraftStep,
+    OpenLeaf,
+    StepsProof,
+    leaves,
+    level_below,
+    replaced,
+    steps_at,
+)
+from tlaverify.check.proofs.elaborate import obligations_of_draft
+from tlaverify.explain.refute import Refutation
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.sequent import Obligation, Place
+from tlaverify.kernel.term import Level, builtin, is_builtin
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.printing import called
+from tlaverify.obligations.generate import ProofContext
+from tlaverify.search.proof_search.citations import PRAGMAS, Premises, SufficientPremises, cite
+from tlaverify.search.proof_search.facts import Citable, citable_facts
+from tlaverify.search.proof_search.inferred import InferredInvariants
+from tlaverify.search.proof_search.minimisation import Minimiser
+from tlaverify.search.proof_search.premise_selection import worth_expanding
+from tlaverify.search.proof_search.problem import Strategy, Subgoal
+from tlaverify.search.proof_search.prover import LONG, BudgetedProver, OutOfBudget
+from tlaverify.search.proof_search.shapes import is_recursive, terms_assumed
+from tlaverify.search.proof_search.strategies.abduction import from_failing_case
+from tlaverify.search.proof_search.strategies.bridges import bridges
+from tlaverify.search.proof_search.strategies.cases import cases, disjunct_cases
+from tlaverify.search.proof_search.strategies.constructions import constructions, picks
+from tlaverify.search.proof_search.strategies.extension import concatenation_indices, extensionality
+from tlaverify.search.proof_search.strategies.fair_simulation import fair_simulation
+from tlaverify.search.proof_search.strategies.finiteness import finiteness
+from tlaverify.search.proof_search.strategies.frames import frames
+from tlaverify.search.proof_search.strategies.helpful_process import by_helpful_action, by_helpful_process
+from tlaverify.search.proof_search.strategies.induction import induction, over_sequences
+from tlaverify.search.proof_search.strategies.inferred_types import with_types
+from tlaverify.search.proof_search.strategies.inner_recursion import by_inner_recursion
+from tlaverify.search.proof_search.strategies.instances import instances
+from tlaverify.search.proof_search.strategies.invariance import invariance
+from tlaverify.search.proof_search.strategies.leads_to_chain import by_leads_to_chain
+from tlaverify.search.proof_search.strategies.lemmas import by_premises, in_next_state, lemmas
+from tlaverify.search.proof_search.strategies.liveness import liveness
+from tlaverify.search.proof_search.strategies.parts import conjuncts_of_step, parts, properties
+from tlaverify.search.proof_search.strategies.ranking_function import by_ranking_function
+from tlaverify.search.proof_search.strategies.simulation import (
+    same_name_simulation,
+    simulation,
+    thorough_simulation,
+)
+from tlaverify.search.proof_search.strategies.smallest import smallest
+from tlaverify.search.proof_search.strategies.step_lemma import by_step_lemma
+from tlaverify.search.proof_search.strategies.witnesses import witnesses
+from tlaverify.search.proof_search.unused_steps import without_unused_steps
+
+STRATEGIES: Final[tuple[Strategy, ...]] = (
+    by_step_lemma,
+    invariance,
+    properties,
+    bridges,
+    with_types(by_helpful_action),
+    with_types(liveness),
+    with_types(fair_simulation),
+    with_types(by_leads_to_chain),
+    with_types(by_ranking_function),
+    with_types(by_helpful_process),
+    by_premises,
+    cases,
+    same_name_simulation,
+    frames,
+    disjunct_cases,
+    conjuncts_of_step,
+    simulation,
+    in_next_state,
+    instances,
+    thorough_simulation,
+    finiteness,
+    witnesses,
+    constructions,
+    smallest,
+    lemmas,
+    by_inner_recursion,
+    induction,
+    parts,
+    extensionality,
+    concatenation_indices,
+    over_sequences,
+    picks,
+    from_failing_case,
+)
+"""The strategies, in the order in which they are tried."""
+_FACT_ADDING: Final[tuple[Strategy, ...]] = (instances,)
+"""Strategies that only add facts. These are also tried beyond the depth limit."""
+
+_SPECULATIVE: Final[tuple[Strategy, ...]] = (induction, over_sequences, from_failing_case)
+_SPECULATIVE_SHARE: Final = 0.3
+"""Share of the remaining budget for one attempt of a strategy that may produce false subgoals."""
+
+_CONSTANT_GOAL_SHARE: Final = 0.15
+"""Share of the budget for citations that prove a constant formula, before it is proved in steps."""
+
+_PRE_SPLIT_SHARE: Final = 0.2
+"""Share of the budget for citations that prove a state predicate or an action, before a case split."""
+_RETRY_SHARE: Final = 0.03
+"""Share of the budget for citations that prove a goal after SUFFICES."""
+
+_MINIMISATION_SHARE: Final = 0.15
+"""Share of the budget that is kept for removing unused citations after the search."""
+
+_MINIMISATION_DIVISOR: Final = 3
+"""Each leaf gets 1/3 of the remaining minimisation budget, because early results help with later leaves."""
+
+_MAX_LEADING_STEPS: Final = 6
+"""The largest number of unnamed steps (SUFFICES, PICK, instances of lemmas) before a goal."""
+
+
+@dataclass(frozen=True, slots=True)
+class SearchResult:
+    """The result of a search.
+
+    draft        the proof; steps that could not be proved are open in it.
+    interrupted  whether Ctrl-C ended the search.
+    """
+
+    draft: Draft
+    interrupted: bool = False
+
+    def open(self, step: str) -> dict[str, Refutation | None]:
+        """List the unproved steps with their counterexamples. ``step`` is the id of the draft's root."""
+        return {name: leaf.refuted for name, leaf in leaves(self.draft, step) if isinstance(leaf, OpenLeaf)}
+
+
+def find_proof(
+    theorem: ProofContext,
+    prover: BudgetedProver,
+    depth: int = 4,
+    without: Set[Place] = frozenset(),
+    step: str = "",
+    watch: Callable[[str], None] = lambda _: None,
+) -> SearchResult:
+    """Search for a proof of the theorem. Its present proof is ignored, unless ``step`` is given.
+
+    depth    how deep steps may nest; 0 for citations only.
+    without  the places of facts that the proof must not cite.
+    step     the id of a step in the theorem's present proof: search for a proof of that step instead.
+    watch    called with the id of each step before the search for its citations starts.
+    """
+    facts = [f for f in citable_facts(theorem.context) if f.hypothesis.place not in without]
+    at = step or theorem.id
+    inferred = InferredInvariants(theorem)
+    search = _ProofSearch(
+        theorem,
+        prover,
+        depth=depth + level_below(at) - 1,
+        facts=facts,
+        root=at,
+        watch=watch,
+        inferred=inferred,
+    )
+    obligation = next(o for o in obligations_of_draft(theorem, OpenLeaf(), at) if o.omitted)
+    prover.kept = _MINIMISATION_SHARE * prover.budget
+    try:
+        search.solve(obligation, level_below(at))
+        prover.kept = 0.0
+        search.minimise()
+    except KeyboardInterrupt:
+        return SearchResult(search.best, interrupted=True)
+    return SearchResult(without_unused_steps(search.draft, level_below(at)))
+
+
+def _citation_share(obligation: Obligation) -> float:
+    """The share of the budget for citations, before strategies are tried."""
+    goal, definitions = obligation.goal, obligation.definitions
+    level = level_of(goal, definitions)
+    if level is Level.CONSTANT:
+        return _CONSTANT_GOAL_SHARE
+    whole = builtin("/\\", goal, *terms_assumed(obligation))
+    used = worth_expanding(s for s in symbols_in(whole, definitions) if s in definitions)
+    if level is Level.TEMPORAL:
+        return 1.0
+    recursive = any(is_recursive(definitions[s]) for s in used)
+    # if the strategies fail, the theorem itself gets the rest of the budget
+    return (
+        _RETRY_SHARE if recursive and "<" not in obligation.step.removesuffix("!<1>QED") else _PRE_SPLIT_SHARE
+    )
+
+
+@dataclass(slots=True)
+class _ProofSearch:
+    """``root`` is the id of the proved theorem or step; ``best`` is the draft with the most proved leaves."""
+
+    theorem: ProofContext
+    prover: BudgetedProver
+    depth: int
+    facts: Sequence[Citable]
+    root: str
+    watch: Callable[[str], None]
+    inferred: InferredInvariants
+    draft: Draft = field(default_factory=OpenLeaf)
+    best: Draft = field(default_factory=OpenLeaf)
+
+    def minimise(self) -> None:
+        """Remove unused citations from each leaf while the budget lasts.
+
+        A citation that one leaf does not need is usually unused in the next leaf too, so the first leaves get
+        more of the budget.
+        """
+        todo = [(name, leaf) for name, leaf in leaves(self.draft, self.root) if isinstance(leaf, ByProof)]
+        todo = [(name, leaf) for name, leaf in todo if not leaf.minimal]
+        minimiser = Minimiser(self.prover)
+        schemas = {f.name for f in self.facts if f.schema}
+        for done, (name, leaf) in enumerate(todo):
+            self.best = self.draft
+            if not schemas.isdisjoint(leaf.facts):
+                continue  # this leaf cites the steps that prove the premises of an induction rule
+            share = (1 - self.prover.spent / self.prover.budget) / min(
+                _MINIMISATION_DIVISOR, len(todo) - done
+            )
+            enough = self._sufficient(name, leaf) if share > 0 else None
+            if enough is not None:
+                self._put(name, self._by(enough.bare, minimiser.minimal(enough, share)))
+
+    def _sufficient(self, name: str, leaf: ByProof) -> SufficientPremises | None:
+        """Convert a leaf's citations to premises; None if they are ambiguous or insufficient."""
+        opened = replaced(self.draft, {name: OpenLeaf()}, self.root)
+        now, then = (
+            [o for o in obligations_of_draft(self.theorem, d, self.root) if o.step == name]
+            for d in (self.draft, opened)
+        )
+        if len(now) != 1 or len(then) != 1:
+            return None
+        (cited,), (bare,) = now, then
+        facts = {f.name: f.hypothesis for f in self.facts} | {h.name: h for h in bare.hidden}
+        seen = {called(d, bare.names): d for d in bare.definitions if d in cited.visible}
+        pragmas = tuple(f for f in leaf.facts if f in PRAGMAS)
+        named = [facts.get(f) for f in leaf.facts if f not in PRAGMAS]
+        selection = [a for a in (*named, *map(seen.get, leaf.definitions)) if a is not None]
+        if len(selection) + len(pragmas) < len(leaf.facts) + len(leaf.definitions):
+            return None
+        try:
+            effort = self.prover.prove(cited, LONG)
+        except OutOfBudget:
+            return None
+        if effort is None:
+            return None
+        bare = replace(bare, omitted=False, hidden=(), around=(), backends=cited.backends)
+        return SufficientPremises(bare, tuple(selection), effort, pragmas)
+
+    def _by(self, obligation: Obligation, found: Premises) -> ByProof:
+        return Subgoal(self.theorem, obligation, self.facts, self.prover).by(found)
+
+    def solve(self, obligation: Obligation, level: int) -> bool:
+        """Search for a proof of an open leaf and put it into the draft; returns whether it is complete."""
+        part = _citation_share(obligation) if level <= self.depth else 1.0
+        proved = self._cite(obligation, part=part, thorough=level > self.depth)
+        if proved is not None:
+            return proved
+        if level > self.depth:
+            deepest = level == level_below(obligation.step) and is_builtin(obligation.goal, "'")
+            if deepest and self._reduce(obligation.step, obligation, level) == 0:
+                return True
+            return self._mark_open(obligation, "no citations were found that prove it")
+        if self._reduce(obligation.step, obligation, level) == 0:
+            return True
+        if part < 1 and obligation.step == self.root:
+            before, self.draft = self.draft, OpenLeaf()
+            if self._cite(obligation, thorough=True):
+                return True
+            self.draft = before
+        return self._mark_open(obligation, "no proof was found")
+
+    def _cite(
+        self, obligation: Obligation, share: float = 1.0, part: float = 1.0, thorough: bool = False
+    ) -> bool | None:
+        """Whether citations prove an open leaf; None if they do not, but a strategy may still prove it.
+
+        share, part, thorough  how much of the budget to spend; see ``cite``.
+        """
+        self.watch(obligation.step)
+        leaf = dict(leaves(self.draft, self.root))[obligation.step]
+        if isinstance(leaf, OpenLeaf) and leaf.tried:
+            return None
+        try:
+            found = cite(
+                obligation, self.facts, self.prover, offered=(), share=share, part=part, thorough=thorough
+            )
+        except OutOfBudget:
+            return self._mark_open(obligation, "the budget was used up")
+        if isinstance(found, Refutation):
+            return self._mark_open(obligation, "there is a counterexample", found)
+        if found is None:
+            return None
+        self._put(obligation.step, self._by(obligation, found.whole))
+        return True
+
+    def _reduce(
+        self, at: str, obligation: Obligation, level: int, before: tuple[DraftStep, ...] = ()
+    ) -> int | None:
+        """Try the strategies until one proves the goal; otherwise keep the one with the fewest open leaves.
+
+        Returns the number of open leaves, or None if no strategy applies.  The new steps are put into the
+        proof of the step ``at``, after the steps ``before``, which have already reduced the goal to
+        ``obligation``.
+        """
+        start, best = self.draft, self.draft
+        fewest: int | None = None
+        tried: list[StepsProof] = []
+        problem = Subgoal(self.theorem, obligation, self.facts, self.prover, level, inferred=self.inferred)
+        for strategy in STRATEGIES if level <= self.depth else _FACT_ADDING:
+            try:
+                for steps in strategy(problem):
+                    if steps in tried:
+                        continue
+                    tried.append(steps)
+                    self.draft = start
+                    with self._part_of_budget(strategy):
+                        left = self._try(at, StepsProof((*before, *steps.steps)), level, len(before))
+                    if left == 0:
+                        return 0
+                    if left is not None and (fewest is None or left < fewest):
+                        best, fewest = self.draft, left
+            except DiagnosticError:  # the goal cannot be expressed in first-order logic
+                continue
+            except OutOfBudget:
+                break
+        self.draft = best
+        return fewest
+
+    def _part_of_budget(self, strategy: Strategy) -> AbstractContextManager[None]:
+        """Cap the budget of a speculative strategy's attempt, so that later strategies can run."""
+        if strategy not in _SPECULATIVE:
+            return nullcontext()
+        left = self.prover.budget - self.prover.kept - self.prover.spent
+        return self.prover.at_most(max(0.0, _SPECULATIVE_SHARE * left / self.prover.budget))
+
+    def _try(self, at: str, steps: StepsProof, level: int, since: int) -> int | None:
+        """Prove the steps of a reduction.
+
+        Returns the number of open leaves, or None if the steps do not imply the goal.
+
+        since  the number of leading steps that are already proved.
+        """
+        self._put(at, steps)
+        try:
+            made = obligations_of_draft(self.theorem, self.draft, self.root)
+        except DiagnosticError:  # for example, a step uses a name that is not in scope
+            return None
+        inside = [o for o in made if o.omitted and o.step.startswith(f"{at}!")]
+        goal = next(o for o in inside if o.step == f"{at}!<{level}>QED")
+        leading = all(not s.label for s in steps.steps)  # these steps only change the goal or add facts
+        essential = [o for o in inside if o.kind in ("suffices", "pick") or (o is goal and not leading)]
+        if not all(self.solve(o, self.depth + 1) for o in essential):
+            return None  # the steps do not imply the goal
+        if leading:
+            done = tuple(s for s in steps_at(self.draft, self.root, at) if s.statement != "QED")
+            if len(done) > _MAX_LEADING_STEPS:
+                return None
+            picked = all(s.statement.startswith("PICK") for s in done[since:])  # solvers skolemise, too
+            # a constant goal has just been tried in its form before SUFFICES
+            again = level_of(goal.goal, goal.definitions) is Level.CONSTANT
+            proved = (
+                None if picked else self._cite(goal, _RETRY_SHARE if again else 1.0, _citation_share(goal))
+            )
+            if proved is None:
+                return self._reduce(at, goal, level, done)
+            return 0 if proved else 1
+        left = 0
+        for obligation in inside:
+            if obligation not in essential:
+                self._remember_best()
+                left += not self.solve(obligation, level_below(obligation.step))
+        return left
+
+    def _mark_open(self, obligation: Obligation, why: str, refuted: Refutation | None = None) -> bool:
+        """Mark a leaf as open, with the reason; a leaf that was replaced by steps keeps them."""
+        if dict(leaves(self.draft, self.root)).get(obligation.step) is not None:
+            self._put(obligation.step, OpenLeaf(why, refuted=refuted))
+        return False
+
+    def _put(self, step: str, proof: Draft) -> None:
+        self.draft = replaced(self.draft, {step: proof}, self.root)
+
+    def _remember_best(self) -> None:
+        """Remember the draft if more of its leaves are proved than in the best one so far."""
+        self.best = max(self.best, self.draft, key=lambda d: self._proved(d))
+
+    def _proved(self, draft: Draft) -> int:
+        return sum(-1 if isinstance(leaf, OpenLeaf) else 1 for _, leaf in leaves(draft, self.root))

@@ -1,0 +1,53 @@
+"""Infer invariants of a specification on demand, for proofs that need more than the theorems state."""
+
+from __future__ import annotations
+
+from functools import cached_property
+
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.term import Term
+from tlaverify.language.semantics.program import TheoremUnit
+from tlaverify.models.systems.read import read_system
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.obligations.generate import ProofContext
+from tlaverify.search.infer.predicates import definitions_for, lemmas_for, types_of
+
+
+class InferredInvariants:
+    """Unproved candidate invariants that ``verify infer`` finds for a theorem's specification.
+
+    theorem  the theorem; without one, nothing is found.
+    """
+
+    def __init__(self, theorem: ProofContext | None = None) -> None:
+        self._theorem = theorem
+        self._lemmas: dict[tuple[Term, ...], tuple[Term, ...]] = {}
+        self.found: tuple[Term, ...] = ()
+        """The ``lemmas`` that were asked for last."""
+
+    @cached_property
+    def system(self) -> TransitionSystem | None:
+        """The specification that the theorem assumes, if there is one."""
+        if self._theorem is None or not isinstance(self._theorem.unit, TheoremUnit):
+            return None
+        try:
+            return read_system(self._theorem.module, self._theorem.unit.id)
+        except DiagnosticError:
+            return None
+
+    @cached_property
+    def types(self) -> tuple[Term, ...]:
+        r"""Return ``x \in S`` for each variable; empty if the theorem does not assume a specification."""
+        return () if self.system is None else types_of(self.system)
+
+    def written(self, always: tuple[Term, ...]) -> tuple[Term, ...]:
+        """Return types and module predicates that make ``always`` inductive in small instances."""
+        return definitions_for(self.system, always) if self.system and self.types else ()
+
+    def lemmas(self, always: tuple[Term, ...]) -> tuple[Term, ...]:
+        """Return state predicates that help to prove ``[]P`` for each formula P in ``always``."""
+        if always not in self._lemmas:
+            found = lemmas_for(self.system, always) if self.system and self.types else ()
+            self._lemmas[always] = tuple(found)
+        self.found = self._lemmas[always]
+        return self.found

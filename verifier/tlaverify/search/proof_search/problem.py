@@ -1,0 +1,198 @@
+"""An open leaf of a proof, with the operations that strategies use to prove it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from itertools import count
+from typing import Final, TypeAlias
+
+from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, OpenLeaf, StepsProof
+from tlaverify.explain.citations.missing import definitions_around, with_additions
+from tlaverify.kernel.binders import bind, fresh, open_bind
+from tlaverify.kernel.hypotheses import assume
+from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.sequent import Hypothesis, Obligation, Sequent
+from tlaverify.kernel.term import Bind, Binder, Level, Term, free_name, is_builtin
+from tlaverify.language.semantics.printing import Writer, called, show
+from tlaverify.obligations.generate import ProofContext
+from tlaverify.search.proof_search.citations import Premises, SufficientPremises, cite
+from tlaverify.search.proof_search.facts import Citable
+from tlaverify.search.proof_search.inferred import InferredInvariants
+from tlaverify.search.proof_search.minimisation import LEAF_SHARE, Minimiser
+from tlaverify.search.proof_search.premise_selection import helpful_steps, worth_expanding
+from tlaverify.search.proof_search.prover import BRIEF, QUICK, BudgetedProver, Effort
+from tlaverify.search.proof_search.shapes import implication
+
+OPEN: Final = OpenLeaf()
+
+
+@dataclass(frozen=True, slots=True)
+class Subgoal:
+    """An open leaf; ``obligation`` is marked as omitted.
+
+    level     the level of the steps in its proof.
+    facts     the theorems and assumptions that its proof may cite.
+    inferred  invariants of the theorem's specification that no theorem states.
+    """
+
+    theorem: ProofContext
+    obligation: Obligation
+    facts: Sequence[Citable]
+    prover: BudgetedProver
+    level: int = 1
+    inferred: InferredInvariants = field(default_factory=InferredInvariants)
+
+    def suffices(
+        self, obligation: Obligation, offered: Sequence[Hypothesis] = (), share: float = 1.0
+    ) -> Premises | None:
+        """Search for premises that prove an obligation that a strategy made; see ``cite``.
+
+        With a small share of the budget, unused premises are removed only at the end of the whole search.
+        """
+        found = cite(obligation, self.facts, self.prover, offered, share)
+        if not isinstance(found, SufficientPremises):
+            return None
+        return found.whole if share < LEAF_SHARE and not offered else Minimiser(self.prover).minimal(found)
+
+    def by_theorem(self, goal: Term, theorem: Citable) -> Premises | None:
+        """Try to prove the goal from one theorem, in one query.  The theorem's operators are not expanded."""
+        bare = replace(self.obligation, goal=goal, omitted=False, hidden=(), around=())
+        near, far, _ = definitions_around(replace(bare, hypotheses=()))
+        facts = (*(f.hypothesis for f in self.facts if f.assumed), theorem.hypothesis)
+        definitions = tuple(d for d in worth_expanding((*near, *far)) if d not in theorem.symbols)
+        proved = self.prover.prove(with_additions(bare, (*facts, *definitions)), BRIEF)
+        return None if proved is None else Premises(facts, definitions)
+
+    def needed(
+        self, given: Sequence[Term], offered: Sequence[Term], goal: Term
+    ) -> tuple[tuple[Term, ...], ByProof] | None:
+        """Return the formulas of ``offered`` that ``goal`` needs besides ``given``, and the citations."""
+        names = {assume(t, self.obligation.definitions, f"<0>{n}"): t for n, t in enumerate(offered)}
+        # formulas at the front are dropped first
+        order = sorted(names, key=lambda h: not is_builtin(h.statement, "'"))
+        found = self.suffices(self._query(given, goal), tuple(order))
+        if found is None:
+            return None
+        cited = replace(found, facts=tuple(f for f in found.facts if f not in names))
+        return tuple(t for f, t in names.items() if f in found.facts), self.by(cited)
+
+    def implied(self, given: Sequence[Term], offered: Sequence[Term], goal: Term) -> DraftStep:
+        """The step ``given /\\ more => goal``; ``more`` is the needed part of ``offered``, or all of it."""
+        found = self.needed(given, offered, goal)
+        more, proof = (tuple(offered), OpenLeaf(tried=True)) if found is None else found
+        formula = implication((*more, *given), goal)
+        return replace(self.step("", formula, proof), given=more, formula=formula)
+
+    @property
+    def known(self) -> tuple[Term, ...]:
+        """The formulas assumed at this leaf: usable facts, earlier steps, and the module's assumptions."""
+        hidden = (h.statement for h in self.obligation.hidden if h.name.startswith("<"))
+        assumed = (f.hypothesis.statement for f in self.facts if f.assumed)
+        every = (*(h.statement for h in self.obligation.hypotheses), *hidden, *assumed)
+        return tuple(p for t in every if isinstance(t, Term) for p in conjuncts(t))
+
+    def follow(self, goals: Iterable[Term], effort: Effort = QUICK) -> Iterator[bool]:
+        """Return for each goal whether one query proves it from the assumptions of this leaf."""
+        obligation = self.obligation
+        known = (*(f.hypothesis for f in self.facts if f.assumed), *obligation.hypotheses)
+        query = replace(
+            obligation,
+            omitted=False,
+            hypotheses=(*helpful_steps(obligation), *known),
+            visible=frozenset(worth_expanding(obligation.definitions)),
+            hidden=(),
+            around=(),
+        )
+        return (self.prover([replace(query, goal=goal)], effort)[0] for goal in goals)
+
+    def hold(self, given: Sequence[Term], goals: Sequence[Term], quickly: bool = False) -> list[bool]:
+        """For each goal, whether it follows from ``given`` and the module's assumptions.
+
+        quickly  do not ask again with a larger budget.
+        """
+        assumed = tuple(f.hypothesis for f in self.facts if f.assumed)
+        queries = [
+            replace(
+                o,
+                omitted=False,
+                hypotheses=(*assumed, *o.hypotheses),
+                visible=frozenset(worth_expanding(o.definitions)),
+            )
+            for o in (self._query(given, goal) for goal in goals)
+        ]
+        proved = self.prover(queries)
+        if quickly:
+            return proved
+        pairs = zip(queries, proved, strict=True)  # one at a time, because the budget may end
+        return [ok or isinstance(self.prover.decide([query])[0], Effort) for query, ok in pairs]
+
+    def follows(self, given: Sequence[Term], goal: Term, share: float) -> bool:
+        """Whether citations are found that prove ``given => goal`` within a share of the budget."""
+        return isinstance(
+            cite(self._query(given, goal), self.facts, self.prover, (), share), SufficientPremises
+        )
+
+    def _query(self, given: Sequence[Term], goal: Term) -> Obligation:
+        """The obligation ``given |- goal`` for an arbitrary state or step of any behaviour."""
+        obligation = self.obligation
+        rigid = tuple(h for h in obligation.hypotheses if h.necessitable)
+        facts = tuple(assume(t, obligation.definitions) for t in given)
+        return replace(
+            obligation, goal=goal, hypotheses=(*rigid, *facts), level=Level.ACTION, hidden=(), around=()
+        )
+
+    def by(self, found: Premises) -> ByProof:
+        """Build the BY clause for these premises: steps first, then theorems in module order."""
+        names = {f.hypothesis: f.name for f in self.facts}
+        order = {f.name: n for n, f in enumerate(self.facts, 1)}
+        cited = {names.get(f, f.name): None for f in found.facts}
+        defs = tuple(called(d, self.obligation.names) for d in found.definitions)
+        facts = sorted(cited, key=lambda name: order.get(name, 0))
+        return ByProof((*facts, *found.pragmas), defs, found.minimal)
+
+    def step(
+        self, label: object, statement: Term | Sequent, proof: Draft = OPEN, keyword: str = ""
+    ) -> DraftStep:
+        """A step of a proof of this leaf; ``keyword`` is CASE or SUFFICES."""
+        head = f"{keyword} " if keyword else ""
+        text = Writer(self.obligation.names).statement(statement, len(head))
+        return DraftStep(str(label), head + text, proof)
+
+    def define(self, head: str, value: Term) -> DraftStep:
+        """``DEFINE head == value``."""
+        return DraftStep(
+            "", f"DEFINE {head} == {show(value, 80, len(head) + 12, names=self.obligation.names)}"
+        )
+
+    def pick(self, formula: Bind, names: Sequence[str]) -> DraftStep:
+        """Build a PICK step that gives ``names`` to the witnesses of the existential ``formula``."""
+        left = iter(names)
+        named = bind(Binder.EXISTS, *open_bind(formula, lambda _: fresh(next(left))))
+        text = Writer(self.obligation.names).formula(named, 2)
+        return DraftStep("", "PICK " + text.removeprefix("\\E "), OPEN)
+
+    def free(self, name: str) -> str:
+        """Return ``name`` if it is unused here, otherwise ``name`` with a number appended."""
+        return free_name(name, self.taken)
+
+    def taken(self, name: str) -> bool:
+        """Whether the name is already declared or defined here, so that no new constant may use it."""
+        names = self.obligation.names
+        declared = any(s.name == name for s in self.obligation.declared)
+        return declared or (names is not None and names.means(name))
+
+
+Strategy: TypeAlias = Callable[[Subgoal], Iterator[StepsProof]]
+"""Yields proofs that reduce the goal to open leaves, the most promising first."""
+
+
+def numbered(steps: Sequence[DraftStep]) -> list[DraftStep]:
+    """Label the steps 1, 2, 3, ...; definitions get no label."""
+    numbers = count(1)
+    return [s if s.proof is None else replace(s, label=str(next(numbers))) for s in steps]
+
+
+def with_qed(*steps: DraftStep) -> StepsProof:
+    """The steps followed by an open QED."""
+    return StepsProof((*steps, DraftStep("", "QED", OpenLeaf())))

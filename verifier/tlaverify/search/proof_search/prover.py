@@ -1,0 +1,152 @@
+"""Ask the solver portfolio many small queries within one budget."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
+from typing import Final
+
+from tlaverify.explain.refute import Refutation
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.statement import obligation_digest
+from tlaverify.kernel.verdict import Refuted, is_temporal_encoding
+from tlaverify.solvers.schedule.cache import Cache
+from tlaverify.solvers.schedule.options import REFUTER, Options
+from tlaverify.solvers.schedule.portfolio import probing
+from tlaverify.solvers.schedule.result import Result
+from tlaverify.solvers.schedule.run import run_or_raise
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
+
+_QUERY_OVERHEAD_SECONDS: Final = 0.02
+"""Fixed cost of a query in nominal seconds, added to the solver's work."""
+_CACHED_COST_FRACTION: Final = 0.1
+"""Fraction of the fixed cost that is charged for a query whose answer is already known."""
+
+MIN_FACTOR: Final = 0.05
+_WORK_MARGIN: Final = 3.0
+"""A query that resembles a proved query gets this multiple of that query's work, at least MIN_FACTOR."""
+
+
+_TIMEOUT_SECONDS: Final = 15.0
+"""Timeout of a query in seconds. Z3's resource limit does not count work on large nonlinear products."""
+
+
+class OutOfBudget(Exception):
+    """The budget for the search is used up."""
+
+
+@dataclass(frozen=True, slots=True)
+class Effort:
+    """The solver settings and the budget of one query.
+
+    portfolio  the name of the portfolio to run.
+    factor     multiplies the portfolio's budgets.
+    encodings  the encodings to use; None for all.
+    """
+
+    portfolio: str
+    factor: float
+    encodings: tuple[str, ...] | None = None
+
+
+TYPED: Final = Effort("probe", 1.0, ("typed-def",))
+"""The first effort to try. This encoding proves most goals; the others cost far more on long formulas."""
+QUICK: Final = Effort("probe", 0.25)
+BRIEF: Final = Effort("probe", 0.5)
+WHOLE: Final = Effort("probe", 1.0)
+LONG: Final = Effort("search", 1.0)
+_LONG_TYPED_FACTOR: Final = 2.5
+"""The budget of the typed encoding in LONG, as a multiple of that in TYPED."""
+_TEMPORAL: Final = Effort("probe", MIN_FACTOR, ("uninterpreted",))
+"""Minimal effort, for goals that the temporal decision procedure proves without a solver."""
+
+
+class BudgetedProver:
+    """Proves obligations within one budget.
+
+    budget  nominal seconds of solver work for all queries together; ``spent`` is what they have used.
+    kept    the part of the budget that is reserved for later.
+    """
+
+    def __init__(self, options: Options, pool: WorkerPool, budget: float, cache: Cache | None = None) -> None:
+        self._options: Final = replace(probing(options), timeout=options.timeout or _TIMEOUT_SECONDS)
+        self._pool: Final = pool
+        self._cache: Final = cache
+        self.budget: Final = budget
+        self.spent = 0.0
+        self.kept = 0.0
+        self._asked: Final[dict[tuple[str, Effort, str], Result]] = {}
+
+    @contextmanager
+    def at_most(self, share: float) -> Iterator[None]:
+        """Inside the ``with``, raise OutOfBudget once this share of the whole budget has been spent."""
+        kept = self.kept
+        self.kept = max(kept, self.budget * (1 - share) - self.spent)
+        try:
+            yield
+        finally:
+            self.kept = kept
+
+    def __call__(self, obligations: Sequence[Obligation], effort: Effort = QUICK) -> list[bool]:
+        """For each obligation, whether it is proved.  Raises OutOfBudget if the budget is already used up."""
+        return [r.proved for r in self._results(obligations, effort)]
+
+    def decide(self, obligations: Sequence[Obligation]) -> list[Effort | Refutation | None]:
+        """For each obligation, return the effort that proved it, a small counterexample, or None."""
+        out: list[Effort | Refutation | None] = []
+        for result in self._results(obligations, LONG, REFUTER):
+            found = result.verdict.counterexample if isinstance(result.verdict, Refuted) else None
+            out.append(found if isinstance(found, Refutation) else _effort_for_similar(result, LONG))
+        return out
+
+    def prove(self, obligation: Obligation, effort: Effort) -> Effort | None:
+        """Return the effort that proved the obligation (usually less than ``effort``), or None."""
+        return _effort_for_similar(self._results([obligation], effort)[0], effort)
+
+    def by_solver(self, obligation: Obligation) -> Effort | None:
+        """Like ``prove`` with the effort QUICK, but without proofs by the temporal decision procedure."""
+        result = self._results([obligation], QUICK)[0]
+        by_rules = result.attempts and is_temporal_encoding(result.attempts[-1].encoding)
+        return None if by_rules else _effort_for_similar(result, QUICK)
+
+    def _results(
+        self, obligations: Sequence[Obligation], effort: Effort, refuter: str = ""
+    ) -> tuple[Result, ...]:
+        if not obligations:
+            return ()
+        if self.spent >= self.budget - self.kept:
+            raise OutOfBudget
+        options = replace(
+            self._options,
+            portfolio=effort.portfolio,
+            budget=self._options.budget * effort.factor,
+            encodings=effort.encodings or self._options.encodings,
+            refuter=refuter,
+        )
+        keys = [(obligation_digest(o), effort, refuter) for o in obligations]
+        new = {key: o for key, o in zip(keys, obligations, strict=True) if key not in self._asked}
+        results = run_or_raise([*new.values()], options, self._cache, self._pool) if new else ()
+        self._asked.update(zip(new, results, strict=True))
+        self.spent += _QUERY_OVERHEAD_SECONDS * max(len(new), _CACHED_COST_FRACTION) + sum(
+            r.work for r in results
+        )
+        return tuple(self._asked[key] for key in keys)
+
+
+def _effort_for_similar(result: Result, effort: Effort) -> Effort | None:
+    """The effort for similar obligations: the encoding that succeeded, and a multiple of the work it took."""
+    if not result.proved:
+        return None
+    last = result.attempts[-1] if result.attempts else None
+    if last is None or last.outcome is None or not last.digest:
+        return effort
+    if is_temporal_encoding(last.encoding):
+        return _TEMPORAL
+    share = last.outcome.resources / last.budget if last.budget else 1.0
+    factor = effort.factor * min(1.0, max(MIN_FACTOR, _WORK_MARGIN * share))
+    encodings = (last.encoding.partition("/")[0],)
+    # the counterexample search takes long to fail
+    if effort.portfolio == LONG.portfolio and last.name == "typed":
+        return Effort(TYPED.portfolio, _LONG_TYPED_FACTOR * factor, encodings)
+    return Effort(effort.portfolio, factor, encodings)

@@ -1,0 +1,219 @@
+"""Take goals apart: their assumptions, their conclusion, and the temporal properties that they claim."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import partial
+
+from tlaverify.kernel.binders import map_body, open_bind
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.operators import CONNECTIVES
+from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.sequent import Definition, Hypothesis, New, Obligation, Sequent
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    free_name,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.models.systems.unfold import unfold_head
+
+Definitions = Mapping[Symbol, Definition]
+
+
+@dataclass(frozen=True, slots=True)
+class TemporalGoal:
+    """A goal such as ``Spec => []P``, taken apart.
+
+    assumed  the premises as they are written in the goal.
+    given    the conjuncts of all premises and hypotheses, with definitions of temporal formulas expanded.
+    always   the state predicates and actions P for which ``[]P`` is claimed.
+    other    the other conjuncts of the conclusion.
+    """
+
+    assumed: tuple[Term, ...]
+    given: tuple[Term, ...]
+    always: tuple[Term, ...]
+    other: tuple[Term, ...]
+
+    def initially(self, definitions: Definitions) -> tuple[Term, ...]:
+        """The premises that are state predicates: they hold in the initial state."""
+        return tuple(t for t in self.given if level_of(t, definitions) is Level.STATE)
+
+    @property
+    def steps(self) -> tuple[Term, ...]:
+        """The premises that hold of every step: ``[Next]_vars``."""
+        inner = (t.args[0] for t in self.given if is_builtin(t, "[]"))
+        return tuple(t for t in inner if is_builtin(t, "[]_"))
+
+
+def claim_of(goal: Term, hypotheses: Sequence[Term], definitions: Definitions) -> TemporalGoal:
+    """Take the goal of ``hypotheses |- goal`` apart."""
+    given, conclusion = _premises(goal, definitions)
+    always: list[Term] = []
+    other: list[Term] = []
+    for part in temporal_parts(conclusion, definitions):
+        inner = part.args[0] if is_builtin(part, "[]") else None
+        if inner is not None and level_of(inner, definitions) is not Level.TEMPORAL:
+            always.append(inner)
+        else:
+            other.append(part)
+    parts = dict.fromkeys(p for g in (*hypotheses, *given) for p in temporal_parts(g, definitions))
+    return TemporalGoal(given, tuple(parts), tuple(always), tuple(other))
+
+
+def _premises(goal: Term, definitions: Definitions) -> tuple[tuple[Term, ...], Term]:
+    """Split ``a /\\ b => c`` into ``(a, b)`` and ``c``; definitions of temporal formulas are expanded."""
+    shown = _unfold_if_temporal(goal, definitions)
+    if is_builtin(shown, "=>"):
+        more, conclusion = _premises(shown.args[1], definitions)
+        return (*conjuncts(shown.args[0]), *more), conclusion
+    return (), goal
+
+
+def temporal_parts(term: Term, definitions: Definitions) -> Iterator[Term]:
+    """The conjuncts of a formula; definitions of temporal formulas are expanded to find them."""
+    shown = _unfold_if_temporal(term, definitions)
+    if is_builtin(shown, "/\\"):
+        for part in shown.args:
+            yield from temporal_parts(part, definitions)
+    else:
+        yield shown
+
+
+def _unfold_if_temporal(term: Term, definitions: Definitions) -> Term:
+    temporal = isinstance(term, Apply) and level_of(term, definitions) is Level.TEMPORAL
+    return unfold_head(term, definitions) if temporal else term
+
+
+def head_unfolded(term: Term, definitions: Definitions) -> Term:
+    """Expand the definitions at the top of a term, and push a prime there inwards by one operator.
+
+    Inv'   becomes   TypeOK' /\\ Safe'
+    """
+    if not is_builtin(term, "'"):
+        return unfold_head(term, definitions)
+    inner = unfold_head(term.args[0], definitions)
+    if is_builtin_of(inner, _LOGIC):
+        return builtin(inner.op.name, *(builtin("'", a) for a in inner.args))
+    if isinstance(inner, Bind) and inner.binder in (Binder.FORALL, Binder.EXISTS):
+        # the prime would also apply to a non-constant domain, so leave this goal unchanged
+        domains = [b.domain for b in inner.bounds if b.domain is not None]
+        if all(level_of(d, definitions) is Level.CONSTANT for d in domains):
+            return map_body(inner, partial(builtin, "'"))
+    return term
+
+
+def existential(formula: Term, definitions: Definitions) -> Bind | None:
+    r"""Rewrite an existential or ``v \in {e : x \in S}`` as ``\E x \in S : P``; else None."""
+    shown = head_unfolded(formula, definitions)
+    image = unfold_head(shown.args[1], definitions) if is_builtin(shown, "\\in") else None
+    if is_builtin(shown, "\\in") and isinstance(image, Bind) and image.binder is Binder.MAP:
+        shown = map_body(image, partial(builtin, "=", shown.args[0]), Binder.EXISTS)
+    if isinstance(shown, Bind) and shown.binder is Binder.EXISTS and len(shown.bounds) == 1:
+        return shown
+    return None
+
+
+_LOGIC = CONNECTIVES | {"IF"}
+
+
+def goal_as_sequent(
+    goal: Term, definitions: Definitions, taken: Callable[[str], bool], primed: bool = True
+) -> Sequent:
+    """Move the universal quantifiers and premises of a goal into its ASSUME.
+
+        \\A x \\in S : P(x) => Q(x)    becomes    ASSUME NEW x \\in S, P(x) PROVE Q(x)
+
+    taken   whether a name is already in use, so that no new constant may have it.
+    primed  whether to look into a primed goal, too.
+    """
+    context: list[New | Term | Sequent] = []
+    used: set[str] = set()
+    while True:
+        shown = head_unfolded(goal, definitions) if primed or not is_builtin(goal, "'") else goal
+        if isinstance(shown, Bind) and shown.binder is Binder.FORALL:
+            new, goal = open_bind(shown, lambda s: _constant(s, taken, used))
+            context.extend(New(b.symbol, b.domain) for b in new)
+        elif is_builtin(shown, "=>"):
+            context.extend(conjuncts(shown.args[0]))
+            goal = shown.args[1]
+        elif is_builtin(shown, "~"):
+            denied = head_unfolded(shown.args[0], definitions)
+            if not isinstance(denied, Bind) or denied.binder is not Binder.EXISTS:
+                context.extend(conjuncts(shown.args[0]))
+                return Sequent(tuple(context), builtin("FALSE"))
+            goal = map_body(denied, partial(builtin, "~"), Binder.FORALL)
+        else:
+            return Sequent(tuple(context), goal)
+
+
+def _constant(symbol: Symbol, taken: Callable[[str], bool], used: set[str]) -> Symbol:
+    """A new constant named after a bound variable; its name is added to ``used``."""
+    name = free_name(symbol.name.split("$")[0], lambda n: n in used or taken(n))
+    used.add(name)
+    return Symbol(name, Kind.CONSTANT, scope="draft")
+
+
+def implication(given: Sequence[Term], conclusion: Term) -> Term:
+    """``a /\\ b => c``."""
+    return builtin("=>", conjunction(given), conclusion) if given else conclusion
+
+
+def terms_assumed(obligation: Obligation) -> tuple[Term, ...]:
+    """The usable facts that are formulas."""
+    return tuple(h.statement for h in obligation.hypotheses if isinstance(h.statement, Term))
+
+
+def enclosing_assumptions(obligation: Obligation) -> list[Hypothesis]:
+    """The assumptions of the enclosing steps: ``Send(p)`` inside the proof of ``CASE Send(p)``."""
+    return [h for h in obligation.hidden if h.name in obligation.step.split("!")]
+
+
+def assumed_action(obligation: Obligation) -> Apply | None:
+    """The action that the innermost enclosing case assumes."""
+    found = None
+    for t in (h.statement for h in enclosing_assumptions(obligation)):
+        if isinstance(t, Apply) and t.op.kind is Kind.DEFINED:
+            found = t if level_of(t, obligation.definitions) is Level.ACTION else found
+    return found
+
+
+def needs_induction(obligation: Obligation) -> bool:
+    """Whether a theorem is about all numbers, sequences or sets, and mentions a recursive definition.
+
+    False for a step without a quantifier over numbers: the steps of an induction need no second one.
+    """
+    goal = obligation.goal
+    numbers = isinstance(goal, Bind) and is_builtin_of(goal.bounds[0].domain, ("Nat", ".."))
+    if "<" in obligation.step and not numbers:
+        return False
+    shown = head_unfolded(obligation.goal, obligation.definitions)
+    domains = [b.domain for b in shown.bounds] if isinstance(shown, Bind) else []
+    domains += [t.args[1] for t in terms_assumed(obligation) if is_builtin(t, "\\in")]
+    if not any(d is not None and is_builtin_of(d, ("Nat", "Seq", "SUBSET", "..")) for d in domains):
+        return False
+    used = symbols_in(shown, obligation.definitions)
+    return any(is_recursive(obligation.definitions[s]) for s in used if s in obligation.definitions)
+
+
+def is_recursive(definition: Definition) -> bool:
+    """Whether it is a recursive operator, or a function such as ``f[n \\in Nat] == ... f[n - 1] ...``."""
+    body = definition.body
+    function = isinstance(body, Bind) and body.binder is Binder.CHOOSE and is_builtin(body.body, "=")
+    if not function:
+        return definition.recursive
+    assert isinstance(body, Bind) and isinstance(body.body, Apply)
+    own, value = body.body.args
+    return own == ref(body.bounds[0].symbol) and body.bounds[0].symbol in value.free

@@ -1,0 +1,65 @@
+"""Prove a liveness property by chaining proved leads-to theorems with implications.
+
+Before: the goal ``P ~> R``, and a theorem that says ``P ~> Q``.
+After:  the step ``Q => R``; the rest is propositional temporal logic.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from itertools import islice, product
+from typing import Final
+
+from tlaverify.check.proofs.draft import StepsProof
+from tlaverify.kernel.hypotheses import theorem
+from tlaverify.kernel.term import Level, Term, builtin, is_builtin, is_builtin_of, negation
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.search.proof_search.inferred import InferredInvariants
+from tlaverify.search.proof_search.problem import Subgoal, numbered, with_qed
+from tlaverify.search.proof_search.shapes import claim_of, implication
+from tlaverify.search.proof_search.strategies.liveness import invariants_at, leads_to_operands, liveness_claim
+
+_MAX_THEOREMS: Final = 4
+"""Maximum number of theorems to chain. The latest theorems are preferred."""
+
+
+def bridges(problem: Subgoal) -> Iterator[StepsProof]:
+    """Propose implications that link the goal and the proved leads-to properties into a chain."""
+    claim, stated = liveness_claim(problem), list(islice(_proved_leads_to(problem), _MAX_THEOREMS))
+    if claim is None or not stated:
+        return
+    starts, ends = ([pair[side] for pair in stated] for side in (0, 1))
+    if (enabled := _enabled(goal := claim.other[0])) is not None:
+        # if the action stays enabled, a theorem leads to a state in which it is not
+        pairs = [(enabled, after) for after in (*starts, *map(negation, ends))]
+    elif (own := leads_to_operands(goal, "<>")) is not None:
+        pairs = [(a, b) for a, b in product((own[0], *ends), (*starts, own[1])) if a != b and (a, b) != own]
+    else:
+        return
+    # no step proves inferred types
+    known = invariants_at(replace(problem, inferred=InferredInvariants()), claim)
+    holds = problem.hold(known, [builtin("=>", *pair) for pair in pairs], quickly=True)
+    true = {
+        theorem(implication((*known, a), b), f"<0>{n}"): (a, b) for n, (a, b) in enumerate(pairs) if holds[n]
+    }
+    if true and (found := problem.suffices(problem.obligation, tuple(true))) is not None:
+        steps = (problem.implied((a,), known, b) for fact, (a, b) in true.items() if fact in found.facts)
+        yield with_qed(*numbered([*steps]))
+
+
+def _enabled(goal: Term) -> Term | None:
+    r"""Return the enabling condition E of a fairness goal, or of ``[]<>~E \/ []<>A`` in an INSTANCE."""
+    if is_builtin_of(goal, ("WF_", "SF_")):
+        return builtin("ENABLED", builtin("<<>>_", *goal.args[::-1]))
+    ends = leads_to_operands(goal.args[0], "<>") if is_builtin(goal, "\\/") else None
+    return None if ends is None else ends[0]
+
+
+def _proved_leads_to(problem: Subgoal) -> Iterator[tuple[Term, Term]]:
+    """P and Q of each ``P ~> Q`` that a theorem concludes, the last theorem first."""
+    definitions = problem.obligation.definitions
+    for fact in reversed(problem.facts):
+        if fact.level is Level.TEMPORAL and isinstance(statement := fact.hypothesis.statement, Term):
+            found = (leads_to_operands(part, "<>") for part in claim_of(statement, (), definitions).other)
+            yield from (e for e in found if e and all(level_of(t, definitions) <= Level.STATE for t in e))

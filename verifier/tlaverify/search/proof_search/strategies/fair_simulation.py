@@ -1,0 +1,31 @@
+"""Prove the fairness of an abstract action B from that of an action A which implements it.
+
+Each step of A is a step of B, and A is enabled whenever B is.  Source: L. Lamport, "The Temporal Logic of
+Actions", rules WF2 and SF2.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from tlaverify.check.proofs.draft import StepsProof
+from tlaverify.kernel.term import builtin, is_builtin, is_builtin_of
+from tlaverify.search.proof_search.problem import Subgoal, numbered, with_qed
+from tlaverify.search.proof_search.strategies.liveness import fairness, invariants_at, liveness_claim
+from tlaverify.search.proof_search.strategies.strengthen import with_primed
+
+
+def fair_simulation(problem: Subgoal) -> Iterator[StepsProof]:
+    """For the goal ``Spec => WF_w(B)`` or ``SF_w(B)``, try each fair action of the specification."""
+    claim = liveness_claim(problem)
+    if claim is None or not is_builtin_of(wanted := claim.other[0], ("WF_", "SF_")):
+        return
+    abstract, known = builtin("<<>>_", *wanted.args[::-1]), invariants_at(problem, claim)
+    for fair in fairness(problem, claim):
+        if is_builtin(wanted, "SF_") and not is_builtin(fair.formula, "SF_"):
+            continue
+        step = builtin("<<>>_", *fair.formula.args[::-1])
+        taken = problem.implied((step,), (*claim.steps, *with_primed(known)), abstract)
+        if taken.is_proved:
+            enabled = problem.implied((builtin("ENABLED", abstract),), known, builtin("ENABLED", step))
+            yield with_qed(*numbered([*([fair.follows] if fair.follows else []), taken, enabled]))

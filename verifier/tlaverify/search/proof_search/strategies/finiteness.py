@@ -1,0 +1,133 @@
+"""Prove ``IsFiniteSet(S)`` from a finite superset, or from the sets that S is built from.
+
+Before: ``IsFiniteSet(Sent')`` where ``IsFiniteSet(Sent)`` and ``msgs' = msgs \\cup {m}`` are known.
+After:  ``Sent' \\subseteq Sent \\cup {m}``; the theorems about finite sets then prove the goal.
+
+Before: ``IsFiniteSet({<<x, y>> : x \\in S, y \\in T} \\cup U)``.
+After:  both sides of the union are finite. For the first, ``S \\X T`` is finite, and the set is its image.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
+from itertools import combinations, islice
+from typing import Final
+
+from tlaverify.check.proofs.draft import StepsProof
+from tlaverify.kernel.binders import bind, fresh, instantiate
+from tlaverify.kernel.rewrite import expand_call
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Level,
+    Num,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.search.proof_search.problem import Subgoal, with_qed
+from tlaverify.search.proof_search.shapes import Definitions
+
+_MAX_PARTS: Final = 4
+"""The largest number of finite sets, and of elements, that supersets are built from."""
+
+
+def finiteness(problem: Subgoal) -> Iterator[StepsProof]:
+    """Try as a superset: a set known to be finite, the union of two, or one with an additional element."""
+    obligation = problem.obligation
+    definitions = obligation.definitions
+    if level_of(obligation.goal, definitions) is Level.TEMPORAL:
+        return
+    wanted = finite_set(obligation.goal, definitions)
+    if wanted is None:
+        return
+    known = (finite_set(fact, definitions) for fact in problem.known)
+    finite = list(islice(dict.fromkeys(s for s in known if s is not None), _MAX_PARTS))
+    constants = [s for s in reversed(obligation.declared) if s.kind is Kind.CONSTANT and not s.arity]
+    elements = [ref(s) for s in constants[:_MAX_PARTS]]
+    larger = [
+        *finite,
+        *(builtin("\\cup", s, builtin("{}", e)) for s in finite for e in elements),
+        *(builtin("\\cup", a, b) for a, b in combinations(finite, 2)),
+    ]
+    queries = [builtin("\\subseteq", wanted, s) for s in larger]
+    for part, holds in zip(queries, problem.follow(queries), strict=True):
+        if holds:
+            yield with_qed(problem.step(1, part))
+            break
+    operator = next((s for s in definitions if s.name == "IsFiniteSet"), None)
+    if operator is not None:
+        steps = _finiteness_premises(
+            unfold_head(wanted, definitions), wanted, lambda s: Apply(operator, (s,))
+        )
+        if steps:
+            yield with_qed(*(problem.step(n, t) for n, t in enumerate(steps, 1)))
+
+
+def _finiteness_premises(shown: Term, wanted: Term, finite: Callable[[Term], Term]) -> tuple[Term, ...]:
+    """Yield statements that imply that ``wanted`` is finite. ``shown`` is its unfolded form."""
+    if isinstance(shown, Bind) and shown.binder is Binder.MAP:
+        domains = tuple(b.domain for b in shown.bounds if b.domain is not None)
+        if len(domains) == 1:
+            return (finite(domains[0]),)
+        return _image(wanted, domains, partial(instantiate, shown), finite)
+    if not isinstance(shown, Apply):
+        return ()
+    if is_builtin(shown, "RECSET"):
+        fields, domains = shown.args[::2], shown.args[1::2]
+        return _image(
+            wanted,
+            domains,
+            lambda e: builtin("REC", *(part for pair in zip(fields, e, strict=True) for part in pair)),
+            finite,
+        )
+    if is_builtin(shown, "UNION"):
+        (family,) = shown.args
+        one = fresh("T")
+        return finite(family), bind(Binder.FORALL, (Bound(one, family),), finite(ref(one)))
+    if is_builtin_of(shown, ("\\cup", "\\X", "SUBSET")):
+        return tuple(map(finite, shown.args))
+    return ()
+
+
+def _image(
+    wanted: Term,
+    domains: Sequence[Term],
+    value: Callable[[Sequence[Term]], Term],
+    finite: Callable[[Term], Term],
+) -> tuple[Term, ...]:
+    """State that a product is finite and that the set is its image; ``value`` maps elements to elements."""
+    if len(domains) == 1:
+        one = fresh("x")
+        return finite(domains[0]), builtin(
+            "=", wanted, bind(Binder.MAP, (Bound(one, domains[0]),), value((ref(one),)))
+        )
+    product, tuples = builtin("\\X", *domains), fresh("t")
+    elements = [builtin("APPLY", ref(tuples), Num(n)) for n in range(1, len(domains) + 1)]
+    image = bind(Binder.MAP, (Bound(tuples, product),), value(elements))
+    return finite(product), builtin("=", wanted, image)
+
+
+def finite_set(term: Term, definitions: Definitions) -> Term | None:
+    """The set S if the formula is ``IsFiniteSet(S)``, possibly primed or defined under another name."""
+    while isinstance(term, Apply):
+        if is_builtin(term, "'"):
+            inner = finite_set(term.args[0], definitions)
+            return None if inner is None else builtin("'", inner)
+        if term.op.kind is not Kind.DEFINED:
+            return None
+        if term.op.name == "IsFiniteSet":
+            return term.args[0]
+        definition = definitions.get(term.op)
+        if definition is None or definition.recursive:
+            return None
+        term = expand_call(definition, term.args)
+    return None

@@ -1,0 +1,71 @@
+"""Find the invariant of a loop: replace a constant in its result by the variable that reaches the constant.
+
+Before: ``i = N => sum = Sum(N)``, or ``pc = "done" => sum = Sum(N)`` with the guard ``i <= N``.
+After:  ``sum = Sum(i)`` or ``sum = Sum(i - 1)``, and ``i <= N`` or ``i <= N + 1``.
+
+Source: D. Gries, "The Science of Programming", 1981, chapter 16: "replacing a constant by a variable".
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import islice
+from typing import Final
+
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.rewrite import replace_terms, subterms
+from tlaverify.kernel.term import Apply, Kind, Num, Symbol, Term, builtin, is_builtin, is_builtin_of
+from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
+from tlaverify.search.proof_search.shapes import Definitions
+
+_MAX_CANDIDATES: Final = 8
+"""The largest number of candidates."""
+
+
+def generalised(
+    goals: Iterable[Term], steps: Sequence[Term], definitions: Definitions
+) -> Iterator[tuple[Term, ...]]:
+    """Derive groups of candidate invariants from the conclusions of ``goals``. Candidates may be false.
+
+    steps  the formulas that all steps satisfy, such as ``[Next]_vars``.
+    """
+    results = [unfold_head(part, definitions) for goal in goals for part in all_conjuncts(goal, definitions)]
+    implied = [t for t in results if is_builtin(t, "=>")]
+    pairs = list(dict.fromkeys(_compared((*(t.args[0] for t in implied), *steps), definitions)))
+    one = Num(1)
+    for before in (False, True):
+        found: dict[Term, None] = {}
+        for variable, end in pairs:
+            for result in implied:
+                conclusion = result.args[1]
+                if end not in subterms(conclusion):
+                    conclusion = unfold_head(conclusion, definitions)
+                if end in subterms(conclusion):
+                    reached = builtin("-", variable, one) if before else variable
+                    last = builtin("+", end, one) if before else end
+                    found[replace_terms(conclusion, {end: reached})] = None
+                    found[builtin("<=", variable, last)] = None
+        if found:
+            yield tuple(islice(found, _MAX_CANDIDATES))
+
+
+def _compared(formulas: Iterable[Term], definitions: Definitions) -> Iterator[tuple[Term, Term]]:
+    """The variables that are compared with constant terms, each with this term; definitions are expanded."""
+    todo, seen = list(formulas), set[Symbol]()
+    for formula in todo:  # the loop appends to the list
+        for t in subterms(formula):
+            if not isinstance(t, Apply):
+                continue
+            if is_builtin_of(t, ("=", "<", "<=")):
+                yield from (
+                    (own, end)
+                    for own, end in (t.args, t.args[::-1])
+                    if isinstance(own, Apply)
+                    and own.op.kind is Kind.VARIABLE
+                    and isinstance(end, Apply)
+                    and not end.free
+                    and not variables_in(end, definitions)
+                )
+            elif t.op.kind is Kind.DEFINED and t.op not in seen and t.op in definitions:
+                seen.add(t.op)
+                todo.append(definitions[t.op].body)

@@ -1,0 +1,299 @@
+"""Induction over numbers, intervals, sequences and finite sets, by the induction rules of the library.
+
+Before: ``\\A n \\in Nat : G(n)``, or the goal ``G(n)`` under the assumptions ``n \\in Nat`` and ``A(n)``.
+After:  ``P(n) == A(n) => G(n)``; ``P(0)``; ``P(n) => P(n + 1)``; hence P holds for all numbers.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, replace
+from itertools import islice
+from typing import Final
+
+from tlaverify.check.proofs.draft import ByProof, StepsProof
+from tlaverify.kernel.binders import bind, forall, fresh, open_bind
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.rewrite import replace_symbols, substitute, subterms
+from tlaverify.kernel.sequent import New, Sequent
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Level,
+    Num,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.obligations.replace import symbols_of
+from tlaverify.search.proof_search.problem import Subgoal, with_qed
+from tlaverify.search.proof_search.shapes import (
+    Definitions,
+    head_unfolded,
+    implication,
+    is_recursive,
+    terms_assumed,
+)
+
+_STRONG: Final = "GeneralNatInduction"
+_FINITE_SETS: Final = "FS_Induction"
+_FINITENESS_SHARE: Final = 0.03
+"""Share of the budget for proving that a subset is finite."""
+_RULES: Final = {
+    "Nat": ("NatInduction", _STRONG),
+    "Seq": ("SequencesInductionTail", "SequencesInductionAppend"),
+    "SUBSET": (_FINITE_SETS,),
+}
+"""The library's induction rules for each kind of domain, the simplest first."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Claim:
+    r"""A claim for induction: ``holds`` is true for all ``variable \in whole``.
+
+    ``whole`` is Nat, ``Seq(S)`` or ``SUBSET S``. If ``must_prove_finite`` is set, no fact states that S is
+    finite.
+    """
+
+    variable: Symbol
+    holds: Term
+    whole: Apply
+    must_prove_finite: bool = False
+
+
+def induction(problem: Subgoal) -> Iterator[StepsProof]:
+    """Try the induction rules of the library that the proof may cite.
+
+    Induction over a sequence is skipped unless a recursive definition occurs; see ``over_sequences``.
+    """
+    yield from _inductions(problem, late=False)
+
+
+def over_sequences(problem: Subgoal) -> Iterator[StepsProof]:
+    """Try the inductions over sequences that ``induction`` skips."""
+    yield from _inductions(problem, late=True)
+
+
+def _inductions(problem: Subgoal, late: bool) -> Iterator[StepsProof]:
+    names = {f.name for f in problem.facts}
+    definitions = problem.obligation.definitions
+    level = level_of(problem.obligation.goal, definitions)
+    if level is Level.STATE and not late and _STRONG in names and problem.level == 1:
+        # a property of a ballot may depend on any smaller ballot, so use strong induction
+        numbers = (
+            c for c in _claims(problem) if is_builtin(c.whole, "Nat") and _refers_to_smaller(c, definitions)
+        )
+        yield from (_Induction(problem, claim).steps(_STRONG) for claim in islice(numbers, 2))
+    if level is not Level.CONSTANT:
+        return
+    every = [(c, _descends(c, definitions)) for c in _claims(problem)]
+    every = [(c, descends) for c, descends in every if late is (is_builtin(c.whole, "Seq") and not descends)]
+    claims = [c for c, _ in sorted(every, key=lambda pair: not pair[1])]
+    for number in range(max(map(len, _RULES.values()))):
+        for claim in claims:
+            for rule in _RULES[claim.whole.op.name][number : number + 1]:
+                if rule in names:
+                    yield _Induction(problem, claim).steps(rule)
+
+
+def _claims(problem: Subgoal) -> Iterator[_Claim]:
+    """The claims that induction could prove: over a variable of the goal, or over an assumed constant."""
+    goal, definitions = problem.obligation.goal, problem.obligation.definitions
+    shown, premises = head_unfolded(goal, definitions), list[Term]()
+    if is_builtin(shown, "=>") and level_of(shown.args[0], definitions) is Level.STATE:
+        premises, shown = [shown.args[0]], head_unfolded(shown.args[1], definitions)
+    if isinstance(shown, Bind) and shown.binder is Binder.FORALL:
+        bounds, inside = open_bind(shown)
+        for bound in bounds:
+            body = forall((b for b in bounds if b is not bound), inside)
+            if bound.domain is not None:
+                yield from _claim_over(
+                    bound.symbol, unfold_head(bound.domain, definitions), implication(premises, body)
+                )
+    given = terms_assumed(problem.obligation)
+    if (
+        isinstance(goal, Apply)
+        and goal.args
+        and goal.op not in problem.theorem.context.definitions
+        and (
+            goal.op.kind is Kind.DEFINED
+            and any(isinstance(t, Apply) and t.op == goal.op for t in problem.known)
+        )
+    ):
+        return  # this goal is the step of an induction, and the proof defines this predicate for it
+    intervals = [t for t in given if is_builtin(t, "\\in") and is_builtin(t.args[1], "..")]
+    no_intervals = [t for t in given if t not in intervals]
+    for fact in (*reversed(intervals), *no_intervals):  # the last index moves first
+        if not isinstance(fact, Apply) or not fact.args:
+            continue
+        subject = fact.args[0]
+        if not isinstance(subject, Apply) or subject.args or subject.op.kind is not Kind.CONSTANT:
+            continue
+        if subject.op not in symbols_of(goal):
+            continue
+        others = [t for t in given if t is not fact and subject.op in symbols_of(t)]
+        finite = fact.op.kind is Kind.DEFINED and fact.op.name == "IsFiniteSet"
+        if part := _is_subset(fact) and _is_folded_over(problem, subject):
+            finite = True
+        if not finite and not is_builtin(fact, "\\in"):
+            continue
+        if finite:
+            variable = fresh("T")
+        else:
+            variable = fresh("s" if is_builtin(fact.args[1], "Seq") else "k")
+        own = {subject.op: ref(variable)}
+        holds = replace_symbols(implication(others, goal), own)
+        if not finite:
+            for claim in _claim_over(variable, unfold_head(fact.args[1], definitions), holds):
+                yield from dict.fromkeys((_generalised(claim, problem), claim))
+            continue
+        if others:  # assumptions about the whole set are usually useful for its subsets unchanged
+            yield _Claim(variable, replace_symbols(goal, own), builtin("SUBSET", subject), part)
+        yield _Claim(variable, holds, builtin("SUBSET", subject), part)
+
+
+def _is_subset(fact: Apply) -> bool:
+    return is_builtin(fact, "\\subseteq") or (is_builtin(fact, "\\in") and is_builtin(fact.args[1], "SUBSET"))
+
+
+def _is_folded_over(problem: Subgoal, subject: Term) -> bool:
+    """Whether the set is finite and the goal passes it to an operator, as in ``Sum(f, S)``."""
+    calls = (t for t in subterms(problem.obligation.goal) if isinstance(t, Apply) and subject in t.args)
+    if not any(t.op.kind is not Kind.BUILTIN and t.op.scope != "FiniteSets" for t in calls):
+        return False
+    has_rule = any(f.name == _FINITE_SETS for f in problem.facts)
+    return has_rule and problem.follows((), _finite(problem, subject), _FINITENESS_SHARE)
+
+
+def _generalised(claim: _Claim, problem: Subgoal) -> _Claim:
+    r"""Generalise the claim over the other constants if the induction step needs other values of them.
+
+    This applies to an argument that recursive calls change: ``\A a \in Nat : Add(n, a) = a + n``. Likewise, a
+    fact about a smaller ballot is usually needed for another value or process.
+    """
+    definitions, given = problem.obligation.definitions, terms_assumed(problem.obligation)
+    of_state = level_of(claim.holds, definitions) is Level.STATE
+    for fact in reversed(given):
+        own = fact.args[0] if is_builtin(fact, "\\in") else None
+        if not isinstance(own, Apply) or own.op.kind is not Kind.CONSTANT or "!" not in own.op.scope:
+            continue
+        assert isinstance(fact, Apply)
+        value = fresh(problem.free(own.op.name))
+        body = replace_symbols(claim.holds, {own.op: ref(value)})
+        if value in body.free and (of_state or _descends(_Claim(value, body, claim.whole), definitions)):
+            claim = replace(claim, holds=bind(Binder.FORALL, (Bound(value, fact.args[1]),), body))
+    return claim
+
+
+def _refers_to_smaller(claim: _Claim, definitions: Definitions) -> bool:
+    """Whether the claim may refer to smaller numbers, as "safe at ballot b" does in Paxos."""
+    return any(s.name in ("..", "<", "<=") for s in symbols_in(claim.holds, definitions))
+
+
+def _descends(claim: _Claim, definitions: Definitions) -> bool:
+    """Whether the variable is in an argument that recursive calls change: n in ``b ^ n``, but not b."""
+    for term in subterms(claim.holds):
+        if not isinstance(term, Apply) or claim.variable not in term.free:
+            continue
+        applied = term.args[0] if is_builtin(term, "APPLY") else term
+        definition = definitions.get(applied.op) if isinstance(applied, Apply) else None
+        if definition is None or not is_recursive(definition):
+            continue
+        if applied is not term:
+            return claim.variable in term.args[1].free
+        calls = [t for t in subterms(definition.body) if isinstance(t, Apply) and t.op == definition.symbol]
+        for n, (parameter, argument) in enumerate(zip(definition.params, term.args, strict=True)):
+            if claim.variable in argument.free and any(c.args[n] != ref(parameter) for c in calls):
+                return True
+    return False
+
+
+def _claim_over(variable: Symbol, domain: Term, holds: Term) -> Iterator[_Claim]:
+    """Build the claim over ``domain``. An interval becomes Nat, with membership as a premise."""
+    if is_builtin_of(domain, ("Nat", "Seq")):
+        yield _Claim(variable, holds, domain)
+    elif is_builtin(domain, ".."):
+        inside = builtin("\\in", ref(variable), domain)
+        yield _Claim(variable, builtin("=>", inside, holds), builtin("Nat"))
+
+
+class _Induction:
+    """Writes the steps of one proof by induction; ``P`` is the predicate that is proved for all elements."""
+
+    def __init__(self, problem: Subgoal, claim: _Claim) -> None:
+        self._problem: Final = problem
+        self._claim: Final = claim
+        name = problem.free("P")
+        self._predicate: Final = Symbol(name, Kind.CONSTANT, 1, scope="draft")
+        own = claim.variable.name.split("$")[0]
+        self._variable: Final = Symbol(problem.free(own), Kind.CONSTANT, scope="draft")
+
+    def steps(self, rule: str) -> StepsProof:
+        """The definition of P, the premises of the rule, its conclusion, and QED."""
+        own = self._variable
+        holds = substitute(self._claim.holds, {self._claim.variable: ref(own)})
+        define = self._problem.define(f"{self._predicate.name}({own.name})", holds)
+        finite = [_finite(self._problem, *self._claim.whole.args)] if self._claim.must_prove_finite else []
+        premises = [self._problem.step(n, p) for n, p in enumerate((*finite, *self._premises(rule)), 1)]
+        level = self._problem.level
+        cited = ByProof((*(f"<{level}>{n + 1}" for n in range(len(premises))), rule))
+        return with_qed(define, *premises, self._problem.step(len(premises) + 1, self._conclusion(), cited))
+
+    def _premises(self, rule: str) -> Iterator[Term | Sequent]:
+        own, whole = ref(self._variable), self._claim.whole
+        new = New(self._variable, whole)
+        match rule:
+            case "NatInduction":
+                yield self._holds(Num(0))
+                yield Sequent((new, self._holds(own)), self._holds(builtin("+", own, Num(1))))
+            case "GeneralNatInduction":
+                smaller = builtin("..", Num(0), builtin("-", own, Num(1)))
+                yield Sequent((new, self._every(smaller, "m")), self._holds(own))
+            case "SequencesInductionTail":
+                yield self._holds(builtin("<<>>"))
+                some = builtin("~", builtin("=", own, builtin("<<>>")))
+                yield Sequent((new, some, self._holds(builtin("Tail", own))), self._holds(own))
+            case "SequencesInductionAppend":
+                yield self._holds(builtin("<<>>"))
+                more = Symbol(self._problem.free("e"), Kind.CONSTANT, scope="draft")
+                longer = builtin("Append", own, ref(more))
+                yield Sequent((new, New(more, whole.args[0]), self._holds(own)), self._holds(longer))
+            case _:
+                yield self._holds(builtin("{}"))
+                more = Symbol(self._problem.free("x"), Kind.CONSTANT, scope="draft")
+                added = New(more, builtin("\\", whole.args[0], own))
+                context = (new, _finite(self._problem, own), self._holds(own), added)
+                yield Sequent(context, self._holds(builtin("\\cup", own, builtin("{}", ref(more)))))
+
+    def _conclusion(self) -> Term:
+        whole = self._claim.whole
+        return self._holds(whole.args[0]) if is_builtin(whole, "SUBSET") else self._every(whole)
+
+    def _holds(self, value: Term) -> Term:
+        return Apply(self._predicate, (value,))
+
+    def _every(self, domain: Term, name: str = "") -> Term:
+        return _every(self._problem.free(name) if name else self._variable.name, domain, self._holds)
+
+
+def every_number(variable: Symbol, holds: Callable[[Term], Term]) -> Term:
+    """``\\A n \\in Nat : P(n)``."""
+    return _every(variable.name, builtin("Nat"), holds)
+
+
+def _every(name: str, domain: Term, holds: Callable[[Term], Term]) -> Term:
+    bound = fresh(name)
+    return bind(Binder.FORALL, (Bound(bound, domain),), holds(ref(bound)))
+
+
+def _finite(problem: Subgoal, value: Term) -> Term:
+    operator = next(s for s in problem.obligation.definitions if s.name == "IsFiniteSet")
+    return Apply(operator, (value,))

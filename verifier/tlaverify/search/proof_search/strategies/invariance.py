@@ -1,0 +1,309 @@
+"""Prove ``Spec => []P``: P holds initially, and every step preserves it.
+
+Source: L. Lamport, "The Temporal Logic of Actions", rules INV1 and TLA2.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from typing import Final
+
+from tlaverify.check.proofs.draft import DraftStep, OpenLeaf, StepsProof
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.term import (
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.language.semantics.printing import show
+from tlaverify.models.systems.unfold import all_conjuncts
+from tlaverify.search.proof_search.facts import Citable
+from tlaverify.search.proof_search.problem import Subgoal, numbered, with_qed
+from tlaverify.search.proof_search.prover import OutOfBudget
+from tlaverify.search.proof_search.shapes import (
+    Definitions,
+    TemporalGoal,
+    claim_of,
+    implication,
+    terms_assumed,
+)
+from tlaverify.search.proof_search.strategies.generalise import generalised
+from tlaverify.search.proof_search.strategies.strengthen import (
+    closed_under_steps,
+    inductive_predicates,
+    predicates_in_scope,
+    with_primed,
+)
+
+_FAILED_LEAF: Final = OpenLeaf(tried=True)
+_STRENGTHENING_SHARES: Final = 0.5, 0.6, 0.75
+"""Shares of the budget for strengthening P: with module predicates, with types, and with inferred lemmas."""
+
+_LONG_INVARIANT_CHARS: Final = 50
+"""An invariant of at least this many characters gets a local definition."""
+
+
+def invariance(problem: Subgoal) -> Iterator[StepsProof]:
+    """Prove what a specification implies: initial conditions, invariants, and properties of its steps.
+
+    Invariants follow from those that theorems state, or are proved by induction, if necessary together with
+    other predicates of the module.  Liveness properties become open steps.
+    """
+    obligation = problem.obligation
+    definitions = obligation.definitions
+    if level_of(obligation.goal, definitions) is not Level.TEMPORAL:
+        return
+    claim = claim_of(obligation.goal, terms_assumed(obligation), definitions)
+    known = known_invariants(claim, problem.facts, definitions)
+    states = [p for p in claim.always if level_of(p, definitions) <= Level.STATE]
+    if not (claim.always or any(level_of(p, definitions) <= Level.STATE for p in claim.other)):
+        return
+    if len(states) < len(claim.always) and not claim.steps:
+        return
+    if states and known:
+        implied = problem.implied((), known, conjunction(states))
+        if implied.is_proved:
+            yield with_qed(*numbered([implied, *_other_conclusions(problem, claim, known)]))
+            return
+    if not claim.steps:
+        return
+    others = [*_other_conclusions(problem, claim, known)]
+    own_steps = [*_inductive(problem, claim, known, states, quickly=True)]
+    best = plain = [*own_steps, *others]
+    for number, (share, more) in enumerate(
+        _extra_predicates(problem, claim, states) if _count_failed(best) else ()
+    ):
+        stronger: list[DraftStep] = []
+        if number == 1 and (written := _from_tested_predicates(problem, claim, known, states)):
+            yield with_qed(*numbered(written))
+        with problem.prover.at_most(share), suppress(OutOfBudget):
+            own = inductive_predicates(problem, claim, known, states, more, quickly=number == 0)
+            if own:
+                stronger = _from_module_predicates(
+                    problem, claim, known, states, own, most=_count_failed(best)
+                )
+        if stronger and _count_failed(stronger) < _count_failed(best):
+            best = stronger
+        if not _count_failed(best):
+            break  # before the next predicates are searched
+    found = best if best is not plain else None
+    if _count_failed(best) and _count_failed(own_steps) and not _has_lemmas(problem):  # now with long queries
+        with suppress(OutOfBudget):
+            plain = [*_inductive(problem, claim, known, states), *others]
+    if found is not None and (not _count_failed(found) or _count_failed(plain)):
+        yield with_qed(*numbered(found))
+    yield with_qed(*numbered(plain))
+
+
+def _from_tested_predicates(
+    problem: Subgoal, claim: TemporalGoal, known: Sequence[Term], states: Sequence[Term]
+) -> list[DraftStep]:
+    """Build a proof from module predicates that are inductive in small instances; empty if there are none.
+
+    The steps are likely to hold, so they may stay open for other strategies.
+    """
+    definitions = problem.obligation.definitions
+    if not (written := problem.inferred.written(claim.always)):
+        return []
+    own = [p for p in written[1:] if p not in known and p in predicates_in_scope(problem)]
+    typed = (t for p in (*known, *own, *states) for t in all_conjuncts(p, definitions))
+    mentioned = {t.args[0] for t in typed if is_builtin_of(t, ("\\in", "\\subseteq"))}
+    if any(ref(v) not in mentioned for v in variables_in(written[0], definitions)):
+        own.insert(0, written[0])
+    implied = bool(own and states) and all(problem.hold((*known, *own), [conjunction(states)]))
+    whole = own if implied else [*own, *states]
+    steps = [*_inductive(problem, claim, known, whole)]
+    steps += [problem.implied(whole, known, conjunction(states))] if implied else []
+    return with_named_invariant(
+        problem, [*steps, *_other_conclusions(problem, claim, (*known, conjunction(whole)))], whole
+    )
+
+
+def _extra_predicates(
+    problem: Subgoal, claim: TemporalGoal, states: Sequence[Term]
+) -> Iterator[tuple[float, tuple[Term, ...]]]:
+    """Yield groups of extra predicates to try, each with a cumulative share of the budget."""
+    yield _STRENGTHENING_SHARES[0], ()  # with short queries
+    yield _STRENGTHENING_SHARES[0], ()
+    if claim.always and problem.inferred.types:
+        yield _STRENGTHENING_SHARES[1], problem.inferred.types
+        loops = tuple(generalised(states, claim.steps, problem.obligation.definitions))
+        integers = tuple(
+            builtin("\\in", t.args[0], builtin("Int"))
+            for t in problem.inferred.types
+            if is_builtin(t, "\\in") and is_builtin(t.args[1], "Nat")
+        )
+        for results in (*loops, *((*integers, *r) for r in loops if integers)):
+            yield _STRENGTHENING_SHARES[1], (*problem.inferred.types, *results)
+        if lemmas := problem.inferred.lemmas(claim.always):
+            yield _STRENGTHENING_SHARES[2], (*problem.inferred.types, *lemmas)
+
+
+def _count_failed(steps: Sequence[DraftStep]) -> int:
+    """Count the steps whose citation search failed. Liveness steps are left to other strategies."""
+    return sum(s.proof == _FAILED_LEAF for s in steps)
+
+
+def _inductive(
+    problem: Subgoal,
+    claim: TemporalGoal,
+    known: Sequence[Term],
+    predicates: Sequence[Term],
+    quickly: bool = False,
+) -> Iterator[DraftStep]:
+    """Two steps: the conjunction of the predicates holds initially, and every step preserves it.
+
+    quickly  leave the second step open if one query does not prove it and there are no lemmas to cite.
+    """
+    if predicates:
+        whole = conjunction(predicates)
+        yield problem.implied(claim.initially(problem.obligation.definitions), known, whole)
+        given, after = (*predicates, *claim.steps), builtin("'", whole)
+        if (
+            not quickly
+            or _has_lemmas(problem)
+            or problem.hold((*given, *with_primed(known)), (after,), True)[0]
+        ):
+            yield problem.implied(given, with_primed(known), after)
+        else:
+            formula = implication((*with_primed(known), *given), after)
+            yield replace(problem.step("", formula, _FAILED_LEAF), given=with_primed(known), formula=formula)
+
+
+def _has_lemmas(problem: Subgoal) -> bool:
+    """Whether theorems about steps can be cited."""
+    return any(f.level is Level.ACTION and not f.assumed for f in problem.facts)
+
+
+def _other_conclusions(problem: Subgoal, claim: TemporalGoal, known: Sequence[Term]) -> Iterator[DraftStep]:
+    """Steps for the other conclusions: about the initial state, about all steps, and about liveness."""
+    definitions = problem.obligation.definitions
+    now = [p for p in claim.other if level_of(p, definitions) <= Level.STATE]
+    actions = [p for p in claim.always if level_of(p, definitions) > Level.STATE]
+    if now:
+        yield problem.implied(claim.initially(definitions), known, conjunction(now))
+    if actions:
+        step = problem.implied(claim.steps, with_primed(known), conjunction(actions))
+        if not step.is_proved:  # leave out the primed invariants: they often follow, and make queries longer
+            plain = problem.step("", implication((*known, *claim.steps), conjunction(actions)), _FAILED_LEAF)
+            step = replace(plain, given=tuple(known))
+        yield step
+    for later in claim.other:
+        if later not in now:
+            yield problem.step("", implication(claim.assumed, later))
+
+
+def _from_module_predicates(
+    problem: Subgoal,
+    claim: TemporalGoal,
+    known: Sequence[Term],
+    states: Sequence[Term],
+    own: Sequence[Term],
+    most: int,
+) -> list[DraftStep]:
+    """Build a proof from inductive predicates of the module, proving the predicates that it uses.
+
+    most  return no steps unless the proof has fewer open steps than this.
+    """
+    lemmas = problem.inferred.found  # only the lemmas found so far; no new search
+    if lemmas and {*states, *lemmas} <= {*own}:
+        mentioned = {*variables_in(conjunction((*claim.always, *lemmas)), problem.obligation.definitions)}
+        types = [p for p in own if p in problem.inferred.types and mentioned & {*variables_in(p, {})}]
+        whole = (*types, *states, *lemmas)
+        steps = [*_inductive(problem, claim, known, whole)]
+        steps += _other_conclusions(problem, claim, (*known, conjunction(whole)))
+        if not _count_failed(steps):
+            return with_named_invariant(problem, _with_invariance_step(problem, claim, steps, whole), whole)
+    every = (*known, *own)
+    steps = list(_other_conclusions(problem, claim, every))
+    wanted: list[Term] = []
+    if states:  # simplest if the other predicates imply the goal
+        others, inductive = tuple(p for p in every if p not in states), any(p in own for p in states)
+        possible = not inductive or all(problem.hold(others, [conjunction(states)], quickly=True))
+        implied = problem.implied((), others, conjunction(states)) if possible else None
+        if implied is None or (inductive and not implied.is_proved):
+            wanted = [p for p in states if p in own]
+            left = [p for p in states if p not in own]
+            steps += [problem.implied((), every, conjunction(left))] if left else []
+        else:
+            steps.append(implied)
+    if _count_failed(steps) >= most:
+        return []
+    used = {p for s in steps for p in s.given}
+    wanted += [p for p in own if p not in wanted and (p in used or builtin("'", p) in used)]
+    if not wanted:
+        return steps
+    closed_ = closed_under_steps(problem, claim, known, own, wanted)
+    return with_named_invariant(problem, [*_inductive(problem, claim, known, closed_), *steps], closed_)
+
+
+def _with_invariance_step(
+    problem: Subgoal, claim: TemporalGoal, steps: list[DraftStep], whole: Sequence[Term]
+) -> list[DraftStep]:
+    """Insert ``Spec => []Inv`` before the liveness steps, whose proofs may need it."""
+    later = [s for s in steps if not s.is_proved]
+    always = implication(claim.assumed, builtin("[]", conjunction(whole)))
+    first = [replace(problem.step("", always), formula=always)] if later else []
+    return [*(s for s in steps if s.is_proved), *first, *later]
+
+
+def with_named_invariant(
+    problem: Subgoal, steps: Sequence[DraftStep], predicates: Sequence[Term]
+) -> list[DraftStep]:
+    """The steps with a local definition for the conjunction of the predicates, if it is long.
+
+    DEFINE Inv == /\\ pc \\in [Proc -> {"cs", "idle"}]
+                  /\\ \\A p \\in Proc : pc[p] = "cs" => lock
+    """
+    whole = conjunction(tuple(predicates))
+    name = problem.free("Inv")
+    head = f"DEFINE {name} == "
+    if len(predicates) < 2 or len(show(whole, 1000, names=problem.obligation.names)) < _LONG_INVARIANT_CHARS:
+        return list(steps)
+    body = "\n".join(
+        " " * (len(head) if n else 0) + "/\\ " + show(p, 80, len(head) + 3, names=problem.obligation.names)
+        for n, p in enumerate(predicates)
+    )
+    own = ref(Symbol(name, Kind.CONSTANT, scope="draft"))
+    names: dict[Term, Term] = {whole: own, **{builtin(op, whole): builtin(op, own) for op in ("'", "[]")}}
+    parts = {part for p in predicates for part in conjuncts(p)}
+
+    def renamed(step: DraftStep) -> DraftStep:
+        if step.formula is None:
+            return step
+        conclusion = step.formula
+        premises: list[Term] = []
+        if is_builtin(conclusion, "=>"):
+            premises, conclusion = list(conjuncts(conclusion.args[0])), conclusion.args[1]
+        left = [names.get(p, p) for p in premises if p not in parts]
+        used = (own,) if len(left) < len(premises) else ()
+        formula = implication((*used, *left), names.get(conclusion, conclusion))
+        return replace(step, statement=problem.step("", formula).statement)
+
+    return [DraftStep("", head + body), *map(renamed, steps)]
+
+
+def known_invariants(
+    claim: TemporalGoal, facts: Sequence[Citable], definitions: Definitions
+) -> tuple[Term, ...]:
+    """The state predicates P for which a theorem proves ``[]P`` under assumptions that ``claim`` also has."""
+    given = frozenset(claim.given)
+    out: dict[Term, None] = {}
+    for fact in facts:
+        statement = fact.hypothesis.statement
+        if fact.level is not Level.TEMPORAL or not isinstance(statement, Term):
+            continue
+        other = claim_of(statement, (), definitions)
+        if given.issuperset(other.given):
+            out |= dict.fromkeys(p for p in other.always if level_of(p, definitions) <= Level.STATE)
+    return tuple(out)

@@ -1,0 +1,235 @@
+"""Prove ``P ~> Q`` from the fairness of an action that leads from P to Q.
+
+Source: L. Lamport, "The Temporal Logic of Actions", rules WF1 and SF1.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from functools import partial
+
+from tlaverify.check.proofs.draft import DraftStep, StepsProof
+from tlaverify.kernel.binders import instantiate, map_body, open_bind
+from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.sequent import New, Sequent
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Kind,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    is_builtin_of,
+    negation,
+    ref,
+)
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.obligations.temporal.distribute import unbounded
+from tlaverify.search.proof_search.problem import Subgoal, numbered, with_qed
+from tlaverify.search.proof_search.shapes import TemporalGoal, claim_of, implication, terms_assumed
+from tlaverify.search.proof_search.strategies.invariance import known_invariants
+from tlaverify.search.proof_search.strategies.strengthen import with_primed
+
+
+@dataclass(frozen=True, slots=True)
+class LeadsTo:
+    """The goal ``given => (before ~> after)``; ``known`` are state predicates that always hold."""
+
+    claim: TemporalGoal
+    known: tuple[Term, ...]
+    before: Term
+    after: Term
+
+    @property
+    def not_yet(self) -> tuple[Term, ...]:
+        """``~Q`` as an additional assumption, unless P is ``~Q``: where Q holds there is nothing to prove."""
+        return () if self.before == negation(self.after) else (negation(self.after),)
+
+
+@dataclass(frozen=True, slots=True)
+class FairnessCondition:
+    """``WF_v(A)`` or ``SF_v(A)``.
+
+    follows  the step that derives it, if fairness is assumed for all processes and A is an action of one.
+    """
+
+    formula: Apply
+    follows: DraftStep | None = None
+
+
+def liveness(problem: Subgoal) -> Iterator[StepsProof]:
+    """Prove ``P ~> Q`` by rule WF1 or SF1.
+
+    The premises are: every step keeps P or reaches Q, a fair step reaches Q, and P enables this step.  For
+    strong fairness it suffices that the step is enabled at some time while P holds.
+
+    A property of all processes is proved for an arbitrary one.  For ``[](P => []Q)``, prove that every step
+    keeps P, and that P implies Q.
+    """
+    claim = liveness_claim(problem)
+    if claim is None:
+        return
+    every = _lift_quantifier(unfold_head(claim.other[0], problem.obligation.definitions))
+    if isinstance(every, Bind) and every.binder is Binder.FORALL:
+        yield with_qed(problem.step("", skolemised(problem, claim, every), keyword="SUFFICES"))
+        return
+    goal = leads_to(problem)
+    if goal is not None:
+        yield from _by_fairness(problem, goal)
+    stays = leads_to_operands(claim.other[0], "[]")
+    if goal is None and stays is not None and _are_states(problem, stays):
+        before, after = stays
+        known = invariants_at(problem, claim)
+        steps = [problem.implied((before, *claim.steps), with_primed(known), builtin("'", before))]
+        if before != after:
+            steps.append(problem.implied((before,), known, after))
+        yield with_qed(*numbered(steps))
+
+
+def leads_to(problem: Subgoal) -> LeadsTo | None:
+    """Convert the goal to a leads-to between state predicates that implies it; None if there is none."""
+    claim = liveness_claim(problem)
+    ends = None if claim is None else leads_to_operands(claim.other[0], "<>")
+    if claim is None or ends is None or not _are_states(problem, ends):
+        return None
+    return LeadsTo(claim, invariants_at(problem, claim), *ends)
+
+
+def liveness_claim(problem: Subgoal) -> TemporalGoal | None:
+    """Decompose the goal if it claims a single property of a specification, other than an invariant."""
+    obligation = problem.obligation
+    if level_of(obligation.goal, obligation.definitions) is not Level.TEMPORAL:
+        return None
+    claim = claim_of(obligation.goal, terms_assumed(obligation), obligation.definitions)
+    return claim if not claim.always and len(claim.other) == 1 and claim.steps else None
+
+
+def invariants_at(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
+    """Return the invariants from theorems, steps and assumptions, or else the inferred types."""
+    definitions = problem.obligation.definitions
+    boxed = (t.args[0] for t in claim.given if is_builtin(t, "[]"))
+    given = (t for t in boxed if level_of(t, definitions) <= Level.STATE)
+    steps = (h.statement for h in problem.obligation.hidden if h.name.startswith("<"))
+    claims = (claim_of(s, (), definitions) for s in steps if isinstance(s, Term))
+    earlier = (p for c in claims if {*c.given} <= {*claim.given} for p in c.always)
+    earlier = (p for p in earlier if _are_states(problem, [p]))
+    known = tuple(dict.fromkeys((*known_invariants(claim, problem.facts, definitions), *given, *earlier)))
+    return known or problem.inferred.types
+
+
+def _are_states(problem: Subgoal, terms: Sequence[Term]) -> bool:
+    return all(level_of(t, problem.obligation.definitions) <= Level.STATE for t in terms)
+
+
+def _by_fairness(problem: Subgoal, goal: LeadsTo) -> Iterator[StepsProof]:
+    """The premises of rules WF1 and SF1, for each fair action whose steps lead from P to Q."""
+    claim, known, before, after = goal.claim, goal.known, goal.before, goal.after
+    now = builtin("'", after)
+    not_yet = goal.not_yet
+    stays = problem.implied(
+        (before, *claim.steps), (*not_yet, *with_primed(known)), builtin("\\/", builtin("'", before), now)
+    )
+    for fair in fairness(problem, claim) if stays.is_proved else ():
+        subscript, action = fair.formula.args
+        step = builtin("<<>>_", action, subscript)
+        taken = problem.implied((before, *claim.steps, step), (*not_yet, *with_primed(known)), now)
+        if taken.is_proved:
+            strong = is_builtin(fair.formula, "SF_")
+            again = _recurrent(problem, claim) if strong else ()
+            enabled = problem.implied((before,), (*not_yet, *known, *again), builtin("ENABLED", step))
+            if strong and not enabled.is_proved:
+                stay = builtin("[]", conjunction((before, *not_yet)))
+                later = builtin("<>", builtin("ENABLED", step))
+                enabled = problem.step("", implication((*claim.assumed, stay), later))
+            first = [fair.follows] if fair.follows is not None else []
+            yield with_qed(*numbered([*first, *([stays] if not_yet else []), taken, enabled]))
+
+
+def skolemised(problem: Subgoal, claim: TemporalGoal, every: Bind) -> Sequent:
+    """The body of a universally quantified conclusion, with new constants for its variables."""
+    new, body = open_bind(
+        every, lambda s: Symbol(problem.free(s.name.split("$")[0]), Kind.CONSTANT, scope="draft")
+    )
+    return Sequent(tuple(New(b.symbol, b.domain) for b in new), implication(claim.assumed, body))
+
+
+def _lift_quantifier(term: Term) -> Term:
+    r"""Rewrite ``[](\A i \in S : P)`` to ``\A i : [](i \in S => P)``. Other terms are unchanged."""
+    inner = term.args[0] if is_builtin(term, "[]") else None
+    if not isinstance(inner, Bind) or inner.binder is not Binder.FORALL:
+        return term
+    found = unbounded(inner)
+    return map_body(found, partial(builtin, "[]"))
+
+
+def _recurrent(problem: Subgoal, claim: TemporalGoal) -> tuple[Term, ...]:
+    """The state predicates Q with ``[]<>Q``, by assumption or by theorems."""
+    definitions = problem.obligation.definitions
+    found = [*claim.given]
+    for fact in problem.facts:
+        statement = fact.hypothesis.statement
+        if fact.level is Level.TEMPORAL and isinstance(statement, Term):
+            other = claim_of(statement, (), definitions)
+            found += other.other if set(claim.given).issuperset(other.given) else ()
+    ends = (leads_to_operands(t, "<>") for t in found if is_builtin(t, "[]"))
+    recurrent = (e[1] for e in ends if e is not None and e[0] == negation(e[1]))
+    return tuple(t for t in recurrent if level_of(t, definitions) <= Level.STATE)
+
+
+def fairness(problem: Subgoal, claim: TemporalGoal) -> Iterator[FairnessCondition]:
+    """Collect the fairness assumptions. Quantified assumptions are instantiated with each proof constant."""
+    definitions = problem.obligation.definitions
+    own = (s for s in problem.obligation.declared if "!" in s.scope and not s.arity)
+    constants = [s for s in own if s.kind is Kind.CONSTANT]
+    for given in claim.given:
+        if isinstance(given, Apply) and _is_fair(given):
+            yield FairnessCondition(given)
+        if not isinstance(given, Bind) or given.binder is not Binder.FORALL or len(given.bounds) > 1:
+            continue
+        (bound,) = given.bounds
+        for constant in constants:
+            value = ref(constant)
+            if bound.domain is not None and not all(problem.follow([builtin("\\in", value, bound.domain)])):
+                continue
+            instance = unfold_head(instantiate(given, (value,)), definitions)
+            for part in fair_parts(instance, problem):
+                yield FairnessCondition(part, problem.step("", builtin("=>", given, part)))
+
+
+def fair_parts(term: Term, problem: Subgoal) -> Sequence[Apply]:
+    """The conjuncts of the form ``WF_v(A)`` or ``SF_v(A)``."""
+    shown = (unfold_head(t, problem.obligation.definitions) for t in conjuncts(term))
+    return [t for t in shown if isinstance(t, Apply) and _is_fair(t)]
+
+
+def _is_fair(term: Term) -> bool:
+    return is_builtin_of(term, ("WF_", "SF_"))
+
+
+def leads_to_operands(goal: Term, later: str) -> tuple[Term, Term] | None:
+    """P and Q if the goal is ``[](P => <>Q)`` or, for ``later = "[]"``, ``[](P => []Q)``.
+
+    ``<>Q`` and ``[]<>Q`` count as ``~Q ~> Q``, from which they follow.
+    """
+    if not isinstance(goal, Apply):
+        return None
+    if is_builtin(goal, "~>") and later == "<>":
+        return goal.args[0], goal.args[1]
+    if is_builtin(goal, "<>") and later == "<>":
+        return negation(goal.args[0]), goal.args[0]
+    inner = goal.args[0] if is_builtin(goal, "[]") else None
+    if is_builtin(inner, "<>"):
+        return leads_to_operands(inner, later)
+    if is_builtin(inner, "=>"):
+        before, then = inner.args
+        while is_builtin(then, "=>"):
+            before, then = conjunction((before, then.args[0])), then.args[1]
+        if is_builtin(then, later):
+            return before, then.args[0]
+    return None

@@ -1,0 +1,126 @@
+"""Prove ``P ~> Q`` by a ranking function: a natural number f that fair steps decrease.
+
+``H(n) == Spec => (P /\\ f < n ~> Q)`` is proved by induction.  ``H(0)`` holds because f is never negative,
+and ``H(n) => H(n + 1)`` by rule WF1.  Source: L. Lamport, "The Temporal Logic of Actions", rule LATTICE.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+
+from tlaverify.check.proofs.draft import ByProof, DraftStep, StepsProof
+from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.sequent import New, Sequent
+from tlaverify.kernel.term import (
+    Apply,
+    Kind,
+    Num,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    disjunction,
+    is_builtin,
+    negation,
+    ref,
+)
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.search.proof_search.problem import Subgoal, numbered, with_qed
+from tlaverify.search.proof_search.shapes import implication
+from tlaverify.search.proof_search.strategies.induction import every_number
+from tlaverify.search.proof_search.strategies.liveness import FairnessCondition, LeadsTo, fairness, leads_to
+from tlaverify.search.proof_search.strategies.strengthen import with_primed
+
+
+@dataclass(frozen=True, slots=True)
+class RankingFunction:
+    """``0 <= value < above``; fair steps decrease ``value``, and no step increases it."""
+
+    value: Term
+    above: Term
+
+
+def by_ranking_function(problem: Subgoal) -> Iterator[StepsProof]:
+    """Try ranking functions ``x`` and ``N - x`` for variables x in an interval; NatInduction is needed."""
+    goal = leads_to(problem)
+    if goal is None or not any(f.name == "NatInduction" for f in problem.facts):
+        return
+    for fair in fairness(problem, goal.claim):
+        for ranking in _ranking_functions(problem, goal.known):
+            if _decreases(problem, goal, fair, ranking):
+                yield _proof_by_rank(problem, goal, ranking)
+                return
+
+
+def _ranking_functions(problem: Subgoal, known: tuple[Term, ...]) -> Iterator[RankingFunction]:
+    """Ranking functions from the types of variables: for ``x \\in 0..N``, these are ``N - x`` and ``x``."""
+    definitions = problem.obligation.definitions
+    for predicate in known:
+        for part in conjuncts(unfold_head(predicate, definitions)):
+            if not is_builtin(part, "\\in"):
+                continue
+            value, domain = part.args[0], unfold_head(part.args[1], definitions)
+            if is_builtin(domain, ".."):
+                least, most = domain.args
+                above = builtin("+", most if least == Num(0) else builtin("-", most, least), Num(1))
+                yield RankingFunction(builtin("-", most, value), above)
+                yield RankingFunction(value if least == Num(0) else builtin("-", value, least), above)
+
+
+def _decreases(problem: Subgoal, goal: LeadsTo, fair: FairnessCondition, ranking: RankingFunction) -> bool:
+    """Whether the fair action is provably enabled and decreases the rank, and no step raises it."""
+    step, offered = builtin("<<>>_", *reversed(fair.formula.args)), (*goal.not_yet, *with_primed(goal.known))
+
+    def next_rank(relation: str) -> Term:
+        stays = conjunction(
+            (builtin("'", goal.before), builtin(relation, builtin("'", ranking.value), ranking.value))
+        )
+        return builtin("\\/", stays, builtin("'", goal.after))
+
+    return (
+        problem.implied((goal.before, *goal.claim.steps, step), offered, next_rank("<")).is_proved
+        and problem.implied((goal.before, *goal.claim.steps), offered, next_rank("<=")).is_proved
+        and problem.implied((goal.before,), (*goal.not_yet, *goal.known), builtin("ENABLED", step)).is_proved
+    )
+
+
+def _proof_by_rank(problem: Subgoal, goal: LeadsTo, ranking: RankingFunction) -> StepsProof:
+    """The induction over the rank. Any strategy may prove its open steps."""
+    number, rank = (Symbol(problem.free(name), Kind.CONSTANT, scope="draft") for name in ("n", "Rank"))
+    claim = Symbol(problem.free("H"), Kind.CONSTANT, 1, scope="draft")
+    n, more, top = ref(number), builtin("+", ref(number), Num(1)), ranking.above
+
+    def below(bound: Term) -> Term:
+        return builtin("<", ref(rank), bound)
+
+    def leads(bound: Term, to: Term) -> Term:
+        return implication(goal.claim.assumed, builtin("~>", conjunction((goal.before, below(bound))), to))
+
+    def holds(value: Term) -> Term:
+        return Apply(claim, (value,))
+
+    types = [t for t in goal.known if is_builtin(t, "\\in") and t in problem.inferred.types]
+    wider = [t for n, t in enumerate(types) if any(u.args[0] == t.args[0] for u in types[:n])]
+    goal = replace(goal, known=tuple(t for t in goal.known if t not in wider))
+    known = goal.known
+    within = conjunction((negation(below(Num(0))), below(top)))
+    nearer = disjunction((conjunction((goal.before, below(n))), goal.after))
+    following = Sequent((New(number, builtin("Nat")),), builtin("=>", holds(n), holds(more)))
+    at = f"<{problem.level}>"
+    return with_qed(
+        *numbered(
+            [
+                problem.step("", implication(goal.claim.assumed, builtin("[]", conjunction(known)))),
+                problem.define(rank.name, ranking.value),
+                problem.define(f"{claim.name}({number.name})", leads(n, goal.after)),
+                DraftStep("", f"HIDE DEF {claim.name}"),
+                problem.step("", implication((*known, goal.before, *goal.not_yet), within)),
+                problem.step("", holds(Num(0)), ByProof((f"{at}1", f"{at}2", "PTL"), (claim.name,))),
+                problem.step("", following, with_qed(problem.step(1, leads(more, nearer)))),
+                problem.step("", every_number(number, holds), ByProof((f"{at}3", f"{at}4", "NatInduction"))),
+                problem.step("", builtin("\\in", top, builtin("Nat"))),
+                problem.step("", holds(top), ByProof((f"{at}5", f"{at}6"))),
+            ]
+        )
+    )

@@ -1,0 +1,60 @@
+r"""Take the smallest element of a set of natural numbers, by the library's theorem SmallestNatural.
+
+Before: ``S \subseteq Nat``, ``S # {}`` |- ``\E m \in S : \A n \in S : m <= n``.
+After:  ``P(k) == k \in S``; ``\E n \in Nat : P(n)``; some n has P, and no smaller number has it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from tlaverify.check.proofs.draft import ByProof, StepsProof
+from tlaverify.kernel.binders import bind, fresh
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Kind,
+    Level,
+    Num,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    ref,
+)
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.search.proof_search.problem import Subgoal, with_qed
+from tlaverify.search.proof_search.shapes import head_unfolded
+
+
+def smallest(problem: Subgoal) -> Iterator[StepsProof]:
+    """Prove an existential goal over a non-empty set of natural numbers."""
+    obligation = problem.obligation
+    if level_of(obligation.goal, obligation.definitions) is not Level.CONSTANT:
+        return
+    shown = head_unfolded(obligation.goal, obligation.definitions)
+    rule = next((f for f in problem.facts if f.name == "SmallestNatural"), None)
+    if rule is None or not isinstance(shown, Bind) or shown.binder is not Binder.EXISTS:
+        return
+    domain = shown.bounds[0].domain
+    if domain is None or len(shown.bounds) > 1:
+        return
+    predicate = Symbol(problem.free("P"), Kind.CONSTANT, 1, scope="draft")
+    k, m = (fresh(problem.free(name)) for name in ("k", "m"))
+
+    def some(holds: Term) -> Term:
+        return bind(Binder.EXISTS, (Bound(m, builtin("Nat")),), holds)
+
+    number = some(builtin("\\in", ref(m), domain))
+    if not all(problem.follow([number])):
+        return
+    smaller = builtin("..", Num(0), builtin("-", ref(m), Num(1)))
+    none = bind(Binder.FORALL, (Bound(k, smaller),), builtin("~", Apply(predicate, (ref(k),))))
+    define = problem.define(f"{predicate.name}({k.name})", builtin("\\in", ref(k), domain))
+    first = problem.step(1, some(Apply(predicate, (ref(m),))))
+    least = problem.step(
+        2, some(conjunction((Apply(predicate, (ref(m),)), none))), ByProof((f"<{problem.level}>1", rule.name))
+    )
+    yield with_qed(define, first, least)

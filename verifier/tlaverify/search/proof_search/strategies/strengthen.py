@@ -1,0 +1,106 @@
+"""Inductive invariants that are conjunctions of predicates defined in the module.
+
+Start with all predicates. Remove those that Init does not imply or that some step does not preserve, until
+the rest is inductive.  Source: C. Flanagan and K. R. M. Leino, "Houdini, an annotation assistant for
+ESC/Java", 2001.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Final
+
+from tlaverify.kernel.operators import is_formula
+from tlaverify.kernel.term import Level, Term, builtin, ref
+from tlaverify.language.semantics.scope import Defined
+from tlaverify.models.systems.houdini import houdini
+from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
+from tlaverify.search.proof_search.facts import symbols_in
+from tlaverify.search.proof_search.problem import Subgoal
+from tlaverify.search.proof_search.shapes import TemporalGoal
+
+_MAX_PREDICATES: Final = 12
+"""Maximum number of predicates to try. The latest definitions are preferred, as they use earlier ones."""
+
+_THEOREM_QUERY_SHARE: Final = 0.05
+"""Share of the budget for each query that needs a theorem of the module."""
+
+
+def with_primed(predicates: Sequence[Term]) -> tuple[Term, ...]:
+    """The predicates and their primed versions: invariants hold before and after a step."""
+    return (*predicates, *(builtin("'", p) for p in predicates))
+
+
+def inductive_predicates(
+    problem: Subgoal,
+    claim: TemporalGoal,
+    known: Sequence[Term],
+    goals: Sequence[Term],
+    more: Sequence[Term] = (),
+    quickly: bool = False,
+) -> list[Term]:
+    """The largest inductive subset of ``goals``, ``more`` and the module's predicates.
+
+    known    predicates that always hold.
+    quickly  give each predicate one short query.
+    """
+    definitions = problem.obligation.definitions
+    initially = claim.initially(definitions)
+    covered = {part for p in (*known, *initially, *goals) for part in all_conjuncts(p, definitions)}
+    new = (p for p in predicates_in_scope(problem) if p not in covered)
+    own = [p for p in new if not covered.issuperset(all_conjuncts(p, definitions))]
+    left = [*goals, *own[-_MAX_PREDICATES:], *(p for p in more if p not in own)] if own or more else []
+
+    def failing(kept: list[Term]) -> set[Term]:
+        after = {p: builtin("'", p) for p in kept}
+        return set(kept).difference(
+            _holding(problem, (*kept, *claim.steps, *with_primed(known)), after, quickly)
+        )
+
+    return houdini(_holding(problem, (*initially, *known), {p: p for p in left}, quickly), failing)
+
+
+def _holding(
+    problem: Subgoal, given: Sequence[Term], goals: Mapping[Term, Term], quickly: bool
+) -> list[Term]:
+    """The predicates whose goals follow from ``given``, if necessary with theorems about them."""
+    at_once = problem.hold(given, tuple(goals.values()), quickly)
+    return [
+        p
+        for (p, goal), ok in zip(goals.items(), at_once, strict=True)
+        if ok or (_has_theorems(problem, p) and problem.follows(given, goal, _THEOREM_QUERY_SHARE))
+    ]
+
+
+def _has_theorems(problem: Subgoal, predicate: Term) -> bool:
+    """Whether the module has action-level theorems that mention all symbols of the predicate."""
+    own = symbols_in((predicate,))
+    return any(f.level is Level.ACTION and not f.assumed and own <= f.symbols for f in problem.facts)
+
+
+def closed_under_steps(
+    problem: Subgoal,
+    claim: TemporalGoal,
+    known: Sequence[Term],
+    inductive: Sequence[Term],
+    wanted: Sequence[Term],
+) -> tuple[Term, ...]:
+    """Return ``wanted`` together with the ``inductive`` predicates that are needed to preserve it."""
+    out = [*wanted]
+    for predicate in out:  # the loop appends to the list
+        offered = (*(p for p in inductive if p != predicate), *with_primed(known))
+        needed = problem.needed((predicate, *claim.steps), offered, builtin("'", predicate))
+        if needed is None:
+            return tuple(inductive)
+        out.extend(p for p in needed[0] if p in inductive and p not in out)
+    return tuple(out)
+
+
+def predicates_in_scope(problem: Subgoal) -> Iterator[Term]:
+    """The state predicates without parameters that are in scope at the theorem."""
+    definitions = problem.obligation.definitions
+    for entry in problem.theorem.context.scope.names.values():
+        if isinstance(entry, Defined) and not entry.definition.params and entry.info.level is Level.STATE:
+            term = ref(entry.definition.symbol)
+            if is_formula(unfold_head(term, definitions)):
+                yield term

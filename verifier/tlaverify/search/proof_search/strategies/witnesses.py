@@ -1,0 +1,63 @@
+r"""Take the witness for an existential goal from a theorem.
+
+Before: the goal ``\E f \in Perms : P(f)``, and a theorem that concludes ``Swap(a, b) \in Perms``.
+After:  the steps ``Swap(i, j) \in Perms`` and ``P(Swap(i, j))``, for constants i and j of the proof.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import islice, permutations
+from typing import Final
+
+from tlaverify.check.proofs.draft import StepsProof
+from tlaverify.encodings.matching import match
+from tlaverify.kernel.binders import instantiate
+from tlaverify.kernel.rewrite import substitute
+from tlaverify.kernel.term import Apply, Kind, Level, Symbol, Term, builtin, is_builtin
+from tlaverify.language.semantics.levels import level_of
+from tlaverify.search.proof_search.lemma import HornClause, lemma_of
+from tlaverify.search.proof_search.problem import Subgoal, with_qed
+from tlaverify.search.proof_search.shapes import existential
+
+_MAX_WITNESSES: Final = 6
+"""The largest number of witnesses that are tried."""
+
+
+def witnesses(problem: Subgoal) -> Iterator[StepsProof]:
+    """Try as witnesses the terms that theorems place in the goal's domain, starting from the last theorem."""
+    goal, definitions = problem.obligation.goal, problem.obligation.definitions
+    shown = existential(goal, definitions) if level_of(goal, definitions) is not Level.TEMPORAL else None
+    if shown is None or (domain := shown.bounds[0].domain) is None:
+        return
+    for witness in islice(dict.fromkeys(_elements(problem, domain)), _MAX_WITNESSES):
+        holds = instantiate(shown, (witness,))
+        if all(problem.follow([holds])):
+            yield with_qed(problem.step(1, builtin("\\in", witness, domain)), problem.step(2, holds))
+            return
+
+
+def _elements(problem: Subgoal, domain: Term) -> Iterator[Term]:
+    for fact in reversed(problem.facts):
+        lemma = lemma_of(fact.hypothesis.statement) if fact.level is Level.CONSTANT else None
+        for said in () if lemma is None else lemma.conclusions:
+            if lemma is None or not is_builtin(said, "\\in") or not _is_defined(element := said.args[0]):
+                continue
+            if (values := match(said.args[1], domain, lemma.variables, {})) is not None:
+                unknown = sorted(element.free - values.keys(), key=lambda s: s.name)
+                for chosen in islice(
+                    permutations(_constants(problem, lemma, unknown), len(unknown)), _MAX_WITNESSES
+                ):
+                    yield substitute(element, {**values, **dict(zip(unknown, chosen, strict=True))})
+
+
+def _is_defined(term: Term) -> bool:
+    return isinstance(term, Apply) and term.op.kind is Kind.DEFINED
+
+
+def _constants(problem: Subgoal, lemma: HornClause, unknown: list[Symbol]) -> list[Term]:
+    """Find the terms that are known to lie in the domains that the lemma requires for ``unknown``."""
+    demands = (p.args[1] for p in lemma.premises if is_builtin(p, "\\in") and p.args[0].free & {*unknown})
+    kinds = {t.op for t in demands if isinstance(t, Apply)}
+    members = (t.args for t in problem.known if is_builtin(t, "\\in"))
+    return list(dict.fromkeys(e for e, whole in members if isinstance(whole, Apply) and whole.op in kinds))

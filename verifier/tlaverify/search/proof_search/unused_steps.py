@@ -1,0 +1,53 @@
+"""Remove the uncited steps of a generated proof, and renumber the rest.
+
+Before: ``<1>1. A``, ``<1>2. B``, ``<1> QED BY <1>2``.  After: ``<1>1. B``, ``<1> QED BY <1>1``.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, OpenLeaf, StepsProof, leaves
+
+
+def without_unused_steps(draft: Draft, level: int) -> Draft:
+    """Remove the uncited steps from a proof at ``level``. Steps are kept if an open step may need them."""
+    if not isinstance(draft, StepsProof):
+        return draft
+    steps = [replace(s, proof=s.proof and without_unused_steps(s.proof, level + 1)) for s in draft.steps]
+    if any(isinstance(leaf, OpenLeaf) for _, leaf in leaves(draft, "")):
+        return StepsProof(tuple(steps))
+    kept: list[DraftStep] = []
+    cited: set[str] = set()
+    for step in reversed(steps):
+        if not step.label or f"<{level}>{step.label}" in cited or _changes_context(step):
+            kept.insert(0, step)
+            cited.update(_cited(step.proof))
+    if len(kept) == 1 and isinstance(kept[0].proof, ByProof):
+        return kept[0].proof
+    labels = {s.label: str(n) for n, s in enumerate((s for s in kept if s.label), 1)}
+    names = {f"<{level}>{old}": f"<{level}>{new}" for old, new in labels.items()}
+    return StepsProof(
+        tuple(
+            replace(s, label=labels.get(s.label, ""), proof=s.proof and _renamed(s.proof, names))
+            for s in kept
+        )
+    )
+
+
+def _changes_context(step: DraftStep) -> bool:
+    return step.statement.startswith(("SUFFICES", "PICK"))
+
+
+def _cited(proof: Draft | None) -> set[str]:
+    found = () if proof is None else leaves(proof, "")
+    return {name for _, leaf in found if isinstance(leaf, ByProof) for name in leaf.facts}
+
+
+def _renamed(proof: Draft, names: Mapping[str, str]) -> Draft:
+    if isinstance(proof, StepsProof):
+        return StepsProof(tuple(replace(s, proof=s.proof and _renamed(s.proof, names)) for s in proof.steps))
+    if isinstance(proof, ByProof):
+        return replace(proof, facts=tuple(names.get(f, f) for f in proof.facts))
+    return proof

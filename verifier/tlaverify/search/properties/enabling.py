@@ -1,0 +1,74 @@
+"""State predicates without ENABLED that say when an action can be taken."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from tlaverify.kernel.binders import open_bind
+from tlaverify.kernel.mentions import mentions_next, reached
+from tlaverify.kernel.rewrite import conjuncts, subterms
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import (
+    Bind,
+    Binder,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    disjunction,
+    is_builtin,
+    is_builtin_of,
+    negation,
+)
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.obligations.enabled import expand_enabled
+from tlaverify.obligations.expand import Expander
+from tlaverify.obligations.one_point import eliminate_all
+from tlaverify.search.properties.parts import FALSE, TRUE, for_some
+
+
+def guard_of(action: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+    r"""The action without its primed conjuncts. Each step of the action begins in a state with this guard.
+
+    pc = "a" /\ IF x = 0 THEN ~lock /\ lock' ELSE UNCHANGED lock    gives    pc = "a" /\ (x = 0 => ~lock)
+    """
+    if not mentions_next(action, definitions):
+        return action
+    term = unfold_head(action, definitions)
+    if is_builtin(term, "<<>>_"):
+        return guard_of(term.args[0], definitions)
+    if is_builtin(term, "/\\"):
+        parts = [p for a in term.args for p in conjuncts(guard_of(a, definitions)) if p != TRUE]
+        return FALSE if FALSE in parts else conjunction(parts)
+    if is_builtin(term, "\\/"):
+        parts = [guard_of(a, definitions) for a in term.args]
+        return TRUE if TRUE in parts else disjunction([p for p in dict.fromkeys(parts) if p != FALSE])
+    if is_builtin_of(term, ("IF", "CASE")):
+        tests, arms = list(term.args[:-1:2]), list(term.args[1::2])
+        if len(term.args) % 2:
+            tests, arms = [*tests, negation(disjunction(tests))], [*arms, term.args[-1]]
+        guards = zip(tests, (guard_of(arm, definitions) for arm in arms), strict=True)
+        return conjunction([builtin("=>", test, guard) for test, guard in guards if guard != TRUE])
+    if isinstance(term, Bind) and term.binder is Binder.EXISTS:
+        bounds, body = open_bind(term)
+        if all(b.domain is not None and not mentions_next(b.domain, definitions) for b in bounds):
+            return for_some(bounds, guard_of(body, definitions))
+    if is_builtin(term, "\\in") and not mentions_next(term.args[1], definitions):
+        return negation(builtin("=", term.args[1], builtin("{}")))
+    return TRUE
+
+
+def without_enabled(formula: Term, definitions: Mapping[Symbol, Definition]) -> Term:
+    """An equivalent formula that can be evaluated: without ENABLED, and without its unbounded quantifiers."""
+
+    def is_opaque(term: Term) -> bool:
+        unbounded = isinstance(term, Bind) and term.binder is Binder.EXISTS and term.bounds[0].domain is None
+        return unbounded or is_builtin(term, "ENABLED")
+
+    def has_opaque(term: Term) -> bool:
+        return any(is_opaque(t) for whole in reached([term], definitions) for t in subterms(whole))
+
+    if not has_opaque(formula):
+        return formula
+    shown = frozenset(s for s, d in definitions.items() if not d.recursive and s.level and has_opaque(d.body))
+    return eliminate_all(expand_enabled(Expander(definitions, shown).expand(formula), definitions))

@@ -1,0 +1,59 @@
+"""What the search for the proof of a temporal property has found."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from string import digits
+
+from tlaverify.kernel.binders import placeholder
+from tlaverify.kernel.rewrite import substitute
+from tlaverify.kernel.term import Symbol, Term, is_builtin, ref
+from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.search.infer.certify.check import Checked
+from tlaverify.search.properties.parts import FairAction, Liveness, PropertyPart
+from tlaverify.search.properties.proof.module import PropertyPlan
+from tlaverify.search.properties.reduction import Reduced
+
+
+@dataclass(frozen=True, slots=True)
+class PropertyOutcome:
+    """The reduction of a property, and what keeps it from a proof.
+
+    parts     the parts that were reduced to premises.
+    unranked  a liveness part for which no ranking was found.
+    fairness  further fairness conditions with which that part has a ranking in small instances.
+    finite    constants that the proof needs to be finite sets, although nothing says that they are.
+    plan, checked  the whole proof and its results; None unless the premises are proved.
+    """
+
+    parts: tuple[Reduced, ...] = ()
+    unranked: PropertyPart | None = None
+    fairness: tuple[FairAction, ...] = ()
+    finite: tuple[Term, ...] = ()
+    plan: PropertyPlan | None = None
+    checked: Checked | None = None
+
+    @property
+    def missing(self) -> str:
+        """``needs a finite set Keys``, or a similar phrase; empty if nothing is known to be missing."""
+        needs = [f"a finite set {show(s, ONE_LINE)}" for s in self.finite]
+        needs += [f"{'strong ' if f.strong else ''}fairness of {_action(f)}" for f in self.fairness]
+        if needs:
+            return f"needs {' and '.join(needs)}"
+        claim = self.unranked and self.unranked.claim
+        if not isinstance(claim, Liveness):
+            return ""
+        return (
+            "no ranking was found"
+            if claim.pending or claim.later or claim.fair
+            else "its form is not supported"
+        )
+
+
+def _action(fair: FairAction) -> str:
+    """The action, with its parameters named as in the specification: without the numbers of ``Variables``."""
+    assert is_builtin(fair.taken, "<<>>_")
+    names = {b.symbol: b.symbol.name.rstrip(digits) for b in fair.bounds}
+    distinct = len(set(names.values())) == len(names)
+    values: dict[Symbol, Term] = {s: ref(placeholder(name)) for s, name in names.items() if distinct}
+    return show(substitute(fair.taken.args[0], values), ONE_LINE)

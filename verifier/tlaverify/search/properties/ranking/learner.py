@@ -1,0 +1,401 @@
+"""Learn a ranking from the state graphs of small instances.
+
+The learner adds the simplest component whose premise holds on the remaining steps and that excludes one of
+them, until no state is left. It then drops the components that the others do not need.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from functools import cached_property
+from graphlib import TopologicalSorter
+from itertools import chain
+from typing import Final, NamedTuple, TypeVar
+
+from tlaverify.kernel.mentions import mentions_next, variables_in
+from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.term import Bound, Num, Term, builtin, conjunction, is_builtin, negation, ref
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import all_conjuncts, unfold_head
+from tlaverify.search.infer.problem.atoms import Template
+from tlaverify.search.properties.enabling import guard_of, without_enabled
+from tlaverify.search.properties.graphs import StepTable
+from tlaverify.search.properties.parts import TRUE, FairAction, Liveness, for_some, primed
+from tlaverify.search.properties.ranking.rules import (
+    Component,
+    Helpful,
+    Measure,
+    Monotone,
+    Position,
+    Ranking,
+    Shrinking,
+    needs_finite_bounds,
+)
+from tlaverify.search.properties.vocabulary import ELEMENT, RankingVocabulary
+
+_MAX_COMPONENTS: Final = 60
+"""The length of a ranking before its unneeded components are dropped."""
+_MAX_CASES: Final = 24
+"""The number of predicates that are tried as the case of a measure."""
+
+
+_T = TypeVar("_T")
+
+
+class _Term(NamedTuple):
+    bounds: tuple[Bound, ...]
+    term: Term
+
+
+class RankingLearner:
+    """Learns rankings for one liveness property.
+
+    table  the steps of the instances, for each value of the property's ``bounds``.
+    """
+
+    def __init__(
+        self,
+        system: TransitionSystem,
+        claim: Liveness,
+        bounds: tuple[Bound, ...],
+        table: StepTable,
+        vocabulary: RankingVocabulary,
+    ) -> None:
+        self._system, self._bounds, self._table, self._vocabulary = system, bounds, table, vocabulary
+        trigger, *pending = (without_enabled(t, system.definitions) for t in (claim.trigger, *claim.pending))
+        later = tuple(without_enabled(formula, system.definitions) for formula, _ in claim.later)
+        self._empty: Final = Ranking(trigger, tuple(pending), (), later, ())
+        self._steps: Final = conjunction(claim.steps)
+        self._excluded: Final[dict[Component, int]] = {}
+        self._broken: Final[dict[Component, int]] = {}
+        self._cases: Final[dict[FairAction, list[Helpful]]] = {}
+        self._helpful: Final[dict[FairAction, Helpful | None]] = {}
+
+    def learn(self, fairness: Sequence[FairAction]) -> Ranking | None:
+        """A ranking that uses only these fairness conditions; None if none is found."""
+        fairness = [*(one for fair in fairness for one in fair.instances(self._bounds)), *fairness]
+        helpful = [h for fair in fairness if (h := self._helpful_action(fair)) is not None]
+        own = [t for t in all_conjuncts(self._empty.trigger, self._system.definitions) if t != TRUE]
+        own = [] if self._system.init in conjuncts(self._empty.trigger) else own
+        own += [builtin("<=", *sides) for t in own if is_builtin(t, "=") for sides in (t.args, t.args[::-1])]
+        unequal = (unfold_head(negation(t), self._system.definitions) for t in self._empty.pending)
+        own += [
+            builtin("<", *sides) for t in unequal if is_builtin(t, "=") for sides in (t.args, t.args[::-1])
+        ]
+        tried: set[int] = set()
+        for candidates in (
+            lambda: (),
+            lambda: own,
+            lambda: [*own, *self._label_sets(), *self._literals],
+            lambda: [*own, *self._label_sets(), *self._literals, *self._witnesses()],
+        ):
+            ranking = replace(self._empty, kept=self._inductive(candidates()))
+            if (left := self._start(ranking)) in tried:
+                continue
+            tried.add(left)
+            components: list[Component] = []
+            while left and len(components) < _MAX_COMPONENTS:
+                if (component := self._choose(helpful, left)) is None:
+                    break
+                components.append(component)
+                left &= ~self._excludes(component)
+            if not left:
+                return self._shortened(replace(ranking, components=tuple(components)))
+        return None
+
+    def _start(self, ranking: Ranking) -> int:
+        """The steps that are left before the first component."""
+        left = self._table.every
+        for fact in (*ranking.pending, *ranking.kept, *ranking.later):
+            left &= ~self._falsifying(self._table, fact)
+        return left
+
+    def _falsifying(self, table: StepTable, fact: Term) -> int:
+        """The steps on which an action is false, or before or after which a state predicate is false."""
+        false = table.truth(fact).false
+        return (
+            false
+            if mentions_next(fact, self._system.definitions)
+            else false | table.truth(primed(fact)).false
+        )
+
+    def _inductive(self, candidates: Iterable[Term]) -> tuple[Term, ...]:
+        """The largest set of candidates that hold from the trigger on, without those that always hold."""
+        table, pending = self._table, self._table.truth(conjunction(self._empty.pending)).true
+        triggered = pending & table.truth(self._empty.trigger).true
+        kept = [
+            c for c in candidates if not triggered & ~table.truth(c).true and pending & ~table.truth(c).true
+        ]
+        steps = pending & table.truth(primed(conjunction(self._empty.pending))).true
+        steps &= ~table.truth(self._steps).false
+        while True:
+            inside = steps & table.truth(conjunction(kept)).true
+            preserved = [c for c in kept if not inside & ~table.truth(primed(c)).true]
+            if preserved == kept:
+                return tuple(dict.fromkeys(kept))
+            kept = preserved
+
+    def _choose(self, helpful: Sequence[Helpful], left: int) -> Component | None:
+        """The first candidate that applies. Those that need no finite set come first."""
+        candidates = chain(
+            (h for h in helpful if not needs_finite_bounds(h)),
+            self._measures(left, quantified=False),
+            (c for h in helpful if not needs_finite_bounds(h) for c in self._with_cases(h)),
+            self._monotone(quantified=False),
+            self._measures_with_cases(left, quantified=False),
+            (c for h in helpful if needs_finite_bounds(h) for c in (h, *self._with_cases(h))),
+            self._measures(left, quantified=True),
+            self._monotone(quantified=True),
+            self._shrinking(),
+            self._measures_with_cases(left, quantified=True),
+            self._frontiers(),
+        )
+        return next((c for c in candidates if left & self._excludes(c) and not left & self._breaks(c)), None)
+
+    def _excludes(self, component: Component) -> int:
+        if component not in self._excluded:
+            table = self._table.under(component.bounds)
+            self._excluded[component] = table.to_parent(self._falsifying(table, component.conclusion))
+        return self._excluded[component]
+
+    def _breaks(self, component: Component) -> int:
+        """The steps on which the premise is not true, or on which the conclusion has no value."""
+        if component not in self._broken:
+            table = self._table.under(component.bounds)
+            defined = sum(table.truth(component.conclusion))
+            self._broken[component] = table.to_parent(
+                table.every & ~(table.truth(component.premise).true & defined)
+            )
+        return self._broken[component]
+
+    def _shortened(self, ranking: Ranking) -> Ranking:
+        def is_valid(shorter: Ranking) -> bool:
+            left = self._start(shorter)
+            for component in shorter.components:
+                if left & self._breaks(component):
+                    return False
+                left &= ~self._excludes(component)
+            return not left
+
+        for _ in range(2):  # a dropped component may have been the only user of a later one
+            for component in sorted(ranking.components, key=needs_finite_bounds)[::-1]:
+                shorter = replace(ranking, components=tuple(c for c in ranking.components if c != component))
+                ranking = shorter if is_valid(shorter) else ranking
+            for predicate in ranking.kept[::-1]:
+                shorter = replace(ranking, kept=self._inductive(p for p in ranking.kept if p != predicate))
+                ranking = shorter if is_valid(shorter) else ranking
+        return ranking
+
+    def _helpful_action(self, fair: FairAction) -> Helpful | None:
+        """The component for a fairness condition. Its guard is the written one if that enables the action."""
+        if fair not in self._helpful:
+            self._helpful[fair], definitions = None, self._system.definitions
+            with suppress(NotExplored):
+                table, guard = self._table.under(fair.bounds), guard_of(fair.taken, definitions)
+                if not is_builtin(fair.enabled, "ENABLED") or not table.is_enabled(guard, fair.taken):
+                    guard = without_enabled(fair.enabled, definitions)
+                self._helpful[fair] = Helpful(fair, guard)
+        return self._helpful[fair]
+
+    def _with_cases(self, helpful: Helpful) -> list[Helpful]:
+        if helpful.fair not in self._cases:
+            table, given = self._table.under(helpful.bounds), (*helpful.bounds, *self._bounds)
+            atoms = [
+                t for p in self._vocabulary.predicates for _, t in self._vocabulary.instances(p, table, given)
+            ]
+            atoms += [p.present for p in self._positions[False] if not p.last]
+            atoms += self._identities(helpful.bounds)
+            cases = _distinct(table, (t for atom in atoms for t in (atom, negation(atom))))
+            self._cases[helpful.fair] = [replace(helpful, case=case) for case in cases]
+        return self._cases[helpful.fair]
+
+    def _identities(self, bounds: Sequence[Bound]) -> list[Term]:
+        """``q = p`` for the property's variable p, which separates its process from all others."""
+        pairs = ((q, p) for q in bounds for p in self._bounds if q.domain == p.domain)
+        return [builtin("=", ref(q.symbol), ref(p.symbol)) for q, p in pairs]
+
+    def _measures(self, left: int, quantified: bool) -> Iterator[Component]:
+        yield from self._label_ranks(left, quantified)
+        yield from self._numbers[quantified]
+        yield from self._positions[quantified]
+
+    def _monotone(self, quantified: bool) -> Iterator[Component]:
+        for bounds, atom in self._atoms[quantified]:
+            yield from (Monotone(bounds, atom), Monotone(bounds, negation(atom)))
+
+    def _frontiers(self) -> Iterator[Component]:
+        """Monotone components for items that move along numbered stages, as in a pipeline."""
+        for quantified in (False, True):
+            for bounds, atom in self._terms(self._vocabulary.cumulative, quantified):
+                yield from (Monotone(bounds, negation(atom)), Monotone(bounds, atom))
+
+    def _shrinking(self) -> Iterator[Component]:
+        for quantified in (False, True):
+            yield from (Shrinking(*found) for found in self._terms(self._vocabulary.sets, quantified))
+
+    def _measures_with_cases(self, left: int, quantified: bool) -> Iterator[Component]:
+        """Measures under the predicates that the remaining steps do not make true."""
+        cases: dict[tuple[Bound, ...], list[Term]] = {}
+
+        def stable(bounds: tuple[Bound, ...]) -> list[Term]:
+            if bounds not in cases:
+                table = self._table.under(bounds)
+                steps = table.from_parent(left)
+                atoms = self._identities(bounds)
+                atoms += (
+                    a for own, a in (*self._atoms[quantified], *self._atoms[False]) if own in (bounds, ())
+                )
+                found = {
+                    steps & table.truth(t).true: t
+                    for a in reversed(atoms)
+                    for t in (a, negation(a))
+                    if not steps & table.truth(primed(t)).true & ~table.truth(t).true
+                }
+                cases[bounds] = [t for bits, t in reversed(found.items()) if bits not in (0, steps)][
+                    :_MAX_CASES
+                ]
+            return cases[bounds]
+
+        for bounds in dict.fromkeys(label.bounds for label, _ in self._labels[quantified]):
+            for case in stable(bounds):
+                yield from self._label_ranks(left, quantified, case, bounds)
+        for measure in self._numbers[quantified]:
+            if left & self._excludes(measure):
+                yield from (replace(measure, case=case) for case in stable(measure.bounds))
+
+    def _label_ranks(
+        self, left: int, quantified: bool, case: Term = TRUE, only: tuple[Bound, ...] | None = None
+    ) -> Iterator[Measure]:
+        """Rank the values of a label by the longest path in the graph of its remaining changes."""
+        for (bounds, label), values in self._labels[quantified]:
+            if only not in (None, bounds):
+                continue
+            table = self._table.under(bounds)
+            later = self._successors(table, label, values, table.from_parent(left) & table.truth(case).true)
+            cycles = {v: frozenset(w for w in later[v] if v in later[w]) for v in later}
+            below = {cycles[v]: {cycles[w] for w in later[v]} - {cycles[v]} for v in later}
+            height: dict[frozenset[Term], int] = {}
+            for cycle in TopologicalSorter(below).static_order():
+                height[cycle] = 1 + max((height[c] for c in below[cycle]), default=-1)
+            if top := max(height.values(), default=0):
+                rank: Term = Num(top)
+                for level in reversed(range(top)):
+                    own = [v for v in later if height[cycles[v]] == level]
+                    rank = builtin("IF", _among(label, own), Num(level), rank)
+                yield Measure(bounds, rank, label, case)
+
+    def _label_sets(self) -> Iterator[Term]:
+        """For each label, that it has one of the values that may follow the trigger."""
+        table = self._table
+        steps = self._start(replace(self._empty, later=()))
+        for (_, label), values in self._labels[False]:
+            later = self._successors(table, label, values, steps)
+            triggered = steps & table.truth(self._empty.trigger).true
+            first = (v for v in later if triggered & table.truth(builtin("=", label, v)).true)
+            reached = {w for v in first for w in later[v]}
+            yield _among(label, [v for v in values if v in reached])
+
+    def _witnesses(self) -> Iterator[Term]:
+        """Existential candidates: some process satisfies a literal, or is at or after a given label."""
+        steps = self._start(replace(self._empty, later=()))
+        for (bounds, label), values in self._labels[True]:
+            table = self._table.under(bounds)
+            for later in self._successors(table, label, values, table.from_parent(steps)).values():
+                yield for_some(bounds, _among(label, [v for v in values if v in later]))
+        for bounds, atom in self._atoms[True]:
+            yield from (for_some(bounds, atom), for_some(bounds, negation(atom)))
+
+    @staticmethod
+    def _successors(
+        table: StepTable, label: Term, values: Sequence[Term], steps: int
+    ) -> dict[Term, set[Term]]:
+        """For each value that the label has in these steps, the values that it can reach, itself too."""
+        before = {v: bits for v in values if (bits := steps & table.truth(builtin("=", label, v)).true)}
+        after = {v: table.truth(primed(builtin("=", label, v))).true for v in before}
+        later = {v: {v, *(w for w in after if before[v] & after[w])} for v in before}
+        for middle in later:
+            for own in later.values():
+                own |= later[middle] if middle in own else set()
+        return later
+
+    def _terms(self, templates: Iterable[Template], quantified: bool) -> Iterator[_Term]:
+        found = (self._vocabulary.instances(t, self._table, self._bounds, quantified) for t in templates)
+        return (_Term(*pair) for pair in dict.fromkeys(chain.from_iterable(found)))
+
+    @cached_property
+    def _literals(self) -> list[Term]:
+        return [t for _, atom in self._atoms[False] for t in (atom, negation(atom))]
+
+    @cached_property
+    def _atoms(self) -> _Lazy[_Term]:
+        def atoms(quantified: bool) -> Iterator[_Term]:
+            yield from self._terms(self._vocabulary.predicates, quantified)
+            yield from (_Term(p.bounds, p.present) for p in self._positions[quantified] if not p.last)
+
+        return _Lazy(atoms)
+
+    @cached_property
+    def _labels(self) -> _Lazy[tuple[_Term, list[Term]]]:
+        labels = self._vocabulary.labels
+        return _Lazy(lambda q: ((t, values) for label, values in labels for t in self._terms([label], q)))
+
+    @cached_property
+    def _numbers(self) -> _Lazy[Measure]:
+        def measures(quantified: bool) -> Iterator[Measure]:
+            numbers = [
+                (bounds, term)
+                for bounds, term in self._terms(self._vocabulary.numbers, quantified)
+                if variables_in(term, self._system.definitions)
+                and self._table.under(bounds).holds_initially(builtin("\\in", term, builtin("Int")))
+            ]
+            for offset in (0, 1):
+                for bounds, term in numbers:
+                    value = builtin("+", term, Num(offset)) if offset else term
+                    yield Measure(
+                        bounds, builtin("IF", builtin("\\in", value, builtin("Nat")), value, Num(0)), value
+                    )
+
+        return _Lazy(measures)
+
+    @cached_property
+    def _positions(self) -> _Lazy[Position]:
+        def positions(quantified: bool) -> Iterator[Position]:
+            for queue, elements in self._vocabulary.queues:
+                for element in elements:
+                    both = Template(
+                        builtin("<<>>", queue.term, element.term), (*queue.parameters, *element.parameters)
+                    )
+                    for bounds, pair in self._terms([both], quantified):
+                        if is_builtin(pair, "<<>>") and ELEMENT in pair.free:
+                            yield from (
+                                Position(bounds, pair.args[0], pair.args[1], last) for last in (False, True)
+                            )
+
+        return _Lazy(positions)
+
+
+class _Lazy(dict[bool, list[_T]]):
+    """The candidates with quantifiers and those without, each computed when it is first needed."""
+
+    def __init__(self, compute: Callable[[bool], Iterable[_T]]) -> None:
+        self._compute = compute
+
+    def __missing__(self, quantified: bool) -> list[_T]:
+        return self.setdefault(quantified, list(self._compute(quantified)))
+
+
+def _among(label: Term, values: Sequence[Term]) -> Term:
+    return (
+        builtin("=", label, values[0]) if len(values) == 1 else builtin("\\in", label, builtin("{}", *values))
+    )
+
+
+def _distinct(table: StepTable, predicates: Iterable[Term]) -> list[Term]:
+    """The first of the predicates that are true on the same steps, unless they are constant."""
+    found: dict[int, Term] = {}
+    for predicate in predicates:
+        found.setdefault(table.truth(predicate).true, predicate)
+    return [predicate for bits, predicate in found.items() if bits not in (0, table.every)]

@@ -1,0 +1,209 @@
+"""The predicates, numbers, labels and queues from which rankings are built."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from functools import cached_property
+from itertools import permutations, product
+from typing import Final
+
+from tlaverify.kernel.binders import placeholder
+from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.kernel.rewrite import replace_terms, substitute, subterms
+from tlaverify.kernel.term import Bound, Num, Symbol, Term, builtin, is_builtin, is_builtin_of, negation, ref
+from tlaverify.models.states.problems import NotExplored
+from tlaverify.models.systems.numerals import numerals_in
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.search.infer.grammar.from_types import formulas_about, formulas_of_text
+from tlaverify.search.infer.problem.atoms import Template, normal
+from tlaverify.search.infer.problem.type_structure import TypeStructure
+from tlaverify.search.properties.graphs import StepTable
+from tlaverify.search.properties.parts import Variables, for_some
+
+ELEMENT: Final = placeholder("element")
+"""The variable of a predicate about the elements of a queue."""
+_MAX_BOUNDS: Final = 2
+"""The number of quantified variables in one component of a ranking."""
+_MAX_TEMPLATES: Final = 400
+_MAX_CUMULATIVE: Final = 40
+_OTHER: Final = placeholder("m")
+_HARD: Final = ("Cardinality", "SelectSeq")
+_INFINITE: Final = ("Nat", "Int", "Seq", "STRING", "Real")
+
+
+class RankingVocabulary:
+    """Terms about the states of a system. A ``Template`` is instantiated for a table with ``instances``.
+
+    types  a constant set for each typed variable.
+    texts  state predicates of the property.
+    """
+
+    def __init__(
+        self,
+        system: TransitionSystem,
+        types: Mapping[Symbol, Term],
+        texts: Sequence[Term],
+        variables: Variables,
+    ) -> None:
+        self._system, self._types, self._texts, self._variables = system, types, texts, variables
+        self._structure: Final = TypeStructure(system.definitions)
+        self._parts: Final = [(p, self._structure.unfolded(t)) for p, t in self._structure.state_parts(types)]
+        self._bounds: Final[dict[tuple[Term, int], Bound]] = {}
+        self._fits: Final[dict[tuple[StepTable, Symbol, Term], bool]] = {}
+
+    def instances(
+        self, template: Template, table: StepTable, given: Sequence[Bound], quantified: bool = False
+    ) -> Iterator[tuple[tuple[Bound, ...], Term]]:
+        """Replace the template's parameters by those variables of the table whose values fit.
+
+        quantified  whether at least one parameter stays, with a finite domain; it is returned in the bounds.
+        """
+        used = [b for b in template.parameters if b.symbol in template.term.free]
+        if any(b.domain is None or b.domain.free for b in used):
+            return
+        choices: list[list[Bound | None]] = []
+        for bound in used:
+            choices.append([v for v in given if self._is_inside(table, v, bound)])
+            if quantified and self._is_finite(bound):
+                choices[-1].append(None)  # the parameter stays
+        for row in product(*choices):
+            kept = [b for b, chosen in zip(used, row, strict=True) if chosen is None]
+            if bool(kept) != quantified or len(kept) > _MAX_BOUNDS:
+                continue
+            bounds = {b: self._bound(b, i) for i, b in enumerate(kept)}
+            values = {
+                b.symbol: ref((chosen or bounds[b]).symbol) for b, chosen in zip(used, row, strict=True)
+            }
+            with suppress(NotExplored):
+                table.under(tuple(bounds.values()))
+                yield tuple(bounds.values()), substitute(template.term, values)
+
+    @cached_property
+    def predicates(self) -> list[Template]:
+        """The atoms of the text, then those of the types, then those that are hard for solvers."""
+        typed = (f for part, type_ in self._parts for f in formulas_about(self._structure, part, type_))
+        numbers = {part.term for part, type_ in self._parts if self._structure.is_number(type_)}
+        ordered = (
+            Template(builtin("<", *f.term.args), f.parameters)
+            for f in self._written
+            if is_builtin(f.term, "=") and not numbers.isdisjoint(f.term.args)
+        )
+        return sorted(_distinct([*self._written, *typed, *ordered]), key=self._is_hard)
+
+    @cached_property
+    def cumulative(self) -> list[Template]:
+        r"""For an atom P(n) over an interval: ``\E m \in S : m <= n /\ P(m)``, and likewise with ``>=``."""
+        out = []
+        for atom in self.predicates:
+            for bound in (b for b in atom.parameters if b.symbol in atom.term.free and b.domain):
+                assert bound.domain is not None
+                if is_builtin(unfold_head(bound.domain, self._system.definitions), ".."):
+                    other, ends = Bound(_OTHER, bound.domain), (ref(_OTHER), ref(bound.symbol))
+                    there = substitute(atom.term, {bound.symbol: ref(_OTHER)})
+                    beyond = (builtin("/\\", builtin("<=", *pair), there) for pair in (ends, ends[::-1]))
+                    out += [Template(for_some((other,), term), atom.parameters) for term in beyond]
+        return out[:_MAX_CUMULATIVE]
+
+    @cached_property
+    def labels(self) -> list[tuple[Template, list[Term]]]:
+        """The parts of the state whose types enumerate values, such as ``pc[p]``, with these values."""
+        members = ((p, [m for m, own in self._structure.members(t) if not own]) for p, t in self._parts)
+        return [
+            (part, values) for part, values in members if len(values) > 1 and builtin("TRUE") not in values
+        ]
+
+    @cached_property
+    def numbers(self) -> list[Template]:
+        """Numbers of the state, and their distances from one another, from constants and from compared terms.
+
+        Some of these terms are not numbers.
+        """
+        own = [p for p, t in self._parts if self._structure.is_number(t)]
+        own += [Template(builtin("Len", p.term), p.parameters) for p, _ in self.queues]
+        pairs: list[tuple[Term, Term, tuple[Bound, ...]]] = [
+            (f.term.args[0], f.term.args[1], f.parameters)
+            for f in self._written
+            if is_builtin_of(f.term, ("<", "<=", "="))
+        ]
+        for part, type_ in self._parts:
+            if is_builtin(ends := unfold_head(type_, self._system.definitions), ".."):
+                pairs += [(part.term, end, part.parameters) for end in ends.args]
+        constants: list[Term] = [ref(c) for c in self._system.constants if not c.arity]
+        constants += sorted(numerals_in(self._system, [self._system.next]), key=lambda n: n.value)[-1:]
+        for x in own:
+            number, bounds = self._structure.variable(builtin("Int"))
+            pairs += [(x.term, Num(0), x.parameters), (x.term, number, (*x.parameters, *bounds))]
+            pairs += [(x.term, c, x.parameters) for c in constants]
+        pairs += [(x.term, y.term, (*x.parameters, *y.parameters)) for x, y in permutations(own, 2)]
+        gaps = [Template(_minus(*order), bounds) for a, b, bounds in pairs for order in ((a, b), (b, a))]
+        return _distinct([*own, *gaps])
+
+    @cached_property
+    def sets(self) -> list[Template]:
+        """The parts of the state that are sets."""
+        return [part for part, type_ in self._parts if is_builtin(type_, "SUBSET")]
+
+    @cached_property
+    def queues(self) -> list[tuple[Template, list[Template]]]:
+        """The parts of the state that are sequences, each with predicates about ELEMENT."""
+        out = []
+        for part, type_ in self._parts:
+            if is_builtin(type_, "Seq"):
+                whole = self._structure.members(type_.args[0])
+                found = [Template(builtin("=", ref(ELEMENT), form), bounds) for form, bounds in whole]
+                for field, own in self._structure.parts(ref(ELEMENT), type_.args[0]):
+                    found += formulas_about(self._structure, field, own)
+                found += self._about_head(part.term)
+                out.append(
+                    (part, _distinct([*found, *(Template(negation(f.term), f.parameters) for f in found)]))
+                )
+        return out
+
+    def _is_hard(self, atom: Template) -> bool:
+        definitions = self._system.definitions
+        used = symbols_in(atom.term, definitions)
+        return any(s.name in _HARD or (s in definitions and definitions[s].recursive) for s in used)
+
+    def _about_head(self, queue: Term) -> Iterator[Template]:
+        variables = variables_in(queue, self._system.definitions)
+        for formula in self._written:
+            heads = (t for t in subterms(formula.term) if is_builtin(t, "Head"))
+            own: dict[Term, Term] = {
+                t: ref(ELEMENT) for t in heads if variables_in(t, self._system.definitions) == variables
+            }
+            if own and ELEMENT in (term := replace_terms(formula.term, own)).free:
+                yield Template(term, formula.parameters)
+
+    @cached_property
+    def _written(self) -> list[Template]:
+        return _distinct(formulas_of_text(self._system, (*self._texts, self._system.next), self._types))
+
+    def _is_inside(self, table: StepTable, variable: Bound, parameter: Bound) -> bool:
+        """Whether all values of the variable are in the parameter's domain."""
+        assert parameter.domain is not None
+        key = table, variable.symbol, parameter.domain
+        if key not in self._fits:
+            inside = builtin("\\in", ref(variable.symbol), parameter.domain)
+            self._fits[key] = variable.domain == parameter.domain or table.holds_initially(inside)
+        return self._fits[key]
+
+    def _is_finite(self, parameter: Bound) -> bool:
+        assert parameter.domain is not None
+        return not any(s.name in _INFINITE for s in symbols_in(parameter.domain, self._system.definitions))
+
+    def _bound(self, parameter: Bound, number: int) -> Bound:
+        """The same variable for all parameters with this domain, so that their terms share a table."""
+        assert parameter.domain is not None
+        if (key := (parameter.domain, number)) not in self._bounds:
+            self._bounds[key] = Bound(self._variables.new("qr"[number]), parameter.domain)
+        return self._bounds[key]
+
+
+def _minus(a: Term, b: Term) -> Term:
+    return a if b == Num(0) else builtin("-", a, b)
+
+
+def _distinct(templates: Iterable[Template]) -> list[Template]:
+    return list({normal(t): t for t in templates}.values())[:_MAX_TEMPLATES]

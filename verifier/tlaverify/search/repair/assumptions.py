@@ -1,0 +1,48 @@
+"""Add the assumptions that the user has asked for, if a repair needs them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from tlaverify.check.session.usage import UsageProblem
+from tlaverify.kernel.term import free_name
+from tlaverify.language.syntax import ast
+from tlaverify.search.repair.protected import digest
+from tlaverify.search.repair.statements import named_units, names_in, used_by
+from tlaverify.search.repair.workbench import Version, Workbench
+
+
+def with_assumptions(
+    bench: Workbench, version: Version, formulas: Sequence[str]
+) -> tuple[Version, list[str]]:
+    """The module with an ASSUME for each new formula above its first theorem, and their names.
+
+    A formula with names that the module lacks is left out: it may be meant for another module.
+    Raises UsageProblem if a formula is not TLA+.
+    """
+    names = []
+    for formula in formulas if version.module.theorems else ():
+        taken = {"Assumption", *version.module.scope.names}
+        name, first = free_name("Assumption", taken.__contains__), version.module.theorems[0].node
+        trial = bench.edited(version, [version.editor.before(first, f"ASSUME {name} == {formula}\n")])
+        if not trial.readable and any(error.code == "syntax" for error in trial.errors):
+            raise UsageProblem(f"--assume {formula}: {trial.errors[0].message}")
+        if trial.readable and len(_assumed(trial)) > len(_assumed(version)):
+            version = trial
+            names.append(name)
+    return version, names
+
+
+def without_unused(bench: Workbench, version: Version, names: Sequence[str]) -> Version:
+    """Remove those of the named assumptions that nothing cites, and list the others."""
+    if not names:
+        return version
+    units = named_units(version.editor.tree)
+    cited = used_by(names_in(*(u for u in version.editor.tree.units if isinstance(u, ast.Theorem))), units)
+    edits = (version.editor.remove(units[name]) for name in names if name not in cited)
+    added = (f"added {version.editor.source(units[name])}, as asked" for name in names if name in cited)
+    return bench.edited(version, edits, *added)
+
+
+def _assumed(version: Version) -> set[str]:
+    return {digest(a.statement, version.module) for a in version.module.assumes}

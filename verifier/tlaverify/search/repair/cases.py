@@ -1,0 +1,170 @@
+"""Add a step for each new action to the proofs that have a case for each action."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from difflib import SequenceMatcher
+from typing import Final
+
+from tlaverify.check.proofs.edit import ModuleEditor
+from tlaverify.explain.citations.missing import definitions_around
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.language.semantics.printing import ONE_LINE, called, show
+from tlaverify.language.syntax import ast
+from tlaverify.models.systems.read import read_system, specifications
+from tlaverify.models.systems.system import Action
+from tlaverify.search.repair.citations import hidden_below
+from tlaverify.search.repair.statements import (
+    goal_of,
+    last_named,
+    names_in,
+    new_labels,
+    premises,
+    relabelled,
+    statement_of,
+    substeps,
+)
+from tlaverify.search.repair.workbench import Version, Workbench
+
+_MAX_MODELS: Final = 2
+"""The number of steps with a structured proof that a new step may copy."""
+
+
+def add_cases(bench: Workbench, version: Version) -> Version:
+    """Give each failing QED over actions the steps that it lacks, in the style of their siblings."""
+    actions, done = _actions(version), set[tuple[str, str]]()
+    while True:
+        missing = (
+            (qed, action)
+            for qed in bench.suspects(version)
+            if qed.step.endswith("QED") and not qed.refused
+            for action in _uncovered(version, qed, actions)
+            if (qed.step, action.name) not in done
+        )
+        if (found := next(missing, None)) is None:
+            return version
+        done.add((found[0].step, found[1].name))
+        version = _with_case(bench, version, *found, actions) or version
+
+
+def _actions(version: Version) -> dict[str, Action]:
+    """The actions of the module's specifications that occur once in their next-state relation.
+
+    Those of instances are left out, because steps name them by a path.
+    """
+    found: dict[str, Action] = {}
+    for name in specifications(version.module):
+        with suppress(DiagnosticError):
+            own = read_system(version.module, name).actions
+            found |= {a.name: a for a in own if "!" not in a.name and sum(b.name == a.name for b in own) == 1}
+    return found
+
+
+def _cases(version: Version, qed: Obligation, actions: dict[str, Action]) -> dict[str, ast.Step]:
+    """The siblings of the QED that assume one action each, by the action's name."""
+    parent = version.nodes.get(qed.step.rpartition("!")[0])
+    steps = (
+        s for s in (substeps(parent) if parent else ()) if s.id.label and not isinstance(s.body, ast.Suffices)
+    )
+    assumed = ((names_in(*premises(step)) & actions.keys(), step) for step in steps)
+    return {names.pop(): step for names, step in assumed if len(names) == 1}
+
+
+def _uncovered(version: Version, qed: Obligation, actions: dict[str, Action]) -> list[Action]:
+    if not _cases(version, qed, actions):
+        return []
+    siblings = substeps(version.nodes[qed.step.rpartition("!")[0]])
+    covered = names_in(*(s.body for s in siblings))
+    hidden = (s.name for s in definitions_around(qed)[0])
+    return [actions[name] for name in hidden if name in actions and name not in covered]
+
+
+def _with_case(
+    bench: Workbench, version: Version, qed: Obligation, action: Action, actions: dict[str, Action]
+) -> Version | None:
+    parent, last = qed.step.rpartition("!")[0], version.nodes[qed.step]
+    steps, editor = substeps(version.nodes[parent]), version.editor
+    if not isinstance(last.proof, ast.By):
+        return None
+    label, anchor = next(new_labels(steps)), last_named(steps)
+    name = f"<{anchor.id.level}>{label}"
+    best: tuple[int, Version] | None = None
+    for text in dict.fromkeys(_texts(version, qed, action, actions, label)):
+        edits = [editor.after(anchor, text), *editor.cite(last.proof, [name], [])]
+        trial = bench.edited(version, edits, f"{parent}: added the step {name} for the action {action.name}")
+        if trial.succeeds(version):
+            left = len(bench.suspects(trial, f"{parent}!{name}"))
+            best = (left, trial) if best is None or left < best[0] else best
+            if not left:
+                break
+    return None if best is None else best[1]
+
+
+def _texts(
+    version: Version, qed: Obligation, action: Action, actions: dict[str, Action], label: str
+) -> Iterator[str]:
+    """Texts for the new step: first with a BY, then with copies of the proofs for similar actions."""
+    editor, cases = version.editor, _cases(version, qed, actions)
+
+    def closed(one: Action) -> str:
+        return show(one.closed, ONE_LINE, names=qed.names)
+
+    def similarity(other: str) -> float:
+        bodies = (qed.definitions.get(getattr(a.formula, "op", None)) for a in (action, actions[other]))  # type: ignore[arg-type]
+        one, two = (re.findall(r"\w+|\S", show(d.body, ONE_LINE)) if d else [] for d in bodies)
+        return SequenceMatcher(None, one, two, autojunk=False).ratio()
+
+    def copy(other: str) -> str:
+        step = cases[other]
+        text = re.sub(rf'(?<![\w".]){other}\b', action.name, editor.source(step))
+        return relabelled(text, step.id.level, {step.id.label or "": label})
+
+    ranked = sorted(cases, key=similarity, reverse=True)
+    alike = [n for n in ranked if re.sub(rf"\b{n}\b", action.name, closed(actions[n])) == closed(action)]
+    leaves = [n for n in ranked if isinstance(cases[n].proof, ast.By)]
+    yield from (copy(n) for n in [n for n in alike if n in leaves][:1])
+    model = (leaves or ranked)[0]
+    step = cases[model]
+    own = f"<{step.id.level}>{label}"
+    cited = step.proof if isinstance(step.proof, ast.By) else ast.By((), ())
+    facts = [editor.source(f) for f in cited.facts if step.id.text not in names_in(f)]
+    facts = [own, *facts] if isinstance(step.body, ast.CaseStep) or _is_sequent(step) else facts
+    names = [editor.source(d) for d in cited.defs if names_in(d) != {model}]
+    below = hidden_below(qed, [s for s in definitions_around(qed)[0] if s.name == action.name])
+    names = list(dict.fromkeys([*names, *(called(s, qed.names) for s in below)]))
+    statement = _statement(editor, step, model, closed(action))
+    yield f"{own}. {statement}\n  BY {', '.join(facts)} DEF {', '.join(names)}".replace("BY  DEF", "BY DEF")
+    yield from (copy(n) for n in [n for n in alike if n not in leaves][:_MAX_MODELS])
+
+
+def _is_sequent(step: ast.Step) -> bool:
+    return isinstance(statement_of(step), ast.AssumeProve)
+
+
+def _statement(editor: ModuleEditor, model: ast.Step, other: str, action: str) -> str:
+    """The statement of the step ``model``, with ``action`` in place of the action ``other``."""
+    goal = goal_of(model)
+    if goal is None:
+        return f"CASE {action}"
+    rest = [p for p in premises(model) if other not in names_in(p) and not isinstance(p, ast.NewDecl)]
+    given, conclusion = [editor.source(p) for p in rest], editor.source(goal)
+    if not _is_sequent(model):
+        return " /\\ ".join([*given, f"({action})"]) + f" => {conclusion}"
+    return f"ASSUME {', '.join([*given, *_declared(action)])} PROVE {conclusion}"
+
+
+def _declared(action: str) -> Sequence[str]:
+    r"""``NEW p \in S`` and ``A(p)`` for ``\E p \in S : A(p)``."""
+    editor = ModuleEditor(f"---- MODULE Case ----\nCase == {action}\n====")
+    (unit,) = editor.tree.units
+    assert isinstance(unit, ast.OpDef)
+    body, parts = unit.body, []
+    while isinstance(body, ast.Quant) and body.kind == "\\E" and not any(b.tupled for b in body.binds):
+        for group in body.binds:
+            domain = "" if group.domain is None else f" \\in {editor.source(group.domain)}"
+            parts += [f"NEW {name}{domain}" for name in group.names]
+        body = body.body
+    return [*parts, editor.source(body)]

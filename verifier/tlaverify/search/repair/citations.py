@@ -1,0 +1,178 @@
+"""Add the definitions and facts that failing steps lack."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from typing import Final
+
+from tlaverify.check.proofs.edit import Edit
+from tlaverify.check.session.results import covers
+from tlaverify.explain.citations.missing import (
+    Addition,
+    definitions_around,
+    minimal_additions,
+    with_additions,
+)
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.sequent import Hypothesis, Obligation
+from tlaverify.kernel.term import Level, Symbol, Term
+from tlaverify.kernel.verdict import Refuted
+from tlaverify.language.semantics.load import library_modules
+from tlaverify.language.semantics.printing import called
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.walk import nodes
+from tlaverify.search.repair.statements import names_in, substeps
+from tlaverify.search.repair.workbench import Version, Workbench
+
+_SHARED: Final = 3
+"""If this many steps of a theorem lack the same definitions, one USE serves them all."""
+_MAX_FACTS: Final = 12
+
+_Additions = Mapping[str, Sequence[Addition]]
+"""What to cite, by the id of the step."""
+
+
+def expand_new_definitions(bench: Workbench, version: Version, new: Collection[str] = ()) -> Version:
+    """Expand the definitions that no proof expands yet, and those in ``new``, where that mends a step.
+
+    The steps only have to fail in the first passes: a proof that never names a definition is older than it.
+    """
+    citations = (n for n in nodes(version.editor.tree) if isinstance(n, ast.By | ast.UseHide))
+    known = names_in(*(d for c in citations for d in c.defs)).difference(new)
+    found: dict[str, Sequence[Addition]] = {}
+    for obligation in _leaves(version, bench.suspects(version)):
+        near = [s for s in _expandable(definitions_around(obligation)[0]) if s.name not in known]
+        stepwise = [s for s in near if s.level is Level.ACTION or s.name in new]
+        lots = (list[Addition](hidden_below(obligation, lot)) for lot in (stepwise, near) if lot)
+        if lot := next((x for x in lots if bench.quickly([with_additions(obligation, x)])[0]), None):
+            found[obligation.step] = [*found.get(obligation.step, ()), *lot]
+    return _cited(bench, version, found)
+
+
+def add_citations(bench: Workbench, version: Version) -> Version:
+    """Cite a small set of definitions, assumptions, theorems and earlier steps where that mends a step."""
+    suspects = bench.suspects(version)
+    omitted = [o for t in version.snapshot.theorems.values() for o in t.obligations if o.omitted]
+    found: dict[str, Sequence[Addition]] = {}
+    for obligation in _leaves(version, suspects):
+        earlier = [lot for lot in found.values() if all(_can_cite(obligation, a) for a in lot)][-1:]
+        if earlier and bench.quickly([with_additions(obligation, earlier[0])])[0]:
+            found[obligation.step] = [*found.get(obligation.step, ()), *earlier[0]]  # it has the same cause
+            continue
+        if (result := bench.result(obligation)).proved:
+            continue
+        lots = _lots(
+            version, obligation, [*bench.suspects(version), *omitted], isinstance(result.verdict, Refuted)
+        )
+        if lot := next((x for x in lots if bench.quickly([with_additions(obligation, x)])[0]), None):
+            needed = minimal_additions(obligation, list(lot), bench.quickly)
+            found[obligation.step] = [*found.get(obligation.step, ()), *needed]
+    return _cited(bench, version, found)
+
+
+def hidden_below(obligation: Obligation, symbols: Sequence[Symbol]) -> list[Symbol]:
+    """The definitions, with those that they use and that the obligation does not expand."""
+    definitions = obligation.definitions
+    used = (s for top in symbols for s in (top, *symbols_in(definitions[top].body, definitions)))
+    hidden = (s for s in used if s in definitions and s not in obligation.visible)
+    return [s for s in dict.fromkeys(_expandable(hidden)) if called(s, obligation.names)]
+
+
+def _expandable(symbols: Iterator[Symbol] | Sequence[Symbol]) -> list[Symbol]:
+    """The symbols without those of FiniteSets, for which the solvers have axioms."""
+    return [s for s in symbols if s.scope != "FiniteSets"]
+
+
+def _leaves(version: Version, obligations: Sequence[Obligation]) -> list[Obligation]:
+    """The obligations that can be read and whose proof is a BY or OBVIOUS."""
+    readable = (o for o in obligations if not o.refused and o.step in version.nodes)
+    return [o for o in readable if isinstance(version.nodes[o.step].proof, ast.By | ast.Obvious)]
+
+
+def _can_cite(obligation: Obligation, addition: Addition) -> bool:
+    if isinstance(addition, Hypothesis):
+        return addition in obligation.unused
+    near, far, _ = definitions_around(obligation)
+    return addition in near or addition in far
+
+
+def _lots(
+    version: Version, obligation: Obligation, unproved: Sequence[Obligation], refuted: bool
+) -> Iterator[Sequence[Addition]]:
+    """Growing sets of additions.  A counterexample expands all definitions, so only facts can exclude it."""
+    own = list(obligation.unused_assumptions)
+    near, far, reached = definitions_around(with_additions(obligation, own))
+    near, far = _expandable(near), [s for s in _expandable(far) if s.scope not in library_modules()]
+    citable = [
+        h for h in reversed(obligation.unused) if h not in own and _holds(version, obligation, h, unproved)
+    ]
+    related = [
+        h for h in citable if not isinstance(h.statement, Term) or reached & {*symbols_in(h.statement)}
+    ]
+    assumed = [h for h in related if h.name in {a.name for a in version.module.assumes}]
+    steps = [h for h in citable if h.name.startswith("<")][:_MAX_FACTS] if _is_structured(obligation) else []
+    theorems = [h for h in related if h not in assumed and not h.name.startswith("<")][:_MAX_FACTS]
+    lots: list[list[Addition]] = [] if refuted else [[*near], [*near, *far]]
+    for facts in ([*own, *assumed], [*own, *assumed, *steps], [*own, *assumed, *theorems]):
+        lots += [[*facts, *near], [*facts, *near, *far]] if facts else []
+    return (lot for i, lot in enumerate(lots) if lot and lot not in lots[:i])
+
+
+def _is_structured(obligation: Obligation) -> bool:
+    return "!<" in obligation.step
+
+
+def _holds(
+    version: Version, obligation: Obligation, fact: Hypothesis, unproved: Sequence[Obligation]
+) -> bool:
+    """Whether the fact has a name, and is an assumption, or a step or theorem of this module that holds."""
+    if fact.name.startswith("<"):
+        prefixes = (obligation.step.rsplit("!", n)[0] for n in range(1, obligation.step.count("!")))
+        name = next((f"{p}!{fact.name}" for p in prefixes if f"{p}!{fact.name}" in version.nodes), "")
+    else:
+        name = f"{version.module.name}!{fact.name}"
+    if name in version.nodes:
+        return not any(covers(name, o.step) for o in unproved)
+    return bool(fact.name) and any(a.name == fact.name and not a.library for a in version.module.assumes)
+
+
+def _cited(bench: Workbench, version: Version, found: _Additions) -> Version:
+    """The version with the additions: by one USE for each theorem if that works, else in each step."""
+    for shared in (True, False) if found else ():
+        edits, changes = list[Edit](), list[str]()
+        groups: dict[tuple[str, tuple[str, ...], tuple[str, ...]], list[str]] = {}
+        for step, additions in found.items():
+            names = next(o.names for o in version.obligations if o.step == step)
+            facts = dict.fromkeys(a.name for a in additions if isinstance(a, Hypothesis))
+            definitions = dict.fromkeys(called(a, names) for a in additions if isinstance(a, Symbol))
+            groups.setdefault(("!".join(step.split("!")[:2]), (*facts,), (*definitions,)), []).append(step)
+        used = False
+        for (theorem, new_facts, new_definitions), steps in groups.items():
+            if shared and len(steps) >= _SHARED and not new_facts:
+                edits += _use(version, steps, new_definitions)
+                used = True
+            for step in () if shared and len(steps) >= _SHARED and not new_facts else steps:
+                proof = version.nodes[step].proof
+                assert isinstance(proof, ast.By | ast.Obvious)
+                edits += version.editor.cite(proof, new_facts, new_definitions)
+            what = ", ".join(new_facts)
+            if new_definitions:
+                what += " DEF " + ", ".join(new_definitions)
+            where = steps[0] if len(steps) == 1 else f"{theorem}, {len(steps)} steps"
+            changes.append(f"{where}: cited {what.strip()}")
+        trial = bench.edited(version, edits, *changes)
+        expected = sum(o.step not in found for o in bench.suspects(version))
+        if bench.improves(version, trial) and (not used or len(bench.suspects(trial)) <= expected):
+            return trial
+    return version
+
+
+def _use(version: Version, steps: Sequence[str], definitions: Sequence[str]) -> list[Edit]:
+    """Expand the definitions in the innermost proof that contains all the steps."""
+    parent = steps[0].rpartition("!")[0]
+    while not all(covers(parent, step) for step in steps):
+        parent = parent.rpartition("!")[0]
+    first = substeps(version.nodes[parent])[0]
+    if isinstance(first.body, ast.UseHide) and not first.body.hide:
+        return version.editor.cite(first.body, [], definitions)
+    return [version.editor.before(first, f"<{first.id.level}> USE DEF {', '.join(definitions)}")]

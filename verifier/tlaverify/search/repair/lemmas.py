@@ -1,0 +1,230 @@
+"""Repair invariants that are no longer inductive: keep the lemmas that hold, and search for missing ones."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence, Set
+from dataclasses import dataclass
+from typing import Final, TypeAlias
+
+from tlaverify.check.proofs.edit import Edit
+from tlaverify.check.session.results import covers
+from tlaverify.kernel.rewrite import conjuncts as conjuncts_of_term
+from tlaverify.language.semantics.program import TheoremUnit
+from tlaverify.language.semantics.scope import Defined
+from tlaverify.language.syntax import ast
+from tlaverify.models.modelcheck.instances import check_small_instances
+from tlaverify.models.modelcheck.results import Check, CheckKind, Status
+from tlaverify.models.systems.read import claims, read_system
+from tlaverify.search.repair.citations import add_citations, expand_new_definitions
+from tlaverify.search.repair.merge import Donor, can_grow, has_steps_for_conjuncts, strengthened, weakened
+from tlaverify.search.repair.statements import (
+    Induction,
+    inductions,
+    name_of,
+    named_units,
+    names_in,
+    premises,
+    statement_of,
+    substeps,
+    used_by,
+)
+from tlaverify.search.repair.workbench import Version, Workbench
+
+_GOAL: Final = "TheoremUnderRepair"
+_STATES: Final = 3_000
+"""The states of a small instance in which a conjunct without a step of its own is evaluated."""
+
+Search: TypeAlias = Callable[[str, str, Sequence[str], bool], str | None]
+"""Takes a text of the module, the name of a theorem ``Spec => []P`` in it, formulas as hints, and whether
+the theorem is more than a generated lemma.  Returns the text of a module that proves the theorem, or None."""
+
+
+def repair_invariants(bench: Workbench, version: Version, protected: Set[str], search: Search) -> Version:
+    """Repair each inductive invariant whose proof fails.  A version that is no better is discarded."""
+    for number in range(len(inductions(version.editor.tree))):
+        trial = _InvariantRepair(bench, number, protected, search).run(version)
+        if len(bench.failures(trial)) < len(bench.failures(version)):
+            version = trial
+    return version
+
+
+@dataclass(frozen=True)
+class _InvariantRepair:
+    """The repair of the induction with the index ``number``."""
+
+    bench: Workbench
+    number: int
+    protected: Set[str]
+    search: Search
+
+    def _induction(self, version: Version) -> Induction:
+        return inductions(version.editor.tree)[self.number]
+
+    def _fails(self, version: Version, node: ast.Theorem | ast.Step) -> bool:
+        name = version.id_of(node)
+        return any(covers(name, o.step) for o in self.bench.failures(version))
+
+    def run(self, version: Version) -> Version:
+        induction = self._induction(version)
+        if not any(self._fails(version, side) for side in induction.sides):
+            return version
+        if induction.name in self.protected or not can_grow(induction):
+            return self._supported(version, induction)
+        if not has_steps_for_conjuncts(induction):
+            return self._as_a_whole(version, induction)
+        for number in range(len(list(self._theorems(version, induction)))):
+            version = self._for_theorem(version, number)
+        return self._without_lost(version)
+
+    def _theorems(self, version: Version, induction: Induction) -> Iterator[TheoremUnit]:
+        """The theorems ``Spec => []P`` that contain or cite the induction."""
+        units = named_units(version.editor.tree)
+        home = version.id_of(induction.consecution).split("!")[1]
+        for claim in claims(version.module):
+            if claim.theorem.id == home or home in used_by(names_in(claim.theorem.node), units):
+                yield claim.theorem
+
+    def _lost(self, version: Version, induction: Induction) -> set[str]:
+        """The conjuncts with a failing step, and those whose steps assume them, directly or not."""
+        steps = [pair for side in induction.sides for pair in induction.steps(side).items()]
+        lost = {name for name, step in steps if self._fails(version, step)}
+        labels = {s.id.text: n for n, s in induction.steps(induction.consecution).items()}
+        needs = {
+            name: {labels.get(n, n) for n in names_in(*premises(step), *getattr(step.proof, "facts", ()))}
+            for name, step in induction.steps(induction.consecution).items()
+        }
+        while more := {name for name in needs if name not in lost and needs[name] & lost}:
+            lost |= more
+        return lost
+
+    def _required(self, version: Version, induction: Induction, theorem: TheoremUnit) -> set[str]:
+        """The conjuncts from which the theorem's property follows: itself, or else all of them."""
+        units, every = named_units(version.editor.tree), set(map(name_of, induction.conjuncts))
+        named = names_in(theorem.node.statement)
+        return every & named or every & used_by(named, units) or every
+
+    def _for_theorem(self, version: Version, number: int) -> Version:
+        """Search for the lemmas of one theorem, unless those that it needs still hold."""
+        induction = self._induction(version)
+        theorem = list(self._theorems(version, induction))[number]
+        lost = self._lost(version, induction)
+        if not lost & self._required(version, induction, theorem):
+            return version
+        if (text := self._found(version, induction, theorem)) is None:
+            return version
+        steps = [pair for side in induction.sides for pair in induction.steps(side).items()]
+        failing = {n for n, step in steps if self._fails(version, step)}
+        retyped = name_of(induction.conjuncts[0]) in failing
+        donor = Donor(version, text, induction, protected=self.protected, retyped=retyped)
+        if donor.induction is None:
+            return version
+        wanted = set(map(name_of, donor.induction.conjuncts))
+        doomed = lost - wanted
+        stale = failing | {n for n, step in steps if names_in(*premises(step)) & doomed}
+        stale |= {donor.types.name} if donor.types is not None else set()
+        return self._strengthened(version, induction, donor, wanted, stale)
+
+    def _strengthened(
+        self, version: Version, induction: Induction, donor: Donor, wanted: Set[str], stale: Set[str]
+    ) -> Version:
+        edits, added = strengthened(version, induction, donor, wanted, stale)
+        changes = [f"auxiliary invariant: added {name} to {induction.name}" for name in added]
+        retyped = [donor.types.name] if donor.types is not None and donor.types.name in wanted else []
+        changes += (f"auxiliary invariant: changed the types in {name}" for name in retyped)
+        if renewed := sorted(stale & wanted & induction.steps(induction.consecution).keys()):
+            changes.append(f"{version.id_of(induction.consecution)}: new steps for {', '.join(renewed)}")
+        stronger = self.bench.read(donor.applied(edits), (*version.changes, *changes))
+        return expand_new_definitions(self.bench, stronger, added) if stronger.succeeds(version) else version
+
+    def _without_lost(self, version: Version) -> Version:
+        """Drop the conjuncts that are still not proved, unless a theorem needs one of them."""
+        induction = self._induction(version)
+        lost = self._lost(version, induction)
+        stated = names_in(*(t.node.statement for t in self._theorems(version, induction)))
+        if lost & stated:
+            return add_citations(self.bench, version)
+        gone = {i for i, c in enumerate(induction.conjuncts) if name_of(c) in lost}
+        return add_citations(self.bench, self._weakened(version, induction, gone))
+
+    def _weakened(self, version: Version, induction: Induction, gone: Set[int]) -> Version:
+        if not 0 < len(gone) < len(induction.conjuncts):
+            return version
+        texts = [" ".join(version.editor.source(induction.conjuncts[i]).split()) for i in sorted(gone)]
+        changes = (f"auxiliary invariant: dropped {text} from {induction.name}" for text in texts)
+        weaker = self.bench.edited(version, weakened(version, induction, gone), *changes)
+        if not weaker.generated or not weaker.succeeds(version):
+            return weaker if weaker.succeeds(version) else version
+        units, used = named_units(weaker.editor.tree), names_in(weaker.editor.tree) | self.protected
+        unused = (units[name] for name in texts if name in units and name not in used)
+        return self.bench.edited(weaker, map(weaker.editor.remove, unused))
+
+    def _as_a_whole(self, version: Version, induction: Induction) -> Version:
+        """Add the lemmas that a search finds, drop the conjuncts that are false, and mend the citations."""
+        theorems = list(self._theorems(version, induction))
+        entry = version.module.scope.lookup(induction.name)
+        terms = list(conjuncts_of_term(entry.definition.body)) if isinstance(entry, Defined) else []
+        if not theorems or len(terms) != len(induction.conjuncts):
+            return version
+        system = read_system(version.module, theorems[0].id)
+        findings = (check_small_instances(system, Check(CheckKind.INVARIANT, "", t), _STATES) for t in terms)
+        false = {i for i, finding in enumerate(findings) if finding.status is Status.VIOLATED}
+        version = self._weakened(version, induction, false)
+        for number in range(len(theorems)):
+            if not self.bench.failures(version):
+                break
+            induction = self._induction(version)
+            text = self._found(version, induction, list(self._theorems(version, induction))[number])
+            donor = None if text is None else Donor(version, text, induction, protected=self.protected)
+            if donor is not None and donor.induction is not None:
+                inline = [c for c in induction.conjuncts if not name_of(c)]
+                known = {n for n, u in donor.new.items() if isinstance(u, ast.OpDef) and u.body in inline}
+                wanted = set(map(name_of, donor.induction.conjuncts)) - known
+                version = self._strengthened(version, induction, donor, wanted, set())
+        return add_citations(self.bench, version)
+
+    def _supported(self, version: Version, induction: Induction) -> Version:
+        """Leave the invariant alone.  Prove a stronger one above the theorem, and let the step assume it."""
+        home = version.nodes["!".join(version.id_of(induction.consecution).split("!")[:2])]
+        theorem = next((t for t in self._theorems(version, induction) if t.node is home), None)
+        step, editor = induction.consecution, version.editor
+        last, statement = substeps(home)[-1].proof if substeps(home) else None, statement_of(step)
+        if theorem is None or not isinstance(step, ast.Step) or not step.id.label or statement is None:
+            return version
+        text = self._found(version, None, theorem) if isinstance(last, ast.By) else None
+        donor = None if text is None else Donor(version, text)
+        if donor is None or donor.induction is None or not isinstance(last, ast.By):
+            return version
+        stronger = donor.induction
+        lemmas = [side.name or "" for side in stronger.sides if isinstance(side, ast.Theorem)]
+        if isinstance(statement, ast.AssumeProve):
+            at, words = editor.start(statement.assumes[0]), f"{stronger.name}, "
+        else:
+            at, words = editor.start(statement), f"ASSUME {stronger.name} PROVE "
+        edits = [
+            editor.before(home, donor.text_of(donor.needed(lemmas)) + "\n"),
+            Edit(at, at, words),
+            *editor.cite(last, lemmas, []),
+        ]
+        change = (
+            f"auxiliary invariant: added {stronger.name} with its proof, which {version.id_of(step)} assumes"
+        )
+        trial = self.bench.read(donor.applied(edits), (*version.changes, change))
+        return add_citations(self.bench, trial) if trial.succeeds(version) else version
+
+    def _found(self, version: Version, induction: Induction | None, theorem: TheoremUnit) -> str | None:
+        """A proof of the theorem.  The search starts from the module's predicates, without the invariant."""
+        editor, tree = version.editor, version.editor.tree
+        units = named_units(tree)
+        hidden = {n for n in units if induction is not None and induction.name in used_by([n], units)}
+        edits = []
+        for unit in tree.units:
+            if unit is theorem.node:
+                stated = editor.text[
+                    editor.start(theorem.node.statement) : editor.end(theorem.node.statement)
+                ]
+                pad = " " * (theorem.node.statement.span.column - 1)
+                edits.append(Edit(editor.start(unit), editor.end(unit), f"THEOREM {_GOAL} ==\n{pad}{stated}"))
+            elif isinstance(unit, ast.Theorem | ast.UseHide) or getattr(unit, "name", None) in hidden:
+                edits.append(Edit(editor.start(unit), editor.end(unit)))
+        hints = [editor.source(c) for c in (induction.conjuncts if induction else ()) if not name_of(c)]
+        return self.search(editor.apply(edits), _GOAL, hints, theorem.id not in version.auxiliary)

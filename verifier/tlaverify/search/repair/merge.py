@@ -1,0 +1,255 @@
+"""Take lemmas, steps and theorems from a proof that ``verify infer`` has found, and add them to a module."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Container, Iterable, Iterator, Mapping, Set
+from itertools import chain
+from typing import Final
+
+from tlaverify.check.proofs.edit import Edit, ModuleEditor
+from tlaverify.kernel.term import free_name
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.extends import extending
+from tlaverify.search.repair.removal import without_conjuncts, without_lemmas
+from tlaverify.search.repair.statements import (
+    Induction,
+    NamedUnit,
+    Provable,
+    conjuncts,
+    inductions,
+    last_named,
+    name_of,
+    named_units,
+    names_in,
+    new_labels,
+    operands,
+    relabelled,
+    renaming,
+    substeps,
+    used_by,
+)
+from tlaverify.search.repair.workbench import Version
+
+
+class Donor:
+    """A found proof, with its names adapted to the module ``version``.
+
+    A unit that the module already has gets the module's name for it.  Another unit whose name is taken gets a
+    new one.
+
+    into     the module's induction that will take over the lemmas.  Its names replace those of the donor's.
+    result   the name for the last theorem.
+    retyped  whether the type invariant of ``into`` may be replaced, and not only extended.
+    """
+
+    def __init__(
+        self,
+        version: Version,
+        text: str,
+        into: Induction | None = None,
+        result: str = "",
+        protected: Container[str] = (),
+        retyped: bool = False,
+    ) -> None:
+        self._version: Final = version
+        found, own = ModuleEditor(text), named_units(version.editor.tree)
+        units, names = named_units(found.tree), dict[str, str]()
+        self.types: ast.OpDef | None = None
+        """The module's type invariant, if the donor's definition of it is to replace it."""
+        if into is not None and (theirs := inductions(found.tree)):
+            names[theirs[-1].name] = into.name
+            for one, other in zip(theirs[-1].sides, into.sides, strict=False):
+                if (
+                    isinstance(one, ast.Theorem)
+                    and isinstance(other, ast.Theorem)
+                    and one.name
+                    and other.name
+                ):
+                    names[one.name] = other.name
+            new, old = units.get(name_of(theirs[-1].conjuncts[0])), own.get(name_of(into.conjuncts[0]))
+            if isinstance(new, ast.OpDef) and isinstance(old, ast.OpDef) and _are_types(new, old):
+                more, fewer = (
+                    set(conjuncts(a.body)) >= set(conjuncts(b.body)) for a, b in ((new, old), (old, new))
+                )
+                if old.name not in protected and (more or fewer or retyped):
+                    names[new.name] = old.name
+                    self.types = old if retyped or not fewer else None
+        shared, taken = set(names.values()), {*version.module.scope.names, *names_in(version.editor.tree)}
+        forms = {_form(unit, {}): name for name, unit in own.items()}
+        for name, unit in units.items():
+            if name not in names and (twin := forms.get(_form(unit, names))) is not None:
+                shared.add(names.setdefault(name, twin))
+            elif name not in names:
+                wanted = result if result and unit is found.tree.units[-1] else name
+                names[name] = _unused(wanted, {*taken, *names.values(), *units.keys() - {name}})
+        self.editor: Final = ModuleEditor(found.apply(renaming(found, names)))
+        self.units: Final = named_units(self.editor.tree)
+        self.new: Final = {name: unit for name, unit in self.units.items() if name not in shared}
+        self.induction: Final = next(reversed(inductions(self.editor.tree)), None)
+
+    @property
+    def result(self) -> NamedUnit:
+        return [*self.units.values()][-1]
+
+    def needed(self, names: Iterable[str]) -> list[NamedUnit]:
+        """The units that the module lacks, among those of the names and those that they use."""
+        used = used_by(names, self.new)
+        return [unit for name, unit in self.new.items() if name in used]
+
+    def text_of(self, units: Iterable[NamedUnit]) -> str:
+        return "\n\n".join(map(self.editor.source, units))
+
+    def applied(self, edits: Iterable[Edit]) -> str:
+        """The module's text after the edits, with the library modules that the donor extends."""
+        text = self._version.editor.apply(edits)
+        wanted = (name for name, _ in self.editor.tree.extends[1:])
+        return extending(
+            ModuleEditor(text).tree, text, [n for n in wanted if n not in self._version.module.all_extends]
+        )
+
+
+def _unused(name: str, taken: Set[str]) -> str:
+    stem = name.rstrip("0123456789") if name in taken else name
+    return free_name(stem, lambda n: n in taken or (n == stem != name), "")
+
+
+def _are_types(*definitions: ast.OpDef) -> bool:
+    """Whether ``verify infer`` has named the definitions as type invariants."""
+    return all(re.fullmatch(r"Types\d*", d.name) for d in definitions)
+
+
+def _form(unit: NamedUnit, names: Mapping[str, str]) -> str:
+    """What the unit says, without its own name, and with other names for some identifiers."""
+    said = unit.statement if isinstance(unit, ast.Theorem) else getattr(unit, "body", unit)
+    text = repr((type(unit).__name__, getattr(unit, "params", ()), said))
+    return re.sub(r"(?<=Name\(name=')\w+", lambda found: names.get(found[0], found[0]), text)
+
+
+def has_steps_for_conjuncts(induction: Induction) -> bool:
+    return induction.initiation is not None and all(map(induction.steps, induction.sides))
+
+
+def can_grow(induction: Induction) -> bool:
+    """Whether the invariant is defined in the module in a form to which conjuncts can be added."""
+    body = None if induction.definition is None else induction.definition.body
+    return body is not None and bool(len(conjuncts(body)) > 1 or name_of(body))
+
+
+def strengthened(
+    version: Version, into: Induction, donor: Donor, wanted: Set[str], stale: Set[str] = frozenset()
+) -> tuple[list[Edit], list[str]]:
+    """The edits that add the donor's conjuncts ``wanted`` to the invariant, and the names of the new ones.
+
+    stale  the conjuncts whose steps the donor's replace.
+    """
+    editor, theirs = version.editor, donor.induction
+    assert theirs is not None and into.definition is not None
+    present = set(map(name_of, into.conjuncts))
+    added = [name for name in map(name_of, theirs.conjuncts) if name in wanted and name not in present]
+    edits, used = [], set(added)
+    for side, other in zip(reversed(into.sides), reversed(theirs.sides), strict=False):
+        own, given = into.steps(side), theirs.steps(other)
+        last = substeps(side)[-1].proof if own else None
+        if not isinstance(last, ast.By):
+            continue
+        fresh, anchor = new_labels(substeps(side)), last_named(own.values())
+        labels = {
+            name: own[name].id.label if name in own else next(fresh) for name in given if name in wanted
+        }
+        labels |= {name: step.id.label for name, step in own.items()}
+        mapping = {step.id.label or "": labels.get(name) or "" for name, step in given.items()}
+        cited = names_in(*(s.proof for s in given.values() if isinstance(s.proof, ast.By)))
+        for name, step in given.items():
+            if name not in wanted or (name in own and name not in stale):
+                continue
+            text = relabelled(donor.editor.source(step), 1, mapping, anchor.id.level - 1)
+            used |= names_in(step)
+            if name in own:
+                pad = "\n" + " " * (own[name].span.column - 1)
+                edits.append(
+                    editor.replace(editor.start(own[name]), editor.end(own[name]), text.replace("\n", pad))
+                )
+            elif step.id.text in cited:
+                edits.append(editor.before(next(iter(own.values())), text))
+            else:
+                edits.append(editor.after(anchor, text))
+        edits += editor.cite(last, [f"<{anchor.id.level}>{labels[n]}" for n in added if n in given], [])
+    if units := donor.needed(used):
+        edits += _inserted(version, donor, units, into.definition)
+    if donor.types is not None and donor.types.name in wanted:
+        edits.append(
+            editor.replace(
+                editor.start(donor.types),
+                editor.end(donor.types),
+                donor.text_of([donor.units[donor.types.name]]),
+            )
+        )
+    body, end = into.definition.body, editor.end(into.conjuncts[-1])
+    if added and isinstance(body, ast.Junction):
+        line = editor.after(into.conjuncts[-1], "").start
+        edits.append(Edit(line, line, "".join(f"\n{' ' * (body.span.column - 1)}/\\ {n}" for n in added)))
+    elif added:
+        edits.append(Edit(end, end, "".join(f" /\\ {name}" for name in added)))
+    return edits, added
+
+
+def _inserted(version: Version, donor: Donor, units: list[NamedUnit], above: ast.Node) -> Iterator[Edit]:
+    """Put assumptions below the module's last one, if they use no new definition; the rest above a unit."""
+    earlier = [u for u in version.editor.tree.units if isinstance(u, ast.Assumption) and u.span < above.span]
+    own = {name for name, unit in named_units(version.editor.tree).items()} | donor.new.keys()
+    assumed = [u for u in units if isinstance(u, ast.Assumption) and earlier and own.isdisjoint(names_in(u))]
+    if assumed:
+        yield version.editor.after(earlier[-1], "\n" + donor.text_of(assumed))
+    if rest := [u for u in units if u not in assumed]:
+        yield version.editor.before(above, donor.text_of(rest) + "\n")
+
+
+def weakened(version: Version, induction: Induction, gone: Set[int]) -> list[Edit]:
+    """The edits that remove the conjuncts with these indices from the invariant and from its proof."""
+    names = {name_of(induction.conjuncts[i]) for i in gone} - {""}
+    inside = (without_lemmas(version.editor, side, names) for side in induction.sides if names)
+    return [*without_conjuncts(version.editor, induction.conjuncts, gone), *chain.from_iterable(inside)]
+
+
+def with_theorem(
+    version: Version, text: str, name: str, protected: Container[str] = ()
+) -> tuple[str, list[str]]:
+    """Add the last theorem of a found proof to a generated module, under this name.
+
+    Returns the new text, and the names of the invariant's new conjuncts.  The theorems share one invariant,
+    unless an assumption fixes the value of a constant: it would then restrict them all.
+    """
+    editor, found = version.editor, ModuleEditor(text).tree
+    into = next((i for i in inductions(editor.tree) if has_steps_for_conjuncts(i) and can_grow(i)), None)
+    theirs = inductions(found)
+    shares = into is not None and into.name not in protected and isinstance(into.consecution, ast.Theorem)
+    shares = shares and len(theirs) == 1 and has_steps_for_conjuncts(theirs[0]) and can_grow(theirs[0])
+    if into is None or not shares or _fixes_constants(found) or _fixes_constants(editor.tree, *into.sides):
+        return with_units(version, text, name), []
+    donor = Donor(version, text, into, name, protected)
+    assert donor.induction is not None
+    if donor.result.name not in donor.new:
+        return version.text, []
+    wanted = set(map(name_of, donor.induction.conjuncts))
+    if (goals := wanted & names_in(donor.result)) and goals <= into.steps(into.consecution).keys():
+        wanted = set()  # the property is a conjunct already
+    retyped = {donor.types.name} & wanted if donor.types is not None else set()
+    edits, added = strengthened(version, into, donor, wanted, retyped)
+    earlier = {u.name for u in donor.needed(names_in(*donor.induction.sides) | wanted) if wanted}
+    rest = [u for u in donor.needed([donor.result.name or ""]) if u.name not in earlier]
+    edits.append(editor.after(editor.tree.units[-1], "\n" + donor.text_of(rest)))
+    return donor.applied(edits), [*added, *retyped]
+
+
+def with_units(version: Version, text: str, name: str) -> str:
+    """Append the last theorem of a found proof, under this name, with all units that the module lacks."""
+    donor = Donor(version, text, result=name)
+    units = donor.text_of(donor.needed([donor.result.name or ""]))
+    return donor.applied([version.editor.after(version.editor.tree.units[-1], f"\n{units}")] if units else [])
+
+
+def _fixes_constants(module: ast.Module, *citing: Provable) -> bool:
+    """Whether an assumption is an equation; with ``citing``, only one that these proofs cite."""
+    assumptions = (u for u in module.units if isinstance(u, ast.Assumption))
+    return any(operands(a.body, "=") for a in assumptions if not citing or a.name in names_in(*citing))

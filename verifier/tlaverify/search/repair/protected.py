@@ -1,0 +1,159 @@
+"""What no repair may change: the specification, the assumptions, the properties, and a person's words."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Final
+
+from tlaverify.check.proofs.edit import ModuleEditor
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.sequent import Sequent
+from tlaverify.kernel.term import Term
+from tlaverify.language.semantics.meaning import statement_digest
+from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.walk import nodes
+from tlaverify.models.states.tlc.find import module_for
+from tlaverify.search.repair.scopes import binding_structure
+from tlaverify.search.repair.statements import named_units, names_in, used_by
+from tlaverify.search.repair.workbench import Version
+
+_TEMPORAL: Final = frozenset(("[]", "<>", "~>", "-+->"))
+_ACTION: Final = frozenset(("'", "UNCHANGED", "ENABLED"))
+_IMPORT: Final = re.compile(r"\b(?:EXTENDS|INSTANCE)\s+(\w+(?:\s*,\s*\w+)*)")
+
+
+def code_of(file: Path) -> str:
+    """The text of a module or a configuration without its comments; empty if it cannot be read."""
+    try:
+        return ModuleEditor(file.read_text(encoding="utf-8-sig", errors="replace")).code
+    except OSError:
+        return ""
+
+
+def dependents(file: Path, others: Iterable[Path] = ()) -> list[Path]:
+    """The modules that extend or instantiate the one in ``file``, directly or not.
+
+    They are sought in its folder, in the folders directly below it, and among ``others``.
+    """
+    near = (f for pattern in ("*.tla", "*/*.tla") for f in sorted(file.parent.glob(pattern)))
+    files = list({f.resolve(): f for f in (*others, *near)}.values())
+    namesakes = {f.parent for f in files if f.stem == file.stem and f.resolve() != file.resolve()}
+    files = [f for f in files if f.parent not in namesakes]  # there, the name means another module
+    imports = {f: set(re.findall(r"\w+", " ".join(_IMPORT.findall(code_of(f))))) for f in files}
+    found = [file]
+    for used in found:  # grows during the iteration
+        found += [f for f, names in imports.items() if used.stem in names and f not in found]
+    return found[1:]
+
+
+def words_outside(file: Path, others: Iterable[Path] = ()) -> frozenset[str]:
+    """The words in the modules and the TLC configurations that can name the definitions in ``file``."""
+    modules = dependents(file, others)
+    stems = {file.stem, *(m.stem for m in modules)}
+    folders = dict.fromkeys(m.parent for m in (file, *modules))
+    near = (c for folder in folders for pattern in ("*.cfg", "*/*.cfg") for c in folder.glob(pattern))
+    configurations = [c for c in near if module_for(c).stem in stems]
+    embedded = code_of(file).partition("CONFIG")[2]
+    return frozenset(re.findall(r"\w+", " ".join((embedded, *map(code_of, (*modules, *configurations))))))
+
+
+def final_theorems(version: Version) -> list[ast.Theorem]:
+    """The theorems that are results in themselves: no proof cites them, or they have a temporal operator."""
+    tree = version.editor.tree
+    cited = cited_in(tree)
+    theorems = (u for u in tree.units if isinstance(u, ast.Theorem) and u.name not in version.auxiliary)
+    return [t for t in theorems if t.name not in cited or not _TEMPORAL.isdisjoint(names_in(t.statement))]
+
+
+def cited_in(module: ast.Module) -> set[str]:
+    """The names in the module's theorems and proofs."""
+    return names_in(*(u for u in module.units if isinstance(u, ast.Theorem | ast.UseHide)))
+
+
+def protected_names(version: Version, outside: Iterable[str]) -> set[str]:
+    """The names whose meaning must stay.  All other definitions are auxiliary.
+
+    They are the names in assumptions and final theorems, those that ``outside`` has, and all names that their
+    definitions use.  In a person's module, which may hold a specification, they include the actions, the
+    temporal formulas, and the names in instances.
+    """
+    tree = version.editor.tree
+    roots = {*outside, *names_in(*(theorem.statement for theorem in final_theorems(version)))}
+    for unit in tree.units:
+        if isinstance(unit, ast.OpDef | ast.FnDef):
+            stepwise = any(isinstance(n, ast.Box | ast.Angle | ast.Fairness) for n in nodes(unit))
+            stepwise = stepwise or bool(names_in(unit) & (_TEMPORAL | _ACTION))
+            roots |= {unit.name} if stepwise and not version.generated else set()
+        elif not isinstance(unit, ast.Theorem | ast.UseHide):
+            roots |= names_in(unit)
+    return used_by(roots, {n: u for n, u in named_units(tree).items() if not isinstance(u, ast.Theorem)})
+
+
+def digest(statement: Term | Sequent, module: ModuleInfo) -> str:
+    return statement_digest(statement, module.definitions.get)
+
+
+@dataclass(frozen=True)
+class Protection:
+    """Compares the versions of a module with ``baseline``, the first version that can be read.
+
+    names    the protected names.
+    allowed  the digests of the formulas that the user has asked to assume.
+    """
+
+    baseline: Version
+    names: frozenset[str]
+    allowed: frozenset[str] = frozenset()
+
+    def objection(self, version: Version) -> str:
+        """What the version changes that it must not change; empty if there is nothing."""
+        if not version.succeeds(self.baseline):
+            return "it has new errors"
+        return next(self._objections(version), "")
+
+    def _objections(self, version: Version) -> Iterator[str]:
+        before, after = self.baseline.module, version.module
+        if loses_comment(self.baseline, version):
+            yield "it loses a comment"
+        old, new = ({digest(a.statement, m) for a in m.assumes if not a.library} for m in (before, after))
+        if old - new or new - old - self.allowed:
+            yield "it changes the assumptions"
+        if _omitted(version) > _omitted(self.baseline):
+            yield "it omits a proof"
+        units = named_units(after.node)
+        for name, unit in named_units(before.node).items():
+            if name in self.names and not isinstance(unit, ast.Theorem) and units.get(name) != unit:
+                yield f"it changes {name}"
+        stated = Counter((t.name, t.node.statement) for t in after.theorems)
+        for theorem in before.theorems:
+            if theorem.id not in self.baseline.auxiliary and not stated[theorem.name, theorem.node.statement]:
+                yield f"it changes the statement of {theorem.id}"
+
+
+def keeps_structure(before: Version, after: Version) -> bool:
+    """Whether a renaming has kept the meaning, which cannot be compared directly while names are unknown.
+
+    Each identifier must have the same binder, and each bulleted list the same items, which depend on columns.
+    """
+
+    def structure(version: Version) -> tuple[list[int], list[int | None]]:
+        lists = [len(n.items) for n in nodes(version.editor.tree) if isinstance(n, ast.Junction)]
+        return lists, binding_structure(version.editor)
+
+    try:
+        return structure(before) == structure(after)
+    except DiagnosticError:
+        return False
+
+
+def loses_comment(before: Version, after: Version) -> bool:
+    return any(after.text.count(comment) < n for comment, n in Counter(before.editor.comments).items())
+
+
+def _omitted(version: Version) -> int:
+    return sum(o.omitted for t in version.snapshot.theorems.values() for o in t.obligations)

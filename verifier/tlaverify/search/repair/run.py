@@ -1,0 +1,456 @@
+"""Repair modules: the cheapest repairs first, and none while a property is false."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import Final
+
+from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel, SpecTheorem, theorems_of
+from tlaverify.check.ledger.violations import find_violations, models_of
+from tlaverify.check.proofs.edit import Edit
+from tlaverify.check.proofs.recipe import recipe_of
+from tlaverify.check.session.cited import add_cited
+from tlaverify.check.session.find_modules import ModuleFile, ModuleFiles
+from tlaverify.check.session.project import open_files
+from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.results import Run
+from tlaverify.check.session.run import run_project
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.term import Term
+from tlaverify.language.syntax import ast
+from tlaverify.models.modelcheck.exploration import MAX_STATES
+from tlaverify.models.modelcheck.results import CheckKind, Status
+from tlaverify.search.repair.assumptions import with_assumptions, without_unused
+from tlaverify.search.repair.cases import add_cases
+from tlaverify.search.repair.citations import add_citations, expand_new_definitions
+from tlaverify.search.repair.generate import add_theorem, has_theorem_of, theorem_name
+from tlaverify.search.repair.names import Evidence, follow_names, unknown_name
+from tlaverify.search.repair.protected import (
+    Protection,
+    code_of,
+    dependents,
+    digest,
+    loses_comment,
+    protected_names,
+    words_outside,
+)
+from tlaverify.search.repair.regenerate import doubtful_theorems, regenerate
+from tlaverify.search.repair.statements import name_of, premises
+from tlaverify.search.repair.workbench import Version, Workbench
+from tlaverify.solvers.schedule.module_cache import ModuleCache
+
+_FIRST_STATES: Final = 2_000
+"""The states to explore before the whole portfolio runs on the steps that the first passes do not prove."""
+
+
+@dataclass(frozen=True, slots=True)
+class RepairOptions:
+    """How to repair.
+
+    renamed     renamings that the user states, from old to new names.
+    assumed     formulas that a repair may add as assumptions.
+    digests     the digests of the definitions in the ledgers, by ``Module!Name``.
+    others      module files that may depend on the repaired ones, besides those in the same folder.
+    max_states  the number of states to explore in a TLC model.
+    proofs      modules that prove checks of a generated module's model, by the checks' names.
+    skipped     TLC configurations, or folders with them, that are not tested.
+    """
+
+    renamed: Mapping[str, str] = field(default_factory=dict)
+    assumed: tuple[str, ...] = ()
+    digests: Mapping[str, str] = field(default_factory=dict)
+    others: tuple[Path, ...] = ()
+    max_states: int = MAX_STATES
+    proofs: Mapping[str, str] = field(default_factory=dict)
+    skipped: tuple[Path, ...] = ()
+
+
+@dataclass(frozen=True)
+class ModuleRepair:
+    """The result for one module.
+
+    before, after  its text.  They are equal if nothing was mended, or if a property is false.
+    changes        one sentence for each change.
+    run            the results of all obligations of ``after``; None if it was not checked.
+    violations     the false properties and checks, with their behaviours.
+    errors         the errors that remain in ``after`` or in the modules that it uses.
+    notes          why a repair or a test could not be finished.
+    unreadable     whether an error is beyond repair: one of syntax, or one in the specification's modules.
+    unfinished     whether a check of a model is neither covered by a theorem nor tested in all states.
+    open           the obligations of ``after`` that are not proved.
+    interrupted    whether Ctrl-C or a cancellation came before the repair had a result.
+    """
+
+    path: Path
+    before: str
+    after: str
+    changes: tuple[str, ...] = ()
+    run: Run | None = None
+    violations: tuple[CheckOutcome, ...] = ()
+    errors: tuple[Diagnostic, ...] = ()
+    notes: tuple[str, ...] = ()
+    unreadable: bool = False
+    unfinished: bool = False
+    open: tuple[Obligation, ...] = ()
+    interrupted: bool = False
+
+    @property
+    def proved(self) -> bool:
+        """Whether all theorems of ``after`` are proved, and no violation was found."""
+        if self.run is None or self.run.interrupted or self.violations or self.errors:
+            return False
+        return all(theorem.verdict == "proved" for theorem in self.run.theorems)
+
+
+class _False(Exception):
+    def __init__(self, violations: Sequence[CheckOutcome]) -> None:
+        self.violations = tuple(violations)
+
+
+class Repairer:
+    """Repairs one module after the other.  The workspace then has their new texts; no file is written.
+
+    Modules must come after those that they extend.  ``status`` may raise KeyboardInterrupt.
+    """
+
+    def __init__(
+        self,
+        workspace: Workspace,
+        prover: Prover,
+        options: RepairOptions,
+        stored: ModuleCache | None = None,
+        status: Callable[[str], None] = lambda _: None,
+        texts: Mapping[Path, str] | None = None,
+    ) -> None:
+        self.workspace, self.prover, self.options = workspace, prover, options
+        self.stored, self.status = stored, status
+        self.texts: Final = dict(texts or {})
+        """The texts that differ from their files."""
+        self.theorems: Final[list[SpecTheorem]] = []
+
+    def repair(self, path: Path, text: str, roots: Sequence[Path] = ()) -> ModuleRepair:
+        """Repair the module with this text.  Raises KeyboardInterrupt."""
+        bench = Workbench(path, roots, self.workspace, self.prover, self.stored, status=self.status)
+        try:
+            result = _ModuleRepairer(self, bench).run(bench.read(text))
+        except _False as false:
+            result = ModuleRepair(path, text, text, violations=false.violations)
+        self.workspace.edit(path, result.after)
+        if failed := {r.id for r in (result.run.results if result.run else ()) if not r.proved}:
+            made = (o for t in self.workspace.snapshot(path, roots).theorems.values() for o in t.obligations)
+            result = replace(result, open=tuple(o for o in made if o.id in failed))
+        self.texts[path] = result.after
+        return result
+
+
+class _ModuleRepairer:
+    def __init__(self, repairer: Repairer, bench: Workbench) -> None:
+        self._repairer, self._bench, self._options = repairer, bench, repairer.options
+        self._outside = words_outside(bench.path, self._options.others)
+        self._notes: dict[str, None] = {}
+        self._models: dict[Path, ConfiguredModel] = {}
+        self._allowed: set[str] = set()
+        self._untested = False
+        self._mended_texts: dict[str, Version] = {}
+
+    def run(self, original: Version) -> ModuleRepair:
+        unchanged = ModuleRepair(self._bench.path, original.text, original.text, errors=original.errors)
+        if foreign := [error for error in original.errors if not self._is_ours(original, error)]:
+            earlier = set(map(str, self._repairer.texts))  # they have their own results
+            own = (
+                e.code in _SYNTAX or not any(a.place.path in earlier for a in e.annotations) for e in foreign
+            )
+            return replace(unchanged, unreadable=any(own))
+        version = self._repaired(original, remove=True)
+        if original.errors and not original.generated and not self._is_proved(version):
+            version = self._repaired(original, remove=False)  # a person's text goes only for a whole proof
+        if version is None or loses_comment(original, version):
+            self._note("if a name was changed, say how: verify repair --rename OLD=NEW")
+            self._test_models(self._open_models(original), ())
+            return replace(unchanged, notes=(*self._notes,))
+        run, theorems = self._checked(version)
+        finished = self._test_models(self._models, theorems)
+        self._repairer.theorems.extend(theorems)
+        errors = tuple(d for d in run.diagnostics if d.severity == "error")
+        return replace(
+            unchanged,
+            after=version.text,
+            changes=version.changes,
+            run=run,
+            errors=errors,
+            notes=(*self._notes,),
+            unfinished=self._untested or not finished,
+        )
+
+    def _repaired(self, original: Version, remove: bool) -> Version | None:
+        """The best version; None if the module stays unreadable.  For ``remove`` see ``follow_names``."""
+        version = self._with_names(original, remove) if original.errors else original
+        if not version.readable or any(unknown_name(version, e) for e in version.snapshot.refused):
+            return None
+        if version.text not in self._mended_texts:
+            self._models = self._open_models(version)
+            self._mended_texts[version.text] = self._mended(version)
+        return self._mended_texts[version.text]
+
+    def _is_proved(self, version: Version | None) -> bool:
+        return version is not None and not self._bench.failures(version)
+
+    def _is_ours(self, version: Version, error: Diagnostic) -> bool:
+        """Whether the error is in this module, and is not one of syntax."""
+        here = bool(error.annotations) and error.annotations[0].place.path == str(version.snapshot.path)
+        return here and error.code not in _SYNTAX
+
+    def _with_names(self, version: Version, remove: bool) -> Version:
+        folder = self._bench.path.parent
+        checked = (word for file in folder.glob("*.cfg") for word in code_of(file).replace(",", " ").split())
+        options = self._options
+        head = self._head(version)
+        extended = {head.module.name, *head.module.all_extends} if head.readable else set()
+        pairs = ((name.partition("!"), value) for name, value in options.digests.items())
+        digests = {name: value for (module, _, name), value in pairs if module in extended}
+        imported = frozenset(head.module.scope.names if head.readable else ())
+        evidence = Evidence(options.renamed, digests, frozenset(checked), self._outside, imported)
+        return follow_names(self._bench, version, evidence, remove)
+
+    def _head(self, version: Version) -> Version:
+        """The module with nothing but its EXTENDS, which can be read even if the rest cannot."""
+        names = ", ".join(name for name, _ in version.editor.tree.extends)
+        extends = f"EXTENDS {names}" if names else ""
+        return self._bench.read(f"---- MODULE {self._bench.path.stem} ----\n{extends}\n====")
+
+    def _mended(self, version: Version) -> Version:
+        """Apply the repairs in order, each only while steps fail.  Raises _False."""
+        from tlaverify.search.repair.lemmas import repair_invariants
+
+        bench = self._bench
+        protected = frozenset(protected_names(version, self._outside))
+        baseline = version
+
+        def guarded(repair: Callable[[Workbench, Version], Version]) -> Version:
+            try:
+                after = repair(bench, version)
+            except DiagnosticError as error:
+                self._note(f"a repair was discarded, because its text cannot be read: {error}")
+                return version
+            guard = Protection(baseline, protected, frozenset(self._allowed))
+            if after is not version and (objection := guard.objection(after)):
+                self._note(f"a repair was discarded, because {objection}")
+                return version
+            return after
+
+        structural = (add_cases, expand_new_definitions)
+        for repair in reversed(structural) if version.generated else structural:
+            version = guarded(repair) if bench.suspects(version) else version
+        asked = self._options.assumed if bench.suspects(version) or version.generated else ()
+        version, assumptions = with_assumptions(bench, version, asked)
+        self._allowed |= {digest(a.statement, version.module) for a in version.module.assumes}
+        if bench.suspects(version):
+            self._refute(version, _FIRST_STATES, [o.step for o in bench.suspects(version)])
+        version = guarded(add_citations) if bench.suspects(version) else version
+        if bench.failures(version):
+            from tlaverify.search.repair.steps import prove_open_steps, remove_needless_steps
+
+            self._refute(version, self._options.max_states, [o.step for o in bench.failures(version)])
+            searches: tuple[Callable[[Workbench, Version], Version], ...] = (
+                remove_needless_steps,
+                lambda b, v: repair_invariants(b, v, protected, self._search),
+                prove_open_steps,
+                lambda b, v: regenerate(
+                    b, v, protected, lambda name: self._search(_without_proofs(v, name), name, ())
+                ),
+            )
+            for search in searches:
+                version = guarded(search) if bench.failures(version) else version
+        version = guarded(lambda _, v: self._with_new_checks(v, protected)) if version.generated else version
+        return without_unused(bench, version, assumptions)
+
+    def _open_models(self, version: Version) -> dict[Path, ConfiguredModel]:
+        if (program := version.snapshot.program or self._head(version).snapshot.program) is None:
+            return {}
+        self._bench.read(version.text)
+        bench, options = self._bench, self._options
+        users = dependents(bench.path, options.others)
+        elsewhere = [f for f in users if not _same(f.parent, bench.path.parent)]
+        models, errors = models_of(program, bench.workspace, bench.roots, options.skipped, elsewhere)
+        for file, error in errors.items():
+            self._note(f"{file} is not tested: {error.message}")
+            self._untested = True
+        return models
+
+    def _refute(self, version: Version, states: int, failing: Sequence[str]) -> None:
+        """Raise _False if a check of a model, or a theorem that rests on a failing step, is violated."""
+        module, thorough, names = version.module, states > _FIRST_STATES, doubtful_theorems(version, failing)
+        doubtful = [t for t in module.theorems if t.id in names]
+        if false := find_violations(
+            self._models.values(),
+            module=module,
+            doubtful=doubtful,
+            states=states,
+            thorough=thorough,
+            status=self._bench.status,
+        ):
+            raise _False(false)
+
+    def _test_models(self, models: Mapping[Path, ConfiguredModel], theorems: Sequence[SpecTheorem]) -> bool:
+        """Test the models.  Returns whether all tests are finished.  Raises _False."""
+        known, finished = [*self._repairer.theorems, *theorems], True
+        for model in models.values():
+            outcomes = model.outcomes(known, self._options.max_states, self._bench.status)
+            if false := [o for o in outcomes if o.verdict == "violated"]:
+                raise _False(false)
+            for outcome in (o for o in outcomes if o.verdict == "unfinished"):
+                self._note(f"the test is not finished: {outcome.check.name} is {outcome.finding.phrase}")
+                finished = False
+        return finished
+
+    def _checked(self, version: Version) -> tuple[Run, list[SpecTheorem]]:
+        """The ordinary run of the whole text, with its audit.  Known results are not computed again."""
+        bench = self._bench
+        bench.read(version.text)
+        files = ModuleFiles([ModuleFile(bench.path, True, list(bench.roots))])
+        project = add_cited(open_files(files, workspace=bench.workspace))
+        bench.suspects(version)
+        known = {o.id: bench.result(o) for o in project.obligations if not (o.omitted or o.refused)}
+        run = run_project(project, bench.prover.options, bench.prover.pool, known=known)
+        if run.interrupted:
+            raise KeyboardInterrupt
+        return run, theorems_of(project, run)
+
+    def _with_new_checks(self, version: Version, protected: frozenset[str]) -> Version:
+        """Add a theorem for each given proof, or else for each property of the model, if there is none."""
+        bench, recipe = self._bench, recipe_of(version.text)
+        for name, text in self._options.proofs.items():
+            if not has_theorem_of(version, found := bench.read(text)):
+                self._allowed |= {digest(a.statement, found.module) for a in found.module.assumes}
+                before = {a.name for a in version.module.assumes}
+                version = add_theorem(bench, version, theorem_name(name), text, protected)
+                added = (f"added ASSUME {a.name}" for a in version.module.assumes if a.name not in before)
+                version = Version(version.text, version.snapshot, (*version.changes, *added))
+        if self._options.proofs or "--property" in recipe.words or "--spec" in recipe.words:
+            return version
+        named = [bench.path.parent / name for name in recipe.values("--config")]
+        for model in (m for file, m in self._models.items() if named and _same(file, named[0])):
+            claimed = (c for c in model.checks if c.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY))
+            for check in (c for c in claimed if c.name not in recipe.unproved):
+                if any(model.is_stated(check, version.module, t) for t in version.module.theorems):
+                    continue
+                outcomes = model.outcomes((), self._options.max_states, bench.status)
+                if false := [outcome for outcome in outcomes if outcome.verdict == "violated"]:
+                    raise _False(false)
+                if (proof := self._search(_without_proofs(version), check.name, ())) is None:
+                    self._note(f"no proof was found for {check.name}; the gate tests it in the model")
+                else:
+                    version = add_theorem(bench, version, theorem_name(check.name), proof, protected)
+        return version
+
+    def _search(self, text: str, name: str, hints: Sequence[str], final: bool = True) -> str | None:
+        """A proof of a theorem or a predicate of the module with this text, without new assumptions.
+
+        final  whether it is a property, and no lemma.  If so, a violation raises _False.
+        """
+        from tlaverify.search.answers.run import InferOptions, Listener, answer_question
+        from tlaverify.search.answers.subject import Question
+        from tlaverify.search.proof_search.complete import complete_proof
+
+        bench, recipe, workspace = self._bench, recipe_of(text), Workspace()
+        for path, other in {**self._repairer.texts, bench.path: text}.items():
+            workspace.edit(path, other)
+        if (program := workspace.snapshot(bench.path, bench.roots).program) is None:
+            return None
+        own = (program.main.name, *program.main.all_extends)
+        file = next(
+            (f for f, m in self._models.items() if m.model.module.name in own and f.suffix == ".cfg"), None
+        )
+        question = Question(bench.path, (name,), hints=(*hints,), configuration=file)
+        options = InferOptions(
+            bench.roots,
+            bench.prover.options.budget,
+            10 * _FIRST_STATES,
+            complete=lambda checked: complete_proof(checked, bench.prover),
+        )
+        for asked in dict.fromkeys((replace(question, hints=(*hints, *recipe.values("--hint"))), question)):
+            with suppress(DiagnosticError):  # a recorded hint may mention a name that is gone
+                report = answer_question(
+                    asked, bench.prover, options, Listener(bench.status, bench.status), workspace
+                )
+                break
+        else:
+            return None
+        if report.interrupted:
+            raise KeyboardInterrupt
+        answer = next((a for a in report.answers if a.selected and a.attempt is not None), None)
+        if final and answer is not None and answer.status is Status.VIOLATED and answer.violation is not None:
+            finding = replace(answer.finding, status=Status.VIOLATED, violation=answer.violation)
+            small = answer.violation is not answer.finding.violation
+            coverage = replace(finding.coverage, model="") if small else finding.coverage
+            raise _False([CheckOutcome(answer.check, finding=replace(finding, coverage=coverage))])
+        if (
+            answer is None
+            or answer.attempt is None
+            or not answer.attempt.proved
+            or not answer.attempt.problem
+        ):
+            return None
+        module = answer.attempt.problem.system.module
+        present = {digest(a.statement, program.main) for a in program.main.assumes}
+        if unasked := [f for _, f in answer.attempt.assumptions if digest(f, module) not in present]:
+            self._note(f"a proof was found that needs a new assumption; to add it: {_flags(unasked)}")
+            return None
+        return answer.attempt.proof
+
+    def _note(self, text: str) -> None:
+        self._notes[text] = None
+
+
+_SYNTAX: Final = frozenset(
+    (
+        "syntax",
+        "reserved-word",
+        "precedence",
+        "proof-structure",
+        "nesting",
+        "unreadable-file",
+        "not-utf8",
+        "missing-module",
+        "cyclic-module",
+        "module-name",
+    )
+)
+"""The codes of errors that no change of a specification's definitions can cause."""
+
+
+def _same(one: Path, other: Path) -> bool:
+    return os.path.realpath(one) == os.path.realpath(other)
+
+
+def _without_proofs(version: Version, kept: str = "") -> str:
+    """The text without its proofs, and with only the theorem ``kept``.
+
+    The inductive invariants go, too.  Their conjuncts remain as predicates from which a search can start.
+    """
+    editor, stated = version.editor, [t.node for t in version.module.theorems if t.id in version.auxiliary]
+    steps = (given for given in map(premises, stated) if any(isinstance(p, ast.Box) for p in given))
+    whole = {name_of(given[0]) for given in steps}
+    edits = []
+    for unit in editor.tree.units:
+        if isinstance(unit, ast.Theorem) and unit.name == kept:
+            edits += [Edit(editor.end(unit.statement), editor.end(unit))]
+        elif isinstance(unit, ast.Theorem | ast.UseHide) or (
+            isinstance(unit, ast.OpDef) and unit.name in whole
+        ):
+            edits.append(editor.remove(unit))
+    return editor.apply(edits)
+
+
+def _flags(formulas: Sequence[Term]) -> str:
+    import shlex
+
+    from tlaverify.language.semantics.printing import ONE_LINE, show
+
+    return shlex.join(["verify", "repair", *(w for f in formulas for w in ("--assume", show(f, ONE_LINE)))])

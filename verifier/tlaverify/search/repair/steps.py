@@ -1,0 +1,87 @@
+"""Last-resort repairs: delete failing steps that are not needed, and search for proofs of the rest."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Set
+from contextlib import suppress
+from typing import Final
+
+from tlaverify.check.session.results import covers
+from tlaverify.kernel.diagnostic import DiagnosticError
+from tlaverify.kernel.sequent import Place
+from tlaverify.language.syntax import ast
+from tlaverify.obligations.generate import ProofContext, proof_contexts
+from tlaverify.search.proof_search.facts import citable_facts
+from tlaverify.search.proof_search.find import find_proof
+from tlaverify.search.proof_search.prover import BudgetedProver
+from tlaverify.search.repair.removal import without_steps
+from tlaverify.search.repair.workbench import Version, Workbench
+
+_STEP_SECONDS: Final = 10.0
+"""Nominal seconds of solver work for each step."""
+_MAX_FAILED_SEARCHES: Final = 3
+_DEPTH: Final = 3
+
+
+def remove_needless_steps(bench: Workbench, version: Version) -> Version:
+    """Remove each failing step without substeps if all steps that cite it hold without it."""
+    for name in reversed(_failing_steps(bench, version)):  # the ids of earlier steps stay valid
+        step, parent = version.nodes.get(name), version.nodes.get(name.rpartition("!")[0])
+        if parent is None or not isinstance(step, ast.Step) or isinstance(step.proof, ast.Steps):
+            continue
+        if isinstance(step.body, ast.Assertion | ast.CaseStep):
+            edits = without_steps(version.editor, parent, lambda s, step=step: s is step)  # type: ignore[misc]
+            trial = bench.edited(version, edits, f"{name}: removed, because it fails and nothing needs it")
+            whole = trial.readable and not bench.suspects(trial, name.rpartition("!")[0])
+            version = trial if whole and bench.improves(version, trial) else version
+    return version
+
+
+def prove_open_steps(bench: Workbench, version: Version) -> Version:
+    """Replace each failing BY by a proof from the search of ``verify prove``."""
+    misses = 0
+    for name in reversed(_failing_steps(bench, version)):  # the ids of earlier theorems stay valid
+        node = version.nodes.get(name)
+        if node is None or not isinstance(node.proof, ast.By | ast.Obvious) or misses == _MAX_FAILED_SEARCHES:
+            continue
+        theorem = next(t for t in proof_contexts(version.module) if covers(t.id, name))
+        prover, before = bench.prover, version
+        searcher = BudgetedProver(
+            prover.options, prover.pool, _STEP_SECONDS * prover.options.budget, prover.cache
+        )
+        with suppress(DiagnosticError, StopIteration):  # the step's statement cannot be read
+            found = find_proof(
+                theorem,
+                prover=searcher,
+                depth=_DEPTH,
+                without=set(_doubtful(bench, version, theorem)),
+                step=name,
+                watch=lambda step: bench.status(f"looking for a proof of {step}"),
+            )
+            if found.interrupted:
+                raise KeyboardInterrupt
+            if not found.open(name):
+                trial = bench.edited(version, [version.editor.prove(node, found.draft)], f"{name}: new proof")
+                if trial.succeeds(version) and not any(covers(name, o.step) for o in bench.failures(trial)):
+                    version = trial
+        misses += version is before
+    return version
+
+
+def _failing_steps(bench: Workbench, version: Version) -> list[str]:
+    return list(dict.fromkeys(o.step for o in bench.failures(version)))
+
+
+def _doubtful(bench: Workbench, version: Version, theorem: ProofContext) -> Iterator[Place]:
+    """The places of the theorems that a new proof must not cite: unproved ones, and those of other files."""
+    assert version.snapshot.program is not None
+    omitted = (o for t in version.snapshot.theorems.values() for o in t.obligations if o.omitted)
+    steps = {o.step for o in (*bench.failures(version), *omitted)}
+    unproved: Set[str] = {step.split("!")[1] for step in steps}
+    library = {m.source.path for m in version.snapshot.program.modules.values() if m.library}
+    for fact in citable_facts(theorem.context):
+        place = fact.hypothesis.place
+        if place is None or fact.assumed or place.path in library:
+            continue
+        if fact.name in unproved or place.path != version.module.source.path:
+            yield place

@@ -1,0 +1,172 @@
+"""The versions of a module under repair, and the results of their obligations."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from pathlib import Path
+from typing import Final
+
+from tlaverify.check.proofs.edit import Edit, ModuleEditor
+from tlaverify.check.proofs.recipe import THEOREMS, auxiliary_theorems, is_generated, listed_after
+from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.results import covers
+from tlaverify.check.session.snapshot import Snapshot
+from tlaverify.check.session.workspace import Workspace
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.statement import obligation_digest
+from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.obligations.outline import step_names
+from tlaverify.search.repair.statements import Provable, substeps
+from tlaverify.solvers.schedule.job import Goal
+from tlaverify.solvers.schedule.module_cache import ModuleCache
+from tlaverify.solvers.schedule.options import REFUTER
+from tlaverify.solvers.schedule.result import Result, result_for
+
+
+@dataclass(frozen=True)
+class Version:
+    """One text of the module.  ``changes`` says in words how it differs from the file."""
+
+    text: str
+    snapshot: Snapshot
+    changes: tuple[str, ...] = ()
+
+    @property
+    def module(self) -> ModuleInfo:
+        """The elaborated module.  It exists if the version is ``readable``."""
+        assert self.snapshot.program is not None
+        return self.snapshot.program.main
+
+    @property
+    def readable(self) -> bool:
+        """Whether everything can be read, except possibly some theorems and steps."""
+        return self.snapshot.program is not None
+
+    @property
+    def errors(self) -> tuple[Diagnostic, ...]:
+        return self.snapshot.diagnostics
+
+    def succeeds(self, before: Version) -> bool:
+        """Whether this version can be read, and has no more errors than the one that it was made from."""
+        return self.readable and len(self.errors) <= len(before.errors)
+
+    @property
+    def generated(self) -> bool:
+        return is_generated(self.text)
+
+    @cached_property
+    def written(self) -> frozenset[str]:
+        """The names of the theorems that ``verify`` has written."""
+        return listed_after(THEOREMS, self.text)
+
+    @cached_property
+    def auxiliary(self) -> frozenset[str]:
+        """Those of the written theorems that only serve others."""
+        return auxiliary_theorems(self.editor.tree, self.text)
+
+    @cached_property
+    def editor(self) -> ModuleEditor:
+        return ModuleEditor(self.text, self.module.node if self.readable else None)
+
+    @cached_property
+    def obligations(self) -> list[Obligation]:
+        """The obligations that have a proof."""
+        return [o for t in self.snapshot.theorems.values() for o in t.obligations if not o.omitted]
+
+    @cached_property
+    def nodes(self) -> dict[str, Provable]:
+        """The theorems and their steps by id, in the order of the text."""
+
+        def walk(name: str, node: Provable) -> Iterator[tuple[str, Provable]]:
+            yield name, node
+            for own, step in zip(step_names(substeps(node)), substeps(node), strict=True):
+                yield from walk(f"{name}!{own}", step)
+
+        return dict(x for t in self.module.theorems for x in walk(f"{self.module.name}!{t.id}", t.node))
+
+    def id_of(self, node: Provable) -> str:
+        return next(name for name, other in self.nodes.items() if other is node)
+
+
+class Workbench:
+    """Reads versions of the module in ``path``, and proves each obligation at most once with each effort.
+
+    stored  the results of earlier runs; None for no cache.
+    status  is called with a line about the progress.  It may raise KeyboardInterrupt.
+    """
+
+    def __init__(
+        self,
+        path: Path,
+        roots: Sequence[Path],
+        workspace: Workspace,
+        prover: Prover,
+        stored: ModuleCache | None = None,
+        status: Callable[[str], None] = lambda _: None,
+    ) -> None:
+        self.path: Final = path
+        self.roots: Final = tuple(roots)
+        self.workspace: Final = workspace
+        self.prover: Final = prover
+        self.status: Final = status
+        self._stored: Final = stored
+        self._full: Final = replace(prover.options, refuter=REFUTER, fail_fast=False, parts=False)
+        self._quick: Final = replace(self._full, portfolio="first", refuter="")
+        self._results: Final[dict[str, Result]] = {}
+        self._slow: Final[set[str]] = set()
+
+    def read(self, text: str, changes: Iterable[str] = ()) -> Version:
+        return Version(text, self.workspace.change(self.path, text, self.roots), tuple(changes))
+
+    def edited(self, version: Version, edits: Iterable[Edit], *changes: str) -> Version:
+        return self.read(version.editor.apply(edits), (*version.changes, *changes))
+
+    def learn(self, obligations: Sequence[Obligation], results: Sequence[Result]) -> None:
+        """Take over the proofs that the caller has for these obligations."""
+        self._results.update(
+            (obligation_digest(o), r) for o, r in zip(obligations, results, strict=True) if r.proved
+        )
+
+    def suspects(self, version: Version, step: str = "") -> list[Obligation]:
+        """The obligations that the first passes do not prove.  ``step`` selects those of one step."""
+        chosen = [o for o in version.obligations if not step or covers(step, o.step)]
+        return [o for o, proved in zip(chosen, self.quickly(chosen), strict=True) if not proved]
+
+    def failures(self, version: Version) -> list[Obligation]:
+        """The obligations that the whole portfolio does not prove."""
+        return [o for o in self.suspects(version) if not self.result(o).proved]
+
+    def quickly(self, obligations: Sequence[Obligation]) -> list[bool]:
+        """Whether each obligation is known to be proved, or is proved by the portfolio's first passes."""
+        digests = [f"refused {o.id}" if o.refused else obligation_digest(o) for o in obligations]
+        pairs = zip(digests, obligations, strict=True)
+        new = {d: o for d, o in pairs if d not in self._results and d not in self._slow and not o.refused}
+        stored = {} if self._stored is None or not new else self._stored.results(self.path, new.values())
+        self._results.update((d, stored[o.id]) for d, o in new.items() if o.id in stored)
+        asked = [d for d in new if d not in self._results]
+        for number, result in self.prover.results((Goal(new[d]) for d in asked), self._quick):
+            self.status(f"checking {result.step}")
+            if result.proved:
+                self._results[asked[number]] = result
+            else:
+                self._slow.add(asked[number])
+        return [d in self._results and self._results[d].proved for d in digests]
+
+    def result(self, obligation: Obligation) -> Result:
+        """The obligation's result with the whole portfolio."""
+        digest = obligation_digest(obligation)
+        plain = not (obligation.omitted or obligation.refused)
+        if plain and (known := self._results.get(digest)) is not None:
+            return result_for(obligation, known.verdict, known.attempts, work=known.work)
+        ((_, result),) = self.prover.results([Goal(obligation)], self._full)
+        self.status(f"checking {obligation.step}")
+        if plain:
+            self._results[digest] = result
+        return result
+
+    def improves(self, before: Version, after: Version) -> bool:
+        """Whether ``after`` has no more errors than ``before``, and fewer obligations that are not proved."""
+        return after.succeeds(before) and len(self.suspects(after)) < len(self.suspects(before))

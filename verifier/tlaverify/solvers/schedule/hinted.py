@@ -1,0 +1,202 @@
+"""Prove an obligation with its hint, and learn the hint from a proof (``schedule.hints``).
+
+The queries with a hint share solver contexts, so whether they are answered may depend on earlier queries.
+An unanswered query is asked again in a fresh context, which costs far less than the query without the hint.
+If that fails, too, no verdict, budget or report mentions it, and the ordinary passes follow.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from typing import Final
+
+from tlaverify.encodings.encode import encode_named, hypotheses_of
+from tlaverify.encodings.stating import Digests, Hint, used
+from tlaverify.kernel.dataclass import dataclass
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.verdict import Answer, NotApplicable, Outcome, Proved, Query, Verdict, text_digest
+from tlaverify.solvers.request import Request, request_key
+from tlaverify.solvers.schedule.cache import is_reusable
+from tlaverify.solvers.schedule.hints import hint_line, pass_line, statement_key
+from tlaverify.solvers.schedule.portfolio import Pass
+from tlaverify.solvers.schedule.result import Attempt
+from tlaverify.solvers.schedule.tools import Tools
+
+HINT: Final = "hint"
+"""The name of the attempts."""
+
+_ENCODING: Final = "typed-def"
+_HINT_BUDGET_S: Final = 0.1
+"""Nominal seconds for a query with a hint."""
+
+
+@dataclass(frozen=True, slots=True)
+class HintedProof:
+    """A proof found with a hint, and the CPU seconds spent on encoding its queries."""
+
+    proved: Proved
+    attempts: tuple[Attempt, ...]
+    encode_seconds: float
+
+
+class Hinting:
+    """The use of hints in one obligation's run through the portfolio."""
+
+    def __init__(
+        self, tools: Tools, obligation: Obligation, on_query: Callable[[float], None], disabled: bool = False
+    ) -> None:
+        """Prepare to use hints for one obligation.
+
+        on_query  called before each query, with its budget in nominal seconds.
+        disabled  neither use nor learn a hint, because an earlier worker died doing so.
+        """
+        self._tools: Final = tools
+        self._obligation: Final = obligation
+        self._on_query: Final = on_query
+        self._disabled: Final = disabled or not tools.plan.hints
+        self._step: Pass | None = None
+        self._hint: Hint | None = None
+        self._new = False
+        self.late: Pass | None = None
+        """The late pass that has proved the obligation by itself."""
+
+    def prove(self, step: Pass) -> HintedProof | None:
+        """Try the hint, if there is one and ``step`` is the first pass that takes hints.
+
+        If it does not help, and learning is worth its cost, try a proof that yields an unsat core.
+        """
+        if self._disabled or self._step is not None or step.kind != "smt" or step.encoding != _ENCODING:
+            return None
+        if self._tools.plan.drivers[step.solver].engine != "z3":
+            return None
+        self._step = step
+        hints, learn = self._tools.hints, self._tools.plan.learn
+        if not learn and hints.whole(self._obligation):
+            return None
+        hint = None if learn else hints.find(self._obligation)
+        found = None if hint is None else self._proved(step, hint)
+        if found is not None:
+            self._hint = hint
+            return found
+        return self._learned(step) if learn or hints.worth_learning(self._obligation) else None
+
+    def late_pass(self, step: Pass) -> Pass | None:
+        """The pass that the hints name, if ``step`` is the first pass that takes hints."""
+        if step is not self._step or self._tools.plan.learn:
+            return None
+        name = self._tools.hints.late_pass(self._obligation)
+        passes = self._tools.plan.portfolio.passes
+        return next((p for p in passes if p.name == name and p.kind == "smt"), None)
+
+    def is_late(self, step: Pass) -> bool:
+        """Whether hints are being learned, and ``step`` comes after the first pass that takes them."""
+        return self._tools.plan.learn and self._step not in (None, step)
+
+    def line(self, verdict: Verdict) -> str:
+        """Return the line for a hint file; empty if the hypotheses that the proof needs are unknown."""
+        if self.late is not None:
+            return pass_line(statement_key(self._obligation), self.late.name)
+        hint = self._hint
+        if hint is not None:  # the next hint should record any new hypotheses
+            old = not self._hypotheses() <= (hint.known or frozenset())
+            return "" if old else hint_line(statement_key(self._obligation), hint)
+        whole = isinstance(verdict, Proved) and verdict.encoding.startswith(_ENCODING)
+        if whole and self._step is not None and not self._new:
+            self._tools.hints.keep_whole(self._obligation)
+        return ""
+
+    def _hypotheses(self) -> Digests:
+        return frozenset[str]().union(*hypotheses_of(self._obligation, _ENCODING))
+
+    def _proved(self, step: Pass, hint: Hint) -> HintedProof | None:
+        """Prove the obligation from the hinted hypotheses; None if they are missing or insufficient."""
+        started = time.process_time()
+        try:
+            queries = self._tools.encode_hinted(self._obligation, _ENCODING, hint)
+        except NotApplicable:
+            return None
+        seconds = time.process_time() - started
+        return self._concluded(step, queries, min(step.budget, _HINT_BUDGET_S), seconds)
+
+    def _learned(self, step: Pass) -> HintedProof | None:
+        """Prove the obligation from all hypotheses, and take the unsat core as the new hint.
+
+        A hint for a file is tested first, because it must be sufficient.
+        """
+        started = time.process_time()
+        try:
+            sequents = encode_named(self._obligation, _ENCODING)
+        except NotApplicable:
+            return None
+        seconds = time.process_time() - started
+        queries = [query for sequent in sequents for query in sequent]
+        found = self._concluded(step, queries, step.budget, seconds, core=True)
+        if found is None:
+            return None
+        cores = iter([a.outcome.core for a in found.attempts if a.outcome is not None])
+        needed = tuple(frozenset().union(*(used(next(cores)) for _ in sequent)) for sequent in sequents)
+        hint = Hint(needed, self._hypotheses())
+        if self._tools.plan.learn:
+            self._hint = hint if self._proved(step, hint) is not None else None
+        else:
+            self._tools.hints.keep(self._obligation, hint)
+            self._new = True
+        return found
+
+    def _concluded(
+        self, step: Pass, queries: Sequence[Query], seconds: float, encode_seconds: float, core: bool = False
+    ) -> HintedProof | None:
+        """The proof if all queries are unsatisfiable.  With ``core``, the outcomes have unsat cores."""
+        plan = self._tools.plan
+        units = plan.drivers[step.solver].units(seconds)
+        attempts: list[Attempt] = []
+        answered: list[tuple[Query, Outcome]] = []
+        for query in queries:
+            self._on_query(seconds)
+            request = Request(
+                query.text,
+                budget=units,
+                seed=plan.seed + step.seed,
+                options=step.options,
+                timeout=plan.timeout,
+                memory=plan.memory,
+                core=core,
+                shared=not core,
+            )
+            outcome, cached = self._outcome(step, request)
+            if outcome.answer is not Answer.UNSAT and request.shared:
+                outcome, cached = self._outcome(step, replace(request, shared=False))
+            if outcome.answer is not Answer.UNSAT:
+                return None
+            attempts.append(
+                Attempt(
+                    name=HINT,
+                    encoding=query.encoding,
+                    solver=step.solver,
+                    part=query.part,
+                    parts=query.parts,
+                    budget=units,
+                    digest=text_digest(query.text),
+                    outcome=outcome,
+                    cached=cached,
+                )
+            )
+            answered.append((query, outcome))
+        proved = self._tools.conclude(answered, f"{units} {step.solver} units a query")
+        return HintedProof(proved, tuple(attempts), encode_seconds) if isinstance(proved, Proved) else None
+
+    def _outcome(self, step: Pass, request: Request) -> tuple[Outcome, bool]:
+        """Return the outcome and whether it was cached. Only ``unsat`` is cached for hinted queries."""
+        plan, engine = self._tools.plan, self._tools.engine(step.solver)
+        if plan.cache is None:
+            return engine.ask(request), False
+        key = f"{HINT} {request_key(request, plan.drivers[step.solver], engine.version)}"
+        kept = plan.cache.get(key)
+        if kept is not None and is_reusable(kept, step.solver, engine.version, plan.timeout):
+            return kept, True
+        outcome = engine.ask(request)
+        if outcome.answer is Answer.UNSAT:
+            plan.cache.put(key, outcome)
+        return outcome, False

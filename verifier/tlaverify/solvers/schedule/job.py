@@ -1,0 +1,158 @@
+"""The job that proves one obligation. It survives the death of its worker."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Final, cast
+
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.verdict import Error, Unknown, Verdict
+from tlaverify.solvers.driver import load_driver
+from tlaverify.solvers.pool import Death, death
+from tlaverify.solvers.schedule.cancel import Cancellation
+from tlaverify.solvers.schedule.result import Attempt, Result, WorkerSpan, result_for
+from tlaverify.solvers.schedule.task import Finished, Report, Started, Task, cost
+from tlaverify.solvers.schedule.tools import Plan
+from tlaverify.solvers.schedule.wire import Sender, pickled
+from tlaverify.solvers.schedule.words import ended, summary
+from tlaverify.solvers.schedule.workers import Workers
+
+MAX_DEATHS: Final = 8
+"""An obligation is given up after this many workers have died while proving it."""
+
+CANCELLED: Final = "cancelled"
+"""The reason of an ``Unknown`` whose token was cancelled."""
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class Goal:
+    """An obligation to prove.
+
+    token  cancels the work on it; the verdict is then ``Unknown``.
+    began  called when a worker gets the obligation, in the thread that reads the results.
+    """
+
+    obligation: Obligation
+    token: Cancellation | None = None
+    began: Callable[[], None] | None = None
+
+
+def run_one(
+    obligation: Obligation, prior: tuple[Attempt, ...], plan: Plan | None, workers: Workers
+) -> Report:
+    """Try to prove one obligation with existing workers.  ``prior`` are the attempts made already."""
+    job = ObligationJob(
+        index=0, goal=Goal(obligation), sender=Sender(), clock=lambda: 0.0, plan=plan, prior=prior
+    )
+    for _ in workers.run([job]):
+        pass
+    return job.report()
+
+
+class ObligationJob:
+    """The pool's job for one obligation.  It keeps the attempts of workers that have died."""
+
+    def __init__(
+        self,
+        index: int,
+        goal: Goal,
+        sender: Sender,
+        clock: Callable[[], float],
+        plan: Plan | None,
+        prior: tuple[Attempt, ...] = (),
+    ) -> None:
+        self.index: Final = index
+        self._plan: Final = plan
+        self._goal: Final = goal
+        self._obligation: Final = goal.obligation
+        self._sender: Final = sender
+        self._prior: list[Attempt] = [*prior]
+        self._current: Attempt | None = None
+        self._again: Attempt | None = None
+        self._clock: Final = clock
+        self._began = clock()
+        self._worker = 0
+        self._deaths = 0
+        self._report: Report | None = None
+
+    def result(self) -> Result:
+        report = self.report()
+        solver = sum(a.outcome.seconds for a in report.attempts if a.outcome is not None and not a.cached)
+        worker = f"worker {self._worker}" if self._worker else "cluster"
+        span = WorkerSpan(worker, self._began, self._clock())
+        return result_for(
+            self._obligation,
+            report.verdict,
+            report.attempts,
+            report.encode_seconds,
+            solver_seconds=solver,
+            span=span,
+            parts=report.parts,
+            work=report.work,
+            hint=report.hint,
+        )
+
+    def report(self) -> Report:
+        return self._report or Report(Error("internal error: no verdict"), tuple(self._prior), 0.0)
+
+    @property
+    def cancelled(self) -> bool:
+        return self._goal.token is not None and self._goal.token.cancelled
+
+    def message(self, worker: int) -> bytes:
+        if not self._worker and self._goal.began is not None:
+            self._goal.began()
+        if worker != self._worker:
+            self._worker, self._began = worker, self._clock()
+        try:
+            if worker:
+                message = self._sender.pack(self._obligation, worker)
+            else:
+                message = self._sender.pack_alone(self._obligation)
+            return pickled(Task(message, tuple(self._prior), self._plan))
+        except Exception:
+            self._sender.forget(worker)
+            raise
+
+    def progressed(self, event: object) -> None:
+        if isinstance(event, Started):
+            self._current = event.attempt
+        elif isinstance(event, Finished):
+            self._prior.append(event.attempt)
+            self._current = None
+
+    def finished(self, reply: object) -> None:
+        self._report = cast(Report, reply)
+
+    def failed(self, summary: str, trace: str) -> None:
+        self._sender.forget(self._worker)
+        self._give_up(Error(f"internal error: {summary}"))
+
+    def died(self, how: str, detail: str) -> bool:
+        self._sender.forget(self._worker)
+        if how == Death.CANCELLED:
+            self._give_up(Unknown(CANCELLED))
+            return False
+        if how == Death.CRASH and self._current is not None and self._current != self._again:
+            # Another process may have killed the worker for reasons of its own: repeat the attempt once.
+            self._again, self._current = self._current, None
+            return True
+        self._deaths += 1
+        if self._current is None:
+            # The worker died between two attempts, or before the first.  There is no attempt to skip, so the
+            # number of repetitions is limited.
+            if self._deaths > 2:
+                self._give_up(Unknown(f"the worker did not survive it: {death(how, detail)[1]}"))
+                return False
+            return True
+        self._prior.append(ended(self._current, how, detail))
+        self._current = None
+        if self._deaths >= MAX_DEATHS:
+            self._give_up(Unknown(summary(self._prior)))
+            return False
+        return True
+
+    def _give_up(self, verdict: Verdict) -> None:
+        work = sum(cost(a, load_driver(a.solver)) for a in self._prior if a.digest)
+        self._report = Report(verdict, tuple(self._prior), 0.0, work=work)

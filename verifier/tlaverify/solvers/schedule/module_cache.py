@@ -1,0 +1,361 @@
+"""The upper level of the cache: the results of a whole module, found without parsing the module.
+
+The key of a record covers the text of every file that was read for the module, the folders that were searched
+for them (``Program.states``), this program with its library, Python, the solvers, and every option that could
+change a verdict.  The files are not known before the module is parsed.  So the cache also stores a list of
+them, under the text of the module alone.  An outdated list does no harm: it leads to a key without a record,
+because the key of a record is always computed from the files that were really read.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import os
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import Final
+
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.statement import obligation_digest
+from tlaverify.kernel.verdict import Proved, Refuted, Unknown, Verdict, restore, seal, verdict_on
+from tlaverify.language.semantics.files import Files, state_of
+from tlaverify.solvers.schedule.identity import options_identity, program_identity
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.record import (
+    ModuleRecord,
+    is_reproducible,
+    pack,
+    pack_attempts,
+    pack_parts,
+    unpack,
+    unpack_attempts,
+    unpack_parts,
+)
+from tlaverify.solvers.schedule.result import Attempt, Result, result_for
+from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
+
+_MAX_FIGURES: Final = 20_000
+
+
+@dataclass(frozen=True, slots=True)
+class LastVerdict:
+    """The last verdict of an obligation: ``proved``, ``omitted``, ``failed``, or empty if there is none.
+
+    cited  the ids of the theorems that its proof uses.
+    """
+
+    word: str
+    cited: tuple[str, ...]
+
+
+class ModuleCache:
+    """Records of whole modules in ``cache``, for runs with ``options``."""
+
+    def __init__(self, cache: SqliteCache, options: Options) -> None:
+        self._cache: Final = cache
+        self._options: Final = options
+        self._states: dict[Path, str] = {}
+        self._identity: str | None = None
+        self._keys: dict[Path, str] = {}
+        self._read: dict[str, dict[str, object]] = {}
+
+    def find(self, path: Path, roots: Sequence[Path]) -> ModuleRecord | None:
+        """The record of the module in the file ``path``, if nothing that it depends on has changed."""
+        identity = self._run_identity()
+        state = self._state(path) if identity else ""
+        if not state:
+            return None
+        listed = self._cache.get_document(_list_key(identity, path, roots, state))
+        if listed is None:
+            return None
+        try:
+            states = {Path(text): self._state(Path(text)) for text in json.loads(listed)}
+            key = _key(identity, path, roots, states)
+            text = self._cache.get_document(f"module {key}")
+            if text is not None:
+                self._keys[path] = key
+            return None if text is None else unpack(text, key)
+        except (ValueError, TypeError):
+            return None
+
+    def keep(
+        self, path: Path, roots: Sequence[Path], states: Mapping[Path, str], record: ModuleRecord
+    ) -> None:
+        """Store ``record`` if all its results are reproducible (``record.is_reproducible``).
+
+        states: the states of the files when they were read.
+        """
+        identity = self._run_identity()
+        state = states.get(path, "")
+        if not identity or not state:
+            return
+        key = _key(identity, path, roots, states)
+        try:
+            text = pack(record, key)
+        except (ValueError, TypeError):
+            return
+        self._keys[path] = key
+        self._cache.put_document(f"module {key}", text)
+        self._cache.put_document(
+            _list_key(identity, path, roots, state), json.dumps([str(p) for p in states])
+        )
+
+    def advice(self, question: Sequence[str]) -> tuple[str, list[str]] | None:
+        """The ``state`` and the lines that ``keep_advice`` stored last for this question."""
+        try:
+            state, lines = json.loads(self._cache.get_document(f"advice {_hash([*question])}") or "")
+            return str(state), [str(line) for line in lines]
+        except (ValueError, TypeError):
+            return None
+
+    def keep_advice(self, question: Sequence[str], state: str, lines: Sequence[str]) -> None:
+        """Store a run's suggestions for its unknown steps. ``question`` identifies the run's selection."""
+        self._cache.put_document(f"advice {_hash([*question])}", json.dumps([state, [*lines]]))
+
+    def state(self, paths: Iterable[Path]) -> str:
+        """A digest of the records that were found or stored for these modules; empty if one has none."""
+        keys = [self._keys.get(path, "") for path in paths]
+        return _hash([*keys]) if all(keys) else ""
+
+    def seconds(self, path: Path) -> dict[str, float]:
+        """The time that each obligation of the module took in its last run, by id.  For scheduling only."""
+        try:
+            stored = json.loads(self._cache.get_document(_seconds_key(path)) or "{}")
+            return {str(name): float(took) for name, took in stored.items()}
+        except (ValueError, TypeError, AttributeError):
+            return {}
+
+    def keep_seconds(self, path: Path, took: Mapping[str, float]) -> None:
+        """Store the times of these obligations; the stored times of the module's other obligations stay."""
+        known = {name: seconds for name, seconds in self.seconds(path).items() if name not in took}
+        text = json.dumps(dict([*known.items(), *took.items()][-_MAX_FIGURES:]))
+        self._cache.put_document(_seconds_key(path), text)
+
+    def keep_verdicts(
+        self, path: Path, obligations: Iterable[Obligation], results: Mapping[str, Result]
+    ) -> None:
+        """Store the verdicts of single obligations of the module in ``path``, for runs that select others.
+
+        results  by id.
+        """
+        identity = self._run_identity()
+        if not identity:
+            return
+        key = _verdicts_key(identity, path)
+        stored = dict(self._verdicts(key))
+        for obligation in obligations:
+            stored.pop(obligation.id, None)
+            plain = _plain_verdict(obligation, results[obligation.id], key)
+            if plain is not None:
+                stored[obligation.id] = plain
+        self._read.pop(key, None)
+        self._cache.put_document(key, json.dumps(dict([*stored.items()][-_MAX_FIGURES:])))
+
+    def verdicts(self, path: Path, obligations: Iterable[Obligation]) -> dict[str, Verdict]:
+        """The stored verdicts of those obligations whose statement has not changed since, by id.
+
+        A verdict is stored without its counterexample.
+        """
+        identity = self._run_identity()
+        key = _verdicts_key(identity, path)
+        stored = self._verdicts(key) if identity else {}
+        verdicts = {o.id: _verdict_from(o, stored[o.id], key) for o in obligations if o.id in stored}
+        return {name: verdict for name, verdict in verdicts.items() if verdict is not None}
+
+    def keep_whole(
+        self,
+        path: Path,
+        states: Mapping[Path, str],
+        obligations: Iterable[Obligation],
+        results: Mapping[str, Result],
+    ) -> None:
+        """Store the outcome of all obligations of the module in ``path``, for ``whole``.
+
+        states: the states of the files that were read for it; results: by id, where there are any.
+        """
+        identity = self._run_identity()
+        if identity:
+            files = {os.path.abspath(p): state for p, state in states.items()}  # noqa: PTH100
+            verdicts = {o.id: _last_verdict(o, results.get(o.id)) for o in obligations}
+            self._cache.put_document(_whole_key(identity, path), json.dumps([files, verdicts]))
+
+    def whole(self, path: Path, files: Files) -> dict[str, LastVerdict]:
+        """The last verdict of each obligation of the module, by id; empty if a file has changed since.
+
+        This does not parse the module.  It is for a first display only: no verdict may be derived from it.
+        """
+        identity = self._run_identity()
+        try:
+            states, verdicts = json.loads(self._cache.get_document(_whole_key(identity, path)) or "[0, 0]")
+            if not identity or not verdicts:
+                return {}
+            if any(files.state(Path(p)) != state for p, state in states.items()):
+                return {}
+            key = _verdicts_key(identity, path)
+            stored = self._verdicts(key)
+            out = {}
+            for name, (word, digest, cited) in verdicts.items():
+                proved = restore(stored.get(name), name, key) if word == "proved" else None
+                forgotten = word == "proved" and (proved is None or proved.digest != digest)
+                out[str(name)] = LastVerdict("" if forgotten else str(word), tuple(map(str, cited)))
+            return out
+        except (ValueError, TypeError, AttributeError):
+            return {}
+
+    def knows(self, path: Path) -> bool:
+        """Whether ``verdicts`` may have an entry for the module in ``path``."""
+        identity = self._run_identity()
+        return bool(identity and self._verdicts(_verdicts_key(identity, path)))
+
+    def recall(self, what: str, path: Path, obligations: Iterable[Obligation]) -> list[object]:
+        """The values that ``remember`` stored for obligations with the same statement, or None."""
+        identity = self._run_identity()
+        stored = self._verdicts(_memory_key(identity, what, path)) if identity else {}
+        return [stored.get(obligation_digest(o)) if stored else None for o in obligations]
+
+    def remember(self, what: str, path: Path, values: Iterable[tuple[Obligation, object]]) -> None:
+        """Store plain values about obligations of the module in ``path``; not verdicts, which are sealed.
+
+        what  the kind of value, as part of the key.
+        """
+        identity = self._run_identity()
+        if not identity:
+            return
+        key = _memory_key(identity, what, path)
+        stored = self._verdicts(key) | {obligation_digest(o): value for o, value in values}
+        self._read.pop(key, None)
+        self._cache.put_document(key, json.dumps(dict([*stored.items()][-_MAX_FIGURES:])))
+
+    def results(self, path: Path, obligations: Iterable[Obligation]) -> dict[str, Result]:
+        """The results, by id, of the obligations that an earlier run proved or failed to prove."""
+        identity = self._run_identity()
+        key = _verdicts_key(identity, path)
+        stored = self._verdicts(key) if identity else {}
+        results = (_result_from(o, stored[o.id], key) for o in obligations if o.id in stored)
+        return {result.id: result for result in results if result is not None}
+
+    def _verdicts(self, key: str) -> dict[str, object]:
+        if key not in self._read:
+            try:
+                stored = json.loads(self._cache.get_document(key) or "{}")
+            except ValueError:
+                stored = {}
+            self._read[key] = stored if isinstance(stored, dict) else {}
+        return self._read[key]
+
+    def _run_identity(self) -> str:
+        """The identity of program, solvers and options; "" if it cannot be determined."""
+        if self._identity is None:
+            try:
+                program, options = program_identity(), options_identity(self._options)
+            except (OSError, ValueError):  # invalid options: the run will report them
+                program = options = ""
+            self._identity = f"{program} {options}" if program and options else ""
+        return self._identity
+
+    def _state(self, path: Path) -> str:
+        if path not in self._states:
+            self._states[path] = state_of(path)
+        return self._states[path]
+
+
+def _seconds_key(path: Path) -> str:
+    return f"seconds {_hash([os.path.realpath(path)])}"
+
+
+def _whole_key(identity: str, path: Path) -> str:
+    return f"whole {_hash([identity, os.path.realpath(path)])}"
+
+
+def _last_verdict(obligation: Obligation, result: Result | None) -> list[object]:
+    """A ``LastVerdict`` as plain values, with the digest of the statement."""
+    verdict = None if result is None else result.verdict
+    if obligation.omitted:
+        word = "omitted"
+    elif obligation.refused:
+        word = "failed"
+    elif verdict is None:
+        word = ""
+    else:
+        word = "proved" if isinstance(verdict, Proved) else "failed"
+    cited = dict.fromkeys(c.fact for c in obligation.rests_on if c.kind == "theorem")
+    return [word, verdict.digest if isinstance(verdict, Proved) else "", [*cited]]
+
+
+def _verdicts_key(identity: str, path: Path) -> str:
+    return f"verdicts {_hash([identity, os.path.realpath(path)])}"
+
+
+def _memory_key(identity: str, what: str, path: Path) -> str:
+    return f"{what} {_hash([identity, os.path.realpath(path)])}"
+
+
+def _plain_verdict(obligation: Obligation, result: Result, key: str) -> object:
+    """A verdict as plain values; None if another run might reach a different one."""
+    match result.verdict:
+        case Proved() as proved:
+            return seal(proved, key)
+        case Refuted():
+            return {"refuted": _statement(obligation)}
+        case Unknown() as unknown if is_reproducible(result):
+            details = [
+                unknown.reason,
+                unknown.budget,
+                unknown.seconds,
+                pack_attempts(result.attempts),
+                pack_parts(result.parts),
+            ]
+            return {"unknown": _statement(obligation), "told": details}
+    return None
+
+
+def _verdict_from(obligation: Obligation, stored: object, key: str) -> Verdict | None:
+    proved = restore(stored, obligation.id, key)
+    if proved is not None:
+        return proved if verdict_on(obligation, proved) is proved else None
+    if stored == {"refuted": _statement(obligation)}:
+        return Refuted(None)
+    if isinstance(stored, dict) and stored.get("unknown") == _statement(obligation):
+        return Unknown("it was not proved when it was last checked")
+    return None
+
+
+def _result_from(obligation: Obligation, stored: object, key: str) -> Result | None:
+    verdict = _verdict_from(obligation, stored, key)
+    if isinstance(verdict, Proved):
+        kept = Attempt("kept", verdict.encoding, verdict.solver, cached=True)
+        return result_for(obligation, verdict, (kept,))
+    if isinstance(verdict, Unknown) and isinstance(stored, dict):
+        try:
+            reason, budget, seconds, packed, parts = stored["told"]
+            ran = unpack_attempts(packed)
+            outcomes = tuple(a.outcome for a in ran if a.outcome is not None)
+            verdict = Unknown(str(reason), str(budget), float(seconds), outcomes)
+            return result_for(obligation, verdict, ran, parts=unpack_parts(parts))
+        except (KeyError, TypeError, ValueError):
+            return None
+    return None
+
+
+def _statement(obligation: Obligation) -> str:
+    """The statement of an obligation, with the assumptions that a counterexample must satisfy."""
+    assumed = tuple(h for h in obligation.unused if h.is_assumption)
+    return obligation_digest(replace(obligation, hypotheses=(*obligation.hypotheses, *assumed)))
+
+
+def _list_key(identity: str, path: Path, roots: Sequence[Path], state: str) -> str:
+    return f"files {_hash([identity, str(path), _roots(roots), state])}"
+
+
+def _key(identity: str, path: Path, roots: Sequence[Path], states: Mapping[Path, str]) -> str:
+    return _hash([identity, str(path), _roots(roots), [[str(p), s] for p, s in states.items()]])
+
+
+def _roots(roots: Sequence[Path]) -> list[list[str]]:
+    return [[str(root), str(root.resolve())] for root in roots]
+
+
+def _hash(parts: list[object]) -> str:
+    return hashlib.sha256(json.dumps(parts).encode()).hexdigest()

@@ -1,0 +1,79 @@
+"""The function that runs on a cluster's workers: it proves one obligation in a separate process."""
+
+from __future__ import annotations
+
+import hashlib
+import multiprocessing
+import pickle
+import threading
+from dataclasses import dataclass
+from typing import Final, cast
+
+from tlaverify.solvers.pool import Pool
+from tlaverify.solvers.schedule.identity import versions
+from tlaverify.solvers.schedule.job import run_one
+from tlaverify.solvers.schedule.task import Task
+from tlaverify.solvers.schedule.tools import Plan
+from tlaverify.solvers.schedule.wire import Receiver, pickled
+from tlaverify.solvers.schedule.workers import RUNNER
+
+Versions = tuple[tuple[str, str], ...]
+
+
+@dataclass(frozen=True, slots=True)
+class VersionMismatch:
+    """The reply of a machine that has other versions and therefore did not run the task."""
+
+    versions: Versions
+
+
+_IDLE: Final[dict[str, list[Pool]]] = {}
+"""Idle pools of one worker process each, by the digest of their settings."""
+
+_LOCK: Final = threading.Lock()
+
+
+def versions_here() -> Versions:
+    return versions()
+
+
+def prove_here(settings: bytes, message: bytes, expected: Versions) -> bytes | VersionMismatch:
+    """Prove the obligation of a Task as a local worker would.  Returns a pickled Report, or Refused.
+
+    settings  the pickled Plan.
+    message   the pickled Task, with all definitions.
+    """
+    if versions() != expected:
+        return VersionMismatch(versions())
+    task = cast(Task, pickle.loads(message))
+    obligation = Receiver().unpack(task.message)
+    pool = _pool_for(settings)
+    try:
+        report = run_one(obligation, task.prior, task.plan, pool)
+    except BaseException:
+        pool.close()
+        raise
+    with _LOCK:
+        _IDLE.setdefault(_digest(settings), []).append(pool)
+    return pickled(report)
+
+
+def _pool_for(settings: bytes) -> Pool:
+    """A pool with these settings.  Idle pools with other settings are closed."""
+    with _LOCK:
+        mine = _digest(settings)
+        for other in [key for key in _IDLE if key != mine]:
+            for pool in _IDLE.pop(other):
+                pool.close()
+        waiting = _IDLE.get(mine)
+        if waiting:
+            return waiting.pop()
+    # A Dask worker under a nanny is a daemon, which may not have children.  Our workers exit with their
+    # parent.
+    multiprocessing.current_process()._config.pop("daemon", None)  # type: ignore[attr-defined]
+    plan = cast(Plan, pickle.loads(settings))
+    return Pool(RUNNER, plan, 1, plan.memory)
+
+
+def _digest(settings: bytes) -> str:
+    return hashlib.sha256(settings).hexdigest()

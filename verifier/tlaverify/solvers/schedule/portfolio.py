@@ -1,0 +1,159 @@
+"""Portfolios: the passes that are tried on an obligation, in order, described as data.
+
+A portfolio is a TOML file:
+
+    total = 12.0                  # nominal seconds for all passes of an obligation together
+    [[pass]]
+    name = "typed quick"          # for reports
+    kind = "smt"                  # "smt" (default), "ptl" (the temporal decision procedure, whose
+                                  # certificates the first solver checks) or
+                                  # "finite" (the search for a counterexample; without it, that comes last)
+    encoding = "typed-def"        # a strategy of the encoder
+    solver = "z3"                 # a driver
+    options = { "smt.x" = 3 }     # the solver's own, for this pass
+    budget = 2.0                  # nominal seconds for each query
+    seed = 1                      # added to the run's seed
+    after_budget = true           # only if an earlier query of the obligation has used up its budget
+"""
+
+from __future__ import annotations
+
+import tomllib
+from collections.abc import Mapping
+from dataclasses import replace
+from functools import lru_cache
+from pathlib import Path
+from typing import Any, Literal, cast, get_args
+
+from tlaverify.kernel.dataclass import dataclass
+from tlaverify.solvers.driver import Driver, OptionValue, load_driver
+from tlaverify.solvers.schedule.options import Options
+
+PassKind = Literal["smt", "ptl", "finite"]
+
+_PASS_KEYS = frozenset({"name", "kind", "encoding", "solver", "options", "budget", "seed", "after_budget"})
+
+
+class PortfolioError(ValueError):
+    """A portfolio is missing, unreadable or invalid."""
+
+
+@dataclass(frozen=True, slots=True)
+class Pass:
+    """One attempt of a portfolio; the module's docstring describes the fields."""
+
+    name: str
+    kind: PassKind = "smt"
+    encoding: str = ""
+    solver: str = ""
+    options: tuple[tuple[str, OptionValue], ...] = ()
+    budget: float = 1.0
+    seed: int = 0
+    after_budget: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Portfolio:
+    """An ordered list of passes, and the nominal seconds that all of them may use for one obligation."""
+
+    passes: tuple[Pass, ...]
+    total: float
+
+
+def load_portfolio(name: str) -> Portfolio:
+    """The portfolio called ``name``, or the one in the file ``name`` if that ends in ``.toml``.
+
+    Raises PortfolioError.
+    """
+    try:
+        if name.endswith(".toml"):
+            text = Path(name).read_text(encoding="utf-8")
+        else:
+            folder = Path(__file__).with_name("portfolios")
+            text = folder.joinpath(f"{name}.toml").read_text(encoding="utf-8")
+    except (OSError, UnicodeDecodeError) as problem:
+        raise PortfolioError(f"cannot read the portfolio {name!r}: {problem}") from problem
+    try:
+        return _parse(text)
+    except (tomllib.TOMLDecodeError, KeyError, TypeError, ValueError, AttributeError) as problem:
+        raise PortfolioError(f"bad portfolio {name}: {problem}") from problem
+
+
+@lru_cache(32)
+def _parse(text: str) -> Portfolio:
+    return _build(tomllib.loads(text))
+
+
+def _build(data: Mapping[str, Any]) -> Portfolio:
+    surplus = sorted(set(data) - {"total", "pass"})
+    if surplus:
+        raise ValueError(f"unknown key {surplus[0]!r}")
+    passes = tuple(_build_pass(entry) for entry in data["pass"])
+    total = float(data["total"])
+    if not passes or not total > 0:
+        raise ValueError("a portfolio needs a pass and a positive total")
+    names = [p.name for p in passes]
+    if len(set(names)) != len(names):
+        raise ValueError("two passes have the same name")
+    return Portfolio(passes, total)
+
+
+def _build_pass(entry: Mapping[str, Any]) -> Pass:
+    surplus = sorted(set(entry) - _PASS_KEYS)
+    if surplus:
+        raise ValueError(f"unknown key {surplus[0]!r} in a pass")
+    kind = entry.get("kind", "smt")
+    if kind not in get_args(PassKind):
+        raise ValueError(f"kind must be one of {', '.join(get_args(PassKind))}")
+    smt = kind == "smt"
+    budget = float(entry.get("budget", 1.0))
+    if not budget > 0:
+        raise ValueError("a budget must be positive")
+    return Pass(
+        name=str(entry["name"]),
+        kind=cast(PassKind, kind),
+        encoding=str(entry["encoding"]) if smt else "",
+        solver=str(entry["solver"]) if smt else "",
+        options=tuple((str(k), v) for k, v in entry.get("options", {}).items()),
+        budget=budget,
+        seed=int(entry.get("seed", 0)),
+        after_budget=bool(entry.get("after_budget", False)),
+    )
+
+
+def select(portfolio: Portfolio, options: Options) -> Portfolio:
+    """The passes that ``options`` allow (solvers and encodings), with their budgets scaled.
+
+    Passes that use no solver are always kept.  Raises PortfolioError if no pass is left.
+    """
+    factor = options.budget
+    if not factor > 0:
+        raise PortfolioError("the budget factor must be positive")
+    kept = tuple(
+        replace(p, budget=p.budget * factor)
+        for p in portfolio.passes
+        if p.kind != "smt"
+        or (p.solver in options.solvers and (options.encodings is None or p.encoding in options.encodings))
+    )
+    if not any(p.kind == "smt" for p in kept):
+        raise PortfolioError("no pass of the portfolio uses these solvers and encodings")
+    return Portfolio(kept, portfolio.total * factor)
+
+
+def probing(options: Options) -> Options:
+    """``options`` with the small portfolio "probe", for trying many variants of an obligation.
+
+    If "probe" has no pass for the chosen solvers and encodings, it uses its own.  That is harmless: no
+    verdict comes from a probe.
+    """
+    probe = replace(options, portfolio="probe", refuter="", parts=False, fail_fast=False)
+    try:
+        select(load_portfolio(probe.portfolio), probe)
+    except PortfolioError:
+        return replace(probe, solvers=Options().solvers, encodings=None)
+    return probe
+
+
+def drivers_of(portfolio: Portfolio) -> dict[str, Driver]:
+    """The drivers of all passes, by name.  Raises DriverError."""
+    return {p.solver: load_driver(p.solver) for p in portfolio.passes if p.kind == "smt"}

@@ -1,0 +1,154 @@
+"""Prove many obligations with worker processes."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import nullcontext
+from typing import cast
+
+from tlaverify.kernel.garbage import settled
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.verdict import Error, Omitted, Unknown, Verdict, prove_trivial
+from tlaverify.solvers.pool import WorkerJob
+from tlaverify.solvers.schedule.cache import Cache
+from tlaverify.solvers.schedule.job import Goal, ObligationJob
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.result import Result, RunResult, result_for
+from tlaverify.solvers.schedule.tools import Plan, plan_of
+from tlaverify.solvers.schedule.wire import Sender
+from tlaverify.solvers.schedule.worker_pool import WorkerPool
+from tlaverify.solvers.schedule.workers import Workers
+
+
+def run(
+    obligations: Sequence[Obligation],
+    options: Options | None = None,
+    on_result: Callable[[Result], None] | None = None,
+    cache: Cache | None = None,
+    expected: Mapping[str, float] | None = None,
+    pool: WorkerPool | None = None,
+) -> RunResult:
+    """Try to prove each obligation; return the results in the order given.
+
+    on_result is called in this process, once for each obligation, as soon as its verdict is known.  The order
+    depends on timing.  An exception that it raises stops the run.
+    cache is pickled to the workers.  They look up an outcome there before they run a query.
+    expected holds the seconds that each obligation took last time, by id.  The longest ones start first;
+    verdicts do not depend on it.
+    pool provides the worker processes.  They keep running after a run that ends normally.
+    Encoding and solving happen in the workers.
+    KeyboardInterrupt does not escape: the result has ``interrupted`` set and contains what was finished.
+    Raises ValueError for invalid options (unknown solver or portfolio, jobs < 1).
+    """
+    chosen = options or Options()
+    started = time.perf_counter()
+
+    def clock() -> float:
+        return time.perf_counter() - started
+
+    outcomes: list[Result | None] = [None] * len(obligations)
+    stopped = interrupted = False
+
+    def settle(index: int, result: Result) -> None:
+        outcomes[index] = result
+        if on_result is not None:
+            on_result(result)
+
+    with settled(), nullcontext(pool) if pool else WorkerPool(chosen, cache) as lent:  # the obligations stay
+        plan = plan_of(chosen, cache)
+        workers = lent.workers()
+        restarts = -workers.restarts
+        finished = False
+        try:
+            own = None if plan == lent.plan else plan
+            seconds = expected or {}
+            order = sorted(range(len(obligations)), key=lambda n: -seconds.get(obligations[n].id, 0.0))
+            goals = (Goal(obligations[n], lent.token) for n in order)
+            for number, result in _results(goals, workers, own, clock):
+                settle(order[number], result)
+                if chosen.fail_fast and not result.proved:
+                    stopped = True
+                    break
+            finished, reason = not stopped, "not run: an earlier obligation failed"
+        except KeyboardInterrupt:
+            interrupted, reason = True, "interrupted"
+        finally:
+            restarts += workers.restarts
+            if not finished:  # workers are still busy
+                lent.close()
+    for index, obligation in enumerate(obligations):
+        if outcomes[index] is None:
+            verdict = immediate_verdict(obligation) if not interrupted else None
+            outcomes[index] = result_for(obligation, verdict or Unknown(reason))
+    kept = tuple(r for r in outcomes if r is not None)
+    return RunResult(kept, interrupted, stopped, clock(), restarts)
+
+
+def run_or_raise(
+    obligations: Sequence[Obligation],
+    options: Options,
+    cache: Cache | None = None,
+    pool: WorkerPool | None = None,
+) -> tuple[Result, ...]:
+    """Return the results of ``run``, but raise KeyboardInterrupt after Ctrl-C.
+
+    For callers that draw conclusions from the results: an interrupted run says nothing about the obligations.
+    """
+    outcome = run(obligations, options, cache=cache, pool=pool)
+    if outcome.interrupted:
+        raise KeyboardInterrupt
+    return outcome.results
+
+
+def immediate_verdict(obligation: Obligation) -> Verdict | None:
+    """Return the verdict if it needs no worker, otherwise None."""
+    if obligation.refused:
+        return Error(obligation.refused, reported=True)
+    if obligation.omitted:
+        return Omitted()
+    return prove_trivial(obligation)
+
+
+def results(
+    goals: Iterable[Goal], pool: WorkerPool, options: Options, cache: Cache | None = None
+) -> Iterator[tuple[int, Result]]:
+    """Yield each goal's index (from 0) and result as soon as it is known; the order depends on timing.
+
+    ``goals`` is read only when a worker is free.  So it may be endless, or depend on earlier results.
+    Options and cache are as for ``run``.  Stopping the iteration early ends the workers of ``pool``.  To keep
+    them, cancel the goals' tokens and iterate to the end.
+    """
+    started = time.perf_counter()
+    plan = plan_of(options, cache)
+    finished = False
+    try:
+        own = None if plan == pool.plan else plan
+        yield from _results(goals, pool.workers(), own, lambda: time.perf_counter() - started)
+        finished = True
+    finally:
+        if not finished:
+            pool.close()
+
+
+def _results(
+    goals: Iterable[Goal], workers: Workers, plan: Plan | None, clock: Callable[[], float]
+) -> Iterator[tuple[int, Result]]:
+    """Yield each goal's index and result as soon as it is known."""
+    sender = Sender()
+    ready: list[tuple[int, Result]] = []
+
+    def jobs() -> Iterator[WorkerJob]:
+        for number, goal in enumerate(goals):
+            verdict = immediate_verdict(goal.obligation)
+            if verdict is None:
+                yield ObligationJob(number, goal, sender, clock, plan)
+            else:
+                ready.append((number, result_for(goal.obligation, verdict)))
+
+    for job in workers.run(jobs()):
+        while ready:
+            yield ready.pop(0)
+        done = cast(ObligationJob, job)
+        yield done.index, done.result()
+    yield from ready

@@ -1,0 +1,516 @@
+"""How a worker proves an obligation: it encodes it and tries the passes of the portfolio.
+
+``make_runner`` is the factory that ``solvers.worker`` calls in the child process.
+"""
+
+from __future__ import annotations
+
+import random
+import time
+import traceback
+from collections.abc import Callable, Iterator
+from dataclasses import field, replace
+from pathlib import Path
+from typing import Final, cast
+
+from tlaverify.kernel.dataclass import dataclass
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.term import Level
+from tlaverify.kernel.verdict import (
+    Answer,
+    Cause,
+    Error,
+    NotApplicable,
+    Outcome,
+    Proved,
+    Query,
+    Refuted,
+    Unknown,
+    Verdict,
+    text_digest,
+)
+from tlaverify.kernel.work import OutOfWork
+from tlaverify.obligations.ptl.decide import Exhausted, Satisfiable
+from tlaverify.solvers.driver import Driver, OptionValue
+from tlaverify.solvers.remote import ContextRequest, Contexts
+from tlaverify.solvers.request import Request, reason_text, request_key
+from tlaverify.solvers.schedule.cache import disagreement, is_cacheable, is_reusable
+from tlaverify.solvers.schedule.hinted import HINT, HintedProof, Hinting
+from tlaverify.solvers.schedule.portfolio import Pass
+from tlaverify.solvers.schedule.result import Attempt, Parts
+from tlaverify.solvers.schedule.tools import Plan, Tools
+from tlaverify.solvers.schedule.wire import PackedObligation, Receiver
+from tlaverify.solvers.schedule.words import current_state_note, instance_fairness_note, summary
+from tlaverify.solvers.worker import Progress
+
+MIN_TIMEOUT_S: Final = 60.0
+ENCODER_TIMEOUT_S: Final = 300.0
+"""Wall seconds of silence after which a query or the encoder counts as hanging."""
+
+_SLACK_SECONDS: Final = 30.0
+_MIN_BUDGET: Final = 0.05
+_LATE_PASS_SECONDS: Final = 0.05
+"""If the failed passes took at least this many nominal seconds, a hint records the successful pass."""
+
+_CHARS_PER_SECOND: Final = 2_000_000
+"""Characters of query text that count as one nominal second, for the encoder and the solver's parser."""
+
+
+@dataclass(frozen=True, slots=True)
+class Task:
+    """An obligation for a worker, with the attempts of earlier workers that died.
+
+    plan    the settings for this obligation; None: the worker's own.
+    """
+
+    message: PackedObligation
+    prior: tuple[Attempt, ...] = ()
+    plan: Plan | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Started:
+    """Progress message: an attempt begins."""
+
+    attempt: Attempt
+
+
+@dataclass(frozen=True, slots=True)
+class Finished:
+    """Progress message: an attempt has ended."""
+
+    attempt: Attempt
+
+
+@dataclass(frozen=True, slots=True)
+class Report:
+    """The reply to a Task: the verdict and the attempts of all workers; the rest as in a Result."""
+
+    verdict: Verdict
+    attempts: tuple[Attempt, ...]
+    encode_seconds: float
+    parts: tuple[Parts, ...] = ()
+    work: float = 0.0
+    hint: str = ""
+
+
+def hang_timeout(budget: float, timeout: float | None) -> float:
+    """The wall seconds after which a query of ``budget`` nominal seconds is killed on any machine."""
+    if timeout is not None:
+        return timeout + min(_SLACK_SECONDS, timeout)
+    return max(MIN_TIMEOUT_S, 30.0 * budget)
+
+
+def cost(attempt: Attempt, driver: Driver) -> float:
+    """The nominal seconds of solver work that an attempt used."""
+    if attempt.outcome is None or not attempt.digest:
+        return 0.0
+    failed = attempt.outcome.answer is Answer.ERROR
+    used = attempt.outcome.resources or (0 if failed else attempt.budget)
+    return min(used, attempt.budget) / driver.units_per_second
+
+
+def make_runner(plan: Plan) -> Callable[[object, Progress], object]:
+    """Create a worker's message handler, which accepts Tasks and requests for Z3 contexts."""
+    receiver = Receiver()
+    tools = Tools(plan)
+    contexts = Contexts()
+
+    def handle(message: object, progress: Progress) -> object:
+        if isinstance(message, ContextRequest):
+            return contexts.answer(message, progress)
+        task = cast(Task, message)
+        chosen = tools if task.plan is None else tools.under(task.plan)
+        return PortfolioRun(chosen, receiver.unpack(task.message), task.prior, progress).run()
+
+    return handle
+
+
+_Asked = tuple[str, str, tuple[tuple[str, OptionValue], ...], int]
+
+
+class _TooLong(NotApplicable):
+    """The queries written so far leave no budget for another encoding."""
+
+
+@dataclass(slots=True)
+class _Encoded:
+    """The queries of a strategy, or the reason why there are none."""
+
+    queries: tuple[Query, ...] = ()
+    note: str = ""
+    cause: Cause = Cause.NONE
+
+
+@dataclass(slots=True)
+class PortfolioRun:
+    """One obligation's run through the portfolio.
+
+    settled  the query texts with an answer sat or unsat, with outcome and budget; they are not asked again.
+    asked    queries without an answer, with the largest budget tried; 0 if more budget would not help.
+    spent    nominal seconds of solver work.
+    written  nominal seconds for the queries' texts.  They are at most half of an obligation's total, and are
+             subtracted from the solvers' share.
+    wasted   nominal seconds for texts that became too long.
+    sought   the search for a counterexample has run.
+    hinting  the use of hints.
+    """
+
+    tools: Tools
+    obligation: Obligation
+    prior: tuple[Attempt, ...]
+    progress: Progress
+    attempts: list[Attempt] = field(default_factory=list)
+    made: dict[str, _Encoded] = field(default_factory=dict)
+    settled: dict[str, tuple[Outcome, int]] = field(default_factory=dict)
+    asked: dict[_Asked, int] = field(default_factory=dict)
+    spent: float = 0.0
+    written: float = 0.0
+    wasted: float = 0.0
+    sought: bool = False
+    encode_seconds: float = 0.0
+    hinting: Hinting = field(init=False)
+
+    def __post_init__(self) -> None:
+        died = any(a.name == HINT for a in self.prior)
+        self.hinting = Hinting(self.tools, self.obligation, self._asking, disabled=died)
+
+    def run(self) -> Report:
+        self.attempts.extend(a for a in self.prior if a.name != HINT)
+        for attempt in self.attempts:
+            self._count(attempt)
+            if attempt.outcome is None and attempt.note:
+                self.made[attempt.encoding] = _Encoded(note=attempt.note, cause=attempt.cause)
+        verdict: Verdict | None = None
+        for step in self.tools.plan.portfolio.passes:
+            verdict = self._by_hint(step) or self._pass(step)
+            if verdict is not None:
+                self._learn_pass(step, verdict)
+                break
+        if verdict is None:
+            verdict = self._unproved()
+        parts = self._parts() if isinstance(verdict, Unknown | Refuted) else ()
+        work = self.spent + self.written + self.wasted
+        hint = self.hinting.line(verdict)
+        return Report(
+            verdict,
+            attempts=tuple(self.attempts),
+            encode_seconds=self.encode_seconds,
+            parts=parts,
+            work=work,
+            hint=hint,
+        )
+
+    def _pass(self, step: Pass) -> Verdict | None:
+        if step.after_budget and not any(self.asked.values()):
+            return None
+        match step.kind:
+            case "ptl":
+                return self._temporal(step)
+            case "finite":
+                return self._refuted()
+        return self._smt(step)
+
+    def _by_hint(self, step: Pass) -> Proved | None:
+        """Try the hint for the obligation, before the first pass that takes hints."""
+        found = self.hinting.prove(step)
+        if found is None and (late := self.hinting.late_pass(step)) is not None:
+            found = self._run_isolated(late)
+        if found is None:
+            return None
+        self.attempts.extend(found.attempts)
+        self.encode_seconds += found.encode_seconds
+        self.spent = self.tools.plan.portfolio.total  # the cost of a proof without the hint is unknown
+        return found.proved
+
+    def _learn_pass(self, step: Pass, verdict: Verdict) -> None:
+        """Remember the pass that proved the obligation, if the passes before it took long."""
+        if not isinstance(verdict, Proved) or not self.hinting.is_late(step):
+            return
+        drivers = self.tools.plan.drivers
+        others = (a for a in self.attempts if a.name != step.name and a.solver in drivers)
+        if sum(cost(a, drivers[a.solver]) for a in others) >= _LATE_PASS_SECONDS:
+            self._run_isolated(step)
+
+    def _run_isolated(self, step: Pass) -> HintedProof | None:
+        """Run one pass with a budget of its own.  If it fails, no verdict, budget or report mentions it."""
+
+        def progress(_: object, seconds: float) -> None:
+            self.progress(Started(Attempt(HINT, HINT)), seconds)
+
+        run = PortfolioRun(self.tools, self.obligation, (), progress)
+        if not isinstance(verdict := run._smt(step), Proved):
+            return None
+        self.hinting.late = step
+        return HintedProof(verdict, tuple(run.attempts), run.encode_seconds)
+
+    def _asking(self, seconds: float) -> None:
+        self.progress(Started(Attempt(HINT, HINT)), hang_timeout(seconds, self.tools.plan.timeout))
+
+    def _refuted(self) -> Refuted | None:
+        """Search for a counterexample, at most once; not if a defect of this program must be reported."""
+        if self.sought or next(self._defects(), None) is not None:
+            return None
+        self.sought = True
+        counterexample = self._counterexample()
+        return None if counterexample is None else Refuted(counterexample)
+
+    def _temporal(self, step: Pass) -> Verdict | None:
+        """Run the temporal decision procedure if the step is temporal or cites PTL or an axiom of ENABLED.
+
+        Returns Unknown if the reason for the failure is known, so that no other pass needs to be tried.
+        """
+        cited = not self.obligation.backends.isdisjoint(("ptl", "enabledaxioms"))
+        if not (cited or self.obligation.level is Level.TEMPORAL) or self._died(step, "ptl"):
+            return None
+        attempt = Attempt(step.name, "ptl", "ptl")
+        self.progress(Started(attempt), ENCODER_TIMEOUT_S)
+        started = time.perf_counter()
+        wrong = ""
+        try:
+            result = self.tools.decide(self.obligation)
+            seconds = time.perf_counter() - started
+            queries = result if isinstance(result, tuple) else ()
+            wrong = instance_fairness_note(self.obligation) if isinstance(result, Satisfiable) else ""
+            cause, note = (Cause.NONE, wrong) if queries or wrong else _failure_of(result, self.obligation)
+        except Exception as problem:
+            (cause, note), queries = _encoder_failure(problem), ()
+            seconds = time.perf_counter() - started
+        if queries:
+            answer = Answer.UNSAT
+        else:
+            answer = Answer.ERROR if cause is Cause.DEFECT else Answer.UNKNOWN
+        outcome = Outcome(
+            answer, solver="ptl", version="1", reason=note, resources=0, seconds=seconds, cause=cause
+        )
+        self._finish(replace(attempt, outcome=outcome))
+        if queries:
+            return self._check_certificates(step, queries)
+        return Unknown(wrong, seconds=seconds, attempts=(outcome,)) if wrong else None
+
+    def _check_certificates(self, step: Pass, queries: tuple[Query, ...]) -> Verdict | None:
+        """Give the certificates of the temporal decision procedure to the portfolio's first solver."""
+        solver = next(p.solver for p in self.tools.plan.portfolio.passes if p.kind == "smt")
+        budget = max(step.budget, 1.0)  # the search has done the hard part: a small factor must not undo it
+        check = replace(step, name=f"{step.name} certificate", solver=solver, budget=budget)
+        verdict = self._ask_all(check, queries)
+        last = self.attempts[-1].outcome
+        if last is not None and last.answer is Answer.SAT:
+            return Error(f"{_INTERNAL}: {solver} rejects the certificate of the temporal decision procedure")
+        return verdict
+
+    def _smt(self, step: Pass) -> Verdict | None:
+        return self._ask_all(step, self._queries(step).queries)
+
+    def _ask_all(self, step: Pass, queries: tuple[Query, ...]) -> Verdict | None:
+        """The verdict if the pass's solver finds all queries unsatisfiable."""
+        answered: list[tuple[Query, Outcome]] = []
+        budgets: list[int] = []
+        for query in queries:
+            answer = self._ask(step, query)
+            if answer is None or answer[0].answer is not Answer.UNSAT:
+                return None
+            answered.append((query, answer[0]))
+            budgets.append(answer[1])
+        if not answered:
+            return None
+        solver = "+".join(sorted({o.solver for _, o in answered}))
+        return self.tools.conclude(answered, f"{max(budgets)} {solver} units a query")
+
+    def _ask(self, step: Pass, query: Query) -> tuple[Outcome, int] | None:
+        """The outcome of one query, with the budget; None if it is not asked (again)."""
+        mark = text_digest(query.text)
+        if mark in self.settled:
+            return self.settled[mark]
+        return None if self._tried(step, query, mark) else self._run(step, query, mark)
+
+    def _run(self, step: Pass, query: Query, mark: str) -> tuple[Outcome, int] | None:
+        """Give one query to the pass's solver."""
+        left = self.tools.plan.portfolio.total - self.spent - self.written
+        if not self.spent:  # the first query is run, whatever its length
+            left = max(left, min(step.budget, _MIN_BUDGET))
+        if left < min(step.budget, _MIN_BUDGET):  # a pass with a small budget of its own still runs
+            return None
+        seconds = min(step.budget, left)
+        units = self.tools.plan.drivers[step.solver].units(seconds)
+        before = self.asked.get((mark, step.solver, step.options, step.seed))
+        if before is not None and (before == 0 or before >= units):
+            return None
+        attempt = Attempt(
+            step.name, query.encoding, step.solver, query.part, query.parts, budget=units, digest=mark
+        )
+        self.progress(Started(attempt), hang_timeout(seconds, self.tools.plan.timeout))
+        outcome, kept = self._outcome(step, query, units)
+        note = disagreement(kept, outcome) if kept is not None and kept is not outcome else ""
+        cause = Cause.DISAGREES if note else Cause.NONE
+        attempt = replace(attempt, outcome=outcome, cached=kept is outcome, note=note, cause=cause)
+        self._finish(attempt)
+        self._count(attempt)
+        return outcome, units
+
+    def _outcome(self, step: Pass, query: Query, units: int) -> tuple[Outcome, Outcome | None]:
+        """The outcome to use, and the cached one.  They are the same unless the cache is being rechecked."""
+        plan = self.tools.plan
+        try:
+            engine = self.tools.engine(step.solver)
+        except Exception as problem:
+            return Outcome(Answer.ERROR, step.solver, "unknown", f"cannot be loaded: {problem}"), None
+        request = Request(
+            query.text,
+            budget=units,
+            seed=plan.seed + step.seed,
+            options=step.options,
+            timeout=plan.timeout,
+            memory=plan.memory,
+        )
+        key, kept = "", None
+        if plan.cache is not None:
+            key = request_key(request, plan.drivers[step.solver], engine.version)
+            kept = plan.cache.get(key)
+            if kept is not None and not is_reusable(kept, step.solver, engine.version, plan.timeout):
+                kept = None
+            if kept is not None and not random.random() < plan.recheck:
+                return kept, kept
+        outcome = engine.ask(request)
+        if plan.cache is not None and is_cacheable(outcome):
+            plan.cache.put(key, outcome)
+        return outcome, kept
+
+    def _queries(self, step: Pass) -> _Encoded:
+        made = self.made.get(step.encoding)
+        if made is not None:
+            return made
+        attempt = Attempt(step.name, step.encoding)
+        self.progress(Started(attempt), ENCODER_TIMEOUT_S)
+        started = time.process_time()
+        try:
+            if self.written > self.tools.plan.portfolio.total / 2:
+                raise _TooLong("the queries of other encodings are too long to try another")
+            queries = self.tools.encode(self.obligation, step.encoding)
+            none = _Encoded((), f"{_INTERNAL}: no query was made", Cause.DEFECT)
+            made = _Encoded(queries) if queries else none
+            self.written += sum(len(query.text) for query in queries) / _CHARS_PER_SECOND
+        except Exception as problem:
+            cause, note = _encoder_failure(problem)
+            made = _Encoded((), note, cause)
+            self.wasted += problem.written / _CHARS_PER_SECOND if isinstance(problem, NotApplicable) else 0
+        self.encode_seconds += time.process_time() - started
+        self.made[step.encoding] = made
+        if made.note:
+            self._finish(replace(attempt, note=made.note, cause=made.cause))
+        return made
+
+    def _finish(self, attempt: Attempt) -> None:
+        self.attempts.append(attempt)
+        self.progress(Finished(attempt), ENCODER_TIMEOUT_S)
+
+    def _count(self, attempt: Attempt) -> None:
+        """Charge the attempt's work, in nominal seconds, to the obligation's total."""
+        driver = self.tools.plan.drivers.get(attempt.solver)
+        outcome = attempt.outcome
+        if driver is None or outcome is None or not attempt.digest:
+            return
+        self.spent += cost(attempt, driver)
+        if outcome.answer in (Answer.SAT, Answer.UNSAT):
+            self.settled[attempt.digest] = (outcome, attempt.budget)
+            return
+        step = next((p for p in self.tools.plan.portfolio.passes if p.name == attempt.name), None)
+        if step is not None:
+            more = outcome.cause is Cause.BUDGET
+            self.asked[attempt.digest, step.solver, step.options, step.seed] = attempt.budget if more else 0
+
+    def _tried(self, step: Pass, query: Query, mark: str) -> bool:
+        """Whether an earlier worker tried this query without an answer (answered ones are in ``settled``)."""
+        return any(
+            (a.name, a.part, a.encoding, a.digest) == (step.name, query.part, query.encoding, mark)
+            for a in self.prior
+            if a.outcome is not None
+        )
+
+    def _died(self, step: Pass, encoding: str) -> bool:
+        return any(a.name == step.name and a.encoding == encoding for a in self.prior)
+
+    def _unproved(self) -> Verdict:
+        trouble = next(self._defects(), None)
+        if trouble is not None:
+            return Error(trouble)
+        refuted = self._refuted()
+        if refuted is not None:
+            return refuted
+        outcomes = tuple(a.outcome for a in self.attempts if a.outcome is not None)
+        seconds = sum(o.seconds for o in outcomes)
+        budget = f"{self.tools.plan.portfolio.total:g} nominal seconds"
+        return Unknown(summary(self.attempts), budget, seconds, outcomes)
+
+    def _counterexample(self) -> object | None:
+        """A checked counterexample, if one is wanted and found."""
+        name = self.tools.plan.refuter
+        if not name or any(a.name == _REFUTER for a in self.prior):
+            return None
+        self.progress(Started(Attempt(_REFUTER, "finite")), ENCODER_TIMEOUT_S)
+        try:
+            return self.tools.function(name)(self.obligation)
+        except Exception:
+            return None  # a defect here must not hide the failure itself
+
+    def _parts(self) -> tuple[Parts, ...]:
+        """Localise the failure to actions and conjuncts, if the plan asks for that."""
+        portfolio = self.tools.plan.parts
+        if portfolio is None or any(a.name == _PARTS for a in self.prior):
+            return ()
+        tools = self.tools.under(replace(self.tools.plan, portfolio=portfolio, refuter="", parts=None))
+
+        def working(_: object, seconds: float) -> None:
+            self.progress(Started(Attempt(_PARTS, "cases")), seconds)
+
+        def proved(case: Obligation) -> bool:
+            return isinstance(PortfolioRun(tools, case, (), working).run().verdict, Proved)
+
+        from tlaverify.solvers.schedule.parts import parts_of  # few runs need it
+
+        try:
+            return parts_of(self.obligation, proved)
+        except Exception:
+            return ()  # a defect here must not hide the failure itself
+
+    def _defects(self) -> Iterator[str]:
+        """The defects of this program that the attempts revealed."""
+        answered = {a.digest for a in self.attempts if a.outcome and a.outcome.answer is not Answer.ERROR}
+        for attempt in self.attempts:
+            outcome = attempt.outcome
+            if attempt.cause is Cause.DEFECT:
+                yield attempt.note
+            elif outcome is not None and outcome.answer is Answer.ERROR:
+                if outcome.cause is Cause.DEFECT:
+                    yield outcome.reason
+                elif outcome.cause is Cause.REFUSED and attempt.digest not in answered:
+                    yield f"{_INTERNAL}: {outcome.solver} {outcome.reason} ({attempt.encoding})"
+
+
+_INTERNAL: Final = "internal error"
+_REFUTER: Final = "counterexample"
+_PARTS: Final = "parts"
+
+
+def _failure_of(result: object, obligation: Obligation) -> tuple[Cause, str]:
+    """Return the cause and message for a failure of the temporal decision procedure."""
+    match result:
+        case Satisfiable():
+            return Cause.NONE, f"not valid in propositional temporal logic{current_state_note(obligation)}"
+        case Exhausted():
+            return Cause.BUDGET, reason_text(Cause.BUDGET)
+    return Cause.INAPPLICABLE, "not applicable"
+
+
+def _encoder_failure(problem: Exception) -> tuple[Cause, str]:
+    """Return the cause and message for an encoder exception. Only refusals and work limits are expected."""
+    text = str(problem).splitlines()[0] if str(problem) else ""
+    if isinstance(problem, NotApplicable | OutOfWork):
+        return Cause.INAPPLICABLE, f"not applicable: {text}"
+    if isinstance(problem, RecursionError):
+        return Cause.DEFECT, f"{_INTERNAL}: nested too deeply"
+    if isinstance(problem, MemoryError):
+        return Cause.MEMORY, "memory limit while encoding"
+    frames = traceback.extract_tb(problem.__traceback__)
+    where = f" ({Path(frames[-1].filename).name}:{frames[-1].lineno})" if frames else ""
+    return Cause.DEFECT, f"{_INTERNAL}: {type(problem).__name__}: {text[:300]}{where}"

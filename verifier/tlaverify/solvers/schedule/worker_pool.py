@@ -1,0 +1,111 @@
+"""The worker processes of a command.  Its runs share them, because starting one is slow."""
+
+from __future__ import annotations
+
+import os
+from functools import cached_property
+from importlib import import_module
+from typing import TYPE_CHECKING, Final
+
+from tlaverify.solvers.schedule.workers import RUNNER, Workers
+
+if TYPE_CHECKING:  # not imported at run time: not needed if the cache has all results
+    from tlaverify.solvers.incremental import SolverContext
+    from tlaverify.solvers.pool import Pool
+    from tlaverify.solvers.remote import Remote
+    from tlaverify.solvers.schedule.cache import Cache
+    from tlaverify.solvers.schedule.cancel import Cancellation
+    from tlaverify.solvers.schedule.options import Options
+    from tlaverify.solvers.schedule.tools import Plan
+
+_SHARED: Final = (
+    "tlaverify.solvers.schedule.task",
+    "tlaverify.encodings.encode",
+    "tlaverify.obligations.generate",
+    "tlaverify.language.semantics.load",
+)
+
+_MAX_PRESTARTED: Final = 8
+"""The largest number of workers to start before the number of obligations is known."""
+
+
+class WorkerPool:
+    """The worker pool that the runs of one command share.
+
+    The workers start when they are first needed.  Use it as a context manager: leaving it ends the workers.
+    options, cache: as for ``schedule.run.run``.  The first use raises ValueError if they are invalid.
+    """
+
+    def __init__(self, options: Options, cache: Cache | None = None) -> None:
+        self._options: Final = options
+        self._cache: Final = cache
+        self._workers: Workers | None = None
+        self._remote: Remote | None = None
+        self.token: Cancellation | None = None
+        """If set, cancelling this token ends all work of the pool."""
+
+    @cached_property
+    def plan(self) -> Plan:
+        """The settings that apply to every task that brings none of its own."""
+        from tlaverify.solvers.schedule.tools import plan_of
+
+        return plan_of(self._options, self._cache)
+
+    def __enter__(self) -> WorkerPool:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
+
+    def workers(self) -> Workers:
+        """The running workers, or new ones.  Raises ClusterProblem, a ValueError."""
+        if self._workers is None:
+            self._workers = self._created_workers()
+        return self._workers
+
+    def open_context(self) -> SolverContext:
+        """A Z3 context in a separate worker process, for use by an incremental solver.
+
+        All these contexts share one worker, in which Z3 may crash without harm.  It runs on this machine
+        even if a cluster proves the obligations.
+        """
+        if self._remote is None:
+            from tlaverify.solvers.pool import Pool
+            from tlaverify.solvers.remote import Remote
+
+            mine = self._workers
+            self._remote = Remote(mine.split() if isinstance(mine, Pool) else self._local_pool().split())
+        return self._remote.open()
+
+    def ahead(self) -> None:
+        """Start some workers now, so that they are ready when the modules have been read.
+
+        This first imports the modules that the workers need, so that forked workers share them.
+        """
+        if self._workers is None and not self._options.cluster:
+            self._workers = pool = self._local_pool()
+            for name in _SHARED:
+                import_module(name)
+            pool.start(_MAX_PRESTARTED)
+
+    def close(self) -> None:
+        """End the workers, even those that are busy."""
+        if self._remote is not None:
+            self._remote.close()
+            self._remote = None
+        if self._workers is not None:
+            self._workers.close()
+            self._workers = None
+
+    def _created_workers(self) -> Workers:
+        if not self._options.cluster:
+            return self._local_pool()
+        from tlaverify.solvers.schedule.cluster import ClusterPool
+
+        return ClusterPool(self._options.cluster, self.plan)
+
+    def _local_pool(self) -> Pool:
+        from tlaverify.solvers.pool import Pool
+
+        jobs = self._options.jobs if self._options.jobs is not None else (os.cpu_count() or 1)
+        return Pool(RUNNER, self.plan, jobs, self._options.memory)
