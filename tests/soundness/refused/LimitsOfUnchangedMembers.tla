@@ -6,6 +6,7 @@ Ap(F(_), a) == F(a)
 K == INSTANCE Shared
 THEOREM InLet == LET L == INSTANCE Shared IN ~Ap(L!W, z) BY DEF Ap, K!W, K!I!Ch
 THEOREM SharedVariable == ~K!En(y' = 2) BY ExpandENABLED DEF K!En
+THEOREM ByParameter == LET G(a) == K!En(a) IN ~G(y' = 2) BY ExpandENABLED DEF K!En
 ====
 ---- MODULE OneVariable ----
 VARIABLE y

@@ -55,6 +55,11 @@ ACTIONS = [
     ("y' = Second(x = {}, 0)", PASSES),
     ("y' = Share[x + 1]", PASSES),
     ("y' = Share[x]", FAILS),
+    ("((\\E i \\in {}, j \\in {6 \\div x} : i = j) \\/ TRUE) /\\ y' = 0", FAILS),
+    (
+        "(LET RECURSIVE P(_) P(s) == s = <<>> \\/ P(Tail(s)) IN IF P(<<x>>) THEN TRUE ELSE TRUE) /\\ y' = 0",
+        PASSES,
+    ),
     ("y' = [r |-> Share, s |-> x].r[x + 1]", PASSES),
     ("y' = [r |-> Share, s |-> 1 \\div x].r[1]", FAILS),
     ("y' = (CASE x >= 0 -> Share [] OTHER -> <<>>)[x + 1]", PASSES),

@@ -147,7 +147,9 @@ class _Instance(ModuleInstance):
     def unchanged(self, entry: Defined) -> Defined:
         """The member for a definition that keeps its symbol."""
         if self.prefix and self.captures(entry.definition.symbol):
-            entry = replace(entry, info=replace(entry.info, limits=without_primes(entry.info.limits)))
+            entry = replace(
+                entry, info=replace(entry.info, limits=without_primes(entry.info.limits), strict=True)
+            )
         # The text may still mention a parameter that the term has lost, or have an ENABLED of its own.
         affected = self.values or (self.prefix and self.module.scope.declared)
         return replace(entry, text=self._text(entry.text)) if affected else entry

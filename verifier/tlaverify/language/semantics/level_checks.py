@@ -11,7 +11,7 @@ from tlaverify.kernel.rewrite import expand_call, map_children, subterms
 from tlaverify.kernel.term import Apply, Bind, Kind, Lambda, Let, Level, Symbol, Term, is_builtin
 from tlaverify.language.semantics.levels import Analysis
 from tlaverify.language.semantics.problems import refuse
-from tlaverify.language.semantics.scope import Scope
+from tlaverify.language.semantics.scope import Defined, Scope
 from tlaverify.language.syntax import ast
 
 LEVEL_WORDS: Final = {
@@ -79,6 +79,15 @@ class LevelChecks:
                 message = f"`{op.name}` has a parameter under the ENABLED of an instance"
                 raise refuse("level", message, scope, span, hints=(f"apply it to {LEVEL_WORDS[limit]}",))
         return reduced
+
+    def require_known_levels(
+        self, entry: Defined, args: Sequence[Term], span: ast.Span, scope: Scope
+    ) -> None:
+        """Refuse parameters as arguments if only an instance's member has the limits, but not its symbol."""
+        own = self._definitions.operators.get(entry.definition.symbol)
+        if not (own and own.strict) and not all(v.rigid for arg in args for v in arg.free):
+            message = f"`{entry.definition.symbol.name}` has a parameter under the ENABLED of an instance"
+            raise refuse("level", message, scope, span, hints=("apply it directly, not to a parameter",))
 
     def _reduce(self, term: Term) -> Term:
         """Expand LETs and the calls that take operators, so that the real arguments show."""

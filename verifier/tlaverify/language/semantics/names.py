@@ -253,6 +253,8 @@ class Names(LevelChecks):
     ) -> Term:
         """Apply the meaning of an entry to elaborated arguments.  Their levels are checked."""
         if isinstance(entry, (Defined, LetDefined, Forward)):
+            if isinstance(entry, Defined) and entry.info.strict:
+                self.require_known_levels(entry, args, node.span, scope)
             for i, limit in enumerate(entry.info.limits):
                 if limit is not Level.TEMPORAL and self.levels.level(args[i]) > limit:
                     raise refuse(

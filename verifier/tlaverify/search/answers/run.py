@@ -206,9 +206,9 @@ class _Session:
         only_named = self._question.properties and len(invariants) == len(self._checks)
         self._explore(_STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS)
         self._prove([*invariants, *(c for c in self._checks if c.kind is CheckKind.PROPERTY)])
-        if self._needs_proof_of_no_deadlock():
+        if not only_named:  # an early proof must not shorten the search for errors, however large the states
             self._explore(_STATES_BEFORE_SEARCHES)
-        if self._needs_proof_of_no_deadlock():  # the model is not small
+        if self._needs_proof_of_no_deadlock():
             self._prove([DEADLOCK])
         self._finish()
         for check in self._checks:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.binders import fresh, instantiate
@@ -68,6 +68,9 @@ def loops(
                 through, element = items(w, bound.domain, here, ordered)
             names[bound.symbol] = element.named(w.fresh("x"))
             out.append(Loop(names[bound.symbol].text, through))
+    if len(out) > 1 and w.like_tlc and (later := _partial_domains(w, term, here)):
+        # TLC evaluates all domains first, also those after an empty one.
+        out[0] = replace(out[0], items=f"[{', '.join(later)}, {out[0].items}][-1]")
     open_ones = frozenset(b.symbol for b in term.bounds if b.domain is None)
     body = term.body
     while open_ones:
@@ -85,6 +88,16 @@ def loops(
         out.append(Loop(f"({text},)" if several else text, through))
         open_ones -= set(own)
     return out, here.binding(names), body
+
+
+def _partial_domains(w: TermCompiler, term: Bind, here: CodeScope) -> list[str]:
+    """The source of the domains after the first that may have no value."""
+    _, *later = dict.fromkeys(b.domain for b in term.bounds if b.domain is not None)
+    return [
+        w.raw(domain, here)
+        for domain in later
+        if not (w.is_total(domain, here) or w.is_infinite(domain, here))
+    ]
 
 
 def _guard(binder: Binder, body: Term, symbols: frozenset[Symbol]) -> tuple[Apply, Term] | None:
@@ -146,12 +159,7 @@ def quantifier(w: TermCompiler, term: Bind, here: CodeScope) -> str:
     few = len(through) == 1 and isinstance(w.names.get(through[0].items), tuple)  # a constant set
     count = "" if few and len(w.names[through[0].items]) <= _MAX_UNCOUNTED_SIZE else "step() or "
     text = f"{word}(({count}{w.truth(body, inner)}) {' '.join(map(str, through))})"
-    if partly:
-        return f"conclusive({text}, {word == 'any'})"
-    # TLC evaluates all domains first, also those after an empty one.
-    later = {b.domain: None for b in term.bounds[1:] if b.domain and b.domain != term.bounds[0].domain}
-    risky = [w.raw(d, here) for d in later if w.like_tlc and not infinite and not w.is_total(d, here)]
-    return f"[{', '.join(risky)}, {text}][-1]" if risky else text
+    return f"conclusive({text}, {word == 'any'})" if partly else text
 
 
 def _as_action(w: TermCompiler, term: Bind) -> Term | None:

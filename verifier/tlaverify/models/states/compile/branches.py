@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 
 from tlaverify.kernel.binders import open_first
 from tlaverify.kernel.rewrite import expand_call
-from tlaverify.kernel.term import Apply, Bind, Binder, Let, Term, is_builtin, is_builtin_of
+from tlaverify.kernel.term import Apply, Bind, Binder, Let, Symbol, Term, is_builtin, is_builtin_of
 from tlaverify.models.states.compile import binders, lets
 from tlaverify.models.states.compile.cases import cases, is_guard
 from tlaverify.models.states.compile.library import AS_IN_TLC, NATIVE
@@ -60,6 +60,26 @@ def _parts(w: TermCompiler, term: Term) -> tuple[Term, ...]:
     return term.args if is_builtin(term, "/\\") else ()
 
 
+def _is_only_split(operator: Symbol, term: Term) -> bool:
+    """Whether TLC splits each call of the operator in the formula, and evaluates none as a whole."""
+    if operator not in term.free:
+        return True
+    split: tuple[Term, ...] = ()
+    if isinstance(term, Bind) and term.binder in (Binder.FORALL, Binder.EXISTS):
+        split, whole = (term.body,), [b.domain for b in term.bounds if b.domain is not None]
+    elif is_builtin_of(term, ("/\\", "\\/")):
+        split, whole = term.args, []
+    elif is_builtin_of(term, ("=>", "IF")):
+        split, whole = term.args[1:], [term.args[0]]
+    elif isinstance(term, Apply) and term.op == operator:
+        whole = list(term.args)
+    else:
+        return False
+    return all(operator not in part.free for part in whole) and all(
+        _is_only_split(operator, p) for p in split
+    )
+
+
 def in_all_branches(w: TermCompiler, term: Term, here: CodeScope) -> str:
     """Like ``TermCompiler.truth``, but a case that is true does not end the evaluation."""
 
@@ -78,7 +98,9 @@ def in_all_branches(w: TermCompiler, term: Term, here: CodeScope) -> str:
         first, rest = open_first(term)
         if has_branches(w, first.body) and not first.recursive:
             return write(lets.inline(first, rest))
-        return lets.let(w, term, here, write, write if first.recursive else None)
+        # A recursive operator is translated once, so a single use as a plain condition keeps it plain.
+        split = first.recursive and all(_is_only_split(first.symbol, part) for part in (first.body, rest))
+        return lets.let(w, term, here, write, write if split else None)
     assert isinstance(term, Apply)
     if (definition := w.facts.definition(term)) is not None:
         if definition.recursive:
