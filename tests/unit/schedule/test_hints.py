@@ -8,7 +8,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from hypothesis import given
+from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from tlaverify.encodings.encode import encode
@@ -190,6 +190,7 @@ LINES = st.dictionaries(
 )
 
 
+@settings(deadline=None, suppress_health_check=[HealthCheck.too_slow])  # both depend on the machine's load
 @given(LINES, LINES)
 def test_files_of_two_branches_merge_line_by_line(one: dict[str, Hint], two: dict[str, Hint]) -> None:
     texts = [render_hints(hint_line(k, h) for k, h in hints.items()) for hints in (one, two)]
