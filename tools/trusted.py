@@ -54,8 +54,8 @@ ADVICE = ("language.semantics.naming", "obligations.unused")
 """Modules that fill an obligation's ``names``, ``hidden`` and ``around``, which no prover reads."""
 ARBITRARY = ("obligations.visibility", "obligations.temporal.term_order")
 """Modules whose every result is sound: a set of definitions to expand, and a key for sorting."""
-RESOURCES = ("kernel.work", "kernel.garbage")
-"""Modules that limit work or tune the cycle collector.  They see no terms and return nothing."""
+RESOURCES = ("kernel.work", "kernel.meter", "kernel.garbage")
+"""Modules that count or limit work, or tune the cycle collector.  They see no terms and return nothing."""
 UNTRUSTED = (*chain.from_iterable(CHECKED.values()), *WORDING, *ADVICE, *ARBITRARY, *RESOURCES, "kernel.lint")
 ALONE = (
     "check.audit.dependencies",

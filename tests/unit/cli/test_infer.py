@@ -23,10 +23,11 @@ from tlaverify.report.schemas import read_schema
 from tlaverify.search.answers.answer import Conclusion
 from tlaverify.search.answers.run import Listener, answer_question
 from tlaverify.search.answers.subject import Question
-from tlaverify.search.infer.certify.check import ProofChecker
-from tlaverify.search.infer.outcome import Inconclusive, Inference, Synthesised
+from tlaverify.search.engine.checker import Checker
 from tlaverify.search.infer.problem.additions import open_module
-from tlaverify.search.infer.stages import infer
+from tlaverify.search.invariance.certify.check import ProofChecker
+from tlaverify.search.invariance.outcome import Inconclusive, Inference, Synthesised
+from tlaverify.search.invariance.stages import infer
 from tlaverify.solvers.schedule.options import Options
 
 pytestmark = pytest.mark.slow
@@ -247,7 +248,7 @@ def test_ctrl_c_keeps_what_was_found(folder: Path, moment: str, expected: str) -
     module, additions = open_module(workspace, folder / "Lock.tla", (), (), ())
     problem = read_problem(module, "Safe", additions=additions)
     with Prover(Options(jobs=1)) as prover:
-        checker = ProofChecker(folder / "LockInductive.tla", (folder,), workspace, prover, reported)
+        checker = ProofChecker(folder / "LockInductive.tla", (folder,), workspace, Checker(prover), reported)
         outcome: Inference = infer(problem, checker, reported)
     assert isinstance(outcome, Inconclusive) or (
         isinstance(outcome, Synthesised) and outcome.checked.interrupted

@@ -23,7 +23,7 @@ from tlaverify.report.schemas import read_schema
 from tlaverify.search.answers.subject import Question
 from tlaverify.search.inductive.run import InductiveOptions, check_candidate
 from tlaverify.search.inductive.table import CellStatus
-from tlaverify.search.infer.certify.check import Checked
+from tlaverify.search.invariance.certify.check import Checked
 
 ROOT = Path(__file__).parents[3]
 PAGE = ROOT / "docs" / "inductive.md"
@@ -292,17 +292,20 @@ def test_the_names_of_lemmas_avoid_those_of_bound_variables(capsys: Capture) -> 
         ("Lemma2Preserved", ["Lemma2", "Lemma3"], ""),
     ],
 )
-def test_a_searched_proof_cannot_rest_on_something_open(fact: str, open_: list[str], objection: str) -> None:
+def test_a_searched_proof_cannot_rest_on_something_open(
+    fact: str, open_: list[str], objection: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
     Path("Powers.tla").write_text(POWERS, encoding="utf-8")
     lemmas = (r"x \in Nat", "Power(x) > x", "x < Power(x) \\/ x < 0")
 
-    def complete(checked: Checked) -> dict[str, Draft]:
+    def complete(checked: Checked, _: Prover) -> dict[str, Draft]:
         names = ("Next", "Lemma1", "Lemma2", "Lemma3")
         return {r.step: ByProof((fact,), names) for r in checked.unproved}
 
+    monkeypatch.setattr("tlaverify.search.inductive.checker.complete_proof", complete)  # a faulty search
     with Prover(api.Options(jobs=1, budget=0.02)) as prover:
         question = Question(Path("Powers.tla"), lemmas=lemmas)
-        table = check_candidate(question, prover, InductiveOptions(complete=complete), Workspace())
+        table = check_candidate(question, prover, InductiveOptions(), Workspace())
     assert [cell.conjunct for cell in table.cells(CellStatus.UNKNOWN)] == open_
     assert table.proof is None and objection in table.objection
 

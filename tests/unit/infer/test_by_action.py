@@ -10,8 +10,8 @@ from named_problems import read_problem
 
 from tlaverify.frontends.cli.start import run
 from tlaverify.language.semantics.load import load_module
-from tlaverify.search.infer.certify.plan import ProofPlan, StepKey, invariant_of
-from tlaverify.search.infer.certify.proof import build_proof
+from tlaverify.search.invariance.certify.plan import ProofPlan, StepKey, invariant_of
+from tlaverify.search.invariance.certify.proof import build_proof
 
 MODULE = r"""---- MODULE Counters ----
 EXTENDS Naturals

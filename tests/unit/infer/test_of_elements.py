@@ -10,7 +10,7 @@ from tlaverify.kernel.term import Term
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show
 from tlaverify.language.semantics.scope import Defined
-from tlaverify.search.infer.certify.of_elements import of_elements
+from tlaverify.search.invariance.certify.of_elements import of_elements
 
 MODULE = r"""---- MODULE Sent ----
 EXTENDS Integers

@@ -9,7 +9,7 @@ import pytest
 from tlaverify.language.semantics.load import load_module
 from tlaverify.language.semantics.printing import show
 from tlaverify.language.semantics.scope import Defined
-from tlaverify.search.infer.certify.without_numbers import without_numbers
+from tlaverify.search.invariance.certify.without_numbers import without_numbers
 
 ALL = r"\A i \in Nat : "
 

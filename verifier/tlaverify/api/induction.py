@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from tlaverify.api.inferring import CancellableProver
 from tlaverify.api.job import Job, Module
@@ -15,10 +15,6 @@ from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.search.answers.subject import Question
 from tlaverify.search.inductive.run import InductiveOptions, check_candidate
 from tlaverify.search.inductive.table import InductionTable, Inductiveness
-
-if TYPE_CHECKING:
-    from tlaverify.check.proofs.draft import Draft
-    from tlaverify.search.infer.certify.check import Checked
 
 _EXITS: Final = {
     Inductiveness.INDUCTIVE: Exit.PROVED,
@@ -98,18 +94,8 @@ def inductive(
         Diagnostic("cache", text.removeprefix("cache: "), severity="warning") for text in problems
     )
 
-    def complete(checked: Checked) -> Mapping[str, Draft] | None:
-        from tlaverify.search.proof_search.complete import complete_proof  # few runs need it
-
-        return complete_proof(checked, prover)
-
     options = InductiveOptions(
-        roots=tuple(job.roots),
-        max_states=max_states,
-        proof_file=proof_file,
-        cache=None,
-        complete=complete,
-        status=job.report,
+        roots=tuple(job.roots), max_states=max_states, proof_file=proof_file, cache=None, status=job.report
     )
     if caches is not None:
         options = options if job.options.recheck else replace(options, cache=caches.modules)

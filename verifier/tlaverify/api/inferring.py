@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -18,8 +18,6 @@ from tlaverify.search.answers.subject import Question
 from tlaverify.solvers.schedule.options import REFUTER, Options
 
 if TYPE_CHECKING:
-    from tlaverify.check.proofs.draft import Draft
-    from tlaverify.search.infer.certify.check import Checked
     from tlaverify.solvers.schedule.job import Goal
     from tlaverify.solvers.schedule.result import Result
 
@@ -84,14 +82,8 @@ def infer_question(
     question: Question, prover: Prover, settings: InferOptions, listener: Listener, workspace: Workspace
 ) -> InferResult:
     """Like ``infer``, with the caller's workers, and with a callback for each kind of event."""
-
-    def complete(checked: Checked) -> Mapping[str, Draft] | None:
-        from tlaverify.search.proof_search.complete import complete_proof  # few runs need it
-
-        return complete_proof(checked, prover)
-
     try:
-        report = answer_question(question, prover, replace(settings, complete=complete), listener, workspace)
+        report = answer_question(question, prover, settings, listener, workspace)
     except DiagnosticError as error:
         return InferResult(question, None, tuple(error.diagnostics))
     return InferResult(question, report, report.warnings)

@@ -232,7 +232,7 @@ class ProofRequest:
             return found
         if not is_temporal(_conjecture(theorem).statement, theorem.module.definitions):
             return found
-        from tlaverify.search.proof_search.temporal import prove_property  # few runs need it
+        from tlaverify.search.answers.theorem import prove_property  # few runs need it
         from tlaverify.search.properties.proof.liveness import INSTANCES
 
         prover = Prover(replace(self.options, refuter=REFUTER), pool=self.pool)

@@ -1,13 +1,16 @@
 """Search for invariants and proofs.  Nothing here is trusted: the prover checks each result.
 
-    infer         an inductive invariant and its proof (ADR 033)
+Each subpackage imports only those listed before it:
+
+    engine        the scheduler, the budget and the checker of obligations (ADR 053)
+    infer         lemmas that make a property inductive in small instances (ADR 033)
+    proof_search  proofs of single goals: premise selection and goal splitting
+    invariance    the proof of an invariant for all values of the constants
     properties    step maps, rankings and proofs of temporal properties (ADR 044)
     answers       ``verify infer``: one answer for each check of a model (ADR 036)
     inductive     ``verify inductive``: a table of conjuncts and actions (ADR 045)
-    proof_search  ``verify prove``: premise selection and goal splitting
     repair        ``verify repair``: edits of a module's text (ADR 039)
 
 A search reports a proof only if ``session.certificate`` finds that the final theorem is the question and
-rests on nothing open (ADR 037).  ``infer`` and ``proof_search`` fall back on each other: ``api`` passes the
-proof search to ``infer``, and the proof search gets types and lemmas from ``infer.predicates``.
+rests on nothing open (ADR 037).
 """

@@ -16,6 +16,7 @@ from tlaverify.encodings.finite.guesses import Guess
 from tlaverify.encodings.finite.spaces import as_space, listed, member_of_space
 from tlaverify.encodings.finite.symbolic import Choice, Space, Symbolic, Ternary
 from tlaverify.kernel.binders import fresh
+from tlaverify.kernel.meter import Step, charge
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Lambda, Let, Num, Str, Symbol, Term, is_builtin
@@ -37,6 +38,9 @@ _VALUES: Final = ("IF", "'")
 """Operators that are formulas only if their arguments are."""
 _MAX_CONCRETE_STEPS: Final = 200_000
 """The evaluator's budget for one term without symbolic parts."""
+
+_FORMULAS_PER_CHARGE: Final = 500
+"""A charge costs as much as a small formula, so the work for many is charged at once."""
 
 
 class Grounder:
@@ -70,6 +74,7 @@ class Grounder:
         self.work: Final = Work(steps=10**9, size=6_000)
         self._touching: dict[Term | Symbol, bool] = {}
         self._left = steps
+        self._uncharged = 0
         self.filters: dict[tuple[Bind, Symbol], list[Term]] = {}
         self.passed: dict[tuple[Term, Value], bool] = {}
         self.written: Final[dict[Term, Term | None]] = {}
@@ -96,6 +101,10 @@ class Grounder:
         self._left -= steps
         if self._left < 0:
             raise TooLarge
+        self._uncharged += steps
+        if self._uncharged > _FORMULAS_PER_CHARGE:
+            formulas, self._uncharged = self._uncharged, 0
+            charge(Step.GROUND_FORMULA, formulas)
 
     def formula(self, term: Term, env: Env, frame: SymbolicFrame) -> Ternary:
         """Ground a formula to a function of the circuit's inputs. Raises TooLarge at the limit."""

@@ -7,7 +7,6 @@ import sys
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from tlaverify.check.session.project import SelectedModule
 from tlaverify.kernel.diagnostic import Diagnostic
@@ -18,9 +17,6 @@ from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.record import ModuleRecord, is_reproducible
 from tlaverify.solvers.schedule.result import Result
 from tlaverify.solvers.schedule.sqlite_cache import SqliteCache
-
-if TYPE_CHECKING:
-    pass
 
 
 def user_cache_folder() -> Path:

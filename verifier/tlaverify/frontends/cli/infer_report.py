@@ -33,8 +33,8 @@ from tlaverify.report.formats import document
 from tlaverify.report.proof_graph import GraphNode, LemmaDiagram, Need
 from tlaverify.search.answers.answer import InferReport
 from tlaverify.search.infer.clauses.sentence import sentence
-from tlaverify.search.infer.outcome import Synthesised
 from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.invariance.outcome import Synthesised
 
 
 def write_reports(

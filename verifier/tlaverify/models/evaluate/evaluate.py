@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Final
 
+from tlaverify.kernel.meter import Step, charge
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition
 from tlaverify.kernel.term import Lambda, Num, Symbol, Term
@@ -84,6 +85,8 @@ def evaluate(term: Term, interpretation: Interpretation) -> Value | Undefined:
         return OUT_OF_STEPS
     except RecursionError:
         return Undefined("nested too deeply to be evaluated")
+    finally:
+        charge(Step.EVALUATION, interpretation.steps - max(work.steps, 0) + len(values))
 
 
 def truth(term: Term, interpretation: Interpretation) -> bool | Undefined:

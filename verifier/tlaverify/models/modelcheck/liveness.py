@@ -14,6 +14,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TypeAlias
 
+from tlaverify.kernel.meter import Step, charge
 from tlaverify.models.modelcheck.space import MAX_CACHED, StateSpace
 from tlaverify.models.modelcheck.tableau import Automaton, automata
 from tlaverify.models.modelcheck.temporal import Ltl, StepAtom
@@ -114,6 +115,7 @@ class _Product:
                         self._parents.append(node)
                     edges.append((target, move.postponed))
             self._edges[node] = edges
+            charge(Step.TRANSITION, len(edges))
 
     def lasso(self) -> StateLasso | None:
         found = self._accepted(self._edges)
@@ -134,6 +136,7 @@ class _Product:
 
     def _accepted(self, edges: _Edges) -> tuple[_Edges, list[tuple[int, int]]] | None:
         """An accepted component, and the edges that a cycle in it must take."""
+        charge(Step.TRANSITION, sum(map(len, edges.values())))
         for component in sorted(_components(edges), key=min):
             inside = set(component)
             own = {n: [e for e in edges[n] if e[0] in inside] for n in sorted(component)}

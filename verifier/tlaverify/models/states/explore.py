@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Final, TypeAlias
 
+from tlaverify.kernel.meter import Step, charge
 from tlaverify.models.states.problems import OutOfSteps
 
 if TYPE_CHECKING:
@@ -90,6 +91,7 @@ def explore(
                     complete = False
                     break
             number += 1
+            charge(Step.TRANSITION, len(instance.system.actions))
     except OutOfSteps:
         complete = False
     finally:

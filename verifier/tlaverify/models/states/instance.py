@@ -6,8 +6,10 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from functools import cached_property
-from typing import Any
+from typing import Any, Final
 
+from tlaverify.kernel.mentions import reached
+from tlaverify.kernel.meter import Step, charge
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.sequent import Definition, Place
 from tlaverify.kernel.term import Apply, Kind, Str, Symbol, Term, ref
@@ -54,6 +56,11 @@ FAILURES = (
 """Exceptions that generated code raises for an undefined value or an untranslatable definition."""
 _TLC_ERRORS = (NoValue, KeyError)
 """The failures that also stop TLC."""
+
+_NODES_PER_CHARGE: Final = 20_000
+"""A charge costs as much as a small evaluation, so the work of many is charged at once."""
+_COMPILATION_CALLS: Final = 200
+"""Compiling a term takes about as long as calling its code this often."""
 
 
 class Instance:
@@ -102,6 +109,9 @@ class Instance:
         self._writer: TermCompiler = TermCompiler(system.variables, facts, known, self._source, self._meaning)
         self._questions: dict[Callable[..., Any], Callable[..., Any]] = {}
         self._functions: dict[tuple[Term, tuple[Symbol, ...], str], Any] = {}
+        self._sizes: dict[object, int] = {}
+        """For each compiled function, the number of nodes of its term."""
+        self._uncharged = 0
         self._initial: Callable[[None], Iterator[State]] | None = None
         self._actions: list[Callable[[State], Iterator[State]]] = []
 
@@ -163,6 +173,7 @@ class Instance:
             self._actions = [self._generator(a.closed, a.place, False) for a in self.system.actions]
         try:
             for i, action in enumerate(self._actions):
+                self.count_calls(action)
                 for after in action(state):
                     yield i, after
         except FAILURES as error:
@@ -185,11 +196,12 @@ class Instance:
     def _enumerated(
         self, generator: Callable[[State], Iterator[State]], formula: Term
     ) -> Callable[[State], list[State]]:
-        names = self._writer.names
+        names, compiled = self._writer.names, generator
         if self._writer.facts.random(formula):
             generator = names["dice"].all_outcomes(generator)
 
         def states(state: State) -> list[State]:
+            self.count_calls(compiled)
             try:
                 return list(generator(state))
             except FAILURES as error:
@@ -265,6 +277,7 @@ class Instance:
 
     def _generator(self, formula: Term, place: Place, initial: bool) -> Any:
         name = self._compiling(lambda: write_generator(self._writer, formula, initial, place))
+        self._sizes[self._writer.names[name]] = self._size(formula)
         return self._writer.names[name]
 
     def arguments(self, action: Action, before: State, after: State) -> tuple[Value, ...] | None:
@@ -331,7 +344,20 @@ class Instance:
         key = term, tuple(params), write.__name__
         if key not in self._functions:
             self._functions[key] = self._compiling(text)
+            self._sizes[self._functions[key]] = size = self._size(term)
+            charge(Step.COMPILED_NODE, _COMPILATION_CALLS * size)
         return self._functions[key]
+
+    def _size(self, term: Term) -> int:
+        """The nodes of the term and of the definitions that it uses."""
+        return sum(1 for part in reached([term], self.own_definitions) for _ in subterms(part))
+
+    def count_calls(self, function: object, calls: int = 1) -> None:
+        """Charge the meter for calls of a function that this instance has made."""
+        self._uncharged += calls * self._sizes.get(function, 1)
+        if self._uncharged > _NODES_PER_CHARGE:
+            nodes, self._uncharged = self._uncharged, 0
+            charge(Step.COMPILED_NODE, nodes)
 
     def value(self, term: Term) -> Value:
         """The value of a term that reads no variables."""
@@ -340,6 +366,7 @@ class Instance:
 
     def call(self, function: Callable[..., Any], *args: Any) -> Any:
         """Call a function that this instance has made.  Raises NotExplored with the place of a failure."""
+        self.count_calls(function)
         try:
             return function(*args)
         except FAILURES as error:

@@ -100,10 +100,10 @@ def search_instance(
     allow  steps for which it is False are left out.
     """
     try:
-        holds = instance.predicate(goal)
-        reached = instance.explore(limit, keep, lambda s: not instance.call(holds, s), allow)
+        is_violated = _violation_test(goal, instance)
+        reached = instance.explore(limit, keep, is_violated, allow)
         states = reached.states
-        if not states or instance.call(holds, states[-1]):
+        if not states or not is_violated(states[-1]):
             return TraceSearch(instance, None, reached)
         way = reached.path_to(len(states) - 1)
         actions = tuple(
@@ -121,6 +121,21 @@ def search_instance(
         if given
         else TraceSearch(instance, trace, reached)
     )
+
+
+def _violation_test(goal: Term, instance: Instance) -> Callable[[State], bool]:
+    """Test whether the goal is false, once for each combination of values of the variables that it reads."""
+    holds, read = instance.predicate(goal), instance.reads(goal).now
+    places = [i for i, variable in enumerate(instance.system.variables) if variable in read]
+    known: dict[tuple[Value, ...], bool] = {}
+
+    def is_violated(state: State) -> bool:
+        values = tuple([state[i] for i in places])
+        if values not in known:
+            known[values] = not instance.call(holds, state)
+        return known[values]
+
+    return is_violated
 
 
 def _tlc_conditions(instance: Instance, way: Sequence[State], goal: Term) -> tuple[str, ...]:

@@ -18,12 +18,12 @@ from tlaverify.report.answers.property_text import ranking_rows, step_map_rows
 from tlaverify.report.answers.table import summary
 from tlaverify.report.answers.text import goal_name, said
 from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
-from tlaverify.search.infer.certify.plan import Conjunct
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.learn.reasons import TYPES
-from tlaverify.search.infer.open_step import OpenStep
-from tlaverify.search.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
 from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.invariance.certify.plan import Conjunct
+from tlaverify.search.invariance.open_step import OpenStep
+from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
 from tlaverify.search.properties.outcome import PropertyOutcome
 from tlaverify.solvers.schedule.result import Result
 

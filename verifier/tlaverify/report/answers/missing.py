@@ -7,10 +7,10 @@ from collections.abc import Iterator
 from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Refuted
-from tlaverify.search.infer.outcome import Synthesised
 from tlaverify.search.infer.premises.assumptions import disjoint
 from tlaverify.search.infer.premises.missing_assumptions import likely_assumptions
 from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.invariance.outcome import Synthesised
 
 
 def missing_assumptions(problem: Problem, found: Synthesised) -> list[Term]:

@@ -16,12 +16,12 @@ from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.report.answers.missing import missing_assumptions
-from tlaverify.search.infer.certify.plan import Conjunct
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.learn.reasons import TYPES
-from tlaverify.search.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
 from tlaverify.search.infer.premises.model_assumptions import instantiated
 from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.invariance.certify.plan import Conjunct
+from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
 
 _MAX_SHOWN: Final = 12
 """The number of lemmas to print after an unsuccessful search."""

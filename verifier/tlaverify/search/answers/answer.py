@@ -13,8 +13,8 @@ from tlaverify.models.modelcheck.results import Check, CheckKind, Finding, Statu
 from tlaverify.search.answers.subject import Question, Subject
 
 if TYPE_CHECKING:  # the search is slow to import, and a violation does not need it
-    from tlaverify.search.infer.outcome import Inference
     from tlaverify.search.infer.problem.problem import Problem
+    from tlaverify.search.invariance.outcome import Inference
     from tlaverify.search.properties.outcome import PropertyOutcome
 
 

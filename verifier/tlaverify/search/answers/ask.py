@@ -11,10 +11,10 @@ from itertools import count
 from pathlib import Path
 from typing import Final
 
-from tlaverify.check.proofs.draft import Draft
 from tlaverify.check.session.certificate import Conjecture, certify_module
 from tlaverify.check.session.consistency import possibly_vacuous
 from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
@@ -30,10 +30,9 @@ from tlaverify.models.systems.read import in_module
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.answers.answer import ProofAttempt
 from tlaverify.search.answers.subject import Question, Subject
-from tlaverify.search.infer.certify.check import Checked, ProofChecker
+from tlaverify.search.engine.checker import Checker
+from tlaverify.search.engine.turns import BudgetSpent
 from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
-from tlaverify.search.infer.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
-from tlaverify.search.infer.partial_proof import partial_proof
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE, likely_assumptions
 from tlaverify.search.infer.premises.model_assumptions import (
     choices,
@@ -45,26 +44,25 @@ from tlaverify.search.infer.problem.additions import Additions, open_module, wit
 from tlaverify.search.infer.problem.problem import ModelStates, Problem
 from tlaverify.search.infer.problem.types import Typing
 from tlaverify.search.infer.question import SafetyGoal, goal_of, problem_of, typed
-from tlaverify.search.infer.stages import infer_in_turns
-from tlaverify.search.infer.stages.state import SharedState, Turns, finish
+from tlaverify.search.invariance.certify.check import ProofChecker
+from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
+from tlaverify.search.invariance.partial_proof import partial_proof
+from tlaverify.search.invariance.stages import infer
+from tlaverify.search.invariance.stages.state import SharedState
+from tlaverify.solvers.schedule.result import Result
 
 NO_GOAL: Final = SafetyGoal(builtin("TRUE"), "")
 _OTHER_CHOICES: Final = "false for other choices than those of the model: looking for a proof for these"
-
-
-class _NotQuick(Exception):
-    """A brief attempt has found no quick proof."""
 
 
 @dataclass
 class InvariantSearch:
     """Searches for proofs of the invariants of one subject. They share types, assumptions and lemmas.
 
-    roots, proof_file, complete  as in ``run.InferOptions``.
-    partial                      likewise.
-    status                       as in ``run.Listener``.
-    explored                     returns states of the TLC model; none if replacements have changed them, and
-                                 None if the model's constants do not fit the question.
+    roots, proof_file, partial  as in ``run.InferOptions``.
+    status                      as in ``run.Listener``.
+    explored                    returns states of the TLC model; none if replacements have changed them, and
+                                None if the model's constants do not fit the question.
 
     Raises DiagnosticError if a file beside ``proof_file`` would shadow a module of the specification.
     """
@@ -75,7 +73,6 @@ class InvariantSearch:
     prover: Prover
     roots: tuple[Path, ...]
     proof_file: Path | None
-    complete: Callable[[Checked], Mapping[str, Draft] | None]
     status: Callable[[str], None]
     explored: Callable[[], Sequence[Mapping[Symbol, Value]] | None] = lambda: None
     partial: bool = False
@@ -91,9 +88,8 @@ class InvariantSearch:
             path=self.proof_file or own.with_name(f"{own.stem}Inductive.tla"),
             roots=roots,
             workspace=self.workspace,
-            prover=self.prover,
+            obligations=Checker(self.prover),
             on_result=lambda _: self.status(f"obligations checked: {next(numbers)}"),
-            complete=self.complete,
         )
         for module in self.subject.program.modules.values() if self.proof_file else ():
             nearby = [folder / f"{module.name}.tla" for folder in own_folders(self.checker.path)]
@@ -128,18 +124,18 @@ class InvariantSearch:
         budget: float,
         true_in_model: Callable[[], bool],
         progress: Callable[[str], None],
-    ) -> Turns[ProofAttempt]:
+    ) -> ProofAttempt:
         """Search for a proof that the state predicate is an invariant. Other searches may run in its pauses.
 
-        true_in_model  explores more states of the TLC model, and tells whether the formula is true in them.
-                       It is called when there is no quick proof.  An exception from it ends the search.
+        true_in_model  tells whether the formula is true in the explored states of the TLC model.  It is
+                       called when other constants make the formula false.
 
         Raises DiagnosticError if an input cannot be read, or if the assumptions are contradictory.
         """
         started = time.perf_counter()
         try:
             goal = goal_of(self.subject.program.main, formula)
-            problem, outcome = yield from self.search(goal, budget, true_in_model, progress)
+            problem, outcome = self.search(goal, budget, true_in_model, progress)
             attempt = self._certified(formula, replace(problem, title=name), outcome)
             if self.partial and is_open(outcome):
                 attempt = replace(attempt, partial=partial_proof(outcome, self.checker))
@@ -147,18 +143,9 @@ class InvariantSearch:
             attempt = ProofAttempt(refused=refusal_reasons(error))
         except KeyboardInterrupt:
             attempt = ProofAttempt(interrupted=True)
+        except BudgetSpent:
+            attempt = ProofAttempt()
         return replace(attempt, seconds=time.perf_counter() - started)
-
-    def attempt_briefly(self, name: str, formula: Term, budget: float) -> ProofAttempt:
-        """Like ``attempt``, but without messages, and only as long as a quick proof is possible."""
-
-        def give_up(*_: object) -> bool:
-            raise _NotQuick
-
-        try:
-            return finish(self.attempt(name, formula, budget, give_up, lambda _: None))
-        except _NotQuick:
-            return ProofAttempt()
 
     def warnings(self, attempt: ProofAttempt) -> list[Diagnostic]:
         """A warning if no constants are known that satisfy the proof's assumptions."""
@@ -166,7 +153,7 @@ class InvariantSearch:
         return [possibly_vacuous(None, unmet)] if unmet else []
 
     def _certified(self, formula: Term, problem: Problem, outcome: Inference) -> ProofAttempt:
-        """Turn the outcome into a ProofAttempt.  Only this method may report an invariant as proved."""
+        """Turn the outcome into a ProofAttempt."""
         if isinstance(outcome, Falsified):
             violation = Violation(outcome.trace, certain=not outcome.trace.given)
             return ProofAttempt(problem, outcome, violation=violation)
@@ -181,14 +168,20 @@ class InvariantSearch:
         )
         if checked.unproved:
             return attempt
-        system = self.subject.system
-        asked = Conjecture(
-            system.module,
-            builtin("=>", system.specification, builtin("[]", formula)),
-            tuple(assumption for _, assumption in attempt.assumptions),
-        )
-        objection = certify_module(asked, checked.module, checked.results, self.prover).objection
+        assumed = [assumption for _, assumption in attempt.assumptions]
+        objection = self.objection(builtin("[]", formula), assumed, checked.module, checked.results)
         return replace(attempt, objection=objection) if objection else replace(attempt, proof=checked.text)
+
+    def objection(
+        self, claim: Term, assumed: Sequence[Term], proof: Snapshot, results: Sequence[Result]
+    ) -> str | None:
+        """Why the proof does not show ``Spec => claim`` under the assumptions; None if it does.
+
+        Every search for a property of the specification ends here.  No other code may call it proved.
+        """
+        system = self.subject.system
+        asked = Conjecture(system.module, builtin("=>", system.specification, claim), tuple(assumed))
+        return certify_module(asked, proof, results, self.prover).objection
 
     def search(
         self,
@@ -197,26 +190,25 @@ class InvariantSearch:
         true_in_model: Callable[[], bool],
         progress: Callable[[str], None],
         assumed: tuple[Term, ...] = (),
-    ) -> Turns[tuple[Problem, Inference]]:
+    ) -> tuple[Problem, Inference]:
         """Search for an invariant, as for ``attempt``. ``assumed`` are further assumptions from the model."""
 
-        def search(problem: Problem, small: Problem | None = None) -> Turns[Inference]:
+        def search(problem: Problem, small: Problem | None = None) -> Inference:
             shared = self._shared.setdefault(problem.system, SharedState())
-            return infer_in_turns(
+            return infer(
                 problem,
                 self.checker,
                 on_stage=progress,
                 on_status=self.status,
                 budget=budget,
                 small=small,
-                on_slow=true_in_model,
                 shared=shared,
             )
 
         problem = self.problem(goal, (*self.assumptions, *assumed))
         fixed = choices(problem.system)
         small = self.problem(goal, tuple(dict.fromkeys((*problem.from_model, *fixed)))) if fixed else None
-        outcome = yield from search(problem, small)
+        outcome = search(problem, small)
         if small is not None and isinstance(outcome, Synthesised) and outcome.states:
             problem = small
         while (others := _refuting_constants(outcome)) is not None and true_in_model():
@@ -225,7 +217,7 @@ class InvariantSearch:
                 break
             progress(_OTHER_CHOICES)
             problem = self.problem(goal, (*problem.from_model, *more))
-            outcome = yield from search(problem)
+            outcome = search(problem)
         return problem, outcome
 
     @cached_property

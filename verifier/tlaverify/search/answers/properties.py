@@ -6,11 +6,10 @@ import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from typing import Final, TypeVar, cast
+from typing import Final
 
-from tlaverify.check.session.certificate import Conjecture, certify_module
 from tlaverify.kernel.mentions import symbols_in
-from tlaverify.kernel.term import Apply, Term, builtin, conjunction, ref
+from tlaverify.kernel.term import Apply, Term, conjunction, ref
 from tlaverify.models.modelcheck.instances import check_small_instances
 from tlaverify.models.modelcheck.results import Check, Finding, Status, Violation
 from tlaverify.models.states.constants.modelled import SystemWithExamples
@@ -18,14 +17,14 @@ from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.search.answers.answer import ProofAttempt
 from tlaverify.search.answers.ask import NO_GOAL, InvariantSearch, refusal_reasons
+from tlaverify.search.engine.turns import BudgetSpent, Cost, pause
 from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
-from tlaverify.search.infer.outcome import Falsified, Synthesised, is_open
 from tlaverify.search.infer.premises.consistency import require_consistent
 from tlaverify.search.infer.premises.missing_assumptions import IS_FINITE
 from tlaverify.search.infer.premises.model_assumptions import excluding, holds_in_model
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.question import SafetyGoal
-from tlaverify.search.infer.stages.state import Cost, Turns
+from tlaverify.search.invariance.outcome import Falsified, Synthesised, is_open
 from tlaverify.search.properties.certify import check_property, prove_as_theorem
 from tlaverify.search.properties.graphs import StateGraph, small_graphs
 from tlaverify.search.properties.outcome import PropertyOutcome
@@ -34,10 +33,6 @@ from tlaverify.search.properties.proof.module import PropertyPlan
 from tlaverify.search.properties.ranking.rules import Shrinking
 from tlaverify.search.properties.reduction import Reduced, Reducer
 
-T = TypeVar("T")
-
-FIRST_TURN: Final = Cost.FALLBACK
-"""No turn of a property is cheaper, so that the invariants' lemmas are usually proved by then."""
 _MAX_ROUNDS: Final = 4
 """How often the search starts again: with another instance, another assumption, or without the step map."""
 _SMALL_STATES: Final = 5_000
@@ -58,32 +53,34 @@ class PropertySearch:
     budget: float
     progress: Callable[[str], None]
 
-    def attempt(self) -> Turns[ProofAttempt]:
+    def attempt(self) -> ProofAttempt:
         """Search for a proof; for a property that the model violates, only for the missing fairness.
 
         Raises DiagnosticError if an input cannot be read, or if the assumptions are contradictory.
         """
         started = time.perf_counter()
-        attempt = yield from _no_cheaper(self.by_reduction())
+        attempt = self.by_reduction()
         settled = attempt.proved or attempt.interrupted or attempt.violation or self.finding.violation
         if not settled and not (attempt.temporal and attempt.temporal.finite):
-            yield Cost.LONG_SEARCH
             try:
+                pause(Cost.LONG_SEARCH)
                 attempt = self._by_strategies() or attempt
             except KeyboardInterrupt:
                 attempt = replace(attempt, interrupted=True)
+            except BudgetSpent:
+                pass  # the reduction says what is missing
         return replace(attempt, seconds=time.perf_counter() - started)
 
-    def by_reduction(self) -> Turns[ProofAttempt]:
+    def by_reduction(self) -> ProofAttempt:
         """Like ``attempt``, but without the strategies of ``verify prove``."""
         try:
-            return (
-                self._explained() if self.finding.status is Status.VIOLATED else (yield from self._searched())
-            )
+            return self._explained() if self.finding.status is Status.VIOLATED else self._searched()
         except (NotExplored, NotSearched, *TOO_LARGE) as error:
             return ProofAttempt(refused=refusal_reasons(error))
         except KeyboardInterrupt:
             return ProofAttempt(interrupted=True)
+        except BudgetSpent:
+            return ProofAttempt()
 
     def _by_strategies(self) -> ProofAttempt | None:
         """State the property as a theorem under the model's assumptions, and let ``verify prove`` search."""
@@ -101,12 +98,11 @@ class PropertySearch:
         return None
 
     def _answer(self, attempt: ProofAttempt, found: PropertyOutcome) -> ProofAttempt:
-        """Compare a complete proof with the question. Only this method may report a property as proved."""
-        system, checked = self.invariants.subject.system, found.checked
+        """Compare a complete proof with the question."""
+        checked = found.checked
         assert checked is not None
-        claim = builtin("=>", system.specification, self._formula)
-        asked = Conjecture(system.module, claim, tuple(formula for _, formula in attempt.assumptions))
-        objection = certify_module(asked, checked.module, checked.results, self.invariants.prover).objection
+        assumed = [formula for _, formula in attempt.assumptions]
+        objection = self.invariants.objection(self._formula, assumed, checked.module, checked.results)
         attempt = replace(attempt, temporal=found)
         return replace(attempt, objection=objection) if objection else replace(attempt, proof=checked.text)
 
@@ -142,7 +138,7 @@ class PropertySearch:
         fairness = dict.fromkeys(f for part in live for f in reducer.missing_fairness(part))
         return ProofAttempt(temporal=PropertyOutcome(fairness=tuple(fairness)))
 
-    def _searched(self) -> Turns[ProofAttempt]:
+    def _searched(self) -> ProofAttempt:
         assumed: tuple[Term, ...] = ()
         reducer, mapped, attempt = self._reducer(assumed), True, ProofAttempt()
         for _ in range(_MAX_ROUNDS):
@@ -161,7 +157,7 @@ class PropertySearch:
                 return ProofAttempt(
                     violation=violation, temporal=PropertyOutcome(parts, unranked, (*fairness,))
                 )
-            attempt = yield from self._from_premises(parts, reducer, assumed)
+            attempt = self._from_premises(parts, reducer, assumed)
             if attempt.outcome is None:  # the reducer has a new instance
                 continue
             premises_open = attempt.temporal is not None and attempt.temporal.checked is None
@@ -172,12 +168,12 @@ class PropertySearch:
             ):
                 break
             mapped = False
-            yield Cost.LONG_SEARCH
+            pause(Cost.LONG_SEARCH)
         return attempt
 
     def _from_premises(
         self, parts: tuple[Reduced, ...], reducer: Reducer, assumed: tuple[Term, ...]
-    ) -> Turns[ProofAttempt]:
+    ) -> ProofAttempt:
         """Prove the premises, and then the property.
 
         A false premise need not violate the property, because the ranking may be wrong. Its instance is
@@ -185,7 +181,7 @@ class PropertySearch:
         """
         states, steps = conjunction([s for r in parts for s in r.states]), [s for r in parts for s in r.steps]
         conjectures = reducer.holders() if any(r.ranking for r in parts) else ()
-        problem, outcome = yield from self.invariants.search(
+        problem, outcome = self.invariants.search(
             SafetyGoal(states, "", tuple(steps), tuple(conjectures)),
             self.budget,
             lambda: self._true_in_model,
@@ -246,14 +242,6 @@ def _finite_constants(parts: Sequence[Reduced], reducer: Reducer) -> list[Apply]
     used = symbols_in(conjunction([s for r in parts for s in r.finite_sets]), reducer.system.definitions)
     values = reducer.graphs[0].instance.constants if reducer.graphs else {}
     return [Apply(IS_FINITE, (ref(c),)) for c in used if isinstance(values.get(c), frozenset)]
-
-
-def _no_cheaper(turns: Turns[T]) -> Turns[T]:
-    try:
-        while True:
-            yield max(next(turns), FIRST_TURN)
-    except StopIteration as end:
-        return cast("T", end.value)
 
 
 def _finite_sets(parts: Sequence[Reduced], reducer: Reducer) -> list[Apply]:

@@ -1,18 +1,15 @@
-"""Answer a question: explore the TLC model for all checks at once, and prove the invariants in between.
+"""Answer a question: explore the TLC model for all checks at once, and search for a proof of each.
 
-Exploration and proofs take turns in one process, at points that depend on numbers of states only.  So what is
-found depends neither on time nor on the number of jobs.
+The exploration and the search for each check are jobs of one scheduler (``engine.turns``).
 """
 
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property
-from heapq import heappop, heappush
-from itertools import count
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -51,24 +48,34 @@ from tlaverify.models.modelcheck.warnings import is_about_initial_states, outsid
 from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
 from tlaverify.search.answers.opening import open_exploration
 from tlaverify.search.answers.subject import Question, Subject, read_subject
+from tlaverify.search.engine.turns import Cost, Job, Scheduler, at_most, pause
 
 if TYPE_CHECKING:
-    from tlaverify.check.proofs.draft import Draft
     from tlaverify.search.answers.ask import InvariantSearch
-    from tlaverify.search.infer.certify.check import Checked
 
 _STATES_BEFORE_PROOFS: Final = 5_000
 """Exploring this many states takes about as long as a proof without lemmas."""
 _STATES_BEFORE_NAMED_PROOFS: Final = 500
 """The same if only named invariants are asked for."""
-_STATES_BEFORE_SEARCHES: Final = 120_000
-"""The states to explore as soon as a proof is slow.  That takes about as long as a search that fails."""
+_GROWTH: Final = 4
+"""While proofs are open, the exploration multiplies its limit by this.
+
+Each step ends with a liveness check.
+"""
+_EAGER_SECONDS: Final = 10.0
+"""For so long, the exploration gets as much time as all searches together, because most bugs are shallow."""
+_LATE_WEIGHT: Final = 3
+"""After that, it gets a third of the time of one search."""
+_PROPERTY_DELAY: Final = 10.0
+"""A temporal property waits until each invariant has had this many nominal seconds.  It often needs them."""
+_STATES_AFTER_PROOFS: Final = 120_000
+"""The states to explore at any cost.  If all checks are proved, further states are explored only if cheap."""
 _SMALL_STATES: Final = 10_000
 """The states to explore in a small instance, at budget 1."""
 _EVIDENCE_STATES: Final = 3_000
 """The number of the model's states in which the search tests each lemma."""
-_BRIEF_BUDGET: Final = 0.05
-"""The part of the budget for a proof of freedom from deadlock, or of an invariant that the model violates."""
+_BRIEF_SECONDS: Final = 1.5
+"""For a proof of freedom from deadlock, or of an invariant that only the model's replacements violate."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,19 +101,17 @@ class InferOptions:
     """How to answer a question.
 
     roots       the folders in which to find modules, after that of the specification.
-    budget      multiplies the limits of the search for lemmas; the prover has its own budget.
+    budget      multiplies the work that the searches may do without an answer; the prover has its own budget.
     max_states  the number of states after which only random walks follow.
     prove       whether to search for proofs, or only to explore the model.
     partial     whether an attempt that fails gets the text of its unfinished proof.
     proof_file  where the module with the proof would stand; it is not written.  None: beside the module.
-    complete    searches proofs of the open steps of a proof; returns them by the steps' ids, or None.
     """
 
     roots: tuple[Path, ...] = ()
     budget: float = 1.0
     max_states: int = MAX_STATES
     proof_file: Path | None = None
-    complete: Callable[[Checked], Mapping[str, Draft] | None] = lambda _: None
     prove: bool = True
     partial: bool = False
 
@@ -140,8 +145,8 @@ def answer_subject(
     return _Session(question, subject, workspace, prover, options, listener=listener).report()
 
 
-class _Refuted(Exception):
-    """The exploration has violated the invariant whose proof is being searched."""
+class _Refuted(BaseException):
+    """The exploration has violated the check whose proof is being searched."""
 
 
 class _Session:
@@ -162,7 +167,6 @@ class _Session:
         """The finding of every check as long as there is no exploration."""
         self._vacuity: dict[Check, Finding] = {}
         """What small instances show about the specification as a whole."""
-        self._finished = False
         self._small: dict[Check, Finding] = {}
         self._attempts: dict[Check, ProofAttempt] = {}
         self._proofs: dict[Check, Proof] = {}
@@ -204,13 +208,16 @@ class _Session:
             return
         invariants = [c for c in self._checks if c.kind is CheckKind.INVARIANT]
         only_named = self._question.properties and len(invariants) == len(self._checks)
-        self._explore(_STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS)
-        self._prove([*invariants, *(c for c in self._checks if c.kind is CheckKind.PROPERTY)])
+        first = _STATES_BEFORE_NAMED_PROOFS if only_named else _STATES_BEFORE_PROOFS
+        self._solve([*invariants, *(c for c in self._checks if c.kind is CheckKind.PROPERTY)], first)
         if not only_named:  # an early proof must not shorten the search for errors, however large the states
-            self._explore(_STATES_BEFORE_SEARCHES)
+            self._explore(_STATES_AFTER_PROOFS)
         if self._needs_proof_of_no_deadlock():
-            self._prove([DEADLOCK])
-        self._finish()
+            self._solve([DEADLOCK], first)
+        if self._exploration is not None:
+            if any(attempt.violation is not None or attempt.refused for attempt in self._attempts.values()):
+                self._exploration.explore_unreduced(min(_STATES_AFTER_PROOFS, self._options.max_states))
+            self._exploration.finish(self._options.max_states, self._proofs)
         for check in self._checks:
             self._check_small(check)
         if self._proofs:
@@ -246,12 +253,6 @@ class _Session:
         if self._exploration is not None:
             self._exploration.explore(min(states, self._options.max_states))
 
-    def _finish(self) -> None:
-        """Explore the model up to the limit.  A second call does nothing."""
-        if self._exploration is not None and not self._finished:
-            self._finished = True
-            self._exploration.finish(self._options.max_states, self._proofs)
-
     def _finding(self, check: Check) -> Finding:
         if check in self._small:
             return self._small[check]
@@ -283,7 +284,6 @@ class _Session:
             self._prover,
             options.roots,
             proof_file=options.proof_file,
-            complete=options.complete,
             status=listener.status,
             explored=self._explored_states,
             partial=options.partial,
@@ -298,60 +298,81 @@ class _Session:
         variables = instance.system.variables
         return [dict(zip(variables, s, strict=True)) for s in checker.some_states(_EVIDENCE_STATES)]
 
-    def _prove(self, checks: Sequence[Check]) -> None:
-        """Search for proofs in turns, the cheapest first, so that a hard check delays no easy one."""
-        if not self._options.prove:
-            return
-        order = count()
-        waiting = [(0, next(order), self._proving(check, len(checks) > 1)) for check in checks]
-        while waiting:
-            *_, turns = heappop(waiting)
-            with suppress(StopIteration, _Refuted):
-                heappush(waiting, (next(turns), next(order), turns))
+    def _solve(self, checks: Sequence[Check], first_states: int) -> None:
+        """Explore ``first_states`` states, and search for proofs while the exploration goes on."""
+        checks = checks if self._options.prove else ()
+        scheduler = Scheduler(self._options.budget)
 
-    def _proving(self, check: Check, named: bool) -> Iterator[int]:
-        """Search for a proof, unless a behaviour of the specification itself violates the check.
+        def explore() -> bool:
+            states = first_states
+            self._explore(states)
+            pause(Cost.WRITTEN)  # proofs without lemmas go first
+            while scheduler.searching and states < self._options.max_states:
+                states *= _GROWTH
+                self._explore(states)
+            return False
 
-        After a lasso, it searches only for the missing fairness.
+        def rank(seconds: float) -> float:
+            eager = min(seconds, _EAGER_SECONDS)
+            return eager / max(1, len(checks)) + _LATE_WEIGHT * (seconds - eager)
+
+        scheduler.add(Job(explore, shares="states", rank=rank, budgeted=False))
+        for check in checks:
+            scheduler.add(self._job(check, named=len(checks) > 1))
+        scheduler.run()
+
+    def _job(self, check: Check, named: bool) -> Job:
+        """The search for a proof.  It starts again when the exploration finds a violation.
 
         named  whether messages begin with the name of the check.
         """
+        known = self._finding(check).violation
 
-        def stop_if_refuted() -> None:
-            violation = self._finding(check).violation
-            if violation is not None and not violation.trace.given and violation.trace.loop is None:
+        def restart_if_refuted() -> None:
+            nonlocal known
+            if known is None and (known := self._finding(check).violation) is not None:
                 raise _Refuted
-
-        def true_in_model() -> bool:
-            self._explore(_STATES_BEFORE_SEARCHES)
-            stop_if_refuted()
-            return self._finding(check).status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR)
 
         def progress(message: str) -> None:
             self._listener.progress(f"{check.name}: {message}" if named else message)
 
-        stop_if_refuted()
+        def run() -> bool:
+            nonlocal known
+            while True:
+                known = self._finding(check).violation
+                if known is not None and not known.trace.given and known.trace.loop is None:
+                    return True
+                with suppress(_Refuted):
+                    return self._record(check, self._attempt(check, progress))
+
+        delay = _PROPERTY_DELAY if check.kind is CheckKind.PROPERTY else 0
+        return Job(run, shares="lemmas", rank=lambda seconds: delay + seconds, on_resume=restart_if_refuted)
+
+    def _attempt(self, check: Check, progress: Callable[[str], None]) -> ProofAttempt:
+        """Search for a proof; after a lasso, only for the missing fairness."""
+
+        def true_in_model() -> bool:
+            pause(Cost.FALLBACK)  # a violation in the user's own model would be the better answer
+            return self._finding(check).status in (Status.TRUE_IN_ALL, Status.TRUE_SO_FAR)
+
         finding, budget = self._finding(check), self._options.budget
         if self._is_unconstrained(check):
-            attempt = ProofAttempt(
-                refused=(Diagnostic("weak-check", subscript_problem(self._subject.system)),)
-            )
-        elif check.kind is CheckKind.PROPERTY:
-            from tlaverify.search.answers.properties import FIRST_TURN, PropertySearch
+            return ProofAttempt(refused=(Diagnostic("weak-check", subscript_problem(self._subject.system)),))
+        if check.kind is CheckKind.PROPERTY:
+            from tlaverify.search.answers.properties import PropertySearch
 
-            yield FIRST_TURN
-            self._finish()  # so that no violation waits for this search
-            search = PropertySearch(self._search, check, self._finding(check), budget, progress)
-            attempt = yield from search.attempt()
-        elif check.formula is None or finding.status is Status.VIOLATED:
+            return PropertySearch(self._search, check, finding, budget, progress).attempt()
+        if check.formula is None or finding.status is Status.VIOLATED:
             formula = check.formula or builtin("ENABLED", self._subject.system.next)
-            attempt = self._search.attempt_briefly(check.name, formula, _BRIEF_BUDGET * budget)
-        else:
-            if finding.coverage.states:
-                self._listener.progress(f"{check.name} is {finding.phrase}; looking for a proof")
-            attempt = yield from self._search.attempt(
-                check.name, check.formula, budget, true_in_model, progress
-            )
+            with at_most(_BRIEF_SECONDS * budget):
+                attempt = self._search.attempt(check.name, formula, budget, lambda: False, lambda _: None)
+            return attempt if attempt.proved else ProofAttempt(interrupted=attempt.interrupted)
+        if finding.coverage.states:
+            self._listener.progress(f"{check.name} is {finding.phrase}; looking for a proof")
+        return self._search.attempt(check.name, check.formula, budget, true_in_model, progress)
+
+    def _record(self, check: Check, attempt: ProofAttempt) -> bool:
+        """Keep the result of a search.  Returns whether it settles the check."""
         if attempt.violation is not None and self._is_about_other_behaviours(check):
             attempt = ProofAttempt(interrupted=attempt.interrupted)
         if check.formula is not None or attempt.proved:
@@ -361,13 +382,13 @@ class _Session:
             self._proofs[check] = (
                 Proof() if self._exploration is None else self._exploration.proof(check, assumed)
             )
-        elif self._exploration is not None and (attempt.violation is not None or attempt.refused):
-            self._exploration.explore_unreduced(min(_STATES_BEFORE_SEARCHES, self._options.max_states))
-        if attempt.proved or attempt.violation is not None:  # more states may still explain a failure
+        # More states may still explain a failure, and SYMMETRY or VIEW may hide a violation in the model.
+        if attempt.proved or (attempt.violation is not None and not self._finding(check).coverage.reductions):
             self._announce(check)
             self._warn(self._search.warnings(attempt))
         if attempt.interrupted:
             raise KeyboardInterrupt
+        return attempt.proved or attempt.violation is not None
 
     def _is_unconstrained(self, check: Check) -> bool:
         """Whether an invariant reads a variable that a stuttering step may change.  No lemma helps then."""

@@ -12,9 +12,9 @@ from tlaverify.search.inductive.checker import CellChecker, CellEffort
 from tlaverify.search.inductive.conjuncts import CandidateInvariant
 from tlaverify.search.inductive.counterexamples import CounterexampleSearch, Refinement, Scopes
 from tlaverify.search.inductive.proof import CellKey, CellPlan, columns_of, plan_of
-from tlaverify.search.infer.certify.finite_sets import is_about_sizes, other_facts, with_first_facts
-from tlaverify.search.infer.certify.plan import StepKey, StepPlan
 from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.invariance.certify.finite_sets import is_about_sizes, other_facts, with_first_facts
+from tlaverify.search.invariance.certify.plan import StepKey, StepPlan
 
 _MAX_PROOF_SEARCHES: Final = 4
 """``verify prove`` searches for proofs only if no more cells than this are unknown."""

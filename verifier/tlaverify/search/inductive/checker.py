@@ -17,8 +17,9 @@ from tlaverify.search.inductive.conjuncts import CandidateInvariant
 from tlaverify.search.inductive.memory import Memory
 from tlaverify.search.inductive.proof import CellKey, CellPlan, CellProofBuilder
 from tlaverify.search.inductive.table import UNREADABLE
-from tlaverify.search.infer.certify.check import Checked, ProofChecker
 from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.invariance.certify.check import Checked, ProofChecker
+from tlaverify.search.invariance.certify.open_steps import complete_proof
 from tlaverify.solvers.schedule.job import Goal
 from tlaverify.solvers.schedule.record import is_reproducible
 from tlaverify.solvers.schedule.result import Result, result_for
@@ -156,8 +157,8 @@ class CellChecker:
             return None
         self._on_ask()
         open_ = (result_for(own[-1], Unknown("")),)
-        found = self._checker.complete(
-            Checked(proof.builder.plan, proof.text, proof.snapshot, {}, results=open_)
+        found = complete_proof(
+            Checked(proof.builder.plan, proof.text, proof.snapshot, {}, results=open_), self._checker.prover
         )
         if not found:
             self._memory.add_failure("proof search", own[-1], "no proof")

@@ -16,7 +16,7 @@ from typing import Final
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.statement import obligation_digest
 from tlaverify.search.inductive.proof import CellKey, CellPlan
-from tlaverify.search.infer.certify.plan import StepPlan
+from tlaverify.search.invariance.certify.plan import StepPlan
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.result import Result, result_for
 

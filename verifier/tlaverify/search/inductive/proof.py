@@ -22,10 +22,10 @@ from tlaverify.kernel.term import Level, Term
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.search.inductive.conjuncts import CandidateInvariant
 from tlaverify.search.inductive.table import Column
-from tlaverify.search.infer.certify.plan import Conjunct, Invariant, ProofPlan, StepKey, StepPlan
-from tlaverify.search.infer.certify.proof import ProofBuilder
 from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.invariance.certify.plan import Conjunct, Invariant, ProofPlan, StepKey, StepPlan
+from tlaverify.search.invariance.certify.proof import ProofBuilder
 
 
 class CellKey(NamedTuple):

@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final, TypeVar
 
-from tlaverify.check.proofs.draft import Draft
-from tlaverify.check.session.certificate import Conjecture, certify_module
 from tlaverify.check.session.consistency import possibly_vacuous
 from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.workspace import Workspace
@@ -50,7 +48,6 @@ from tlaverify.search.inductive.table import (
     InductionTable,
     ModelOutcome,
 )
-from tlaverify.search.infer.certify.check import Checked
 from tlaverify.search.infer.grammar.families import facts_of_families, facts_of_operators
 from tlaverify.search.infer.premises.consistency import require_consistent
 from tlaverify.search.infer.premises.missing_assumptions import likely_assumptions
@@ -78,7 +75,6 @@ class InductiveOptions:
                 proved candidate is checked in as many states as by ``verify infer``, and others in fewer.
     proof_file  where the proof module would stand; it is not written. None: beside the module.
     cache       the results of earlier runs; None if there is no cache.
-    complete    searches for proofs of open steps, as in ``answers.run.InferOptions``.
     status      is called often with a line about the progress. It may raise KeyboardInterrupt.
     """
 
@@ -86,7 +82,6 @@ class InductiveOptions:
     max_states: int | None = None
     proof_file: Path | None = None
     cache: ModuleCache | None = None
-    complete: Callable[[Checked], Mapping[str, Draft] | None] = lambda _: None
     status: Callable[[str], None] = lambda _: None
 
 
@@ -176,7 +171,6 @@ class _Run:
             prover=prover,
             roots=options.roots,
             proof_file=options.proof_file,
-            complete=options.complete,
             status=options.status,
         )
         self._system, additions = self._search.assuming()
@@ -320,15 +314,13 @@ class _Run:
         obligations = [o for theorem in proof.snapshot.theorems.values() for o in theorem.obligations]
         found = dict(self._checker.results(obligations, CellEffort.FULL))
         results = [found[number] for number in range(len(obligations))]
-        system, used = self._subject.system, self._problem.assumptions(proof.builder.plan.left_out)
-        claim = builtin("=>", system.specification, builtin("[]", self._candidate.formula))
-        assumed = tuple(formula for _, formula in used)
-        asked = Conjecture(system.module, claim, assumed)
+        assumed = tuple(formula for _, formula in self._problem.assumptions(proof.builder.plan.left_out))
+        claim = builtin("[]", self._candidate.formula)
         objections = (
             *(f"{UNREADABLE}: {d.message}" for d in proof.snapshot.diagnostics),
             *(f"{r.id}: {DISAGREES}" for r in self._checker.disagreements),
             *(f"{r.step} is not proved: {reason_of(r)}" for r in results if not r.proved),
-            certify_module(asked, proof.snapshot, results, self._prover).objection or "",
+            self._search.objection(claim, assumed, proof.snapshot, results) or "",
         )
         return (
             None if objections[0] else proof.text,

@@ -5,17 +5,18 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
+from itertools import compress
 from typing import Final
 
+from tlaverify.check.session.prove import Prover
 from tlaverify.explain.refute import Refutation
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.kernel.statement import obligation_digest
 from tlaverify.kernel.verdict import Refuted, is_temporal_encoding
+from tlaverify.search.engine.checker import Checker
 from tlaverify.solvers.schedule.cache import Cache
 from tlaverify.solvers.schedule.options import REFUTER, Options
 from tlaverify.solvers.schedule.portfolio import probing
 from tlaverify.solvers.schedule.result import Result
-from tlaverify.solvers.schedule.run import run_or_raise
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
 
 _QUERY_OVERHEAD_SECONDS: Final = 0.02
@@ -71,12 +72,10 @@ class BudgetedProver:
 
     def __init__(self, options: Options, pool: WorkerPool, budget: float, cache: Cache | None = None) -> None:
         self._options: Final = replace(probing(options), timeout=options.timeout or _TIMEOUT_SECONDS)
-        self._pool: Final = pool
-        self._cache: Final = cache
+        self._checker: Final = Checker(Prover(options, cache, pool))
         self.budget: Final = budget
         self.spent = 0.0
         self.kept = 0.0
-        self._asked: Final[dict[tuple[str, Effort, str], Result]] = {}
 
     @contextmanager
     def at_most(self, share: float) -> Iterator[None]:
@@ -110,11 +109,9 @@ class BudgetedProver:
         by_rules = result.attempts and is_temporal_encoding(result.attempts[-1].encoding)
         return None if by_rules else _effort_for_similar(result, QUICK)
 
-    def _results(
-        self, obligations: Sequence[Obligation], effort: Effort, refuter: str = ""
-    ) -> tuple[Result, ...]:
+    def _results(self, obligations: Sequence[Obligation], effort: Effort, refuter: str = "") -> list[Result]:
         if not obligations:
-            return ()
+            return []
         if self.spent >= self.budget - self.kept:
             raise OutOfBudget
         options = replace(
@@ -124,14 +121,12 @@ class BudgetedProver:
             encodings=effort.encodings or self._options.encodings,
             refuter=refuter,
         )
-        keys = [(obligation_digest(o), effort, refuter) for o in obligations]
-        new = {key: o for key, o in zip(keys, obligations, strict=True) if key not in self._asked}
-        results = run_or_raise([*new.values()], options, self._cache, self._pool) if new else ()
-        self._asked.update(zip(new, results, strict=True))
-        self.spent += _QUERY_OVERHEAD_SECONDS * max(len(new), _CACHED_COST_FRACTION) + sum(
-            r.work for r in results
-        )
-        return tuple(self._asked[key] for key in keys)
+        # A proof with other options would mislead ``_effort_for_similar``.
+        is_new = [self._checker.known(o, options, any_effort=False) is None for o in obligations]
+        results = self._checker.check(obligations, options, any_effort=False)
+        self.spent += _QUERY_OVERHEAD_SECONDS * max(sum(is_new), _CACHED_COST_FRACTION)
+        self.spent += sum(result.work for result in compress(results, is_new))
+        return results
 
 
 def _effort_for_similar(result: Result, effort: Effort) -> Effort | None:

@@ -10,10 +10,17 @@ from tlaverify.check.proofs.draft import OBVIOUS, ByProof, Draft, leaves
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.kernel.term import Term
 from tlaverify.kernel.verdict import Unknown
-from tlaverify.search.infer.certify.check import MAX_OPEN_STEPS, QUICK, Checked, ProofChecker, is_cut_short
-from tlaverify.search.infer.certify.plan import ProofPlan, invariant_of
-from tlaverify.search.infer.certify.proof import ProofBuilder
 from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.invariance.certify.check import (
+    MAX_OPEN_STEPS,
+    QUICK,
+    Checked,
+    ProofChecker,
+    is_cut_short,
+)
+from tlaverify.search.invariance.certify.open_steps import complete_proof
+from tlaverify.search.invariance.certify.plan import ProofPlan, invariant_of
+from tlaverify.search.invariance.certify.proof import ProofBuilder
 from tlaverify.search.properties.proof.module import PropertyPlan, build_property_proof
 from tlaverify.search.properties.proof.writer import ProofWriter
 from tlaverify.solvers.schedule.result import Result
@@ -34,7 +41,7 @@ def check_property(plan: PropertyPlan, checker: ProofChecker) -> tuple[PropertyP
         plan, checked = shorter, _check(shorter, checker)
     unproved = checked.unproved
     few = 0 < len(unproved) <= MAX_OPEN_STEPS and all(isinstance(r.verdict, Unknown) for r in unproved)
-    if few and (proofs := checker.complete(checked)) is not None:
+    if few and (proofs := complete_proof(checked, checker.prover)) is not None:
         plan = replace(plan, searched=proofs)
         checked = _check(plan, checker)
     if checked.unproved or plan.searched:
@@ -57,7 +64,7 @@ def _without_failed(plan: PropertyPlan, checked: Checked, results: Iterable[Resu
 def prove_as_theorem(
     problem: Problem, formula: Term, checker: ProofChecker
 ) -> tuple[Checked, frozenset[Term]] | None:
-    """Let ``checker.complete`` prove ``Spec => formula``; None if it fails.
+    """Let the search of ``verify prove`` prove ``Spec => formula``; None if it fails.
 
     Returns the checked proof, and the assumptions from the TLC model that it does not cite.
     """
@@ -76,7 +83,7 @@ def prove_as_theorem(
 
     plan = ProofPlan(problem, invariant_of(problem))
     first = replace(checker, effort=QUICK, first_pass=True).check(plan, module(plan, OBVIOUS))
-    if not (proofs := checker.complete(first)):
+    if not (proofs := complete_proof(first, checker.prover)):
         return None
     (proof,) = proofs.values()
     cited = {fact for _, leaf in leaves(proof, "") if isinstance(leaf, ByProof) for fact in leaf.facts}

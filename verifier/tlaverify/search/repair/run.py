@@ -356,7 +356,6 @@ class _ModuleRepairer:
         """
         from tlaverify.search.answers.run import InferOptions, Listener, answer_question
         from tlaverify.search.answers.subject import Question
-        from tlaverify.search.proof_search.complete import complete_proof
 
         bench, recipe, workspace = self._bench, recipe_of(text), Workspace()
         for path, other in {**self._repairer.texts, bench.path: text}.items():
@@ -368,12 +367,7 @@ class _ModuleRepairer:
             (f for f, m in self._models.items() if m.model.module.name in own and f.suffix == ".cfg"), None
         )
         question = Question(bench.path, (name,), hints=(*hints,), configuration=file)
-        options = InferOptions(
-            bench.roots,
-            bench.prover.options.budget,
-            10 * _FIRST_STATES,
-            complete=lambda checked: complete_proof(checked, bench.prover),
-        )
+        options = InferOptions(bench.roots, bench.prover.options.budget, 10 * _FIRST_STATES)
         for asked in dict.fromkeys((replace(question, hints=(*hints, *recipe.values("--hint"))), question)):
             with suppress(DiagnosticError):  # a recorded hint may mention a name that is gone
                 report = answer_question(

@@ -16,14 +16,13 @@ from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.kernel.statement import obligation_digest
 from tlaverify.language.semantics.program import ModuleInfo
 from tlaverify.obligations.outline import step_names
+from tlaverify.search.engine.checker import Checker
 from tlaverify.search.repair.statements import Provable, substeps
-from tlaverify.solvers.schedule.job import Goal
 from tlaverify.solvers.schedule.module_cache import ModuleCache
 from tlaverify.solvers.schedule.options import REFUTER
-from tlaverify.solvers.schedule.result import Result, result_for
+from tlaverify.solvers.schedule.result import Result
 
 
 @dataclass(frozen=True)
@@ -115,8 +114,7 @@ class Workbench:
         self._stored: Final = stored
         self._full: Final = replace(prover.options, refuter=REFUTER, fail_fast=False, parts=False)
         self._quick: Final = replace(self._full, portfolio="first", refuter="")
-        self._results: Final[dict[str, Result]] = {}
-        self._slow: Final[set[str]] = set()
+        self._checker: Final = Checker(prover)
 
     def read(self, text: str, changes: Iterable[str] = ()) -> Version:
         return Version(text, self.workspace.change(self.path, text, self.roots), tuple(changes))
@@ -126,9 +124,9 @@ class Workbench:
 
     def learn(self, obligations: Sequence[Obligation], results: Sequence[Result]) -> None:
         """Take over the proofs that the caller has for these obligations."""
-        self._results.update(
-            (obligation_digest(o), r) for o, r in zip(obligations, results, strict=True) if r.proved
-        )
+        for obligation, result in zip(obligations, results, strict=True):
+            if result.proved:
+                self._checker.remember(obligation, self._full, result)
 
     def suspects(self, version: Version, step: str = "") -> list[Obligation]:
         """The obligations that the first passes do not prove.  ``step`` selects those of one step."""
@@ -141,30 +139,21 @@ class Workbench:
 
     def quickly(self, obligations: Sequence[Obligation]) -> list[bool]:
         """Whether each obligation is known to be proved, or is proved by the portfolio's first passes."""
-        digests = [f"refused {o.id}" if o.refused else obligation_digest(o) for o in obligations]
-        pairs = zip(digests, obligations, strict=True)
-        new = {d: o for d, o in pairs if d not in self._results and d not in self._slow and not o.refused}
-        stored = {} if self._stored is None or not new else self._stored.results(self.path, new.values())
-        self._results.update((d, stored[o.id]) for d, o in new.items() if o.id in stored)
-        asked = [d for d in new if d not in self._results]
-        for number, result in self.prover.results((Goal(new[d]) for d in asked), self._quick):
+        new = [o for o in obligations if self._checker.known(o, self._quick) is None and not o.refused]
+        stored = {} if self._stored is None or not new else self._stored.results(self.path, new)
+        for obligation in (o for o in new if o.id in stored):
+            for options in (self._quick, self._full):
+                self._checker.remember(obligation, options, stored[obligation.id])
+        proved = [False] * len(obligations)
+        for index, result in self._checker.results(obligations, self._quick):
             self.status(f"checking {result.step}")
-            if result.proved:
-                self._results[asked[number]] = result
-            else:
-                self._slow.add(asked[number])
-        return [d in self._results and self._results[d].proved for d in digests]
+            proved[index] = result.proved
+        return proved
 
     def result(self, obligation: Obligation) -> Result:
         """The obligation's result with the whole portfolio."""
-        digest = obligation_digest(obligation)
-        plain = not (obligation.omitted or obligation.refused)
-        if plain and (known := self._results.get(digest)) is not None:
-            return result_for(obligation, known.verdict, known.attempts, work=known.work)
-        ((_, result),) = self.prover.results([Goal(obligation)], self._full)
+        (result,) = self._checker.check([obligation], self._full)
         self.status(f"checking {obligation.step}")
-        if plain:
-            self._results[digest] = result
         return result
 
     def improves(self, before: Version, after: Version) -> bool:

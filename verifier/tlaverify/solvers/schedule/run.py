@@ -8,6 +8,7 @@ from contextlib import nullcontext
 from typing import cast
 
 from tlaverify.kernel.garbage import settled
+from tlaverify.kernel.meter import Step, charge
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.verdict import Error, Omitted, Unknown, Verdict, prove_trivial
 from tlaverify.solvers.pool import WorkerJob
@@ -19,6 +20,9 @@ from tlaverify.solvers.schedule.tools import Plan, plan_of
 from tlaverify.solvers.schedule.wire import Sender
 from tlaverify.solvers.schedule.worker_pool import WorkerPool
 from tlaverify.solvers.schedule.workers import Workers
+
+_MICROSECONDS_PER_ATTEMPT = 10_000
+"""``Result.work`` leaves out the fixed cost of an attempt: messages, and a new solver context."""
 
 
 def run(
@@ -82,6 +86,8 @@ def run(
             verdict = immediate_verdict(obligation) if not interrupted else None
             outcomes[index] = result_for(obligation, verdict or Unknown(reason))
     kept = tuple(r for r in outcomes if r is not None)
+    if not interrupted:
+        charge(Step.SOLVER_MICROSECOND, sum(map(_microseconds, kept)))
     return RunResult(kept, interrupted, stopped, clock(), restarts)
 
 
@@ -121,14 +127,22 @@ def results(
     """
     started = time.perf_counter()
     plan = plan_of(options, cache)
-    finished = False
+    finished, work = False, 0
     try:
         own = None if plan == pool.plan else plan
-        yield from _results(goals, pool.workers(), own, lambda: time.perf_counter() - started)
+        for number, result in _results(goals, pool.workers(), own, lambda: time.perf_counter() - started):
+            work += _microseconds(result)
+            yield number, result
         finished = True
     finally:
         if not finished:
             pool.close()
+    charge(Step.SOLVER_MICROSECOND, work)  # only now are the workers free for another search
+
+
+def _microseconds(result: Result) -> int:
+    """The nominal work of the encoder and the solvers."""
+    return round(1e6 * result.work) + _MICROSECONDS_PER_ATTEMPT * len(result.attempts)
 
 
 def _results(

@@ -5,6 +5,7 @@ from __future__ import annotations
 import itertools
 import sys
 from collections.abc import Callable, Iterable, Iterator
+from itertools import islice
 from typing import Any, Final
 
 from tlaverify.models.evaluate import compare
@@ -262,6 +263,7 @@ def runtime(order: Order, reach: Reach, departures: dict[str, None], like_tlc: b
         raise NoValue("CHOOSE has nothing to choose")
 
     return {
+        "islice": islice,
         "TRUE": TRUE,
         "FALSE": FALSE,
         "BOOLEANS": frozenset((TRUE, FALSE)),

@@ -371,7 +371,7 @@ class _Writer:
             return False
         if term.binder is Binder.EXISTS:
             through, here, body = binders.loops(self.w, term, self._here(item, state), True)
-            for loop in through:
+            for loop in _without_repetitions(term, through):
                 self.line(depth, f"{loop}:", term)
                 depth += 1
                 self.line(depth, "step()")
@@ -537,3 +537,16 @@ class _Writer:
                 self.line(depth + 1, f"if {self._names[v]} is None: fail('nothing gives {v.name} a value')")
         self.emit(rest, self.with_values(state, (v for v in w.variables if v in new)), depth + 1)
         return True
+
+
+def _without_repetitions(term: Bind, loops: list[binders.Loop]) -> list[binders.Loop]:
+    r"""Let each variable that the body ignores take only its first value.
+
+    In ``\E p \in S, q \in T : A(p) \/ B(p, q)``, the action A would otherwise repeat its steps for each q.
+    """
+    if any(bound.domain is None for bound in term.bounds):  # then loops and variables do not correspond
+        return loops
+    return [
+        loop if bound.symbol in term.body.free else replace(loop, items=f"islice({loop.items}, 1)")
+        for bound, loop in zip(term.bounds, loops, strict=True)
+    ]

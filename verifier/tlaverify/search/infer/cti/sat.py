@@ -10,6 +10,7 @@ from collections.abc import Iterable
 from typing import Final
 
 from tlaverify.encodings.finite.circuit import TRUE, Circuit, Lit
+from tlaverify.kernel.meter import Step, charge
 
 _MAX_CONFLICTS: Final = 5_000
 """The number of conflicts in one call of the solver.  Ctrl-C is handled between two calls."""
@@ -26,6 +27,7 @@ class SatSolver:
         self._circuit: Final = circuit
         self._solver: Final = Glucose4([[TRUE]])
         self._defined: Final = {TRUE}
+        self._propagations = 0
         for literal in asserted:
             self.require(literal)
 
@@ -53,7 +55,11 @@ class SatSolver:
         for _ in range(_MAX_CALLS):
             self._solver.conf_budget(_MAX_CONFLICTS)
             # without expect_interrupt, the library replaces Python's handler of SIGINT
-            if (answer := self._solver.solve_limited(assumed, expect_interrupt=True)) is not None:
+            answer = self._solver.solve_limited(assumed, expect_interrupt=True)
+            before, self._propagations = self._propagations, self._solver.accum_stats()["propagations"]
+            # Each call also resets the phases and reads the model, which visits every gate.
+            charge(Step.SAT_PROPAGATION, self._propagations - before + len(self._defined))
+            if answer is not None:
                 return bool(answer)
         return None
 

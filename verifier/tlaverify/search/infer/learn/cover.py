@@ -13,6 +13,7 @@ import random
 from collections.abc import Callable
 from typing import Final, TypeAlias
 
+from tlaverify.kernel.meter import Step, charge
 from tlaverify.search.infer.samples.sample import Sample, ones
 
 Refute: TypeAlias = Callable[[tuple[int, ...]], int | None]
@@ -67,6 +68,7 @@ class _SetCover:
         if not size or len(self.found) >= self._limit or self._steps <= 0:
             return
         self._steps -= 1
+        charge(Step.LEARNER_NODE)
         if not left:
             choices = allowed & ~alike
         else:

@@ -71,7 +71,6 @@ class InferenceStrategy:
     max_gates: float
     max_eager_gates: int
     max_lemmas: int
-    quick_share: float
     announcement: str = ""
     requires: Sequence[str] = ()
     first_rounds: float = math.inf

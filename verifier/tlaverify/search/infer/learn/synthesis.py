@@ -12,6 +12,7 @@ from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.meter import checkpoint
 from tlaverify.kernel.term import conjunction
 from tlaverify.models.states.problems import NotExplored, OutOfSteps
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
@@ -33,6 +34,7 @@ from tlaverify.search.infer.learn.proof_graph import (
 from tlaverify.search.infer.learn.space import SynthesisSpace
 from tlaverify.search.infer.learn.strategy import InferenceStrategy
 from tlaverify.search.infer.learn.written import written_lemmas
+from tlaverify.search.infer.problem.counting import counts_state
 from tlaverify.search.infer.problem.dependencies import dependencies_of
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.samples.sample import Sample
@@ -143,6 +145,7 @@ class Synthesis:
         """
         state = self.state
         while True:
+            checkpoint()
             on_round()
             if (cti := self._next_cti()) is None:
                 graph = proof_graph(self.oracles, state.lemmas, state.proved, self.types_of)
@@ -245,6 +248,14 @@ class Synthesis:
         Bans the candidates that a circuit cannot express.
         """
         state, others = self.state, []
+        definitions = self.problem.system.definitions
+        if not counts_state(self.problem.searched, definitions):
+            # SMT solvers are weak at cardinalities, so a lemma without them is better even if it needs
+            # others.
+            plain = [
+                x for x in candidates if not any(counts_state(y.atom.term, definitions) for y in x.literals)
+            ]
+            candidates = plain or candidates
         for lemma in candidates[:_MAX_TESTED]:
             if inductive := state.is_inductive(lemma):
                 return lemma
@@ -305,7 +316,8 @@ class Synthesis:
         """Test the invariant in other instances. The first one that refutes it joins the search."""
         sizes, self._undecided = self.strategy.sizes, False
         atoms = dict.fromkeys(x.atom for lemma in graph.lemmas for x in lemma.literals)
-        for sample in chain(self._space.deferred, sizes.samples(sizes.tests, self.instances)):
+        for sample in chain(list(self._space.deferred), sizes.samples(sizes.tests, self.instances)):
+            checkpoint()
             held = sample in self.state.held
             if sample in self._tested or (
                 not held and any(sample.count(a.sorts) > _MAX_TEST_INSTANCES for a in atoms)

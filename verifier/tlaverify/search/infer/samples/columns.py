@@ -17,6 +17,7 @@ from typing import Any, Final, TypeVar
 
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.kernel.meter import Step, charge
 from tlaverify.kernel.rewrite import replace_terms
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Symbol, Term, is_builtin, is_builtin_of, ref
 from tlaverify.models.evaluate.values import Unlisted
@@ -101,6 +102,7 @@ class Columns:
         """
         slots = {p: i for i, p in enumerate(atom.parameters)}
         rows = list(product(*(self._elements(s) for s in atom.sorts)))
+        charge(Step.LEARNER_NODE, len(rows))
         try:
             column = self._formula(atom.term, slots, len(slots))
             found = [column(row) for row in rows]
@@ -109,6 +111,7 @@ class Columns:
         if any(undefined & self.all for _, undefined in found):  # the whole can have a value nevertheless
             holds = self._instance.predicate(atom.term, atom.parameters)
             states = self._differing(atom.term)
+            self._instance.count_calls(holds, len(states) * len(rows))
             return [sum(bits for state, bits in states if holds(state, *row)) for row in rows]
         return [true & self.all for true, _ in found]
 
@@ -294,6 +297,7 @@ class Columns:
 
         def by_states(values: Elements) -> Partition:
             function = whole()
+            self._instance.count_calls(function, len(self._differing(term)))
             return _grouped(function, (((state, *values), bits) for state, bits in self._differing(term)), 0)
 
         if not is_builtin_of(term, _SIMPLE) or not self._is_simple(term):
@@ -314,6 +318,7 @@ class Columns:
             for classes, missing in parts:
                 undefined |= missing
                 rows = [((*row, v), both) for row, a in rows for v, b in classes.items() if (both := a & b)]
+            self._instance.count_calls(operator, len(rows))
             return _grouped(operator, rows, undefined)
 
         return by_operands

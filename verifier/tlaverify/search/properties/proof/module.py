@@ -10,8 +10,8 @@ from tlaverify.check.proofs.draft import OBVIOUS, Draft, replaced
 from tlaverify.check.proofs.module import ModuleUnit, ProofModule
 from tlaverify.kernel.term import Apply, Term
 from tlaverify.models.systems.actions import above_actions, actions_of
-from tlaverify.search.infer.certify.plan import ProofPlan
-from tlaverify.search.infer.certify.proof import ProofBuilder
+from tlaverify.search.invariance.certify.plan import ProofPlan
+from tlaverify.search.invariance.certify.proof import ProofBuilder
 from tlaverify.search.properties.parts import TRUE, Always, Initially, for_all
 from tlaverify.search.properties.proof.liveness import INSTANCES, LivenessProof
 from tlaverify.search.properties.proof.writer import ProofWriter, StepList, by

@@ -13,7 +13,7 @@ from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.models.systems.system import TransitionSystem
-from tlaverify.search.infer.certify.proof import ProofBuilder
+from tlaverify.search.invariance.certify.proof import ProofBuilder
 from tlaverify.search.properties.parts import listed
 
 _WIDTH: Final = 84

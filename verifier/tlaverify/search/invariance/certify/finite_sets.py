@@ -9,11 +9,11 @@ from tlaverify.check.proofs.draft import ByProof, Draft, DraftStep, StepsProof
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Num, Term, builtin, is_builtin
-from tlaverify.search.infer.certify.plan import ProofPlan, StepKey
-from tlaverify.search.infer.certify.sums import SUMS
 from tlaverify.search.infer.problem.counting import counted_sets, counts_state
 from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.infer.problem.sums import sums_in
+from tlaverify.search.invariance.certify.plan import ProofPlan, StepKey
+from tlaverify.search.invariance.certify.sums import SUMS
 
 FIRST_FACTS: Final = ("FS_EmptySet", "FS_Interval", "PartIsFinite", "OneElementMore")
 _OTHER_FACTS: Final = (

@@ -30,11 +30,11 @@ from tlaverify.kernel.term import (
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, called, show
 from tlaverify.models.systems.actions import above_actions, is_about_one_action
-from tlaverify.search.infer.certify.finite_sets import corollaries
-from tlaverify.search.infer.certify.plan import STEP_KINDS, THEOREMS, Conjunct, ProofPlan, StepKey
-from tlaverify.search.infer.certify.selections import SELECT_SEQ, THEOREM, selection_statements
-from tlaverify.search.infer.certify.sums import SUMS, sum_theorems
 from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.invariance.certify.finite_sets import corollaries
+from tlaverify.search.invariance.certify.plan import STEP_KINDS, THEOREMS, Conjunct, ProofPlan, StepKey
+from tlaverify.search.invariance.certify.selections import SELECT_SEQ, THEOREM, selection_statements
+from tlaverify.search.invariance.certify.sums import SUMS, sum_theorems
 
 _AT_MOST_ONE: Final = "AtMostOneElement"
 _AXIOMATISED: Final = (("FiniteSets", "Cardinality"), ("FiniteSets", "IsFiniteSet"), SELECT_SEQ)

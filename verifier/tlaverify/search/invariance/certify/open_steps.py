@@ -7,10 +7,7 @@ from typing import Final
 from tlaverify.check.proofs.draft import Draft
 from tlaverify.check.session import prove
 from tlaverify.obligations.generate import proof_contexts
-from tlaverify.search.infer.certify.check import Checked
-from tlaverify.search.proof_search.facts import citable_facts
-from tlaverify.search.proof_search.find import find_proof
-from tlaverify.search.proof_search.prover import BudgetedProver
+from tlaverify.search.invariance.certify.check import Checked
 
 _STEP_LIMITS: Final = 8.0, 3
 _THEOREM_LIMITS: Final = 60.0, 4
@@ -22,6 +19,11 @@ def complete_proof(checked: Checked, prover: prove.Prover) -> dict[str, Draft] |
 
     The proofs cite no theorem from the user's other modules, because this run does not check those theorems.
     """
+    # Few runs get here, so the others do not pay for these imports.
+    from tlaverify.search.proof_search.facts import citable_facts
+    from tlaverify.search.proof_search.find import find_proof
+    from tlaverify.search.proof_search.prover import BudgetedProver
+
     program = checked.module.program
     assert program is not None
     trusted = {m.source.path for m in program.modules.values() if m.library or m is program.main}

@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Final
 
-from tlaverify.search.infer.certify.check import ProofChecker
-from tlaverify.search.infer.certify.finite_sets import with_first_facts
-from tlaverify.search.infer.outcome import Inconclusive, Inference, Synthesised
+from tlaverify.search.invariance.certify.check import ProofChecker
+from tlaverify.search.invariance.certify.finite_sets import with_first_facts
+from tlaverify.search.invariance.outcome import Inconclusive, Inference, Synthesised
 
 _BUDGET_SHARE: Final = 0.1
 

@@ -24,17 +24,18 @@ from typing import Final, TypeAlias
 from tlaverify.models.states.constants import small_instances
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.traces.trace import find_trace
-from tlaverify.search.infer.apart import apart_from_reachable
-from tlaverify.search.infer.certify.check import ProofChecker
-from tlaverify.search.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
+from tlaverify.search.engine.turns import BudgetSpent, Cost, pause
 from tlaverify.search.infer.premises.assumptions import lacking, require_instance
 from tlaverify.search.infer.premises.consistency import require_consistent
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.samples.instances import Violated
-from tlaverify.search.infer.stages.state import Cost, InferenceRun, SharedState, Turns, finish
-from tlaverify.search.infer.stages.step_goals import with_proved_lemmas, without_types
-from tlaverify.search.infer.stages.with_lemmas import refuted_steps, take_turn
-from tlaverify.search.infer.stages.without_search import (
+from tlaverify.search.invariance.apart import apart_from_reachable
+from tlaverify.search.invariance.certify.check import ProofChecker
+from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
+from tlaverify.search.invariance.stages.state import InferenceRun, SharedState
+from tlaverify.search.invariance.stages.step_goals import with_proved_lemmas, without_types
+from tlaverify.search.invariance.stages.with_lemmas import refuted_steps, take_turn
+from tlaverify.search.invariance.stages.without_search import (
     by_enumeration,
     with_hints,
     with_other_types,
@@ -47,7 +48,7 @@ _UNBOUNDED_SIZES: Final = (2, 3)
 _UNBOUNDED_STATES: Final = 20_000
 """The sizes of sets, and the number of states, for a last exploration without bounds on numbers."""
 
-Stage: TypeAlias = Callable[[InferenceRun], Turns[Inference | None]]
+Stage: TypeAlias = Callable[[InferenceRun], Inference | None]
 """Returns None if the next stage is needed. Raises Violated and KeyboardInterrupt."""
 
 _begin_quorums: Final = partial(take_turn, name="quorum-sequences", first=True)
@@ -84,28 +85,21 @@ _STAGES_FOR_STEPS: Final[tuple[Stage, ...]] = (
 """Proving a step goal for each enumerated state is slow, so lemmas come first."""
 
 
-def infer(problem: Problem, checker: ProofChecker, on_stage: Callable[[str], None]) -> Inference:
-    """Like ``infer_in_turns``, for a single goal."""
-    return finish(infer_in_turns(problem, checker, on_stage))
-
-
-def infer_in_turns(
+def infer(
     problem: Problem,
     checker: ProofChecker,
     on_stage: Callable[[str], None],
     on_status: Callable[[str], None] = lambda _: None,
     budget: float = 1.0,
     small: Problem | None = None,
-    on_slow: Callable[[], object] = lambda: None,
     shared: SharedState | None = None,
-) -> Turns[Inference]:
-    """Search for an invariant and prove it. After Ctrl-C, return the partial result.
+) -> Inference:
+    """Search for an invariant and prove it. After Ctrl-C or BudgetSpent, return the partial result.
 
     on_stage   is called with a message when a stage begins.
     on_status  is called often, with a line about the progress.
     budget     multiplies the limits of the search. The prover has its own budget.
     small      the same problem with more assumptions. It is solved instead if it has few states.
-    on_slow    is called when it becomes clear that there will be no quick proof.
     shared     is shared by the searches for all goals of the problem's system.
 
     Raises DiagnosticError if no instance can be searched, or if the assumptions are contradictory.
@@ -113,24 +107,20 @@ def infer_in_turns(
     on_status("trying a proof without lemmas")
     possibly_inconsistent = require_consistent(problem, checker.prover)
     run = InferenceRun(
-        problem,
-        checker,
-        on_stage,
-        on_status,
-        on_slow,
-        budget=budget,
-        small=small,
-        shared=shared or SharedState(),
+        problem, checker, on_stage, on_status, budget=budget, small=small, shared=shared or SharedState()
     )
     result: Inference | None = None
     try:
         for stage in (*(_STAGES_FOR_STEPS if problem.steps else STAGES), _give_up):
-            if (result := (yield from stage(run))) is not None:
+            if (result := stage(run)) is not None:
                 break
     except Violated as violated:
         return Falsified(violated.trace, tuple(lacking(run.problem, violated.trace)))
     except KeyboardInterrupt:
         return replace(run.partial(), interrupted=True)
+    except BudgetSpent:
+        found = run.best if isinstance(run.best, Synthesised) else run.partial()
+        return replace(found, spent=budget) if isinstance(found, Inconclusive) else found
     if isinstance(result, Synthesised) and not result.checked.unproved:
         run.shared.add(result)
     assert result is not None
@@ -140,7 +130,7 @@ def infer_in_turns(
     return result
 
 
-def _give_up(run: InferenceRun) -> Turns[Inference]:
+def _give_up(run: InferenceRun) -> Inference:
     """Return the best result, unless a last exploration finds a violation."""
     system = run.problem.system
     if run.best is None and run.refused is not None:
@@ -149,7 +139,7 @@ def _give_up(run: InferenceRun) -> Turns[Inference]:
         raise run.refused
     best = run.best or Inconclusive((), None)
     run.partial = lambda: best
-    yield Cost.FALLBACK
+    pause(Cost.FALLBACK)
     if isinstance(best, Synthesised) and (refuted := refuted_steps(best)):
         best = replace(best, apart=apart_from_reachable(system, refuted[0]))
     for size in _UNBOUNDED_SIZES:

@@ -13,14 +13,14 @@ from tlaverify.check.session.prove import Prover
 from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.meter import Step, charge
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.kernel.statement import obligation_digest
 from tlaverify.kernel.verdict import Cause, Unknown
-from tlaverify.search.infer.certify.finite_sets import is_about_sizes
-from tlaverify.search.infer.certify.plan import ProofPlan, StepKey
-from tlaverify.search.infer.certify.proof import build_proof
+from tlaverify.search.engine.checker import Checker
 from tlaverify.search.infer.cti.refusal import NotSearched
-from tlaverify.solvers.schedule.job import Goal
+from tlaverify.search.invariance.certify.finite_sets import is_about_sizes
+from tlaverify.search.invariance.certify.plan import ProofPlan, StepKey
+from tlaverify.search.invariance.certify.proof import build_proof
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result, result_for
 
@@ -99,28 +99,29 @@ class Checked:
 
 @dataclass(frozen=True, slots=True)
 class ProofChecker:
-    """Checks proofs. ``dataclasses.replace`` makes a variant with less effort that shares the cache.
+    """Checks proofs. ``dataclasses.replace`` makes a variant with less effort that shares the results.
 
     path        the path of the module with the proof. The file is not written.
     roots       the folders with the modules that it extends.
+    obligations  proves the obligations, and remembers their results.
     on_result   is called with each result of a check at full effort.
-    complete    searches for proofs of the open steps, and returns them by step id; None if it fails.
     effort      the share of the prover's budget to use.
     brief       whether to stop at the first failed step that is not about types. The rest is NOT_TRIED.
     first_pass  whether to run only the portfolio's first passes, which prove most steps and fail quickly.
-    cache       proved results by the obligation's digest, and unproved ones by digest and options.
     """
 
     path: Path
     roots: tuple[Path, ...]
     workspace: Workspace
-    prover: Prover
+    obligations: Checker
     on_result: Callable[[Result], None] = lambda _: None
-    complete: Callable[[Checked], Mapping[str, Draft] | None] = lambda _: None
     effort: float = 1.0
     brief: bool = False
     first_pass: bool = False
-    cache: dict[str | tuple[str, Options], Result] = field(default_factory=dict)
+
+    @property
+    def prover(self) -> Prover:
+        return self.obligations.prover
 
     def options(self, sizes: bool = True) -> Options:
         """The prover's options for this effort. ``sizes`` says whether cardinalities may matter."""
@@ -144,13 +145,8 @@ class ProofChecker:
         obligations = proof.obligations
         cites_sizes = plan.restated or any(step.facts is not None for step in plan.steps.values())
         options = self.options(bool(cites_sizes) or is_about_sizes(plan))
-        digests = [obligation_digest(o) for o in obligations]
         on_result = self.on_result if self.effort == 1 else lambda _: None
-        cached = {
-            i: result_for(obligations[i], r.verdict, r.attempts, work=r.work)
-            for i, digest in enumerate(digests)
-            if (r := self.cache.get(digest) or self.cache.get((digest, options)))
-        }
+        cached = {i: r for i, o in enumerate(obligations) if (r := self.obligations.known(o, options))}
         groups = [todo := [i for i, _ in enumerate(obligations) if i not in cached]]
         if plan.states:
             groups = in_batches(todo)
@@ -167,10 +163,8 @@ class ProofChecker:
                 on_result(result)
                 results[i] = result
             for group in groups:
-                for number, result in self.prover.results([Goal(obligations[i]) for i in group], options):
-                    results[i := group[number]] = result
-                    if result.verdict != _INTERRUPTED:
-                        self.cache[digests[i] if result.proved else (digests[i], options)] = result
+                for number, result in self.obligations.results([obligations[i] for i in group], options):
+                    results[group[number]] = result
                     on_result(result)
                 if self._gives_up(proof, [results[i] for i in group]):
                     break
@@ -185,6 +179,7 @@ class ProofChecker:
         module, keys = build_proof(plan, self.path.stem)
         module = extended or module
         text = module.text()
+        charge(Step.PROOF_CHARACTER, len(text))
         snapshot = self.workspace.change(self.path, text, self.roots)
         steps = (
             pair for unit in module.units for pair in _statements(unit.proof, f"{module.name}!{unit.name}")

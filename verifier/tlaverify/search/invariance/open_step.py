@@ -8,10 +8,10 @@ from typing import Final
 
 from tlaverify.kernel.term import Term
 from tlaverify.models.traces.trace import Trace, breaking_step
-from tlaverify.search.infer.apart import Apart, apart
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.search.infer.clauses.statement import statement
 from tlaverify.search.infer.cti.oracle import CTI
+from tlaverify.search.invariance.apart import Apart, apart
 
 _MAX_STATES: Final = 5_000
 

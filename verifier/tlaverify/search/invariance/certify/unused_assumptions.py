@@ -9,16 +9,17 @@ from typing import Final
 from tlaverify.kernel.mentions import symbols_in
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.kernel.term import Kind, Term, conjunction
-from tlaverify.search.infer.certify.check import QUICK, Checked, ProofChecker
+from tlaverify.search.engine.turns import BudgetSpent
+from tlaverify.search.invariance.certify.check import QUICK, Checked, ProofChecker
 from tlaverify.solvers.minimal import minimal
-from tlaverify.solvers.schedule.job import Goal
 from tlaverify.solvers.schedule.result import Result
 
 _MAX_EFFORT: Final = 0.3
 """An assumption counts as used if a query without it needs more than this share of the prover's budget."""
-_MAX_WORK: Final = 2.5
+_MAX_WORK: Final = 1.5
 _QUERY_WORK: Final = 0.04
 """Nominal seconds for all queries, and for encoding one. Untested assumptions are kept."""
+_FIRST_PASSES: Final = frozenset(("ptl", "typed", "sizes"))
 
 
 def drop_unused_assumptions(checked: Checked, checker: ProofChecker) -> Checked:
@@ -70,6 +71,8 @@ def drop_unused_assumptions(checked: Checked, checker: ProofChecker) -> Checked:
         shorter = checker.check(replace(plan, left_out=left_out)) if left_out else checked
     except KeyboardInterrupt:  # the proof is complete, so it is the answer
         return replace(checked, interrupted=True)
+    except BudgetSpent:
+        return checked
     return replace(checked, interrupted=shorter.interrupted) if shorter.unproved else shorter
 
 
@@ -78,8 +81,10 @@ def _without(
 ) -> Result:
     """Try briefly to prove the obligation, whose result was ``before``, without these hypotheses."""
     fewer = tuple(h for h in obligation.hypotheses if h.statement not in dropped)
-    easy = len({a.name for a in before.attempts}) <= 1
+    passes = {attempt.name for attempt in before.attempts}
+    easy = passes <= _FIRST_PASSES
     quick = replace(checker, effort=max(QUICK, min(_MAX_EFFORT, 2 * before.work)), first_pass=easy)
-    goal = Goal(replace(obligation, hypotheses=fewer))
-    ((_, result),) = checker.prover.results([goal], quick.options(sizes=False))
+    (result,) = checker.obligations.check(
+        [replace(obligation, hypotheses=fewer)], quick.options(sizes="sizes" in passes)
+    )
     return result

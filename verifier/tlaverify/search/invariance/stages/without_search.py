@@ -13,23 +13,13 @@ from tlaverify.kernel.term import Term, disjunction
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.systems.houdini import houdini
 from tlaverify.models.systems.unfold import all_conjuncts
-from tlaverify.search.infer.certify.check import MAX_OPEN_STEPS, QUICK, Checked, ProofChecker, is_cut_short
-from tlaverify.search.infer.certify.few_states import few_states
-from tlaverify.search.infer.certify.plan import Conjunct, Invariant, ProofPlan, goal_of
-from tlaverify.search.infer.certify.repairs import (
-    FailedProof,
-    check_first_pass,
-    check_with_repairs,
-    weaker_types,
-)
-from tlaverify.search.infer.certify.unused_assumptions import drop_unused_assumptions
+from tlaverify.search.engine.turns import Cost, pause
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.search.infer.cti.refusal import TOO_LARGE, NotSearched
 from tlaverify.search.infer.learn.proof_graph import ProofGraph, has_cti
 from tlaverify.search.infer.learn.strategy import STRATEGIES
 from tlaverify.search.infer.learn.synthesis import Synthesis
 from tlaverify.search.infer.learn.written import lemma_of, true_definitions
-from tlaverify.search.infer.outcome import Inconclusive, Synthesised, is_open
 from tlaverify.search.infer.premises.conditional_types import conditional_types
 from tlaverify.search.infer.premises.extrema import extremum_corollaries
 from tlaverify.search.infer.premises.kept_types import with_inductive
@@ -37,8 +27,25 @@ from tlaverify.search.infer.problem.dependencies import dependencies_of
 from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.infer.problem.problem import Problem, with_wider_types
 from tlaverify.search.infer.problem.types import Typing, typing_of
-from tlaverify.search.infer.stages.state import Cost, InferenceRun, Turns
-from tlaverify.search.infer.stages.with_lemmas import complete, search_and_prove
+from tlaverify.search.invariance.certify.check import (
+    MAX_OPEN_STEPS,
+    QUICK,
+    Checked,
+    ProofChecker,
+    is_cut_short,
+)
+from tlaverify.search.invariance.certify.few_states import few_states
+from tlaverify.search.invariance.certify.plan import Conjunct, Invariant, ProofPlan, goal_of
+from tlaverify.search.invariance.certify.repairs import (
+    FailedProof,
+    check_first_pass,
+    check_with_repairs,
+    weaker_types,
+)
+from tlaverify.search.invariance.certify.unused_assumptions import drop_unused_assumptions
+from tlaverify.search.invariance.outcome import Inconclusive, Synthesised, is_open
+from tlaverify.search.invariance.stages.state import InferenceRun
+from tlaverify.search.invariance.stages.with_lemmas import complete, search_and_prove
 
 _PLAIN_EFFORT: Final = 0.1
 _STATES_EFFORT: Final = 0.9
@@ -48,7 +55,7 @@ _HINTS_EFFORT: Final = 0.9
 _STRATEGY: Final = STRATEGIES["own-predicates"]
 
 
-def without_lemmas(run: InferenceRun) -> Turns[Synthesised | None]:
+def without_lemmas(run: InferenceRun) -> Synthesised | None:
     """Prove the property with its types alone, which suffices for a third of all properties."""
     shared = run.shared
     problem = run.problem = replace(run.problem, typing=shared.typing or run.problem.typing)
@@ -68,11 +75,10 @@ def without_lemmas(run: InferenceRun) -> Turns[Synthesised | None]:
             return Synthesised(drop_unused_assumptions(checked, run.checker))
         if checked.loses_types:
             shared.open_types.add(types)
-    if types in shared.open_types and not shared.proved.find(types):
-        run.on_slow()
-        if (own := _with_own_types(run)) is not None:
-            return own
-    yield Cost.WRITTEN
+    is_open_type = types in shared.open_types and not shared.proved.find(types)
+    if is_open_type and (own := _with_own_types(run)) is not None:
+        return own
+    pause(Cost.WRITTEN)
     escaping, run.given_types = [], problem.typing
     if shared.typing is not None:  # a related goal may have proved it in the meantime
         run.problem = replace(problem, typing=shared.typing)
@@ -82,7 +88,7 @@ def without_lemmas(run: InferenceRun) -> Turns[Synthesised | None]:
     # For several goals, a failed attempt delays the others, and the search shares its preparation with them.
     at_once = len(problem.related) < 2 or (bool(problem.typing.corollaries) and shared.typing is None)
     if at_once and not escaping and _has_cti(run, None) is False:  # no lemma seems missing
-        return (yield from with_other_types(run, Cost.PROOF))
+        return with_other_types(run, Cost.PROOF)
     wider = with_wider_types(run.problem)
     if any(wider.typing.types[v] != problem.typing.types[v] for v in escaping):
         run.problem, run.widened = wider, True
@@ -127,16 +133,16 @@ def _with_own_types(run: InferenceRun) -> Synthesised | None:
     return None
 
 
-def with_other_types(run: InferenceRun, cost: Cost = Cost.FALLBACK) -> Turns[Synthesised | None]:
+def with_other_types(run: InferenceRun, cost: Cost = Cost.FALLBACK) -> Synthesised | None:
     """Prove the property without lemmas, but with more effort, conditional types or weaker types."""
     if run.given_types is None or _has_cti(run, None):
         return None
-    yield cost
+    pause(cost)
     problem, run.given_types = replace(run.problem, typing=run.shared.typing or run.given_types), None
     if not (checked := _check_plainly(run, problem)).unproved:
         return Synthesised(drop_unused_assumptions(checked, run.checker))
     if checked.loses_types:
-        yield Cost.FALLBACK
+        pause(Cost.FALLBACK)
     for typing in _conditional_types(run, problem) if checked.loses_types else ():
         again = _check_plainly(run, replace(problem, typing=typing))
         if not again.unproved or typing.types == problem.typing.types:
@@ -201,13 +207,13 @@ def _conditional_types(run: InferenceRun, problem: Problem) -> Iterator[Typing]:
             yield stronger
 
 
-def by_enumeration(run: InferenceRun) -> Turns[Synthesised | None]:
+def by_enumeration(run: InferenceRun) -> Synthesised | None:
     """If there are few reachable states, prove that their disjunction is inductive."""
     run.on_status("looking at each state")
     problem = run.small or run.problem
     if not (states := few_states(problem)):
         return None
-    yield Cost.PROOF
+    pause(Cost.PROOF)
     goal = goal_of(problem)
     every = Conjunct(
         unused_name("States", (*problem.system.module.scope.names, goal.name)), disjunction([*states])
@@ -217,9 +223,9 @@ def by_enumeration(run: InferenceRun) -> Turns[Synthesised | None]:
     return None if checked.unproved and not checked.interrupted else Synthesised(checked, states=len(states))
 
 
-def with_own_predicates(run: InferenceRun) -> Turns[Synthesised | Inconclusive | None]:
+def with_own_predicates(run: InferenceRun) -> Synthesised | Inconclusive | None:
     """Select an invariant among the module's predicates, by SAT or else by the prover."""
-    yield Cost.WRITTEN
+    pause(Cost.WRITTEN)
     run.on_status("trying the module's own predicates")
     problem, space = run.problem, run.few()
     if not (predicates := true_definitions(space.instances(problem))):
@@ -228,37 +234,36 @@ def with_own_predicates(run: InferenceRun) -> Turns[Synthesised | Inconclusive |
     typed = 0 if own is None or own.formula in predicates else len(own.types)
     if own is not None and not problem.typing.name and 0 < typed < len(problem.system.variables):
         run.unsearched = replace(problem, typing=own), predicates  # they state the other types in other words
-        found, run.unsearched = (yield from without_circuit(run)), None
+        found, run.unsearched = without_circuit(run), None
         return found
     if problem.typing.missing is None:
         with suppress(NotExplored, NotSearched):
             synthesis = Synthesis(problem, _STRATEGY, space=space, proved=run.shared.proved.lemmas)
-            result = yield from search_and_prove(run, synthesis)
-            return None if result is None or is_open(result := (yield from complete(run, result))) else result
+            result = search_and_prove(run, synthesis)
+            return None if result is None or is_open(result := complete(run, result)) else result
     run.unsearched = problem, predicates
     return None
 
 
-def without_circuit(run: InferenceRun) -> Turns[Synthesised | None]:
+def without_circuit(run: InferenceRun) -> Synthesised | None:
     """Let the prover select among the module's predicates, if the SAT solver could not."""
     if run.unsearched is None:
         return None
-    yield Cost.FALLBACK
-    run.on_slow()
-    return (yield from _houdini_by_prover(run, *run.unsearched, _WRITTEN_EFFORT))
+    pause(Cost.FALLBACK)
+    return _houdini_by_prover(run, *run.unsearched, _WRITTEN_EFFORT)
 
 
-def with_hints(run: InferenceRun) -> Turns[Synthesised | None]:
+def with_hints(run: InferenceRun) -> Synthesised | None:
     """Let the prover select among the hints. Circuits cannot express all of them, and may misjudge others."""
     if not (hints := run.problem.additions.hints):
         return None
-    yield Cost.PROOF
-    return (yield from _houdini_by_prover(run, run.problem, hints, _HINTS_EFFORT))
+    pause(Cost.PROOF)
+    return _houdini_by_prover(run, run.problem, hints, _HINTS_EFFORT)
 
 
 def _houdini_by_prover(
     run: InferenceRun, problem: Problem, predicates: Sequence[Term], effort: float
-) -> Turns[Synthesised | None]:
+) -> Synthesised | None:
     """Drop the predicates whose steps fail. If only a few long queries failed, give them the full budget."""
     attempts: list[tuple[list[Lemma], Checked]] = []
     checker = run.checker
@@ -285,8 +290,8 @@ def _houdini_by_prover(
         return result(*attempts[-1])
     for lemmas, checked in attempts:
         if 0 < len(checked.unproved) <= MAX_OPEN_STEPS and all(map(is_cut_short, checked.unproved)):
-            yield Cost.FULL_PROOF
+            pause(Cost.FULL_PROOF)
             run.on_stage("proving it for constants of every size")
-            found = yield from complete(run, result(lemmas, checker.check(checked.plan)))
+            found = complete(run, result(lemmas, checker.check(checked.plan)))
             return found if isinstance(found, Synthesised) and not is_open(found) else None
     return None

@@ -10,18 +10,17 @@ from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Term, conjunction
 from tlaverify.kernel.verdict import Refuted
 from tlaverify.models.systems.actions import is_about_one_action
-from tlaverify.search.infer.certify.check import QUICK, Checked, ProofChecker, in_batches, is_cut_short
-from tlaverify.search.infer.certify.finite_sets import (
+from tlaverify.search.infer.premises.kept_types import kept_types
+from tlaverify.search.infer.problem.types import Typing, typing_of
+from tlaverify.search.invariance.certify.check import QUICK, Checked, ProofChecker, in_batches, is_cut_short
+from tlaverify.search.invariance.certify.finite_sets import (
     is_about_sizes,
     mentions_sizes,
     other_facts,
     with_first_facts,
 )
-from tlaverify.search.infer.certify.of_elements import of_elements
-from tlaverify.search.infer.certify.plan import Invariant, ProofPlan, StepKey
-from tlaverify.search.infer.premises.kept_types import kept_types
-from tlaverify.search.infer.problem.types import Typing, typing_of
-from tlaverify.solvers.schedule.job import Goal
+from tlaverify.search.invariance.certify.of_elements import of_elements
+from tlaverify.search.invariance.certify.plan import Invariant, ProofPlan, StepKey
 
 _RETRY_EFFORT: Final = 0.5
 """The share of the budget for retrying the steps of single actions that ran out of resources."""
@@ -53,6 +52,8 @@ def check_first_pass(plan: ProofPlan, checker: ProofChecker, split: bool = False
             if sum(step.optional for step in plan.steps.values()) >= _MAX_SINGLE_RETRIES:
                 failed |= checked.steps(r for r in checked.unproved)
             plan = plan.with_steps(failed, optional=True)
+            if split:  # a step that has run out of resources would do so again
+                plan = plan.with_steps((key for key in long if _can_split(plan, key)), split=True)
         elif split and long == failed and all(_can_split(plan, key) for key in long):
             plan = plan.with_steps(long, split=True)
         elif (again := _assume_next_state(checked, checker)) is not checked:
@@ -133,8 +134,8 @@ def _retry_exhausted(checked: Checked, checker: ProofChecker) -> Checked:
     obligations, results = checked.obligations, list(checked.results)
     try:
         for batch in in_batches(indices) if checker.brief else [indices]:
-            for number, result in checker.prover.results(
-                [Goal(obligations[i]) for i in batch], checker.options()
+            for number, result in checker.obligations.results(
+                [obligations[i] for i in batch], checker.options()
             ):
                 results[batch[number]] = result
             if checker.brief and checked.is_hopeless(results[i] for i in batch):

@@ -16,17 +16,7 @@ from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.traces.trace import Trace, search_instance
-from tlaverify.search.infer.certify.check import MAX_OPEN_STEPS, Checked, ProofChecker
-from tlaverify.search.infer.certify.plan import ProofPlan
-from tlaverify.search.infer.certify.repairs import (
-    FailedProof,
-    check_first_pass,
-    check_with_repairs,
-    repair_invariant,
-    with_needed_types,
-)
-from tlaverify.search.infer.certify.unused_assumptions import drop_unused_assumptions
-from tlaverify.search.infer.certify.without_numbers import readable
+from tlaverify.search.engine.turns import Cost, pause, share_left
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.clauses.statement import statement
 from tlaverify.search.infer.cti.refusal import NotSearched
@@ -35,16 +25,29 @@ from tlaverify.search.infer.learn.proof_graph import ProofGraph, split_by_action
 from tlaverify.search.infer.learn.reasons import reasons
 from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Stop, Synthesis
-from tlaverify.search.infer.open_step import open_step
-from tlaverify.search.infer.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
 from tlaverify.search.infer.premises.assumptions import false_without
 from tlaverify.search.infer.problem.dependencies import dependencies_of
 from tlaverify.search.infer.problem.problem import Problem, with_wider_types
 from tlaverify.search.infer.samples.instances import Violated
-from tlaverify.search.infer.stages.state import Cost, InferenceRun, Turns
+from tlaverify.search.invariance.certify.check import MAX_OPEN_STEPS, Checked, ProofChecker, is_cut_short
+from tlaverify.search.invariance.certify.open_steps import complete_proof
+from tlaverify.search.invariance.certify.plan import ProofPlan
+from tlaverify.search.invariance.certify.repairs import (
+    FailedProof,
+    check_first_pass,
+    check_with_repairs,
+    repair_invariant,
+    with_needed_types,
+)
+from tlaverify.search.invariance.certify.unused_assumptions import drop_unused_assumptions
+from tlaverify.search.invariance.certify.without_numbers import readable
+from tlaverify.search.invariance.open_step import open_step
+from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised, is_open
+from tlaverify.search.invariance.stages.state import InferenceRun
 
+_WHOLE_STEP_EFFORT: Final = 0.2
 _FIRST_PASS_EFFORT: Final = 0.95
-"""The share of the prover's budget for an invariant that has not been tested in other instances yet."""
+"""The shares of the prover's budget for an invariant that has not been tested in other instances yet."""
 _TURN_ROUNDS: Final = 20
 _MAX_TURNS: Final = 5
 """A long search pauses after so many rounds, then after twice as many, and so on."""
@@ -52,15 +55,15 @@ _LARGE_CIRCUIT: Final = 20_000
 """With more gates than this, one round takes seconds, so the other goals' proofs go first."""
 
 
-def take_turn(run: InferenceRun, name: str, first: bool = False) -> Turns[Inference | None]:
+def take_turn(run: InferenceRun, name: str, first: bool = False) -> Inference | None:
     """Start or resume a strategy on each variant of the problem. ``first`` limits it to its first rounds."""
     strategy = STRATEGIES[name]
     for variant in range(len(run.variants)):
         key = name, variant
         if first:
-            yield Cost.FALLBACK if variant else Cost.SEARCH
+            pause(Cost.FALLBACK if variant else Cost.SEARCH)
         else:
-            yield Cost.LONG_SEARCH
+            pause(Cost.LONG_SEARCH)
         try:
             if key not in run.syntheses and variant not in run.closed:
                 run.syntheses[key] = None
@@ -69,11 +72,11 @@ def take_turn(run: InferenceRun, name: str, first: bool = False) -> Turns[Infere
                     return Falsified(missing[0][1], tuple(formula for formula, _ in missing))
             if (synthesis := run.syntheses.get(key)) is None:
                 continue
-            result = yield from search_and_prove(run, synthesis, strategy.first_rounds if first else math.inf)
+            result = search_and_prove(run, synthesis, strategy.first_rounds if first else math.inf)
             if result is None:
                 continue
             run.syntheses[key] = None
-            result = yield from complete(run, (yield from _refine(run, synthesis, result)))
+            result = complete(run, _refine(run, synthesis, result))
         except Violated as violated:
             if trace := _in_whole_system(run.problem, violated.trace):
                 raise Violated(trace) from None
@@ -101,7 +104,6 @@ def _start(run: InferenceRun, strategy: InferenceStrategy, problem: Problem) -> 
     if not strategy.applies(run.variants[0]):
         return None
     if strategy.announcement:
-        run.on_slow()
         run.on_stage(strategy.announcement)
     if run.widened:
         problem = with_wider_types(problem, sets=strategy.sizes.sequences)
@@ -129,7 +131,7 @@ def _in_whole_system(problem: Problem, trace: Trace) -> Trace | None:
 
 def _refine(
     run: InferenceRun, synthesis: Synthesis, result: Synthesised | Inconclusive
-) -> Turns[Synthesised | Inconclusive]:
+) -> Synthesised | Inconclusive:
     """While the prover refutes steps, widen the types or add the refuting instance, and search again."""
     for _ in range(synthesis.strategy.refinements):
         if not isinstance(result, Synthesised) or not (refuted := refuted_steps(result)):
@@ -141,7 +143,7 @@ def _refine(
         elif not any(map(synthesis.add_instance, refuted)):
             break
         run.on_stage("a step of the proof fails with other values: the search continues")
-        result = (yield from search_and_prove(run, synthesis)) or result
+        result = search_and_prove(run, synthesis) or result
     return result
 
 
@@ -152,7 +154,7 @@ def refuted_steps(result: Synthesised) -> list[Counterexample]:
     return [r.counterexample for r in refutations if isinstance(r, Refutation) and r.reading.stepwise]
 
 
-def complete(run: InferenceRun, result: Synthesised | Inconclusive) -> Turns[Synthesised | Inconclusive]:
+def complete(run: InferenceRun, result: Synthesised | Inconclusive) -> Synthesised | Inconclusive:
     """Let the search of ``verify prove`` fill in a few unknown steps."""
     run.partial = lambda: result
     if not isinstance(result, Synthesised) or not is_open(result) or result.checked.text in run.completed:
@@ -161,9 +163,9 @@ def complete(run: InferenceRun, result: Synthesised | Inconclusive) -> Turns[Syn
     if len(unproved) > MAX_OPEN_STEPS or not all(isinstance(r.verdict, Unknown) for r in unproved):
         return result
     run.completed.add(result.checked.text)
-    yield Cost.LONG_SEARCH
+    pause(Cost.LONG_SEARCH)
     run.on_stage("searching for proofs of the open steps")
-    if (proofs := run.checker.complete(result.checked)) is None:
+    if (proofs := complete_proof(result.checked, run.checker.prover)) is None:
         return result
     checked = run.checker.check(replace(result.checked.plan, searched=proofs))
     return (
@@ -175,7 +177,7 @@ def complete(run: InferenceRun, result: Synthesised | Inconclusive) -> Turns[Syn
 
 def search_and_prove(
     run: InferenceRun, synthesis: Synthesis, rounds: float = math.inf
-) -> Turns[Synthesised | Inconclusive | None]:
+) -> Synthesised | Inconclusive | None:
     """Run the loop, and prove its invariant for the whole system. Returns None if the loop pauses."""
     problem, strategy, state = (
         replace(synthesis.problem, system=run.problem.system),
@@ -199,10 +201,9 @@ def search_and_prove(
         return not first_passes[graph.lemmas].unproved
 
     def report() -> None:
-        if synthesis.spent > strategy.quick_share:
-            run.on_slow()
-        left = max(0, 1 - synthesis.spent)
-        run.on_status(f"looking for lemmas: {len(state.lemmas)} so far, {left:.0%} of the budget left")
+        run.on_status(
+            f"looking for lemmas: {len(state.lemmas)} so far, {share_left():.0%} of the budget left"
+        )
 
     def inconclusive(lemmas: Sequence[Lemma], spent: float = 0.0) -> Inconclusive:
         plan = _plan(run, synthesis, ProofGraph(tuple(lemmas), {}))
@@ -216,9 +217,9 @@ def search_and_prove(
     graph: ProofGraph | Stop = Stop.PAUSED
     for turn, (limit, share) in enumerate(limits):
         if sum(o.size for o in synthesis.oracles) > _LARGE_CIRCUIT:
-            yield Cost.LONG_SEARCH
+            pause(Cost.LONG_SEARCH)
         elif turn:
-            yield Cost.FALLBACK if synthesis.rounds <= _TURN_ROUNDS else Cost.LONG_SEARCH
+            pause(Cost.FALLBACK if synthesis.rounds <= _TURN_ROUNDS else Cost.LONG_SEARCH)
         synthesis.assume(run.shared.proved.lemmas)
         graph = synthesis.run(limit, (lambda _: False) if by_action else proved, report, share)
         if graph is not Stop.PAUSED:
@@ -231,7 +232,7 @@ def search_and_prove(
         return None
     graph = split_by_action(synthesis.oracles, graph) if by_action else graph
     plan = replace(_plan(run, synthesis, graph), families=families)
-    return (yield from _prove(run, synthesis, graph, plan, first_passes.get(graph.lemmas)))
+    return _prove(run, synthesis, graph, plan, first_passes.get(graph.lemmas))
 
 
 def _plan(run: InferenceRun, synthesis: Synthesis, graph: ProofGraph) -> ProofPlan:
@@ -261,13 +262,16 @@ def _holds(synthesis: Synthesis, predicate: Term) -> bool:
     return all(o.sample.always(predicate) for o in synthesis.oracles)
 
 
-def _first_pass(plan: ProofPlan, checker: ProofChecker, split: bool = False) -> Checked:
-    """Run the first pass; again with only the needed types, if the others fail."""
-    plan, checker = (
-        replace(plan, optional=frozenset(plan.problem.from_model)),
-        replace(checker, effort=_FIRST_PASS_EFFORT),
-    )
-    checked = check_first_pass(plan, checker, split)
+def _first_pass(plan: ProofPlan, checker: ProofChecker) -> Checked:
+    """Run the first pass; again with only the needed types, if the others fail.
+
+    A step for one action is often fifty times faster than the step for all, so the latter gets little time.
+    """
+    plan = replace(plan, optional=frozenset(plan.problem.from_model))
+    checked = check_first_pass(plan, replace(checker, effort=_WHOLE_STEP_EFFORT), split=True)
+    checker = replace(checker, effort=_FIRST_PASS_EFFORT)
+    if any(map(is_cut_short, checked.failed)):
+        checked = check_first_pass(checked.plan, checker, split=True)
     if checked.loses_types and (needed := with_needed_types(plan)) != plan.invariant:
         again = check_first_pass(replace(plan, invariant=needed), checker)
         return checked if again.loses_types else again
@@ -276,30 +280,27 @@ def _first_pass(plan: ProofPlan, checker: ProofChecker, split: bool = False) -> 
 
 def _prove(
     run: InferenceRun, synthesis: Synthesis, graph: ProofGraph, plan: ProofPlan, first: Checked | None
-) -> Turns[Synthesised | Inconclusive | None]:
+) -> Synthesised | Inconclusive | None:
     """Check the plan with growing effort. Plan again if a related goal was proved during a pause."""
     checker, invariant = run.checker, first.plan.invariant if first else plan.invariant
     run.partial = lambda: Inconclusive(invariant.lemmas, None, plan=plan)
     plan = replace(plan, invariant=invariant)
     why = tuple(reasons(synthesis.oracles, graph, plan.problem.goal))
-    if first is None or first.unproved:
-        run.on_slow()
     run.on_stage("proving it for constants of every size")
     if first is not None and first.unproved:
-        yield Cost.PROOF
+        pause(Cost.PROOF)
         if plan.invariant.proved.keys() != run.shared.proved.by_name.keys():
-            return (yield from search_and_prove(run, synthesis))
-        first = _first_pass(first.plan, checker, split=True)
+            return search_and_prove(run, synthesis)
         failed = [key.conjunct for key in first.steps(first.failed) if key.theorem == "consecution"]
         if (whole := first.plan.invariant.with_all_premises(failed)) != first.plan.invariant:
-            again = _first_pass(replace(first.plan, invariant=whole), checker, split=True)
+            again = _first_pass(replace(first.plan, invariant=whole), checker)
             first = first if again.unproved else again
     if first is not None and not first.unproved:
         checked = checker.check(first.plan)
     else:  # the steps that the first pass proved stay as they are
-        yield Cost.FULL_PROOF
+        pause(Cost.FULL_PROOF)
         if plan.invariant.proved.keys() != run.shared.proved.by_name.keys():
-            return (yield from search_and_prove(run, synthesis))
+            return search_and_prove(run, synthesis)
         whole_steps = {} if plan.problem.steps else {"split": False}  # a property's premises stay split
         resumed = (
             first.plan.with_steps(first.steps(first.unproved), optional=True, **whole_steps)

@@ -19,8 +19,6 @@ from tlaverify.search.answers.answer import ProofAttempt
 from tlaverify.search.answers.ask import InvariantSearch
 from tlaverify.search.answers.properties import PropertySearch
 from tlaverify.search.answers.subject import Question, Subject, named_check
-from tlaverify.search.infer.stages.state import finish
-from tlaverify.search.proof_search.complete import complete_proof
 from tlaverify.search.properties.proof.module import build_property_proof
 
 
@@ -55,13 +53,12 @@ def prove_property(
             prover=prover,
             roots=tuple(roots),
             proof_file=None,
-            complete=lambda checked: complete_proof(checked, prover),
             status=on_status,
         )
         search = PropertySearch(
             invariants, check, Finding(Status.NOT_CHECKED), prover.options.budget, on_status
         )
-        attempt = finish(search.by_reduction())
+        attempt = search.by_reduction()
     except DiagnosticError:
         return None
     found = attempt.temporal

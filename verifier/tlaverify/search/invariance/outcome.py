@@ -8,12 +8,12 @@ from typing import TypeAlias
 from tlaverify.kernel.sequent import Hypothesis
 from tlaverify.kernel.term import Symbol, Term
 from tlaverify.models.traces.trace import Trace
-from tlaverify.search.infer.apart import Apart
-from tlaverify.search.infer.certify.check import Checked
-from tlaverify.search.infer.certify.plan import Conjunct, ProofPlan
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.learn.reasons import Reason
-from tlaverify.search.infer.open_step import OpenStep
+from tlaverify.search.invariance.apart import Apart
+from tlaverify.search.invariance.certify.check import Checked
+from tlaverify.search.invariance.certify.plan import Conjunct, ProofPlan
+from tlaverify.search.invariance.open_step import OpenStep
 
 
 @dataclass(frozen=True, slots=True)

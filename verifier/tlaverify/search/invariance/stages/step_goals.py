@@ -5,27 +5,28 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Final
 
-from tlaverify.search.infer.certify.plan import ProofPlan
-from tlaverify.search.infer.certify.repairs import check_first_pass
-from tlaverify.search.infer.certify.unused_assumptions import drop_unused_assumptions
-from tlaverify.search.infer.outcome import Synthesised
-from tlaverify.search.infer.stages.state import Cost, InferenceRun, Turns
+from tlaverify.search.engine.turns import Cost, pause
+from tlaverify.search.invariance.certify.plan import ProofPlan
+from tlaverify.search.invariance.certify.repairs import check_first_pass
+from tlaverify.search.invariance.certify.unused_assumptions import drop_unused_assumptions
+from tlaverify.search.invariance.outcome import Synthesised
+from tlaverify.search.invariance.stages.state import InferenceRun
 
 _EFFORT: Final = 0.5
 
 
-def without_types(run: InferenceRun) -> Turns[Synthesised | None]:
+def without_types(run: InferenceRun) -> Synthesised | None:
     """Prove the steps without a type invariant, if the types are not inductive by themselves."""
-    yield Cost.PLAIN
+    pause(Cost.PLAIN)
     problem = run.problem
     if run.shared.typing is not None or not run.shared.open_types:
         return None
     return _first_pass(run, run.plan(replace(problem, typing=problem.typing.only(()))))
 
 
-def with_proved_lemmas(run: InferenceRun) -> Turns[Synthesised | None]:
+def with_proved_lemmas(run: InferenceRun) -> Synthesised | None:
     """Let the steps assume everything that is proved. This needs no circuit."""
-    yield Cost.PROOF
+    pause(Cost.PROOF)
     proved, plan = run.shared.proved.by_name, run.plan()
     types = [proved[c.earlier.types] for c in proved.values() if c.earlier]
     if not (lemmas := tuple(c for c in proved.values() if c is not types[-1])):

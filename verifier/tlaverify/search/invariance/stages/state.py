@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Generator, Hashable, Sequence
+from collections.abc import Callable, Hashable, Sequence
 from dataclasses import dataclass, field, replace
-from enum import IntEnum, auto
 from functools import cached_property
-from typing import TypeAlias, TypeVar, cast
 
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import variables_in
@@ -14,43 +12,16 @@ from tlaverify.kernel.term import Term
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.systems.unread import without_unread
 from tlaverify.models.traces.trace import Trace
-from tlaverify.search.infer.certify.check import ProofChecker
-from tlaverify.search.infer.certify.plan import ProofPlan, ProvedConjuncts, invariant_of
 from tlaverify.search.infer.learn.proof_graph import ProofGraph
 from tlaverify.search.infer.learn.space import SynthesisSpace
 from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Synthesis
-from tlaverify.search.infer.outcome import Inconclusive, Synthesised
 from tlaverify.search.infer.premises.types_from_states import read_typing
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import Typing
-
-T = TypeVar("T")
-
-
-class Cost(IntEnum):
-    """How expensive the next part of a search is. Of several searches, the cheapest part runs first."""
-
-    PLAIN = auto()
-    WRITTEN = auto()
-    SEARCH = auto()
-    PROOF = auto()
-    FALLBACK = auto()
-    FULL_PROOF = auto()
-    LONG_SEARCH = auto()
-
-
-Turns: TypeAlias = Generator[Cost, None, T]
-"""A computation that announces the cost of each of its parts, and pauses before it."""
-
-
-def finish(turns: Turns[T]) -> T:
-    """Run all parts without a pause."""
-    try:
-        while True:
-            next(turns)
-    except StopIteration as end:
-        return cast("T", end.value)
+from tlaverify.search.invariance.certify.check import ProofChecker
+from tlaverify.search.invariance.certify.plan import ProofPlan, ProvedConjuncts, invariant_of
+from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
 
 
 @dataclass
@@ -128,7 +99,6 @@ class InferenceRun:
     checker: ProofChecker
     on_stage: Callable[[str], None]
     on_status: Callable[[str], None]
-    on_slow: Callable[[], object]
     budget: float
     small: Problem | None
     shared: SharedState

@@ -1,0 +1,94 @@
+"""Prove the obligations that searches generate.  None goes to the solvers twice with the same effort."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from math import inf
+from typing import Final
+
+from tlaverify.check.session.prove import Prover
+from tlaverify.kernel.meter import METER, checkpoint
+from tlaverify.kernel.sequent import Obligation
+from tlaverify.kernel.statement import obligation_digest
+from tlaverify.kernel.verdict import Unknown
+from tlaverify.solvers.schedule.job import CANCELLED, Goal
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.result import Result, result_for
+
+_QUICK_BATCH: Final = 32
+_LONG_BATCH: Final = 4
+"""The obligations between two checkpoints.  With the whole portfolio, each can take several seconds.
+
+They must not depend on the number of workers, or the order of the turns would.
+"""
+
+
+class Checker:
+    """Remembers the results of a prover by the digests of the obligations."""
+
+    def __init__(self, prover: Prover) -> None:
+        self.prover: Final = prover
+        self._proofs: Final[dict[str, Result]] = {}
+        self._results: Final[dict[tuple[str, Options], Result]] = {}
+
+    def known(self, obligation: Obligation, options: Options, any_effort: bool = True) -> Result | None:
+        """The obligation's result from an earlier question; None if the solvers would have to be asked.
+
+        any_effort  whether a proof counts that was found with other options.
+        """
+        if obligation.omitted or obligation.refused:  # the digest does not cover these marks
+            return None
+        digest = obligation_digest(obligation)
+        found = (self._proofs.get(digest) if any_effort else None) or self._results.get((digest, options))
+        if found is None:
+            return None
+        return result_for(obligation, found.verdict, found.attempts, work=found.work)
+
+    def remember(self, obligation: Obligation, options: Options, result: Result) -> None:
+        """Record a result.  A proof of another obligation would become an Error when it is used."""
+        if not (obligation.omitted or obligation.refused):
+            digest = obligation_digest(obligation)
+            self._results[digest, options] = result
+            if result.proved:
+                self._proofs[digest] = result
+
+    def results(
+        self, obligations: Sequence[Obligation], options: Options, any_effort: bool = True
+    ) -> Iterator[tuple[int, Result]]:
+        """Yield the index and the result of each obligation as soon as it is known.
+
+        Raises KeyboardInterrupt, and what ``kernel.meter.checkpoint`` raises.
+        """
+        new = []
+        for index, obligation in enumerate(obligations):
+            if (result := self.known(obligation, options, any_effort)) is None:
+                new.append(index)
+            else:
+                yield index, result
+        token = self.prover.pool.token
+        for batch in _batches(new, options):
+            failed = False
+            for number, result in self.prover.results([Goal(obligations[i], token) for i in batch], options):
+                if result.verdict != Unknown(CANCELLED):
+                    self.remember(obligations[batch[number]], options, result)
+                failed |= not result.proved
+                yield batch[number], result
+            # Only failures take long.  A proof that is not paused keeps its lemmas' names and can share them.
+            if failed and options.portfolio != "first":
+                checkpoint()
+
+    def check(
+        self, obligations: Sequence[Obligation], options: Options, any_effort: bool = True
+    ) -> list[Result]:
+        """Like ``results``, in the order of the obligations."""
+        found = dict(self.results(obligations, options, any_effort))
+        return [found[index] for index in range(len(obligations))]
+
+
+def _batches(indices: list[int], options: Options) -> Iterator[list[int]]:
+    """Split a question, so that a turn can end between the parts.  Without a scheduler it stays whole."""
+    size = len(indices)
+    if METER.alarm < inf:
+        size = _LONG_BATCH if options.portfolio == "default" and options.budget >= 1 else _QUICK_BATCH
+    for start in range(0, len(indices), max(size, 1)):
+        yield indices[start : start + size]

@@ -1,0 +1,10 @@
+"""Prove that a state predicate is an invariant, for all values of the constants.
+
+``infer`` suggests lemmas, and ``proof_search`` fills in the few steps that stay open.  The SMT portfolio
+checks the written proof, so nothing in this package is trusted.
+
+    certify   plans, writes and checks the proof of an inductive invariant
+    stages    the order in which proofs and searches for lemmas are tried
+
+``stages.infer`` is the entry point.
+"""
