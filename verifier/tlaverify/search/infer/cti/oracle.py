@@ -33,7 +33,7 @@ from tlaverify.solvers.minimal import minimal
 
 _SHARES: Final = (0.1, 0.3, 0.5, 0.7, 0.9)
 """The shares of the circuit's inputs that are true in random states."""
-_RANDOM_STATES: Final = 1_500
+_RANDOM_STATES: Final = 600
 """The number of random states in which literals are compared."""
 
 

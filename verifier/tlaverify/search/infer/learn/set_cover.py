@@ -71,4 +71,6 @@ class SetCover(Learner):
                 else lambda _: None,
             )
             lemmas = (state.generaliser.lemma(sample, row, cover) for cover in found)
-            yield from cti.excluded_by(x for x in lemmas if x and x not in state.banned)
+            allowed = (x for x in lemmas if x and x not in state.banned)
+            # A lemma excludes the state from which it was generalised, but perhaps not in other bounds.
+            yield from allowed if sample is cti.oracle.sample else cti.excluded_by(allowed)

@@ -33,7 +33,7 @@ _MAX_NUMBERS: Final = 5
 _MAX_WRITTEN: Final = 1_000
 """The largest number that is taken from a counterexample."""
 _SMALLER_STATES: Final = 300
-_LARGER_STATES: Final = 2500
+_LARGER_STATES: Final = 1500
 _TEST_STATES: Final = 1200
 """The numbers of states sampled in instances that only test lemmas."""
 _MAX_MODEL_NUMBERS: Final = 10

@@ -83,7 +83,6 @@ class Sample:
     longest   the largest length of sequences; 0 if the system has none.
     ground    the atoms with all possible arguments; the position is the number of the bit.
     named     for each ground atom, its elements with their sorts.
-    rows      for each state, the bits of the atoms that hold in it.
     columns   for each ground atom, the bits of the states in which it holds.
     relations  the atoms about constants and elements only, which are the same in all states.
     """
@@ -104,7 +103,8 @@ class Sample:
         self.ground: Final[list[Ground]] = []
         self.named: Final[list[frozenset[object]]] = []
         self.index: Final[dict[tuple[int, tuple[Any, ...]], int]] = {}
-        self.rows: list[int] = [0] * len(states)
+        self._rows: list[int] = [0] * len(states)
+        self._in_rows = 0
         self.columns: Final[list[int]] = []
         self.all = (1 << len(states)) - 1
         self.relations: Final[list[Atom]] = []
@@ -118,9 +118,9 @@ class Sample:
         """Add states that all lemmas must admit."""
         new = Sample(self.instance, states, False, self.bounds, self.longest)
         new.extend(dict.fromkeys(atom for atom, _ in self.ground))
+        self._rows = [*self.rows, *new.rows]
         self.columns[:] = (a | b << len(self.states) for a, b in zip(self.columns, new.columns, strict=True))
         self.states.extend(states)
-        self.rows.extend(new.rows)
         self.all = (1 << len(self.states)) - 1
         self._found = Columns(self.instance, self.states, self.elements)
 
@@ -158,7 +158,6 @@ class Sample:
 
     def extend(self, atoms: Iterable[Atom]) -> None:
         """Evaluate the atoms in all states, unless they are known."""
-        first = len(self.ground)
         places = {v: i for i, v in enumerate(self.instance.system.variables)}
         for atom in atoms:
             if self.knows(atom):
@@ -174,7 +173,17 @@ class Sample:
                 self.index[atom.index, elements] = len(self.ground)
                 self.ground.append((atom, elements))
                 self.named.append(frozenset(zip(atom.sorts, elements, strict=True)))
-        self.rows = with_columns(self.rows, self.columns[first:], first)
+
+    @property
+    def rows(self) -> list[int]:
+        """For each state, the bits of the atoms that hold in it.
+
+        Most samples only ever need their columns.
+        """
+        if self._in_rows < len(self.columns):
+            self._rows = with_columns(self._rows, self.columns[self._in_rows :], self._in_rows)
+            self._in_rows = len(self.columns)
+        return self._rows
 
     def _where(self, atom: Atom) -> list[int]:
         """The columns of the atom's ground instances."""

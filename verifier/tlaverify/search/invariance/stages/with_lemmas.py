@@ -47,6 +47,7 @@ from tlaverify.search.invariance.stages.state import InferenceRun
 
 _WHOLE_STEP_EFFORT: Final = 0.2
 _FIRST_PASS_EFFORT: Final = 0.95
+_OTHER_PASSES_EFFORT: Final = 0.3
 """The shares of the prover's budget for an invariant that has not been tested in other instances yet."""
 _TURN_ROUNDS: Final = 20
 _MAX_TURNS: Final = 5
@@ -197,8 +198,14 @@ def search_and_prove(
     def proved(graph: ProofGraph) -> bool:
         if lost_type():
             return True
-        first_passes[graph.lemmas] = _first_pass(_plan(run, synthesis, graph), run.checker)
-        return not first_passes[graph.lemmas].unproved
+        checked = _first_pass(_plan(run, synthesis, graph), run.checker)
+        if checked.unproved:  # the tests in other instances take longer than the other passes
+            again = replace(run.checker, effort=_OTHER_PASSES_EFFORT, brief=True).check(checked.plan)
+            if again.interrupted:
+                raise KeyboardInterrupt
+            checked = checked if again.unproved else again
+        first_passes[graph.lemmas] = checked
+        return not checked.unproved
 
     def report() -> None:
         run.on_status(
