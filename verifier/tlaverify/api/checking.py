@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
-from contextlib import AbstractContextManager, nullcontext
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from dataclasses import dataclass, replace
+from pathlib import Path
 
 from tlaverify.api.job import Job, Module
-from tlaverify.check.session.caching import Caches
+from tlaverify.check.session.caching import Caches, open_caches
 from tlaverify.check.session.cited import add_cited
 from tlaverify.check.session.confirm import confirmed_run, disagreeing
 from tlaverify.check.session.hints import hint_lines, trace_hints
@@ -117,6 +118,24 @@ def check_project(
             observer.warn(errors)
     cancelled = pool.token is not None and pool.token.cancelled
     return CheckResult(replace(run, interrupted=True) if cancelled else run, project)
+
+
+def load_caches(
+    folder: Path | None, options: Options, warn: Callable[[Iterable[Diagnostic]], None]
+) -> Caches | None:
+    """Like ``open_caches``, but passes the problems of the cache on disk to ``warn``."""
+    caches, problems = open_caches(folder, options)
+    warn(Diagnostic("cache", text.removeprefix("cache: "), severity="warning") for text in problems)
+    return caches
+
+
+@contextmanager
+def cached_workers(options: Options, caches: Caches | None) -> Iterator[WorkerPool]:
+    """Start workers that use the caches.  At the end, their log is merged into the cache file."""
+    with WorkerPool(options, None if caches is None else caches.outcomes) as pool:
+        yield pool
+    if caches is not None:
+        caches.outcomes.checkpoint()
 
 
 class _Reporter(Observer):

@@ -6,11 +6,11 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Final
 
+from tlaverify.api.suggest_infer import infer_hints, not_inductive
 from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.hints import hint_lines, trace_hints
 from tlaverify.check.session.project import Find, Project
 from tlaverify.check.session.results import Run
-from tlaverify.frontends.cli.suggest_infer import infer_hints, not_inductive
 from tlaverify.kernel.verdict import Unknown
 from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.record import ModuleRecord

@@ -33,14 +33,14 @@ class AuditFlags(ProofFlags):
 
 def verify_audit(selectors: Sequence[str], flags: AuditFlags) -> int:
     """Show what theorems depend on: assumptions, open proofs, trusted facts, solvers."""
-    from tlaverify.api.checking import CheckResult
+    from tlaverify.api.checking import CheckResult, cached_workers
     from tlaverify.api.documents.audit import audit_document, denials
     from tlaverify.check.session.cited import add_cited
     from tlaverify.check.session.exits import Exit, exit_code, first_of
     from tlaverify.check.session.project import open_project
     from tlaverify.frontends.cli.config import UsageProblem, read_settings
     from tlaverify.frontends.cli.console import make_console
-    from tlaverify.frontends.cli.prove import run_project
+    from tlaverify.frontends.cli.prove import caches_of, options_of, run_project
     from tlaverify.frontends.cli.reply import reply
 
     started = time.perf_counter()
@@ -51,7 +51,10 @@ def verify_audit(selectors: Sequence[str], flags: AuditFlags) -> int:
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)
     project = add_cited(open_project(selectors, settings.folders, flags.keywords))
     console.diagnostics(project.diagnostics)
-    run = run_project(project, settings, console, started)
+    options = options_of(settings, parts=True)
+    caches = caches_of(settings, options, console)
+    with cached_workers(options, caches) as pool:
+        run = run_project(project, settings, console, started, caches, pool=pool)
     problems = denials(run, denied)
     if console.machine:
         return reply(audit_document(CheckResult(run, project), problems))

@@ -30,10 +30,10 @@ def command(
     """
     from importlib import resources
 
+    from tlaverify.api.configurations import configurations
     from tlaverify.check.session.exits import Exit
     from tlaverify.check.session.files import write_new
     from tlaverify.frontends.cli.config import UsageProblem, read_settings
-    from tlaverify.frontends.cli.configurations import configurations
     from tlaverify.frontends.cli.console import make_console
     from tlaverify.frontends.cli.reply import reply
     from tlaverify.report.document import Document, Suggestion
@@ -69,7 +69,8 @@ def command(
         ("verify ledger update", "as soon as there is a theorem or a .cfg; commit what it writes"),
         ("pre-commit install", "turns the hook on, once in each clone"),
     ]
-    if models := len(configurations([str(top)], read_settings({}, {}, top))):
+    settings = read_settings({}, {}, top)
+    if models := len(configurations([str(top)], settings.folders, settings.skip_models)):
         steps[:1] = [
             ("verify infer . --write", f"writes a proof beside each TLC model ({models} found); optional"),
             ("verify ledger update", "records the models and the proofs; commit what it writes"),

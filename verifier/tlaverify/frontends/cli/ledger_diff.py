@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from tlaverify.frontends.cli.flags import with_flags
-from tlaverify.frontends.cli.ledger_check import compare_with_ledgers
+from tlaverify.frontends.cli.ledger_check import print_comparison
 from tlaverify.frontends.cli.ledger_flags import PATHS, LedgerFlags
 
 
 def ledger_diff(selectors: Sequence[str], flags: LedgerFlags) -> int:
     """Show what changed since the ledgers were written; the exit codes are those of check."""
-    return compare_with_ledgers(selectors, flags, all_changes=True)
+    return print_comparison(selectors, flags, all_changes=True)
 
 
 command = with_flags(LedgerFlags, ledger_diff, *PATHS)

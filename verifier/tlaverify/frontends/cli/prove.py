@@ -9,26 +9,27 @@ from dataclasses import fields, replace
 from pathlib import Path
 from typing import Any
 
-from tlaverify.api.checking import check_project
+from tlaverify.api.checking import cached_workers, check_project, load_caches
+from tlaverify.api.configurations import configurations
 from tlaverify.api.documents.project import goals, selected_ids
+from tlaverify.api.suggest_infer import without_theorems
 from tlaverify.check.audit.dependencies import DependencyGraph
 from tlaverify.check.session import run as session
-from tlaverify.check.session.caching import Caches, open_caches
+from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.cited import Verdicts, add_cited
 from tlaverify.check.session.exits import exit_code
+from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.project import Find, Project, SelectedModule, open_project
 from tlaverify.check.session.results import ModuleRun, Run, TheoremRun
 from tlaverify.check.session.transcribe import checked, checked_theorem
 from tlaverify.check.session.transcript import Transcript
 from tlaverify.frontends.cli.advice import Advice
 from tlaverify.frontends.cli.config import Settings
-from tlaverify.frontends.cli.configurations import configurations
 from tlaverify.frontends.cli.console import Console, make_console
 from tlaverify.frontends.cli.flags import Flags
 from tlaverify.frontends.cli.last_run import keep_record, transcript_of
 from tlaverify.frontends.cli.reply import asked_for, reply
 from tlaverify.frontends.cli.reports import formats_of, sequents_of, write_report
-from tlaverify.frontends.cli.suggest_infer import without_theorems
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.report.confirmed import confirmation_lines, tested_lines
 from tlaverify.report.diagnostics import Lines, source_lines
@@ -64,7 +65,7 @@ def prove(
     console = make_console(settings.output_format not in ("text", "github"), settings.quiet, settings.color)
     options = options_of(settings, parts=True)
     caches = caches_of(settings, options, console)
-    with WorkerPool(options, None if caches is None else caches.outcomes) as pool:
+    with cached_workers(options, caches) as pool:
         known = None if with_cited and flags.keywords is None else _verdicts(caches)
 
         def opened(find: Find) -> Project:
@@ -86,8 +87,6 @@ def prove(
             hints += [f"hint: {command}" for command in without_theorems(project.modules)]
             if known is None and run.results and not project.partial:
                 hints += _uncovered(texts, project, run, settings, caches)
-    if caches is not None:
-        caches.outcomes.checkpoint()
     transcript = replace(transcript, advice=tuple(hints))
     if settings.output_format == "json":
         reply(run_document(transcript, lambda: sequents_of(project, settings)))
@@ -102,7 +101,7 @@ def _uncovered(
     texts: Sequence[str], project: Project, run: Run, settings: Settings, caches: Caches | None
 ) -> list[str]:
     """The line about the checks of TLC models that no theorem covers.  It is cached, like the results."""
-    if not (files := configurations(texts, settings)):
+    if not (files := configurations(texts, settings.folders, settings.skip_models)):
         return []
     from tlaverify.language.semantics.files import state_of
 
@@ -113,12 +112,25 @@ def _uncovered(
     state = "" if caches is None else " ".join(state_of(path) for path in dict.fromkeys(paths))
     if caches is not None and (kept := caches.modules.advice(question)) is not None and kept[0] == state:
         return kept[1]
-    from tlaverify.frontends.cli.ledger_models import uncovered_line
+    from tlaverify.api.gate.models import uncovered_checks
 
-    lines = uncovered_line(list(files.values()), project, run, settings)
+    lines = _uncovered_lines(uncovered_checks(list(files.values()), project, run, settings.roots))
     if caches is not None:
         caches.modules.keep_advice(question, state, lines)
     return lines
+
+
+def _uncovered_lines(uncovered: Mapping[Path, list[str] | None]) -> list[str]:
+    """One line for the result of ``uncovered_checks``; none if theorems cover all checks."""
+    parts = []
+    for file, names in uncovered.items():
+        if names is None:
+            parts.append(f"{shown_path(str(file))}: all, because it cannot be read")
+        elif names:
+            parts.append(f"{shown_path(str(file))}: {', '.join(names)}")
+    if not parts:
+        return []
+    return [f"no theorem covers these checks, which verify ledger check tests: {'; '.join(parts)}"]
 
 
 def _finding(caches: Caches | None, pool: WorkerPool) -> Find:
@@ -153,55 +165,26 @@ def run_project(
     settings: Settings,
     console: Console,
     started: float,
-    caches: Caches | None = None,
-    pool: WorkerPool | None = None,
-    silent: bool = False,
-    known: Mapping[str, Result] | None = None,
+    caches: Caches | None,
     *,
-    test: bool = False,
+    pool: WorkerPool,
 ) -> Run:
     """Prove the selected steps and show the progress; see ``api.checking.check_project``.
 
-    caches  the caches in which the modules were looked up; by default those of the settings.
-    pool    workers with the settings' options and these caches; by default they are started for this run.
-    silent  whether to show nothing of the results.
-    known   results that are not computed again, by id.
-    test    whether to test the statements of proved theorems even without ``--confirm``.
+    caches  the caches in which the modules were looked up.
+    pool    workers with the settings' options and these caches.
     """
     options = options_of(settings, parts=True)
     asked_for(selected_ids(project))
-    caches = caches or caches_of(settings, options, console)
-    if pool is None:
-        with WorkerPool(options, None if caches is None else caches.outcomes) as own:
-            run = run_project(
-                project, settings, console, started, caches, pool=own, silent=silent, known=known, test=test
-            )
-        if caches is not None:
-            caches.outcomes.checkpoint()
-        return run
-    shown = _Warnings(console) if silent else _Shown(settings, console, should_fold(project.modules))
-    result = check_project(
-        project,
-        options,
-        pool,
-        observer=shown,
-        caches=caches,
-        confirm=settings.confirm,
-        started=started,
-        known=known,
-        test=test,
-    )
-    return result.run
+    observer = ConsoleObserver(settings, console, should_fold(project.modules))
+    return check_project(
+        project, options, pool, observer, caches, confirm=settings.confirm, started=started
+    ).run
 
 
 def caches_of(settings: Settings, options: Options, console: Console) -> Caches | None:
     """The caches according to ``settings``; None with ``--no-cache``."""
-    if not settings.cache:
-        return None
-    caches, warnings = open_caches(settings.cache_dir, options)
-    messages = (w.removeprefix("cache: ") for w in warnings)
-    console.diagnostics(Diagnostic("cache", text, severity="warning") for text in messages)
-    return caches
+    return load_caches(settings.cache_dir, options, console.diagnostics) if settings.cache else None
 
 
 def options_of(settings: Settings, parts: bool = False) -> Options:
@@ -233,17 +216,7 @@ def options_of(settings: Settings, parts: bool = False) -> Options:
     return options
 
 
-class _Warnings(session.Observer):
-    """Shows only the new diagnostics of a run."""
-
-    def __init__(self, console: Console) -> None:
-        self._console = console
-
-    def warn(self, diagnostics: Iterable[Diagnostic]) -> None:
-        self._console.diagnostics(diagnostics)
-
-
-class _Shown(_Warnings):
+class ConsoleObserver(session.Observer):
     """Shows a run on the console."""
 
     def __init__(self, settings: Settings, console: Console, folded: bool) -> None:
@@ -252,6 +225,9 @@ class _Shown(_Warnings):
 
     def watch(self, batch: Sequence[SelectedModule]) -> Progress:
         return _progress(batch, self._settings, self._console, self._dependency_graph, self._folded)
+
+    def warn(self, diagnostics: Iterable[Diagnostic]) -> None:
+        self._console.diagnostics(diagnostics)
 
 
 def _progress(

@@ -6,11 +6,11 @@ from collections.abc import Callable, Iterable, Sequence
 from typing import TYPE_CHECKING
 
 from tlaverify.api.explaining import Findings
+from tlaverify.api.suggest_infer import infer_hints
 from tlaverify.check.session.explanation import Explanation
 from tlaverify.check.session.project import Project
 from tlaverify.check.session.results import reason
 from tlaverify.frontends.cli.console import Console
-from tlaverify.frontends.cli.suggest_infer import infer_hints
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.report.explanations import advice_lines, found_lines, heading
 from tlaverify.solvers.schedule.result import Result

@@ -6,13 +6,15 @@ import os
 from collections.abc import Sequence
 from pathlib import Path
 
-from tlaverify.check.session.folders import is_inside
-from tlaverify.frontends.cli.config import Settings
+from tlaverify.check.session.folders import Folders, is_inside
 
 
-def configurations(texts: Sequence[str], settings: Settings) -> dict[Path, Path]:
-    """The TLC configurations in the paths, or else in the configured ones, by real path."""
-    paths = [*map(Path, texts)] or settings.paths or (Path(),)
+def configurations(texts: Sequence[str], folders: Folders, skipped: Sequence[Path]) -> dict[Path, Path]:
+    """The TLC configurations in the paths, or else in the configured ones, by real path.
+
+    skipped  the configurations, or folders with them, to leave out.
+    """
+    paths = [*map(Path, texts)] or folders.paths or (Path(),)
     if not any(map(_may_have_configuration, paths)):
         return {}  # the next import is slow
     from tlaverify.models.states.tlc.find import configurations_in, configurations_of, is_model
@@ -23,7 +25,7 @@ def configurations(texts: Sequence[str], settings: Settings) -> dict[Path, Path]
             own = configurations_in(path)
         else:
             own = [path] if path.suffix == ".cfg" else list(configurations_of(path))
-        found.update((c.resolve(), c) for c in own if is_model(c) and not is_inside(c, settings.skip_models))
+        found.update((c.resolve(), c) for c in own if is_model(c) and not is_inside(c, skipped))
     return found
 
 

@@ -1,4 +1,4 @@
-"""The TLC models of the ledger commands: find them, establish their checks, and look for violations."""
+"""The TLC models of the gate: find them, establish their checks, and look for violations."""
 
 from __future__ import annotations
 
@@ -9,19 +9,19 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Final
 
+from tlaverify.api.configurations import configurations
+from tlaverify.api.gate.settings import Gate, GateObserver
 from tlaverify.check.ledger.compare import ACCEPT, Change
 from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel, theorems_of
 from tlaverify.check.ledger.files import LedgerProblem, model_ledger_files, read_model_ledger
 from tlaverify.check.ledger.model import ModelLedger
 from tlaverify.check.ledger.models import RecordedModel, compare_models, record_model
 from tlaverify.check.ledger.outcomes import unfinished_diagnostic
+from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.folders import is_inside
 from tlaverify.check.session.project import Project
 from tlaverify.check.session.results import Run
-from tlaverify.frontends.cli.config import Settings
-from tlaverify.frontends.cli.configurations import configurations
-from tlaverify.frontends.cli.console import Console
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.words import plural
@@ -58,6 +58,13 @@ class ModelSelection:
     def gone(self) -> list[tuple[Path, ModelLedger]]:
         """The ledgers whose configurations no longer exist or are skipped, with their files."""
         return [pair for real, pair in self.listed.items() if real not in self.files]
+
+    @property
+    def exit_code(self) -> Exit:
+        """The exit code for the checks.  No ledger excuses a violation or an unfinished test."""
+        if violated := [o for _, outcomes in self.with_verdict("violated") for o in outcomes]:
+            return Exit.INTERNAL if any(o.decision.contradictory for o in violated) else Exit.FAILED
+        return Exit.INCOMPLETE if any(self.with_verdict("unfinished")) else Exit.PROVED
 
     def with_verdict(self, verdict: str) -> Iterator[tuple[RecordedModel, list[CheckOutcome]]]:
         for model in self.recorded.values():
@@ -104,10 +111,10 @@ class ModelSelection:
         ]
 
 
-def select_models(texts: Sequence[str], settings: Settings) -> ModelSelection:
+def select_models(texts: Sequence[str], gate: Gate) -> ModelSelection:
     """The models in the paths; without paths, those in the configured ones and all that the ledgers list."""
-    folder = settings.ledger_folder
-    selection = ModelSelection(configurations(texts, settings))
+    folder = gate.ledger_folder
+    selection = ModelSelection(configurations(texts, gate.folders, gate.skip_models))
     for file in model_ledger_files(folder):
         try:
             ledger = read_model_ledger(file)
@@ -124,13 +131,13 @@ def select_models(texts: Sequence[str], settings: Settings) -> ModelSelection:
             or is_inside(module_for(real), paths)
         ):
             selection.listed[real] = file, ledger
-            if real.is_file() and not is_inside(real, settings.skip_models):
+            if real.is_file() and not is_inside(real, gate.skip_models):
                 selection.files.setdefault(real, real)
     return selection
 
 
 def check_models(
-    selection: ModelSelection, project: Project, run: Run, settings: Settings, console: Console
+    selection: ModelSelection, project: Project, run: Run, gate: Gate, observer: GateObserver
 ) -> None:
     """Cover and test each check of each model.  Raises KeyboardInterrupt."""
     theorems = theorems_of(project, run) if selection.files else []
@@ -139,29 +146,30 @@ def check_models(
         beside = (m for path, m in known.items() if Path(path).parent == real.parent)
         try:
             model = ConfiguredModel(
-                project.workspace(), file, next((m.roots for m in beside), settings.roots)
+                project.workspace(), file, next((m.roots for m in beside), gate.folders.roots)
             )
         except DiagnosticError as error:
             selection.unreadable[real] = error.diagnostics[0]
             continue
-        with console.during(f"testing {file}"):
-            outcomes = model.outcomes(theorems, settings.max_states, console.status)
-        console.diagnostics(model.warnings)
-        selection.recorded[real] = record_model(model, outcomes, settings.ledger_folder)
+        with observer.watch_model(file) as progress:
+            outcomes = model.outcomes(theorems, gate.max_states, progress)
+        observer.warn(model.warnings)
+        selection.recorded[real] = record_model(model, outcomes, gate.ledger_folder)
 
 
-def uncovered_line(files: Sequence[Path], project: Project, run: Run, settings: Settings) -> list[str]:
-    """One line with the checks that no theorem covers; none if there are none.  Nothing is explored."""
-    theorems, parts = theorems_of(project, run), []
+def uncovered_checks(
+    files: Sequence[Path], project: Project, run: Run, roots: Sequence[Path]
+) -> dict[Path, list[str] | None]:
+    """For each configuration, the checks that no theorem covers; None if it cannot be read.
+
+    Nothing is explored.
+    """
+    theorems = theorems_of(project, run)
+    uncovered: dict[Path, list[str] | None] = {}
     for file in files:
         try:
-            model = ConfiguredModel(project.workspace(), file, settings.roots)
-            names = ", ".join(check.name for check in model.uncovered(theorems))
+            model = ConfiguredModel(project.workspace(), file, roots)
+            uncovered[file] = [check.name for check in model.uncovered(theorems)]
         except DiagnosticError:
-            names = "all, because it cannot be read"
-        parts += [f"{shown_path(str(file))}: {names}"] if names else []
-    return (
-        [f"no theorem covers these checks, which verify ledger check tests: {'; '.join(parts)}"]
-        if parts
-        else []
-    )
+            uncovered[file] = None
+    return uncovered

@@ -1,0 +1,157 @@
+"""The differences between a run of the gate and the ledgers, and the violations that explain them."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Sequence
+from dataclasses import replace
+from pathlib import Path
+
+from tlaverify.api.gate.models import SKIP
+from tlaverify.api.gate.run import GateRun, new_ledgers, read_listed
+from tlaverify.api.suggest_infer import without_theorems
+from tlaverify.check.ledger.compare import Change, changed_definitions, compare, new_module, theorem_of
+from tlaverify.check.ledger.coverage import theorems_of
+from tlaverify.check.ledger.files import ledger_files
+from tlaverify.check.ledger.model import Ledger, Recorded
+from tlaverify.check.ledger.models import model_assumptions
+from tlaverify.check.ledger.outcomes import NEEDS_REPAIR
+from tlaverify.check.ledger.violations import falsified, violation_diagnostic
+from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.suggestions import repair_proofs, show_behaviour, write_ledgers
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.sequent import Place
+from tlaverify.models.modelcheck.decision import contradiction
+
+
+def find_changes(work: GateRun) -> list[Change]:
+    """All differences from the ledgers; those that make the check fail come first."""
+    out: list[Change] = []
+    for one in work.listed:
+        if one.problem is not None:
+            where = Place(str(one.file), 1, 1, 1, 1)
+            hints = (one.problem.hint,)
+            message = f"the ledger {shown_path(str(one.file))} {one.problem}"
+            out.append(Change("ledger", one.file.stem, message, (), where, hints=hints))
+    out += work.models.changes()
+    if not work.listed and not work.models.listed:
+        out = [c for c in out if c.code != "ledger-model"]
+        nothing = () if work.project.unreadable or work.models else without_theorems(work.project.modules)
+        out.append(_no_ledger_change(work.folder, tuple(nothing) or (write_ledgers(),)))
+    found = list(new_ledgers(work))
+    out += _compare_modules(work, found)
+    known = {one.file.stem for one in work.listed if one.problem is not None}
+    for now in found:
+        if _ledger_of(work, now) is None and now.ledger.module not in known:
+            out += _new_module_changes(work, now)
+    if any(c.regression for c in out):  # ledger update would refuse, so no change may advise it
+        out = [replace(c, hints=()) if c.restated else c for c in out]
+    return sorted(out, key=lambda c: (not c.regression, not c.fails))
+
+
+def find_regressions(work: GateRun) -> list[Change]:
+    """The regressions that new ledgers would record.
+
+    A module without a ledger has none, and a module with errors keeps its ledger.  A missing confirmation is
+    no regression against a ledger that was written without ``--confirm``.
+    """
+    kept = {module.name for module in work.run.modules if module.refused or not module.readable}
+    kept -= {module.name for module in work.run.modules if module.readable and not module.refused}
+    confirmed = any(o.confirmed for one in work.listed if one.ledger for o in one.ledger.obligations)
+    lost = (c for c in work.models.changes() if c.code == "ledger-missing")
+    return [
+        c
+        for c in (*_compare_modules(work, list(new_ledgers(work))), *lost)
+        if c.regression
+        and c.name.partition("!")[0] not in kept
+        and (confirmed or c.code != "ledger-unconfirmed")
+    ]
+
+
+def _new_module_changes(work: GateRun, now: Recorded) -> list[Change]:
+    """The changes of a module without a ledger.  Ledgers that were not selected may know its assumptions."""
+    others = [
+        ledger for file in ledger_files(work.folder) if (ledger := read_listed(file).ledger) is not None
+    ]
+    models = [ledger for _, ledger in work.models.listed.values()]
+    if not others and not models:  # that is an error of its own
+        return new_module(now, [now.ledger], ())
+    return new_module(now, others, (stated for ledger in models for stated in model_assumptions(ledger)))
+
+
+def _ledger_of(work: GateRun, now: Recorded) -> Ledger | None:
+    file = (work.folder / now.ledger.path).resolve()
+    return next((one.ledger for one in reversed(work.listed) if one.module == file), None)
+
+
+def _compare_modules(work: GateRun, found: Sequence[Recorded]) -> list[Change]:
+    out: list[Change] = []
+    for one in work.missing:
+        if one.ledger is not None and one.module is not None:
+            how = "cannot be read" if one.module.exists() else "is gone"
+            message = f"module {one.ledger.module} {how}: {shown_path(str(one.module))}"
+            count = len(one.ledger.theorems)
+            notes = (f"{shown_path(str(one.file))} lists {count} theorem{'s' if count != 1 else ''} of it",)
+            name_errors = (
+                d for d in work.project.diagnostics if d.code in ("unknown-identifier", "redefinition")
+            )
+            places = [a.place for d in name_errors for a in d.annotations[:1]]
+            place = next((p for p in places if Path(p.path).resolve() == one.module), None)
+            hints = (
+                () if place is None else (f"{NEEDS_REPAIR}: {repair_proofs(shown_path(str(one.module)))}",)
+            )
+            out.append(Change("ledger-missing", one.ledger.module, message, notes, place, hints=hints))
+    for now in found:
+        if (before := _ledger_of(work, now)) is not None:
+            out.extend(compare(before, now))
+    seen = {(now.ledger.module, (work.folder / now.ledger.path).resolve()) for now in found}
+    for one in work.listed:
+        if one.ledger is not None and one not in work.missing and (one.ledger.module, one.module) not in seen:
+            message = f"module {one.ledger.module} has no theorem any more, or another name"
+            out.append(Change("ledger-missing", one.ledger.module, message))
+    return out
+
+
+def _no_ledger_change(folder: Path, hints: tuple[str, ...]) -> Change:
+    shown = shown_path(str(folder))
+    return Change("ledger", shown, f"there is no ledger in {shown}", hints=hints)
+
+
+def find_violations(work: GateRun, found: Sequence[Change]) -> tuple[list[Diagnostic], list[str]]:
+    """The false properties with their behaviours, and the modules whose proofs they make hopeless.
+
+    A newly unproved theorem that no model checks is explored in small instances.
+    """
+    shown: list[Diagnostic] = []
+    files: set[str] = set()
+    for now, outcomes in work.models.with_verdict("violated"):
+        old = work.models.listed.get(now.model.file.resolve())
+        changed = [] if old is None else changed_definitions(old[1], now.ledger)
+        places = {n.partition("!")[2]: now.places[n] for n in changed if n in now.places}
+        held = set() if old is None else {c.check for c in old[1].checks if c.verdict != "violated"}
+        hints = (show_behaviour(now.name), SKIP) if old is None else (show_behaviour(now.name),)
+        shown += (violation_diagnostic(o, places, hints, o.check.name in held) for o in outcomes)
+        shown += (contradiction(o.check) for o in outcomes if o.decision.contradictory)
+        files |= now.model.files
+    false = [m.name for m in work.project.modules if files & {os.path.realpath(f) for f in m.files}]
+    lost = {theorem_of(c.name) for c in found if c.regression}
+    doubtful = [t for t in theorems_of(work.project, work.run) if t.id in lost and t.run.verdict != "proved"]
+    ledgers = (
+        {(work.folder / now.ledger.path).resolve(): now for now in new_ledgers(work)} if doubtful else {}
+    )
+    models = [now.model for now in work.models.recorded.values()]
+    for theorem in doubtful:
+        if theorem.module.name not in false and (outcome := falsified(theorem.module, theorem.unit, models)):
+            own = ledgers[Path(theorem.module.path).resolve()]
+            before = _ledger_of(work, own)
+            changed = [] if before is None else changed_definitions(before, own.ledger)
+            places = {n.partition("!")[2]: own.places[n] for n in changed if n in own.places}
+            shown.append(violation_diagnostic(outcome, places, known=bool(changed)))
+            false.append(theorem.module.name)
+    return shown, false
+
+
+def repair_commands(work: GateRun) -> dict[str, str]:
+    """The command that repairs each module, by its name.  Of several with one name, a broken one counts."""
+    modules = sorted(work.run.modules, key=lambda m: any(t.verdict != "proved" for t in m.theorems))
+    return {module.name: repair_proofs(shown_path(str(module.path))) for module in modules}

@@ -1,0 +1,99 @@
+"""Compare a run of the gate with the ledgers, and choose the exit code."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from enum import Enum
+
+from tlaverify.api.gate.changes import find_changes, find_violations, repair_commands
+from tlaverify.api.gate.run import GateRun
+from tlaverify.check.ledger.compare import Change
+from tlaverify.check.ledger.outcomes import condensed, needs_repair
+from tlaverify.check.session.exits import Exit, exit_code, first_of
+from tlaverify.kernel.diagnostic import Diagnostic
+
+
+class GateOutcome(Enum):
+    """The most serious finding of a comparison.  The values are the names in JSON."""
+
+    INTERRUPTED = "interrupted"
+    FALSE = "false"
+    NEEDS_REPAIR = "needs repair"
+    REGRESSED = "regressed"
+    UNFINISHED = "unfinished"
+    RESTATED = "restated"
+    FAILED = "failed"
+    """No change fails the check, but something else does, such as an error in a module."""
+    PASSED = "passed"
+
+
+@dataclass(frozen=True, slots=True)
+class Comparison:
+    """How a run differs from the ledgers.  After an interruption, no changes and violations are listed.
+
+    changes     all differences; those that fail the check come first.
+    violations  the false properties, with their behaviours.
+    failures    what fails the check: the violations, the failing changes in short, and the unfinished tests.
+    """
+
+    work: GateRun
+    exit: Exit
+    outcome: GateOutcome
+    changes: Sequence[Change]
+    violations: Sequence[Diagnostic]
+    failures: Sequence[Diagnostic]
+
+
+def compare_with_ledgers(work: GateRun, strict: bool = False) -> Comparison:
+    """Compare the run with its ledgers.
+
+    strict  whether unproved theorems make the check fail even if the ledgers list them as unproved.
+    """
+    interrupted = work.run.interrupted
+    changes = [] if interrupted else find_changes(work)
+    violations, false_modules = ([], []) if interrupted else find_violations(work, changes)
+    unfinished = work.models.unfinished()
+    failing_changes = condensed(changes, repair_commands(work), false_modules, not unfinished)
+    failures = [*violations, *failing_changes, *unfinished]
+    code = _exit_code(work, changes, strict)
+    outcome = GateOutcome.INTERRUPTED if interrupted else _outcome(changes, violations, unfinished, code)
+    return Comparison(work, code, outcome, changes, violations, failures=failures)
+
+
+def _outcome(
+    changes: Sequence[Change], violations: Sequence[Diagnostic], unfinished: Sequence[Diagnostic], code: Exit
+) -> GateOutcome:
+    if violations:
+        return GateOutcome.FALSE
+    if any(map(needs_repair, changes)):
+        return GateOutcome.NEEDS_REPAIR
+    if any(c.regression for c in changes):
+        return GateOutcome.REGRESSED
+    if unfinished:
+        return GateOutcome.UNFINISHED
+    if any(c.restated for c in changes):
+        return GateOutcome.RESTATED
+    return GateOutcome.PASSED if code is Exit.PROVED else GateOutcome.FAILED
+
+
+def _exit_code(work: GateRun, found: Sequence[Change], strict: bool) -> Exit:
+    """The exit code.  It is 13 instead of 4 if a listed module cannot be found or read.
+
+    An error or a proof from contradictory assumptions makes the check fail even if it is listed.
+    """
+    listed = {one.ledger.module for one in work.listed if one.ledger is not None}
+    lost = any(c.code in ("ledger", "ledger-missing") for c in found) or any(
+        m.refused and m.name in listed for m in work.run.modules
+    )
+    plain = exit_code(work.run, work.project)
+    if plain is Exit.NOTHING and work.models.recorded and not work.project.unmatched:
+        plain = Exit.PROVED
+    if lost and plain in (Exit.UNREADABLE, Exit.NOTHING):
+        plain = Exit.REGRESSED
+    fails = any(c.fails for c in found)
+    defective = work.run.contradictory or work.run.summary().verdicts["error"]
+    listed_as_open = not (fails or strict or defective)
+    if listed_as_open and plain in (Exit.FAILED, Exit.INCOMPLETE):
+        plain = Exit.PROVED
+    return first_of([plain, *([Exit.REGRESSED] if fails else []), work.models.exit_code])

@@ -1,0 +1,180 @@
+"""Run the gate: find the ledgers and modules, check the proofs, and test the TLC models."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+
+from tlaverify.api.checking import cached_workers, check_project, load_caches
+from tlaverify.api.gate.models import ModelSelection, check_models, select_models
+from tlaverify.api.gate.settings import Gate, GateObserver
+from tlaverify.check.ledger.files import LedgerProblem, ledger_files, read_ledger
+from tlaverify.check.ledger.model import Ledger, Recorded
+from tlaverify.check.ledger.record import record
+from tlaverify.check.ledger.triage import NOT_TRIED, changed_obligations, triage
+from tlaverify.check.session.cited import with_cited
+from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.find_modules import find_modules
+from tlaverify.check.session.folders import Folders
+from tlaverify.check.session.project import Project, open_project
+from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.results import Run
+from tlaverify.check.session.run import usage_problems
+from tlaverify.check.session.selectors import PathSelector, parse_selector
+from tlaverify.check.session.usage import UsageProblem
+from tlaverify.models.states.tlc.find import module_for
+from tlaverify.solvers.schedule.options import Options
+from tlaverify.solvers.schedule.result import Result
+
+
+@dataclass(frozen=True)
+class Listed:
+    """A ledger file.  If it cannot be read, ``ledger`` is None and ``problem`` says why."""
+
+    file: Path
+    ledger: Ledger | None
+    problem: LedgerProblem | None = None
+
+    @property
+    def module(self) -> Path | None:
+        """The path of the module's file, according to the ledger."""
+        return None if self.ledger is None else (self.file.parent / self.ledger.path).resolve()
+
+
+@dataclass
+class GateRun:
+    """The selected ledgers, with the project and its run.  ``missing`` are those of unreadable modules."""
+
+    folder: Path
+    listed: list[Listed]
+    project: Project
+    run: Run
+    missing: list[Listed] = field(default_factory=list)
+    models: ModelSelection = field(default_factory=ModelSelection)
+
+    @property
+    def open_theorems(self) -> list[str]:
+        """The theorems of the run that are unproved, or proved only under a condition."""
+        return [t.outline.id for m in self.run.modules for t in m.theorems if t.verdict != "proved"]
+
+
+def run_gate(
+    texts: Sequence[str], gate: Gate, observer: GateObserver | None = None, thorough: bool = False
+) -> GateRun:
+    """Read the ledgers, prove the selected modules with those that they cite, and check the TLC models.
+
+    texts     the selected paths; if empty, the configured paths and all modules in the ledgers.
+    thorough  whether all steps of a newly broken theorem get the whole portfolio.
+
+    Raises UsageProblem if a part of a module is selected.
+    """
+    started, observer = time.perf_counter(), observer or GateObserver()
+    if any(not isinstance(parse_selector(text), PathSelector) for text in texts):
+        raise UsageProblem("a ledger is of whole modules", "name files or folders, or nothing for all")
+    listed = [read_listed(file) for file in ledger_files(gate.ledger_folder)]
+    models = select_models(texts, gate)
+    paths = _module_paths(texts, listed, models, gate.folders)
+    project = with_cited(open_project(paths, gate.folders), paths, gate.folders)
+    if texts:
+        read = {m.path.resolve() for m in project.modules}
+        listed = [
+            one
+            for one in listed
+            if one.module is None or one.module in read or _is_selected(one.module, texts, gate.folders)
+        ]
+    observer.on_read(project)
+    options = replace(gate.options, fail_fast=False)
+    known = {} if thorough else _triage_changes(project, listed, options)
+    observer.on_proving(project)
+    skipped = any(result.verdict == NOT_TRIED for result in known.values())  # no verdicts for a cache
+    caches = load_caches(gate.cache_dir, options, observer.warn) if gate.cache and not skipped else None
+    with cached_workers(options, caches) as pool:
+        run = check_project(
+            project,
+            options,
+            pool,
+            observer,
+            caches,
+            confirm=gate.confirm,
+            started=started,
+            known=known,
+            test=True,
+        ).run
+    try:
+        if not run.interrupted:
+            check_models(models, project, run, gate, observer)
+    except KeyboardInterrupt:
+        run = replace(run, interrupted=True)
+    readable = {m.path.resolve() for m in project.modules if m.info is not None}
+    missing = [one for one in listed if one.module is not None and one.module not in readable]
+    return GateRun(gate.ledger_folder, listed, project, run, missing, models=models)
+
+
+def _module_paths(
+    texts: Sequence[str], listed: Sequence[Listed], models: ModelSelection, folders: Folders
+) -> list[str]:
+    """The selected modules and folders, and the modules whose theorems cover a selected model."""
+    if not texts:
+        return _all_paths(listed, folders)
+    selected = [str(module_for(Path(t))) if t.endswith(".cfg") else t for t in texts]
+    covering = (one.module for one in listed if one.ledger and one.ledger.module in models.provers)
+    return [*selected, *(shown_path(str(file)) for file in covering if file is not None and file.is_file())]
+
+
+def _triage_changes(project: Project, listed: Sequence[Listed], options: Options) -> Mapping[str, Result]:
+    """Try the obligations that differ from the ledgers first, so that a broken theorem fails quickly."""
+    if options.portfolio != "default":
+        return {}
+    changed = changed_obligations(
+        project.obligations, (one.ledger for one in listed if one.ledger is not None)
+    )
+    if not changed:
+        return {}
+    with usage_problems(), Prover(options) as prover:
+        return triage(changed, prover)
+
+
+def read_listed(file: Path) -> Listed:
+    try:
+        return Listed(file, read_ledger(file))
+    except LedgerProblem as problem:
+        return Listed(file, None, problem)
+
+
+def _is_selected(module: Path, texts: Sequence[str], folders: Folders) -> bool:
+    """Whether the paths select the module, even if its file does not exist."""
+    paths = [Path(t).resolve() for t in texts]
+    if any(module == p or p in module.parents for p in paths):
+        return True
+    found = find_modules([parse_selector(t) for t in texts], folders)
+    return any(module == f.path.resolve() for f in found.files)
+
+
+def _all_paths(listed: Sequence[Listed], folders: Folders) -> list[str]:
+    """The configured paths, and the modules outside them that the ledgers list."""
+    words = [str(p) for p in folders.paths or (Path(),) if p.exists()]
+    tops = [Path(w).resolve() for w in words]
+    for one in listed:
+        module = one.module
+        if module is None or not module.exists():
+            continue
+        if not any(t == module or t in module.parents for t in tops):
+            words.append(str(module))
+    return words
+
+
+def new_ledgers(work: GateRun) -> Iterator[Recorded]:
+    """The new ledgers, one for each readable module with theorems."""
+    project = work.project
+    for module, run in zip(project.modules, work.run.modules, strict=True):
+        if module.info is None or module.program is None or not run.theorems:
+            continue
+        obligations = {o.id: o for t in module.theorems for o in t.obligations}
+        try:
+            yield record(run, module.info, module.program, obligations, work.folder)
+        except ValueError as error:
+            raise UsageProblem(
+                f"{module.path} cannot be named from {work.folder}: {error}", "put both on one drive"
+            ) from None

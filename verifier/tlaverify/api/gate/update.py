@@ -1,0 +1,177 @@
+"""Decide whether a run of the gate may replace the ledgers, and write them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from enum import Enum
+from pathlib import Path
+from typing import Literal
+
+from tlaverify.api.gate.changes import find_regressions, find_violations, repair_commands
+from tlaverify.api.gate.run import GateRun, new_ledgers
+from tlaverify.check.ledger.files import ledger_file, model_ledger_file, write_hints, write_ledger
+from tlaverify.check.ledger.model import Ledger
+from tlaverify.check.ledger.outcomes import condensed
+from tlaverify.check.ledger.record import relative_path
+from tlaverify.check.session.exits import Exit, exit_code, first_of
+from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.usage import UsageProblem
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.words import plural
+from tlaverify.solvers.schedule.options import Options
+
+Hints = Mapping[str, Sequence[str]]
+"""The lines of the hint files, by module."""
+
+
+class Refusal(Enum):
+    """The reasons for which no ledger is written."""
+
+    UNRELIABLE = "the run was interrupted, or had an internal error"
+    FALSE = "a property is false"
+    REGRESSED = "the new ledgers would promise less"
+
+
+@dataclass(frozen=True, slots=True)
+class UpdatePlan:
+    """Whether the ledgers may be written.
+
+    refusal      why they may not; None if they may.
+    violations   the false properties, with their behaviours.
+    unfinished   the tests of models that have not ended.
+    regressions  the number of regressions that prevent the update; ``losses`` describes them in short.
+    """
+
+    work: GateRun
+    exit: Exit
+    refusal: Refusal | None
+    violations: Sequence[Diagnostic] = ()
+    unfinished: Sequence[Diagnostic] = ()
+    regressions: int = 0
+    losses: Sequence[Diagnostic] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class LedgerFile:
+    """What was done to the file of a ledger.  ``note`` gives the reason, or counts the ledger's entries."""
+
+    path: Path
+    action: Literal["written", "unchanged", "not written", "removed"]
+    note: str
+
+
+def run_exit(work: GateRun) -> Exit:
+    """The exit code of the proofs and models, regardless of the ledgers."""
+    code = exit_code(work.run, work.project)
+    if code is Exit.NOTHING and work.models and not work.project.unmatched:
+        code = Exit.PROVED
+    return first_of([code, work.models.exit_code])
+
+
+def plan_update(work: GateRun, accept_regressions: bool = False) -> UpdatePlan:
+    """Decide whether the run may replace the ledgers.
+
+    accept_regressions  whether to record also lost proofs, new assumptions and false properties.
+    """
+    code = run_exit(work)
+    if code is Exit.INTERRUPTED:
+        return UpdatePlan(work, code, Refusal.UNRELIABLE)
+    if code is Exit.INTERNAL:
+        return UpdatePlan(work, code, Refusal.UNRELIABLE, find_violations(work, ())[0])
+    regressions = find_regressions(work)
+    violations, false_modules = find_violations(work, () if accept_regressions else regressions)
+    unfinished = work.models.unfinished()
+    if accept_regressions or not (regressions or violations):
+        return UpdatePlan(work, code, None, violations, unfinished)
+    return UpdatePlan(
+        work,
+        exit=first_of([code, Exit.REGRESSED]),
+        refusal=Refusal.FALSE if violations else Refusal.REGRESSED,
+        violations=violations,
+        unfinished=unfinished,
+        regressions=len(regressions),
+        losses=list(condensed(regressions, repair_commands(work), false_modules)),
+    )
+
+
+def find_hints(work: GateRun, options: Options) -> Hints:
+    """Find out what each proof needs, so that it is found faster next time.  Raises KeyboardInterrupt."""
+    from tlaverify.check.session.learning import learn_hints
+
+    lines: dict[str, list[str]] = {}
+    for name, line in learn_hints(work.project.obligations, work.run.results, options).items():
+        lines.setdefault(name.partition("!")[0], []).append(line)
+    return lines
+
+
+def write_ledgers(plan: UpdatePlan, hints: Hints | None = None) -> Iterator[LedgerFile]:
+    """Write the ledgers of a plan without a refusal, and remove those of deleted files.
+
+    The files are changed during the iteration, so the caller knows which were written before an error.
+
+    hints  the result of ``find_hints``; None leaves the hint files of existing modules alone.
+
+    Raises UsageProblem if a file cannot be written, or if a newer version of the program has written it.
+    """
+    if plan.refusal is not None:
+        raise ValueError(f"no ledger may be written: {plan.refusal.value}")
+    work = plan.work
+    with_errors = {relative_path(Path(m.path), work.folder): m.name for m in work.run.modules if m.refused}
+    ledgers = [now.ledger for now in new_ledgers(work) if now.ledger.path not in with_errors]
+    files = [ledger_file(work.folder, ledger.module, ledger.path).name for ledger in ledgers]
+    _refuse_newer_formats(work, files)
+    try:
+        written = set()
+        for ledger in ledgers:
+            file = _write_module(work.folder, ledger, hints)
+            written.add(file.path.name)
+            yield file
+        for path, name in sorted(with_errors.items()):
+            yield LedgerFile(
+                ledger_file(work.folder, name, path), "not written", f"proofs of {name} have errors"
+            )
+        yield from _remove_gone_modules(work, written)
+        yield from _write_models(work)
+    except OSError as error:
+        raise UsageProblem(f"cannot write the ledgers: {error}", f"they stand in {work.folder}") from None
+
+
+def _refuse_newer_formats(work: GateRun, names: Sequence[str]) -> None:
+    """Raise UsageProblem if one of the files with these names is a ledger from a newer version."""
+    listed = {one.file.name: one for one in work.listed}
+    for one in (listed[name] for name in names if name in listed):
+        if one.problem is not None and one.problem.newer:
+            raise UsageProblem(f"{shown_path(str(one.file))} {one.problem}", one.problem.hint)
+
+
+def _write_module(folder: Path, ledger: Ledger, hints: Hints | None) -> LedgerFile:
+    file = ledger_file(folder, ledger.module, ledger.path)
+    changed = write_ledger(file, ledger)
+    if hints is not None:
+        write_hints(folder / f"{ledger.module}.hints", hints.get(ledger.module, ()))
+    proved = sum(o.verdict == "proved" for o in ledger.obligations)
+    note = f"{plural(len(ledger.obligations), 'obligation')}, {proved} proved"
+    return LedgerFile(file, "written" if changed else "unchanged", note)
+
+
+def _remove_gone_modules(work: GateRun, written: set[str]) -> Iterator[LedgerFile]:
+    """Remove the ledgers of modules whose files no longer exist, unless a moved module reuses them."""
+    for one in work.missing:
+        if one.module is not None and not one.module.exists() and one.file.name not in written:
+            one.file.unlink()
+            one.file.with_suffix(".hints").unlink(missing_ok=True)
+            yield LedgerFile(one.file, "removed", "its module is gone")
+
+
+def _write_models(work: GateRun) -> Iterator[LedgerFile]:
+    """Write the ledgers of the TLC models, and remove those of models that are gone."""
+    for file, _ in work.models.gone:
+        file.unlink()
+        yield LedgerFile(file, "removed", "its model is gone")
+    for model in work.models.recorded.values():
+        file, checks = model_ledger_file(work.folder, model.ledger), model.ledger.checks
+        changed = write_ledger(file, model.ledger)
+        proved = sum(check.verdict == "proved" for check in checks)
+        note = f"{plural(len(checks), 'check')}, {proved} proved"
+        yield LedgerFile(file, "written" if changed else "unchanged", note)
