@@ -252,7 +252,7 @@ def test_ctrl_c_keeps_what_was_found(folder: Path, moment: str, expected: str) -
     assert isinstance(outcome, Inconclusive) or (
         isinstance(outcome, Synthesised) and outcome.checked.interrupted
     )
-    said = "\n".join(outcome_lines(problem, outcome, "verify infer Lock.tla", 96))
+    said = "\n".join(outcome_lines(problem, outcome, 96))
     assert expected in said
     assert ("FreeNeedsIdle ==" in said) == (moment != "more predicates")
 

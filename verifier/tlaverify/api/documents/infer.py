@@ -5,7 +5,6 @@ from __future__ import annotations
 import shlex
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import pairwise
 from typing import Final
 
 from tlaverify.api.documents.models import configured_checks
@@ -13,7 +12,6 @@ from tlaverify.api.inferring import InferResult
 from tlaverify.check.session.exits import Exit, first_of, refusal_exit
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.models.modelcheck.results import CheckKind, Status
-from tlaverify.report.answers.answer_text import attempt_lines
 from tlaverify.report.answers.table import summary
 from tlaverify.report.document import INTERRUPTED, Document, Suggestion, unanswered
 from tlaverify.search.answers.answer import Conclusion, InferReport
@@ -26,7 +24,6 @@ _EXITS: Final = {
     Conclusion.CONTRADICTORY: Exit.INTERNAL,
     Conclusion.INTERRUPTED: Exit.INTERRUPTED,
 }
-_ONE_LINE: Final = 10_000
 
 
 def infer_exit(result: InferResult) -> Exit:
@@ -104,16 +101,18 @@ def _not_checked(report: InferReport) -> Iterator[tuple[str, str]]:
 
 
 def _next(report: InferReport, written: bool) -> Iterator[Suggestion]:
-    """The violations, the commands that the text output suggests, and the command that saves the proofs."""
+    """The violations, the ways to ask again, and the command that saves the proofs."""
+    from tlaverify.report.answers.retries import suggest_retries
+
     answers = [a for a in report.answers if a.selected]
     for answer in answers:
         name, command = answer.check.name, infer_command(report.question, answer.check.name)
         if answer.status is Status.VIOLATED:
             yield Suggestion(f"{name} is violated: read its trace, and fix the specification or the property")
         if answer.attempt and answer.check.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY):
-            for why, line in pairwise(attempt_lines(answer, command, _ONE_LINE)):
-                if line.startswith(f"  {command} "):
-                    yield Suggestion(f"{name}: {why.strip(' :').removeprefix('hint: ')}", line.strip())
+            yield from (
+                Suggestion(f"{name}: {r.advice}", r.command(command)) for r in suggest_retries(answer)
+            )
         if not answer.holds and answer.status is not Status.VIOLATED and not report.interrupted:
             yield Suggestion(f"settle {name}, which is open: {summary(answer)}")
     if not written and any(a.status is Status.PROVED and a.attempt for a in answers):

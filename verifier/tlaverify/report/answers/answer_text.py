@@ -79,15 +79,17 @@ def attempt_lines(
 ) -> Iterator[str]:
     """The result of the search for a proof, then what the states have shown if it is not a proof.
 
-    For ``command``, ``quiet`` and ``shown`` see ``outcome_lines``.
+    ``command`` repeats the search.  For ``quiet`` and ``shown`` see ``outcome_lines``.
     """
     from tlaverify.report.answers.property_text import missing_lines, property_lines
+    from tlaverify.report.answers.retries import retry_lines, suggest_retries
     from tlaverify.report.answers.text import outcome_lines
 
     name, finding, attempt = answer.check.name, answer.finding, answer.attempt
     assert attempt is not None
     if finding.violation is not None and not attempt.proved:
-        yield from missing_lines(name, attempt, command, width)
+        yield from missing_lines(name, attempt, width)
+        yield from retry_lines(suggest_retries(answer), command)
         return
     if attempt.violation is not None and finding.coverage.states and finding.coverage.model:
         said = f"{name} is {finding.phrase}; {finding.coverage.elsewhere} it is not:"
@@ -96,11 +98,12 @@ def attempt_lines(
     if attempt.objection:
         yield from textwrap.wrap(f"{name} is not proved: {attempt.objection}", width)
     elif attempt.temporal is not None:
-        yield from property_lines(name, attempt, command, width, quiet, shown=shown)
+        yield from property_lines(name, attempt, width, quiet, shown=shown)
     elif attempt.problem is not None and attempt.outcome is not None:
-        yield from outcome_lines(attempt.problem, attempt.outcome, command, width, quiet, shown=shown)
+        yield from outcome_lines(attempt.problem, attempt.outcome, width, quiet, shown=shown)
     elif attempt.interrupted:
         yield f"interrupted; {name} is neither proved nor refuted"
+    yield from retry_lines(suggest_retries(answer), command)
     if attempt.proved and finding.violation is not None:
         yield from textwrap.wrap(f"but {name} is {finding.phrase}", width)
     if attempt.proved or attempt.violation is not None:

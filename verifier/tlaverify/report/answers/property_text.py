@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import textwrap
 from collections.abc import Iterator, MutableSet
-from shlex import quote
 
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.trace_text import path_lines
@@ -30,7 +29,7 @@ from tlaverify.search.properties.step_map import MappedAction
 
 
 def property_lines(
-    name: str, attempt: ProofAttempt, command: str, width: int, quiet: bool, shown: MutableSet[Term] | None
+    name: str, attempt: ProofAttempt, width: int, quiet: bool, shown: MutableSet[Term] | None
 ) -> Iterator[str]:
     """The step map, the rankings, the lemmas and the verdict. For the arguments see ``outcome_lines``."""
     temporal, problem, outcome = attempt.temporal, attempt.problem, attempt.outcome
@@ -51,7 +50,7 @@ def property_lines(
     else:
         yield from () if quiet and attempt.proved else _reduction_lines(name, temporal, attempt.proved, width)
         if temporal.checked is None or not isinstance(outcome, Synthesised):
-            yield from outcome_lines(problem, outcome, command, width, quiet, shown=shown)
+            yield from outcome_lines(problem, outcome, width, quiet, shown=shown)
             return
         for lemma in () if quiet else outcome.lemmas.values():
             known = shown is not None and lemma.formula in shown
@@ -61,11 +60,11 @@ def property_lines(
         count = len(outcome.lemmas)
         how = f"with {plural(count, 'lemma')}" if count else "without lemmas"
         yield from _verdict(name, attempt, temporal.checked, how, width)
-    yield from missing_lines(name, attempt, command, width)
+    yield from missing_lines(name, attempt, width)
 
 
-def missing_lines(name: str, attempt: ProofAttempt, command: str, width: int) -> Iterator[str]:
-    """The fairness conditions and finite sets that a property lacks."""
+def missing_lines(name: str, attempt: ProofAttempt, width: int) -> Iterator[str]:
+    """The fairness conditions that a property lacks."""
     temporal = attempt.temporal or PropertyOutcome()
     if temporal.fairness:
         yield ""
@@ -73,12 +72,7 @@ def missing_lines(name: str, attempt: ProofAttempt, command: str, width: int) ->
         yield from textwrap.wrap(said, width)
         yield from (f"  {show(fair.source, width, 2)}" for fair in temporal.fairness)
     elif temporal.finite:
-        options = " ".join(f"--assume {quote(f'IsFiniteSet({_flat(s)})')}" for s in temporal.finite)
-        yield from (
-            "",
-            f"hint: the proof of {name} {temporal.missing}; if that is meant:",
-            f"  {command} {options}",
-        )
+        yield ""  # a hint follows
 
 
 def step_map_rows(temporal: PropertyOutcome) -> Iterator[tuple[str, str]]:

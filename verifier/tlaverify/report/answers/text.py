@@ -3,19 +3,17 @@
 from __future__ import annotations
 
 import textwrap
-from collections.abc import Iterator, MutableSet, Sequence
-from shlex import quote
+from collections.abc import Iterator, MutableSet
 from typing import Final
 
 from tlaverify.check.session.consistency import fact_label
 from tlaverify.explain.refute import Refutation
 from tlaverify.explain.render.trace_text import path_lines
 from tlaverify.kernel.term import Term, builtin, is_builtin
-from tlaverify.kernel.verdict import Cause, Refuted, Unknown
+from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.printing import show
 from tlaverify.models.systems.unfold import unfold_head
-from tlaverify.report.answers.missing import missing_assumptions
 from tlaverify.search.infer.certify.plan import Conjunct
 from tlaverify.search.infer.clauses.lemma import Lemma
 from tlaverify.search.infer.learn.reasons import TYPES
@@ -25,7 +23,6 @@ from tlaverify.search.infer.problem.problem import Problem
 
 _MAX_SHOWN: Final = 12
 """The number of lemmas to print after an unsuccessful search."""
-_PREDICATE: Final = "hint: name a predicate that holds in all reachable states and not in this one:"
 
 
 def goal_name(problem: Problem) -> str:
@@ -35,29 +32,26 @@ def goal_name(problem: Problem) -> str:
 def outcome_lines(
     problem: Problem,
     outcome: Inference,
-    command: str,
     width: int,
     quiet: bool = False,
     shown: MutableSet[Term] | None = None,
 ) -> Iterator[str]:
     """The lines of the result; the verdict comes last.
 
-    command  the command line that repeats the search: ``verify infer M.tla -p P``.
     quiet    whether to leave out the lemmas of a proof.
     shown    the lemmas that were printed before, which are only named; new ones are added.  None prints all.
     """
     match outcome:
         case Falsified():
-            yield from false_lines(goal_name(problem), outcome, command, width)
+            yield from false_lines(goal_name(problem), outcome, width)
         case Inconclusive():
-            yield from _stuck(problem, outcome, command, width)
+            yield from _stuck_lines(problem, outcome, width)
         case Synthesised():
-            yield from _found(problem, found=outcome, command=command, width=width, quiet=quiet, shown=shown)
+            yield from _proof_lines(problem, found=outcome, width=width, quiet=quiet, shown=shown)
 
 
-def false_lines(name: str, outcome: Falsified, command: str, width: int) -> Iterator[str]:
-    """The behaviour that makes the property false; ``name`` is the property's name.  For the rest see
-    ``outcome_lines``."""
+def false_lines(name: str, outcome: Falsified, width: int) -> Iterator[str]:
+    """The behaviour that makes the property false; ``name`` is the property's name."""
     steps = len(outcome.trace.actions)
     where = f"after {plural(steps, 'step')}" if steps else "an initial one"
     missing = outcome.missing_assumptions[0] if outcome.missing_assumptions else None
@@ -74,10 +68,6 @@ def false_lines(name: str, outcome: Falsified, command: str, width: int) -> Iter
                 f"ASSUME {fact.name} of {fact.module} is not an assumption of a module that instantiates it"
             )
             yield from textwrap.wrap(note, width)
-        said = [show(formula) for formula in outcome.missing_assumptions]
-        options = " ".join(f"--assume {quote(text)}" for text in said)
-        yield f"hint: no assumption says that {' and '.join(said)}; if it is meant:"
-        yield f"  {command} {options}"
 
 
 def lemma_lines(problem: Problem, named: Conjunct, width: int) -> Iterator[str]:
@@ -91,7 +81,7 @@ def said(problem: Problem, named: Conjunct) -> Term:
     return unfold_head(named.formula, problem.system.definitions) if named.defined else named.formula
 
 
-def _stuck(problem: Problem, stuck: Inconclusive, command: str, width: int) -> Iterator[str]:
+def _stuck_lines(problem: Problem, stuck: Inconclusive, width: int) -> Iterator[str]:
     for named in stuck.lemmas[:_MAX_SHOWN]:
         yield from lemma_lines(problem, named, width)
     if len(stuck.lemmas) > _MAX_SHOWN:
@@ -116,23 +106,10 @@ def _stuck(problem: Problem, stuck: Inconclusive, command: str, width: int) -> I
     yield "  " + show(unfold_head(step.way.goal, problem.system.definitions), width, 2)
     yield ""
     yield from textwrap.wrap(stuck.open.apart.words(), width)
-    if stuck.spent:
-        yield "hint: let it search for longer:"
-        yield f"  {command} --budget {4 * stuck.spent:g}"
-        yield "or " + _PREDICATE.removeprefix("hint: ")
-    elif not stuck.interrupted:
-        yield _PREDICATE
-    if not stuck.interrupted:
-        yield f"  {command} --hint 'PREDICATE'"
 
 
-def _found(
-    problem: Problem,
-    found: Synthesised,
-    command: str,
-    width: int,
-    quiet: bool,
-    shown: MutableSet[Term] | None,
+def _proof_lines(
+    problem: Problem, found: Synthesised, width: int, quiet: bool, shown: MutableSet[Term] | None
 ) -> Iterator[str]:
     names: dict[Lemma | None, str] = {None: goal_name(problem), TYPES: "the types"}
     names.update((x, n.name) for x, n in found.lemmas.items())
@@ -149,7 +126,7 @@ def _found(
                 yield f"     for {names[reason.target]}{against}"
     if not quiet:
         yield ""
-    yield from _assumptions(problem, found, width)
+    yield from _assumption_lines(problem, found, width)
     steps, left = len(found.checked.results), found.checked.unproved
     if not left:
         count = len(found.lemmas)
@@ -185,14 +162,9 @@ def _found(
     yield ""
     if found.apart is not None:
         yield from textwrap.wrap(f"the first of these states: {found.apart.words()}", width)
-    known = (r.verdict.counterexample for r in left if isinstance(r.verdict, Refuted))
-    refuted = [k.reading.stepwise for k in known if isinstance(k, Refutation)]
-    attempts = [a for r in left if isinstance(r.verdict, Unknown) for a in r.verdict.attempts]
-    spent = any(a.cause is Cause.BUDGET for a in attempts)
-    yield from _hints(missing_assumptions(problem, found), command, refuted, spent)
 
 
-def _assumptions(problem: Problem, found: Synthesised, width: int) -> Iterator[str]:
+def _assumption_lines(problem: Problem, found: Synthesised, width: int) -> Iterator[str]:
     """The assumptions of the proof.  Those that the module lacks are printed such that they can be copied
     into it."""
     given = list(problem.assumptions(found.unused_assumptions))
@@ -206,26 +178,3 @@ def _assumptions(problem: Problem, found: Synthesised, width: int) -> Iterator[s
         yield f"also assumed, from {from_models[0][0]}:"
         yield from (f"  ASSUME {show(formula, width, 9)}" for _, formula in from_models)
         yield ""
-
-
-def _hints(assumptions: Sequence[Term], command: str, refuted: Sequence[bool], spent: bool) -> Iterator[str]:
-    """Print the next step to try.
-
-    refuted  for each proof step with a counterexample, whether this is a step of the system.
-    spent    whether a solver gave up for lack of resources; only then more of them can help.
-    """
-    missing = [show(formula) for formula in assumptions]
-    if missing:
-        options = " ".join(f"--assume {quote(text)}" for text in missing)
-        yield f"hint: no assumption says that {' and '.join(missing)}; if it is meant:"
-        yield f"  {command} {options}"
-    elif refuted and not any(refuted):
-        yield "hint: if there are no such constants, say so:"
-        yield f"  {command} --assume 'FORMULA'"
-    elif refuted:
-        yield _PREDICATE
-        yield f"  {command} --hint 'PREDICATE'"
-        yield "or, if there are no such constants, say so with --assume 'FORMULA'"
-    elif spent:
-        yield "hint: the solvers used up their resources; more may help:"
-        yield f"  {command} --budget 4"
