@@ -10,7 +10,7 @@ import pytest
 
 from tlaverify.explain.claim import ClaimSearch, search_claim
 from tlaverify.explain.counterexample.finite_search import find_counterexample
-from tlaverify.explain.render.trace_text import trace_itf, trace_lines, trace_object
+from tlaverify.explain.render.trace_text import print_trace, trace_itf, trace_lines
 from tlaverify.explain.render.trace_tlc import trace_module
 from tlaverify.language.semantics.load import load_module
 from tlaverify.models.traces.trace import Trace
@@ -75,7 +75,7 @@ def test_a_missing_guard_gives_a_shortest_trace(find: Find) -> None:
     text = "\n".join(trace_lines(trace))
     assert "Once is false after 4 steps of Spec" in text
     assert "  4. Grant(c2)\n    holder' = c2   (was c1)\n    log'[c2] = 1   (was 0)\n" in text
-    assert trace_object(trace)["states"][4]["asked"] == "{c1, c2}"
+    assert print_trace(trace).states[4]["asked"] == "{c1, c2}"
     states = json.loads(json.dumps(trace_itf(trace)))["states"]
     assert len(states) == 5 and states[0]["Client"] == {"#set": ["c1", "c2"]}
 

@@ -11,11 +11,11 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
-from typing import Any, Final
+from typing import Final
 
 from tlaverify.explain.counterexample.finite_search import Counterexample
 from tlaverify.explain.render.text import WIDTH
-from tlaverify.explain.render.trace_text import conditional_headline, trace_lines, trace_object
+from tlaverify.explain.render.trace_text import conditional_headline, trace_lines
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.term import Symbol
 from tlaverify.language.semantics.naming import NamesAt
@@ -68,15 +68,6 @@ class ClaimSearch:
         if self.reached is False:
             return f"the state before is not reachable: a stronger invariant can exclude it ({holds})"
         return holds
-
-    def as_object(self) -> dict[str, Any]:
-        return {
-            "theorem": self.claim.theorem.id,
-            "trace": self.search.trace and trace_object(self.search.trace),
-            "states": 0 if self.search.reached is None else len(self.search.reached.states),
-            "complete": self.search.complete,
-            "state_before_reachable": self.reached,
-        }
 
 
 def theorem_of(module: ModuleInfo, step: str) -> TheoremUnit | None:

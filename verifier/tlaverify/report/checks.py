@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from typing import Literal
 from xml.etree import ElementTree as ET
 
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.kernel.sequent import Place
 from tlaverify.report.diagnostics import render_diagnostic
-from tlaverify.report.document import diagnostic_object
 from tlaverify.report.junit import xml_text
+from tlaverify.report.serialise import serialise
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,8 +64,10 @@ def checks_json_lines(tables: Sequence[CheckTable], code: int) -> Iterator[str]:
     """An object for each diagnostic and each check, then one with the exit code."""
     for table in tables:
         for diagnostic in table.diagnostics:
-            yield json.dumps({"event": "diagnostic", **diagnostic_object(diagnostic)})
-        yield from (json.dumps({"event": "check", "model": table.title, **asdict(row)}) for row in table.rows)
+            yield json.dumps({"event": "diagnostic", **serialise(diagnostic)})
+        yield from (
+            json.dumps({"event": "check", "model": table.title, **serialise(row)}) for row in table.rows
+        )
     yield json.dumps({"event": "summary", "exit": code})
 
 

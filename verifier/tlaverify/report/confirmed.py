@@ -4,15 +4,16 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
-from typing import Any
 
 from tlaverify.check.session.transcript import CheckedObligation, Transcript
+from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.words import plural
 from tlaverify.solvers.schedule.result import Confirmation
 
 
-def confirmation_object(obligations: Iterable[CheckedObligation]) -> dict[str, Any] | None:
-    """The figures as plain values; None if no confirmation was requested.
+@dataclass(frozen=True, slots=True)
+class ConfirmedProofs:
+    """The result of ``--confirm``.
 
     proofs          the number of proofs by solvers or by the temporal decision procedure.
     by_solver       for each other solver, how many of them it confirmed.
@@ -20,51 +21,67 @@ def confirmation_object(obligations: Iterable[CheckedObligation]) -> dict[str, A
     without_other   how many have the same text in all encodings.
     unconfirmed     the ids of the others, with the missing confirmation and the reason.
     """
+
+    proofs: int
+    by_solver: dict[str, int]
+    by_encoding: dict[str, int]
+    without_other: int
+    unconfirmed: dict[str, str]
+
+
+@dataclass(frozen=True, slots=True)
+class TestedTheorems:
+    """How many theorems are proved, how many of them were tested, and the ids of the others."""
+
+    proved: int
+    tested: int
+    untested: list[str]
+
+
+def count_confirmed(obligations: Iterable[CheckedObligation]) -> ConfirmedProofs | None:
+    """None if no confirmation was requested."""
     confirmations = {o.id: o.confirmation for o in obligations if o.confirmation is not None}
     if not confirmations:
         return None
     found = {name: c for name, c in confirmations.items() if c.solver or c.encoding or c.reason}
-    return {
-        "proofs": len(found),
-        "by_solver": dict(Counter(c.solver for c in found.values() if c.solver).most_common()),
-        "by_encoding": dict(Counter(c.encoding for c in found.values() if c.encoding).most_common()),
-        "without_other": sum(c.alike for c in found.values()),
-        "unconfirmed": {name: f"{_missing(c)}: {c.reason}" for name, c in found.items() if c.reason},
-    }
+    return ConfirmedProofs(
+        proofs=len(found),
+        by_solver=dict(Counter(c.solver for c in found.values() if c.solver).most_common()),
+        by_encoding=dict(Counter(c.encoding for c in found.values() if c.encoding).most_common()),
+        without_other=sum(c.alike for c in found.values()),
+        unconfirmed={name: f"{_missing(c)}: {c.reason}" for name, c in found.items() if c.reason},
+    )
 
 
 def confirmation_lines(obligations: Iterable[CheckedObligation]) -> Iterator[str]:
     """The figures as text, with a line for each unconfirmed proof and the reason."""
-    figures = confirmation_object(obligations)
+    figures = count_confirmed(obligations)
     if figures is None:
         return
-    for name, why in figures["unconfirmed"].items():
+    for name, why in figures.unconfirmed.items():
         yield f"{name} is not confirmed by {why}"
-    alike = f", {figures['without_other']} have no other" if figures["without_other"] else ""
+    alike = f", {figures.without_other} have no other" if figures.without_other else ""
     yield (
-        f"of {figures['proofs']} proofs, {_counted(figures['by_solver'])} are confirmed by another solver "
-        f"and {_counted(figures['by_encoding'])} from another encoding{alike}"
+        f"of {figures.proofs} proofs, {_counted(figures.by_solver)} are confirmed by another solver "
+        f"and {_counted(figures.by_encoding)} from another encoding{alike}"
     )
 
 
-def tested_object(run: Transcript) -> dict[str, Any] | None:
-    """How many theorems are proved, how many of them were tested, and the ids of the others.
-
-    None if no test was requested.  A USE between theorems has no statement, so it is never tested.
-    """
+def count_tested(run: Transcript) -> TestedTheorems | None:
+    """None if no test was requested.  A USE between theorems has no statement, so it is never tested."""
     if run.tested is None:
         return None
     proved = [theorem.root.id for theorem in run.theorems if theorem.verdict == "proved"]
     untested = [name for name in proved if name not in run.tested]
-    return {"proved": len(proved), "tested": len(run.tested), "untested": untested}
+    return TestedTheorems(len(proved), len(run.tested), untested)
 
 
 def tested_lines(run: Transcript) -> Iterator[str]:
     """The number of tested theorems as text; nothing if no theorem is proved."""
-    figures = tested_object(run)
-    if figures is not None and figures["proved"]:
-        theorems = plural(figures["proved"], "proved theorem")
-        yield f"{figures['tested']} of {theorems} tested in small interpretations"
+    figures = count_tested(run)
+    if figures is not None and figures.proved:
+        theorems = plural(figures.proved, "proved theorem")
+        yield f"{figures.tested} of {theorems} tested in small interpretations"
 
 
 def _counted(by: dict[str, int]) -> str:

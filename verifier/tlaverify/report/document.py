@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Sequence
 from dataclasses import field
 from typing import Any, Final
 
@@ -12,6 +12,7 @@ from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.files import shown_path
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.report.serialise import INLINE, JsonObject, serialise
 
 FORMAT: Final = 1
 """The number in ``format``.  It changes if a key is removed or changes its meaning, not if one is added."""
@@ -41,38 +42,59 @@ class Suggestion:
 
 @dataclass(frozen=True, slots=True)
 class Document:
-    """The result of a command as plain data.
+    """The result of a command for programs.
 
     schema       the name of its schema in ``report/schemas``.
-    body         the command's own keys.
+    body         the command's own keys: a dataclass or a dict for ``serialise``.
     next         what to do next, the most useful suggestion first.
     not_checked  each thing that was asked for and has no answer, with the reason.
     """
 
     schema: str
     exit: Exit
-    body: Mapping[str, Any] = field(default_factory=dict)
+    body: Any = field(default_factory=dict)
     diagnostics: tuple[Diagnostic, ...] = ()
     next: tuple[Suggestion, ...] = ()
     not_checked: tuple[tuple[str, str], ...] = ()
 
-    def as_object(self) -> dict[str, Any]:
+    def as_object(self) -> JsonObject:
         """The JSON object.  Errors in the input come first among the next steps."""
         mend = (text for d in self.diagnostics if d.severity == "error" for text in _remedies(d))
         steps = [*dict.fromkeys((*next_steps(mend), *self.next))][:_MAX_NEXT]
         if not steps and self.exit in _FALLBACKS:
             steps = [Suggestion(_FALLBACKS[self.exit])]
-        return {
-            "format": FORMAT,
-            "schema": self.schema,
-            "exit": int(self.exit),
-            "interrupted": self.exit is Exit.INTERRUPTED,
-            "diagnostics": [diagnostic_object(d) for d in self.diagnostics],
-            "next": [{"text": step.text, "command": step.command} for step in steps],
-            "not_checked": [{"id": name, "reason": why} for name, why in dict.fromkeys(self.not_checked)],
-            **self.body,
-            **({"run": {**self.body["run"], "exit": int(self.exit)}} if "run" in self.body else {}),
-        }
+        envelope = _Envelope(
+            format=FORMAT,
+            schema=self.schema,
+            exit=int(self.exit),
+            interrupted=self.exit is Exit.INTERRUPTED,
+            diagnostics=self.diagnostics,
+            next=steps,
+            not_checked=[_NotChecked(name, why) for name, why in dict.fromkeys(self.not_checked)],
+            body=self.body,
+        )
+        plain: JsonObject = serialise(envelope)
+        if "run" in plain:  # an error after the run may have changed the exit code
+            plain["run"]["exit"] = int(self.exit)
+        return plain
+
+
+@dataclass(frozen=True, slots=True)
+class _NotChecked:
+    id: str
+    reason: str
+
+
+@dataclass(frozen=True, slots=True)
+class _Envelope:
+    format: int
+    schema: str
+    exit: int
+    interrupted: bool
+    diagnostics: Sequence[Diagnostic]
+    next: Sequence[Suggestion]
+    not_checked: Sequence[_NotChecked]
+    body: Any = field(metadata=INLINE)
 
 
 def _remedies(error: Diagnostic) -> tuple[str, ...]:
@@ -83,8 +105,13 @@ def _remedies(error: Diagnostic) -> tuple[str, ...]:
     return (f"correct the error{next(places, '')}: {error.message}",)
 
 
-def unanswered(schema: str, code: Exit, diagnostics: Iterable[Diagnostic], asked: Iterable[str]) -> Document:
-    """The document of a command that ended without results.  It has all required keys, with empty values."""
+def unanswered(
+    schema: str, code: Exit, diagnostics: Iterable[Diagnostic], asked: Iterable[str], **known: object
+) -> Document:
+    """The document of a command that ended without results.  It has all required keys.
+
+    known  the values of some keys; the others are empty.
+    """
     from tlaverify.report.schemas import empty_body
 
     problems = tuple(diagnostics)
@@ -92,7 +119,7 @@ def unanswered(schema: str, code: Exit, diagnostics: Iterable[Diagnostic], asked
     return Document(
         schema,
         exit=code,
-        body=empty_body(schema),
+        body=empty_body(schema) | known,
         diagnostics=problems,
         next=(),
         not_checked=tuple((name, why) for name in asked),
@@ -112,24 +139,3 @@ def next_steps(sentences: Iterable[str]) -> tuple[Suggestion, ...]:
 def to_json(value: object) -> str:
     """Indented JSON in ASCII, which every terminal and pipe can handle."""
     return json.dumps(value, indent=2, ensure_ascii=True)
-
-
-def diagnostic_object(diagnostic: Diagnostic) -> dict[str, Any]:
-    return {
-        "code": diagnostic.code,
-        "severity": diagnostic.severity,
-        "message": diagnostic.message,
-        "annotations": [
-            {
-                "path": shown_path(a.place.path),
-                "line": a.place.line,
-                "column": a.place.column,
-                "end_line": a.place.end_line,
-                "end_column": a.place.end_column,
-                "label": a.label,
-            }
-            for a in diagnostic.annotations
-        ],
-        "notes": list(diagnostic.notes),
-        "hints": list(diagnostic.hints),
-    }

@@ -6,19 +6,22 @@ import json
 from collections.abc import Iterator
 
 from tlaverify.check.session.transcript import CheckedObligation, Transcript
-from tlaverify.report.json_report import obligation_object, open_objects, run_document
+from tlaverify.report.json_report import describe_obligation, describe_open_facts, run_document
+from tlaverify.report.serialise import serialise
 
 
 def result_line(obligation: CheckedObligation) -> str:
     """``{"type": "obligation", ...}``, with the same keys as an obligation in ``--json``."""
-    return json.dumps({"type": "obligation", **obligation_object(obligation)})
+    return json.dumps({"type": "obligation", **serialise(describe_obligation(obligation))})
 
 
 def summary_json_line(transcript: Transcript) -> str:
     """``{"type": "summary", ...}``: ``--json`` without modules and open steps, with conditional theorems."""
     whole = run_document(transcript).as_object()
     rest = {k: v for k, v in whole.items() if k not in ("schema", "modules", "open_steps")}
-    conditional = [{"id": t.root.id, "open": open_objects(t)} for t in transcript.theorems if t.open]
+    conditional = [
+        {"id": t.root.id, "open": serialise(describe_open_facts(t))} for t in transcript.theorems if t.open
+    ]
     return json.dumps({"type": "summary"} | rest | {"conditional": conditional})
 
 

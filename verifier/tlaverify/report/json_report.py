@@ -1,10 +1,10 @@
-"""The JSON document of a run."""
+"""The JSON document of a run (the schema ``check``)."""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
-from typing import Any
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import field
 
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.files import shown_path
@@ -17,58 +17,146 @@ from tlaverify.check.session.transcript import (
     Sequents,
     Transcript,
 )
+from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Obligation
-from tlaverify.report.confirmed import confirmation_object, tested_object
+from tlaverify.report.confirmed import ConfirmedProofs, TestedTheorems, count_confirmed, count_tested
 from tlaverify.report.document import INTERRUPTED, Document, next_steps
 from tlaverify.report.failures import failures
+from tlaverify.report.serialise import INLINE, OPTIONAL, JsonObject
+from tlaverify.solvers.schedule.result import Parts
 
 _UNANSWERED = {INTERRUPTED: INTERRUPTED, "cancelled": INTERRUPTED, STOPPED: STOPPED}
 """The reasons of unknown obligations that no solver has finished."""
 
 
-def run_document(run: Transcript, sequents: Sequents = dict) -> Document:
-    """The whole run, with keys in a fixed order.  ``sequents`` is called only if a step is open."""
-    figures = run.summary
-    confirmed = confirmation_object(run.obligations)
-    tested = tested_object(run)
-    left = [o for o in run.obligations if o.verdict != "proved" and o.reason not in _UNANSWERED]
-    stated = sequents() if left else {}
-    body = {
-        "selected": "partial" if run.partial else "all",
-        "run": {
-            "version": run.made.version,
-            "command": run.made.command,
-            "began": run.made.began,
-            "exit": run.made.exit,
-            "digest": run.digest,
-        },
-        "summary": {
-            "modules": figures.modules,
-            "theorems": figures.theorems,
-            "steps": figures.steps,
-            "obligations": figures.obligations,
-            **figures.verdicts,
-            "theorems_proved": figures.theorems_proved,
-            "theorems_conditional": figures.conditional,
-            "steps_proved": figures.steps_proved,
-            "wall_s": round(figures.wall_s, 3),
-            "solver_s": round(figures.solver_s, 3),
-            **({} if confirmed is None else {"confirmed": confirmed}),
-            **({} if tested is None else {"tested": tested}),
-        },
-        "open_steps": [open_step_object(o, stated.get(o.id)) for o in left],
-        "modules": [_module(m) for m in run.modules],
-    }
+@dataclass(frozen=True, slots=True)
+class ObligationJson:
+    id: str
+    step: str
+    kind: str
+    line: int
+    column: int
+    verdict: str
+    reason: str
+    parts: Sequence[Parts] | None = field(metadata=OPTIONAL)
+    solver: str | None
+    solver_version: str | None
+    encoding: str | None
+    budget: str | None
+    solver_s: float
+
+
+@dataclass(frozen=True, slots=True)
+class OpenStepJson:
+    """An unproved obligation.  ``formula`` is None if the module has changed since the run."""
+
+    id: str
+    step: str
+    path: str
+    line: int
+    verdict: str
+    reason: str
+    goal: str
+    formula: str | None
+    parts: Sequence[Parts]
+    counterexample: JsonObject | None
+
+
+@dataclass(frozen=True, slots=True)
+class OpenFactJson:
+    """An unproved theorem on which another one depends."""
+
+    name: str
+    id: str
+    state: str
+    path: str
+    line: int
+
+
+@dataclass(frozen=True, slots=True)
+class StepJson:
+    id: str
+    verdict: str
+    obligations: int
+
+
+@dataclass(frozen=True, slots=True)
+class TheoremJson:
+    name: str
+    id: str
+    line: int
+    verdict: str
+    rests_on: Sequence[str]
+    open: Sequence[OpenFactJson]
+    steps: Sequence[StepJson]
+    obligations: Sequence[ObligationJson]
+
+
+@dataclass(frozen=True, slots=True)
+class ModuleJson:
+    name: str
+    path: str
+    readable: bool
+    theorems: Sequence[TheoremJson]
+
+
+@dataclass(frozen=True, slots=True)
+class SummaryJson:
+    modules: int
+    theorems: int
+    steps: int
+    obligations: int
+    verdicts: Mapping[str, int] = field(metadata=INLINE)
+    theorems_proved: int
+    theorems_conditional: int
+    steps_proved: int
+    wall_s: float
+    solver_s: float
+    confirmed: ConfirmedProofs | None = field(metadata=OPTIONAL)
+    tested: TestedTheorems | None = field(metadata=OPTIONAL)
+
+
+@dataclass(frozen=True, slots=True)
+class CircumstancesJson:
+    version: str
+    command: str
+    began: str
+    exit: int
+    digest: str
+
+
+@dataclass(frozen=True, slots=True)
+class RunJson:
+    selected: str
+    run: CircumstancesJson
+    summary: SummaryJson
+    open_steps: Sequence[OpenStepJson]
+    modules: Sequence[ModuleJson]
+
+
+def run_document(run: Transcript, sequents: Sequents = dict, with_proved: bool = True) -> Document:
+    """The whole run.
+
+    sequents     is called only if a step is open.
+    with_proved  whether to list the proved steps and obligations; otherwise they are only counted.
+    """
+    made = run.made
+    body = RunJson(
+        selected="partial" if run.partial else "all",
+        run=CircumstancesJson(made.version, made.command, made.began, made.exit, run.digest),
+        summary=_describe_summary(run),
+        open_steps=_describe_open_steps(run, sequents),
+        modules=[_describe_module(module, with_proved) for module in run.modules],
+    )
     hints = [hint for d in failures(run) for hint in d.hints if not run.interrupted]
-    omitted = (find_proof(o.step) for o in left if o.verdict == "omitted")
+    omitted = (find_proof(step.step) for step in body.open_steps if step.verdict == "omitted")
     gaps = (find_proof(f.id) for t in run.theorems for f in t.open if f.state == "omitted")
-    steps = next_steps((*run.advice, *hints, *omitted, *gaps))
     return Document(
         schema="check",
-        exit=Exit(run.made.exit),
+        exit=Exit(made.exit),
         body=body,
         diagnostics=run.diagnostics,
-        next=steps,
+        next=next_steps((*run.advice, *hints, *omitted, *gaps)),
         not_checked=tuple(_not_checked(run)),
     )
 
@@ -84,81 +172,91 @@ def _not_checked(run: Transcript) -> Iterator[tuple[str, str]]:
             yield fact.id, INTERRUPTED
 
 
-def open_step_object(checked: CheckedObligation, obligation: Obligation | None) -> dict[str, Any]:
-    """An unproved obligation with its formula; ``obligation`` is None if the module has changed since."""
+def _describe_summary(run: Transcript) -> SummaryJson:
+    figures = run.summary
+    return SummaryJson(
+        modules=figures.modules,
+        theorems=figures.theorems,
+        steps=figures.steps,
+        obligations=figures.obligations,
+        verdicts=figures.verdicts,
+        theorems_proved=figures.theorems_proved,
+        theorems_conditional=figures.conditional,
+        steps_proved=figures.steps_proved,
+        wall_s=round(figures.wall_s, 3),
+        solver_s=round(figures.solver_s, 3),
+        confirmed=count_confirmed(run.obligations),
+        tested=count_tested(run),
+    )
+
+
+def _describe_open_steps(run: Transcript, sequents: Sequents) -> list[OpenStepJson]:
+    """The obligations that have an answer but no proof.  ``sequents`` is called only if there is one."""
+    unproved = [o for o in run.obligations if o.verdict != "proved" and o.reason not in _UNANSWERED]
+    obligations = sequents() if unproved else {}
+    return [describe_open_step(o, obligations.get(o.id)) for o in unproved]
+
+
+def describe_open_step(checked: CheckedObligation, obligation: Obligation | None) -> OpenStepJson:
     formula = None
     if obligation is not None:
         from tlaverify.report.sequent import sequent_formula
 
         formula = sequent_formula(obligation)
-    return {
-        "id": checked.id,
-        "step": checked.step,
-        "path": shown_path(checked.place.path),
-        "line": checked.place.line,
-        "verdict": checked.verdict,
-        "reason": checked.reason,
-        "goal": checked.goal,
-        "formula": formula,
-        "parts": [{"holds": p.holds, "open": p.open, "uncited": p.uncited} for p in checked.parts],
-        "counterexample": json.loads(checked.values) if checked.values else None,
-    }
+    return OpenStepJson(
+        id=checked.id,
+        step=checked.step,
+        path=shown_path(checked.place.path),
+        line=checked.place.line,
+        verdict=checked.verdict,
+        reason=checked.reason,
+        goal=checked.goal,
+        formula=formula,
+        parts=checked.parts,
+        counterexample=json.loads(checked.values) if checked.values else None,
+    )
 
 
-def _module(module: CheckedModule) -> dict[str, Any]:
-    return {
-        "name": module.name,
-        "path": shown_path(module.path),
-        "readable": module.readable,
-        "theorems": [_theorem(t) for t in module.theorems],
-    }
+def _describe_module(module: CheckedModule, with_proved: bool) -> ModuleJson:
+    theorems = [_describe_theorem(theorem, with_proved) for theorem in module.theorems]
+    return ModuleJson(module.name, shown_path(module.path), module.readable, theorems)
 
 
-def _theorem(theorem: CheckedTheorem) -> dict[str, Any]:
-    return {
-        "name": theorem.name,
-        "id": theorem.root.id,
-        "line": theorem.root.place.line,
-        "verdict": theorem.verdict,
-        "rests_on": [*(fact.name for fact in theorem.open), *theorem.rests_on],
-        "open": open_objects(theorem),
-        "steps": [
-            {"id": step.id, "verdict": step.verdict, "obligations": step.obligations}
-            for step in theorem.root.walk()
-            if step.verdict and step is not theorem.root
+def _describe_theorem(theorem: CheckedTheorem, with_proved: bool) -> TheoremJson:
+    steps = (step for step in theorem.root.walk() if step.verdict and step is not theorem.root)
+    return TheoremJson(
+        name=theorem.name,
+        id=theorem.root.id,
+        line=theorem.root.place.line,
+        verdict=theorem.verdict,
+        rests_on=[*(fact.name for fact in theorem.open), *theorem.rests_on],
+        open=describe_open_facts(theorem),
+        steps=[
+            StepJson(s.id, s.verdict, s.obligations) for s in steps if with_proved or s.verdict != "proved"
         ],
-        "obligations": [obligation_object(o) for o in theorem.obligations],
-    }
+        obligations=[
+            describe_obligation(o) for o in theorem.obligations if with_proved or o.verdict != "proved"
+        ],
+    )
 
 
-def open_objects(theorem: CheckedTheorem) -> list[dict[str, Any]]:
-    """The unproved theorems that the theorem depends on, with their states."""
-    return [
-        {
-            "name": fact.name,
-            "id": fact.id,
-            "state": fact.state,
-            "path": shown_path(fact.place.path),
-            "line": fact.place.line,
-        }
-        for fact in theorem.open
-    ]
+def describe_open_facts(theorem: CheckedTheorem) -> list[OpenFactJson]:
+    return [OpenFactJson(f.name, f.id, f.state, shown_path(f.place.path), f.place.line) for f in theorem.open]
 
 
-def obligation_object(obligation: CheckedObligation) -> dict[str, Any]:
-    parts = [{"holds": p.holds, "open": p.open, "uncited": p.uncited} for p in obligation.parts]
-    return {
-        "id": obligation.id,
-        "step": obligation.step,
-        "kind": obligation.kind,
-        "line": obligation.place.line,
-        "column": obligation.place.column,
-        "verdict": obligation.verdict,
-        "reason": obligation.reason,
-        **({"parts": parts} if parts else {}),
-        "solver": obligation.solver,
-        "solver_version": obligation.version,
-        "encoding": obligation.encoding,
-        "budget": obligation.budget,
-        "solver_s": round(obligation.seconds, 4),
-    }
+def describe_obligation(obligation: CheckedObligation) -> ObligationJson:
+    return ObligationJson(
+        id=obligation.id,
+        step=obligation.step,
+        kind=obligation.kind,
+        line=obligation.place.line,
+        column=obligation.place.column,
+        verdict=obligation.verdict,
+        reason=obligation.reason,
+        parts=obligation.parts or None,
+        solver=obligation.solver,
+        solver_version=obligation.version,
+        encoding=obligation.encoding,
+        budget=obligation.budget,
+        solver_s=round(obligation.seconds, 4),
+    )

@@ -4,26 +4,50 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import Any
 
 from tlaverify.api.checking import CheckResult
-from tlaverify.api.documents.check import check_document
+from tlaverify.api.documents.check import check_document, open_steps
 from tlaverify.check.audit.dependencies import Dependency
 from tlaverify.check.session.exits import Exit, first_of
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.results import Run, TheoremRun
+from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Annotation, Diagnostic
-from tlaverify.report.document import Document, Suggestion, diagnostic_object
+from tlaverify.report.document import Document, Suggestion
+from tlaverify.report.json_report import OpenStepJson
+
+
+@dataclass(frozen=True, slots=True)
+class DependencyJson:
+    kind: str
+    name: str
+    path: str | None
+    line: int | None
+    chain: Sequence[str]
+    proved_from: Sequence[str] | None
+
+
+@dataclass(frozen=True, slots=True)
+class AuditedTheorem:
+    id: str
+    verdict: str
+    path: str
+    line: int
+    rests_on: Sequence[DependencyJson]
+    backends: Sequence[str]
+
+
+@dataclass(frozen=True, slots=True)
+class AuditJson:
+    theorems: Sequence[AuditedTheorem]
+    denied: Sequence[Diagnostic]
+    open_steps: Sequence[OpenStepJson]
 
 
 def audit_document(result: CheckResult, denied: Sequence[Diagnostic] = ()) -> Document:
     """What each theorem rests on.  ``denied`` is the result of ``denials``."""
     checked = check_document(result)
-    body = {
-        "theorems": [_object(t) for t in result.run.theorems],
-        "denied": [diagnostic_object(d) for d in denied],
-        "open_steps": checked.body["open_steps"],
-    }
+    body = AuditJson([_describe_theorem(t) for t in result.run.theorems], denied, open_steps(checked))
     code = first_of([checked.exit, Exit.INCOMPLETE]) if denied else checked.exit
     steps = (*(Suggestion(f"remove this dependency: {d.message}") for d in denied), *checked.next)
     return replace(checked, schema="audit", exit=code, body=body, next=steps)
@@ -50,22 +74,24 @@ def _denial(one: TheoremRun, dependency: Dependency) -> Diagnostic:
     )
 
 
-def _object(one: TheoremRun) -> dict[str, Any]:
-    return {
-        "id": one.outline.id,
-        "verdict": one.verdict,
-        "path": shown_path(one.outline.head.path),
-        "line": one.outline.head.line,
-        "rests_on": [
-            {
-                "kind": s.kind,
-                "name": s.name,
-                "path": shown_path(s.place.path) if s.place is not None else None,
-                "line": s.place.line if s.place is not None else None,
-                "chain": list(s.chain),
-                "proved_from": proved_from(s),
-            }
-            for s in one.dependencies.all
-        ],
-        "backends": list(one.dependencies.solvers),
-    }
+def _describe_theorem(theorem: TheoremRun) -> AuditedTheorem:
+    return AuditedTheorem(
+        id=theorem.outline.id,
+        verdict=theorem.verdict,
+        path=shown_path(theorem.outline.head.path),
+        line=theorem.outline.head.line,
+        rests_on=[_describe_dependency(dependency) for dependency in theorem.dependencies.all],
+        backends=list(theorem.dependencies.solvers),
+    )
+
+
+def _describe_dependency(dependency: Dependency) -> DependencyJson:
+    place = dependency.place
+    return DependencyJson(
+        kind=dependency.kind,
+        name=dependency.name,
+        path=None if place is None else shown_path(place.path),
+        line=None if place is None else place.line,
+        chain=dependency.chain,
+        proved_from=proved_from(dependency),
+    )

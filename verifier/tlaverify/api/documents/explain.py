@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from typing import Any
+from collections.abc import Iterator, Mapping, Sequence
 
 from tlaverify.api.documents.project import goals, unfinished
 from tlaverify.api.explaining import ExplainResult
@@ -11,13 +10,57 @@ from tlaverify.check.session.exits import Exit, exit_for
 from tlaverify.check.session.explanation import Explanation
 from tlaverify.check.session.suggestions import find_proof
 from tlaverify.check.session.transcribe import checked
+from tlaverify.explain.claim import ClaimSearch
 from tlaverify.explain.render.condition_text import condition_object
 from tlaverify.explain.render.json_object import counterexample_object
 from tlaverify.explain.render.text import WIDTH
+from tlaverify.explain.render.trace_text import PrintedTrace, print_trace
+from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.verdict import Error, Omitted, Proved, word
 from tlaverify.report.document import Document, next_steps
 from tlaverify.report.explanations import advice_lines, found_lines
-from tlaverify.report.json_report import open_step_object
+from tlaverify.report.json_report import OpenStepJson, describe_open_step
+from tlaverify.report.serialise import JsonObject
+from tlaverify.solvers.schedule.result import Parts
+
+
+@dataclass(frozen=True, slots=True)
+class ClaimJson:
+    """The result of the search for a reachable state in which the theorem's invariant is false."""
+
+    theorem: str
+    trace: PrintedTrace | None
+    states: int
+    complete: bool
+    state_before_reachable: bool | None
+
+
+@dataclass(frozen=True, slots=True)
+class MissingJson:
+    facts: Sequence[str]
+    definitions: Sequence[str]
+    unproved: Mapping[str, str]
+
+
+@dataclass(frozen=True, slots=True)
+class ExplanationJson:
+    id: str
+    step: str
+    verdict: str
+    counterexample: JsonObject | None
+    condition: JsonObject | None
+    claim: ClaimJson | None
+    parts: Sequence[Parts]
+    missing: MissingJson | None
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
+class ExplainJson:
+    verdicts: Mapping[str, str]
+    open_steps: Sequence[OpenStepJson]
+    explanations: Sequence[ExplanationJson]
+    contradictory: Sequence[str]
 
 
 def explain_exit(found: ExplainResult) -> Exit:
@@ -38,16 +81,16 @@ def explain_document(found: ExplainResult) -> Document:
     answered = settled | {e.obligation.id for e in found.explanations}
     results, goal = {r.id: r for r in found.results if r.id in answered}, goals(project.modules)
     selected = ((t.outline, o) for m in project.modules for t in m.theorems for o in t.obligations)
-    body = {
-        "verdicts": {name: word(result.verdict) for name, result in results.items()},
-        "open_steps": [
-            open_step_object(checked(outline, results[o.id], goal), o)
+    body = ExplainJson(
+        verdicts={name: word(result.verdict) for name, result in results.items()},
+        open_steps=[
+            describe_open_step(checked(outline, results[o.id], goal), o)
             for outline, o in selected
             if o.id in results and not results[o.id].proved
         ],
-        "explanations": [_object(e) for e in found.explanations],
-        "contradictory": list(found.contradictory),
-    }
+        explanations=[_describe_explanation(e) for e in found.explanations],
+        contradictory=found.contradictory,
+    )
     left = [o.id for o in project.obligations if o.id not in answered]
     if found.interrupted and not left:  # their contexts and the theorems that they cite come last
         left = [t.outline.id for m in project.modules for t in m.theorems]
@@ -76,21 +119,29 @@ def _hints(found: ExplainResult) -> Iterator[str]:
     yield from (find_proof(r.step) for r in found.results if isinstance(r.verdict, Omitted))
 
 
-def _object(e: Explanation) -> dict[str, Any]:
-    return {
-        "id": e.obligation.id,
-        "step": e.obligation.step,
-        "verdict": "refuted" if e.counterexample is not None else "unknown",
-        "counterexample": e.reading and counterexample_object(e.reading),
-        "condition": e.condition and condition_object(e.condition),
-        "claim": e.claim and e.claim.as_object(),
-        "parts": [{"holds": p.holds, "open": p.open, "uncited": p.uncited} for p in e.result.parts],
-        "missing": None
-        if e.missing is None
-        else {
-            "facts": list(e.missing.facts),
-            "definitions": list(e.missing.definitions),
-            "unproved": dict(e.missing.unproved),
-        },
-        "text": "\n".join([*found_lines(e, WIDTH), *advice_lines(e, WIDTH)]),
-    }
+def _describe_explanation(explanation: Explanation) -> ExplanationJson:
+    missing = explanation.missing
+    return ExplanationJson(
+        id=explanation.obligation.id,
+        step=explanation.obligation.step,
+        verdict="refuted" if explanation.counterexample is not None else "unknown",
+        counterexample=counterexample_object(explanation.reading) if explanation.reading else None,
+        condition=condition_object(explanation.condition) if explanation.condition else None,
+        claim=_describe_claim(explanation.claim) if explanation.claim else None,
+        parts=explanation.result.parts,
+        missing=None
+        if missing is None
+        else MissingJson(missing.facts, missing.definitions, dict(missing.unproved)),
+        text="\n".join([*found_lines(explanation, WIDTH), *advice_lines(explanation, WIDTH)]),
+    )
+
+
+def _describe_claim(found: ClaimSearch) -> ClaimJson:
+    search = found.search
+    return ClaimJson(
+        theorem=found.claim.theorem.id,
+        trace=print_trace(search.trace) if search.trace else None,
+        states=0 if search.reached is None else len(search.reached.states),
+        complete=search.complete,
+        state_before_reachable=found.reached,
+    )

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Sequence
-from dataclasses import replace
 
 from tlaverify.api.induction import InductiveResult
 from tlaverify.models.modelcheck.results import MODEL
 from tlaverify.report.document import INTERRUPTED, Document, Suggestion, unanswered
-from tlaverify.report.inductive.json_object import table_object
+from tlaverify.report.inductive.json_types import as_suggestion, describe_table
 from tlaverify.report.inductive.words import next_step
 from tlaverify.search.inductive.table import CellStatus
 
@@ -22,22 +21,19 @@ def inductive_document(result: InductiveResult, asked: Sequence[str], written: s
     """
     table, code = result.table, result.exit_code
     if table is None:
-        document = unanswered("inductive", code, result.diagnostics, asked)
         word = "interrupted" if result.interrupted else "error"
-        return replace(document, body={**document.body, "result": word})
-    step = next_step(table)
-    suggestion = Suggestion(step.advice, step.command or None)
+        return unanswered("inductive", code, result.diagnostics, asked, result=word)
+    suggestion = as_suggestion(next_step(table))
     if written is not None:
         suggestion = Suggestion("check the proof", shlex.join(["verify", "all", written]))
     cells = table.cells(CellStatus.UNKNOWN) if table.interrupted else ()
     left = tuple((f"{cell.conjunct}/{cell.column.name}", INTERRUPTED) for cell in cells)
     left += ((MODEL.name, table.in_model.failure),) if table.in_model.failure else ()
     left += table.left_out
-    body = table_object(table)
     return Document(
         schema="inductive",
         exit=code,
-        body={**body, "written": written},
+        body=describe_table(table, written),
         diagnostics=result.diagnostics,
         next=(suggestion,),
         not_checked=left,

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from typing import Final
 
 from tlaverify.api.documents.models import configured_checks
@@ -35,16 +34,14 @@ def infer_document(result: InferResult, written: str | None = None) -> Document:
     report = result.report
     if report is None:
         return unanswered_model(result.question, infer_exit(result), result.diagnostics)
-    from tlaverify.report.answers.json_object import report_object
+    from tlaverify.report.answers.json_types import describe_report
 
-    body = {**report_object(report), "written": written, "models": []}
-    steps = tuple(_next(report, written is not None))
     return Document(
         schema="infer",
         exit=infer_exit(result),
-        body=body,
+        body=describe_report(report, written),
         diagnostics=report.warnings,
-        next=steps,
+        next=tuple(_next(report, written is not None)),
         not_checked=tuple(_not_checked(report)),
     )
 
@@ -53,22 +50,23 @@ def unanswered_model(question: Question, code: Exit, diagnostics: Sequence[Diagn
     """The document of a model that was not read.  It lists the checks that its configuration names."""
     file = question.configuration
     names = question.properties or configured_checks(question.file, file, "properties")
-    document = unanswered("infer", code, diagnostics, names)
-    place = {"file": str(question.file), "configuration": file and str(file)}
-    return replace(document, body={**document.body, **place})
+    return unanswered(
+        "infer", code, diagnostics, names, file=str(question.file), configuration=file and str(file)
+    )
 
 
 def models_document(models: Sequence[Document]) -> Document:
     """The answers about several models.  An unanswered check has the id ``CONFIGURATION:CHECK``."""
+    objects = [model.as_object() for model in models]
     left = (
-        (f"{m.body['configuration'] or m.body['file']}:{name}", why)
-        for m in models
-        for name, why in m.not_checked
+        (f"{plain['configuration'] or plain['file']}:{name}", why)
+        for model, plain in zip(models, objects, strict=True)
+        for name, why in model.not_checked
     )
     return Document(
         schema="infer",
         exit=first_of(m.exit for m in models) if models else Exit.NOTHING,
-        body={"checks": [], "models": [m.as_object() for m in models]},
+        body={"checks": [], "models": objects},
         diagnostics=(),
         next=tuple(step for m in models for step in m.next),
         not_checked=tuple(left),

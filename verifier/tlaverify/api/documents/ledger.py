@@ -3,54 +3,92 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, replace
-from typing import Any
+from dataclasses import field, replace
 
-from tlaverify.api.gate.compare import Comparison
+from tlaverify.api.gate.compare import Comparison, GateOutcome
 from tlaverify.api.gate.run import GateRun
 from tlaverify.api.gate.update import LedgerFile
-from tlaverify.check.ledger.compare import Change
+from tlaverify.check.ledger.model import CheckLine
 from tlaverify.check.ledger.outcomes import diagnostic_of
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.transcript import Transcript
+from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.report.document import INTERRUPTED, Document, diagnostic_object, next_steps
-from tlaverify.report.json_report import run_document
+from tlaverify.report.document import INTERRUPTED, Document, next_steps
+from tlaverify.report.json_report import RunJson, run_document
+from tlaverify.report.serialise import INLINE
+
+
+@dataclass(frozen=True, slots=True)
+class FailingChange:
+    name: str
+    diagnostic: Diagnostic = field(metadata=INLINE)
+
+
+@dataclass(frozen=True, slots=True)
+class HarmlessChange:
+    name: str
+    message: str
+
+
+@dataclass(frozen=True, slots=True)
+class ComparisonJson:
+    outcome: GateOutcome
+    violations: Sequence[Diagnostic]
+    regressions: Sequence[FailingChange]
+    restated: Sequence[FailingChange]
+    changes: Sequence[HarmlessChange]
+
+
+@dataclass(frozen=True, slots=True)
+class FileJson:
+    path: str
+    action: str
+
+
+@dataclass(frozen=True, slots=True)
+class UpdateJson:
+    files: Sequence[FileJson]
+    refusals: Sequence[Diagnostic]
+
+
+@dataclass(frozen=True, slots=True)
+class GateJson:
+    proofs: RunJson = field(metadata=INLINE)
+    models: Mapping[str, Sequence[CheckLine]]
+    result: ComparisonJson | UpdateJson = field(metadata=INLINE)
 
 
 def comparison_document(comparison: Comparison, transcript: Transcript) -> Document:
     changes = comparison.changes
-    own = {
-        "outcome": comparison.outcome.value,
-        "violations": [diagnostic_object(d) for d in comparison.violations],
-        "regressions": [_change(c) for c in changes if c.regression],
-        "restated": [_change(c) for c in changes if c.restated],
-        "changes": [{"name": c.name, "message": c.message} for c in changes if not c.fails],
-    }
-    return _ledger_document("ledger-check", comparison.work, transcript, comparison.failures, own)
+    result = ComparisonJson(
+        outcome=comparison.outcome,
+        violations=comparison.violations,
+        regressions=[FailingChange(c.name, diagnostic_of(c)) for c in changes if c.regression],
+        restated=[FailingChange(c.name, diagnostic_of(c)) for c in changes if c.restated],
+        changes=[HarmlessChange(c.name, c.message) for c in changes if not c.fails],
+    )
+    return _gate_document("ledger-check", comparison.work, transcript, comparison.failures, result)
 
 
 def update_document(
     work: GateRun, transcript: Transcript, files: Sequence[LedgerFile], refusals: Sequence[Diagnostic]
 ) -> Document:
-    own = {
-        "files": [{"path": shown_path(str(file.path)), "action": file.action} for file in files],
-        "refusals": [diagnostic_object(d) for d in refusals],
-    }
-    return _ledger_document("ledger-update", work, transcript, refusals, own)
+    result = UpdateJson([FileJson(shown_path(str(file.path)), file.action) for file in files], refusals)
+    return _gate_document("ledger-update", work, transcript, refusals, result)
 
 
-def _change(change: Change) -> dict[str, Any]:
-    return {"name": change.name, **diagnostic_object(diagnostic_of(change))}
-
-
-def _ledger_document(
-    schema: str, work: GateRun, transcript: Transcript, failing: Sequence[Diagnostic], own: Mapping[str, Any]
+def _gate_document(
+    schema: str,
+    work: GateRun,
+    transcript: Transcript,
+    failing: Sequence[Diagnostic],
+    result: ComparisonJson | UpdateJson,
 ) -> Document:
-    """The document of the run, with the models and the keys ``own``.  ``failing`` give the next steps."""
+    """The document of the run, with the models and the command's result.  ``failing`` give the next steps."""
     checked = run_document(transcript, lambda: {o.id: o for o in work.project.obligations})
     models = work.models
-    checks = {m.name: [asdict(c) for c in m.ledger.checks] for m in models.recorded.values()}
+    checks = {m.name: m.ledger.checks for m in models.recorded.values()}
     left = [
         (shown_path(str(real)), models.unreadable[real].message if real in models.unreadable else INTERRUPTED)
         for real in models.files
@@ -64,7 +102,7 @@ def _ledger_document(
     return replace(
         checked,
         schema=schema,
-        body={**checked.body, "models": checks, **own},
+        body=GateJson(checked.body, checks, result),
         diagnostics=(*checked.diagnostics, *models.warnings()),
         next=(*next_steps(hint for d in failing for hint in d.hints), *checked.next),
         not_checked=(*checked.not_checked, *left),

@@ -3,16 +3,39 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Iterator
-from typing import Any, Final
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Final
 
 from tlaverify.api.documents.project import unread
 from tlaverify.api.proving import FoundProof, ProveResult
 from tlaverify.check.session.exits import Exit, exit_for
+from tlaverify.kernel.dataclass import dataclass
 from tlaverify.report.document import INTERRUPTED, Document, Suggestion
 from tlaverify.report.sequent import sequent_formula
+from tlaverify.report.serialise import JsonObject
 
 _WIDTH: Final = 100
+
+
+@dataclass(frozen=True, slots=True)
+class OpenStepJson:
+    """``counterexample`` has the lines of the text output, and ``values`` the same as data."""
+
+    step: str
+    formula: str | None
+    counterexample: Sequence[str] | None
+    values: JsonObject | None
+
+
+@dataclass(frozen=True, slots=True)
+class FoundProofJson:
+    theorem: str
+    proved: bool
+    unproved: Mapping[str, str]
+    written: bool
+    extends: Sequence[str]
+    proof: str
+    open: Sequence[OpenStepJson]
 
 
 def prove_exit(result: ProveResult) -> Exit:
@@ -30,7 +53,7 @@ def prove_document(result: ProveResult) -> Document:
     return Document(
         schema="prove",
         exit=prove_exit(result),
-        body={"proofs": [_object(proof) for proof in result.proofs]},
+        body={"proofs": [_describe_proof(proof) for proof in result.proofs]},
         diagnostics=(*result.diagnostics, *(d for proof in result.proofs for d in proof.diagnostics)),
         next=tuple(step for proof in result.proofs for step in _next(proof)),
         not_checked=(*unread(result.project), *((step, why) for step in result.unsought)),
@@ -47,22 +70,22 @@ def _next(proof: FoundProof) -> Iterator[Suggestion]:
         yield Suggestion(f"{step} is open: {advice}")
 
 
-def _object(proof: FoundProof) -> dict[str, Any]:
+def _describe_proof(proof: FoundProof) -> FoundProofJson:
     formulas = {o.step: sequent_formula(o) for o in proof.open}
-    return {
-        "theorem": proof.step,
-        "proved": proof.proved,
-        "unproved": dict(proof.unproved),
-        "written": proof.written,
-        "extends": list(proof.extends),
-        "proof": proof.text,
-        "open": [
-            {
-                "step": step,
-                "formula": formulas.get(step),
-                "counterexample": None if refuted is None else refuted.lines(_WIDTH),
-                "values": None if refuted is None else refuted.as_object(),
-            }
+    return FoundProofJson(
+        theorem=proof.step,
+        proved=proof.proved,
+        unproved=dict(proof.unproved),
+        written=proof.written,
+        extends=proof.extends,
+        proof=proof.text,
+        open=[
+            OpenStepJson(
+                step=step,
+                formula=formulas.get(step),
+                counterexample=None if refuted is None else refuted.lines(_WIDTH),
+                values=None if refuted is None else refuted.as_object(),
+            )
             for step, refuted in proof.attempt.open(proof.step).items()
         ],
-    }
+    )

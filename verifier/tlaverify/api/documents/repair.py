@@ -4,17 +4,36 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Iterator, Sequence
-from typing import Any
 
 from tlaverify.api.documents.project import diff_lines
 from tlaverify.check.session.exits import Exit, first_of
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.transcribe import checked
-from tlaverify.explain.render.trace_text import trace_object
+from tlaverify.explain.render.trace_text import PrintedTrace, print_trace
+from tlaverify.kernel.dataclass import dataclass
 from tlaverify.language.semantics.printing import show
 from tlaverify.report.document import INTERRUPTED, Document, Suggestion
-from tlaverify.report.json_report import open_step_object
+from tlaverify.report.json_report import OpenStepJson, describe_open_step
 from tlaverify.search.repair.run import ModuleRepair
+
+
+@dataclass(frozen=True, slots=True)
+class ViolatedCheck:
+    check: str
+    trace: PrintedTrace | None
+
+
+@dataclass(frozen=True, slots=True)
+class RepairJson:
+    path: str
+    proved: bool
+    changes: Sequence[str]
+    diff: str
+    written: bool
+    open: Sequence[str]
+    open_steps: Sequence[OpenStepJson]
+    violations: Sequence[ViolatedCheck]
+    notes: Sequence[str]
 
 
 def repair_document(results: Sequence[ModuleRepair], written: Sequence[ModuleRepair] = ()) -> Document:
@@ -29,7 +48,7 @@ def repair_document(results: Sequence[ModuleRepair], written: Sequence[ModuleRep
     return Document(
         schema="repair",
         exit=code,
-        body={"modules": [_object(r, r.path in saved) for r in results]},
+        body={"modules": [_describe_repair(r, r.path in saved) for r in results]},
         diagnostics=tuple(d for r in results for d in r.errors),
         next=tuple(step for r in results for step in _next(r, r.path in saved)),
         not_checked=tuple(left),
@@ -64,7 +83,7 @@ def _open(result: ModuleRepair) -> list[str]:
     return list(dict.fromkeys(r.step for r in (result.run.results if result.run else ()) if not r.proved))
 
 
-def _object(result: ModuleRepair, written: bool) -> dict[str, Any]:
+def _describe_repair(result: ModuleRepair, written: bool) -> RepairJson:
     theorems = () if result.run is None else result.run.theorems
     found = ((v.check.name, v.finding.violation) for v in result.violations)
     stated = {o.id: o for o in result.open}
@@ -72,19 +91,19 @@ def _object(result: ModuleRepair, written: bool) -> dict[str, Any]:
     def goal(name: str) -> str:
         return show(stated[name].goal, names=stated[name].names) if name in stated else ""
 
-    return {
-        "path": shown_path(str(result.path)),
-        "proved": result.proved,
-        "changes": list(result.changes),
-        "diff": "\n".join(diff_lines(result.path, result.before, result.after)),
-        "written": written,
-        "open": _open(result),
-        "open_steps": [
-            open_step_object(checked(t.outline, r, goal), stated.get(r.id))
+    return RepairJson(
+        path=shown_path(str(result.path)),
+        proved=result.proved,
+        changes=result.changes,
+        diff="\n".join(diff_lines(result.path, result.before, result.after)),
+        written=written,
+        open=_open(result),
+        open_steps=[
+            describe_open_step(checked(t.outline, r, goal), stated.get(r.id))
             for t in theorems
             for r in t.results
             if not r.proved
         ],
-        "violations": [{"check": name, "trace": v and trace_object(v.trace)} for name, v in found],
-        "notes": list(result.notes),
-    }
+        violations=[ViolatedCheck(name, print_trace(v.trace) if v else None) for name, v in found],
+        notes=result.notes,
+    )

@@ -3,20 +3,33 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from typing import Any
 
 from tlaverify.api.documents.project import unread
 from tlaverify.check.session.exits import exit_for
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.project import Project
+from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.report.document import Document
 from tlaverify.report.sequent import sequent_formula, sequent_lines
 
 
+@dataclass(frozen=True, slots=True)
+class SequentJson:
+    id: str
+    step: str
+    kind: str
+    path: str
+    line: int
+    column: int
+    omitted: bool
+    formula: str | None
+    text: str
+
+
 def show_document(project: Project, smt2: bool = False, encodings: Sequence[str] = ()) -> Document:
     """The selected obligations as TLA+; with ``smt2``, their ``text`` is that of ``script_lines``."""
-    body = {"obligations": [_object(o, smt2, encodings) for o in project.obligations]}
+    body = {"obligations": [_describe_obligation(o, smt2, encodings) for o in project.obligations]}
     code = exit_for(project, nothing=not project.obligations)
     return Document(
         schema="show",
@@ -54,15 +67,15 @@ def script_lines(obligation: Obligation, encodings: Sequence[str]) -> Iterator[s
             return
 
 
-def _object(obligation: Obligation, smt2: bool, encodings: Sequence[str]) -> dict[str, Any]:
-    return {
-        "id": obligation.id,
-        "step": obligation.step,
-        "kind": obligation.kind,
-        "path": shown_path(obligation.place.path),
-        "line": obligation.place.line,
-        "column": obligation.place.column,
-        "omitted": obligation.omitted,
-        "formula": sequent_formula(obligation),
-        "text": "\n".join(script_lines(obligation, encodings) if smt2 else sequent_lines(obligation)),
-    }
+def _describe_obligation(obligation: Obligation, smt2: bool, encodings: Sequence[str]) -> SequentJson:
+    return SequentJson(
+        id=obligation.id,
+        step=obligation.step,
+        kind=obligation.kind,
+        path=shown_path(obligation.place.path),
+        line=obligation.place.line,
+        column=obligation.place.column,
+        omitted=obligation.omitted,
+        formula=sequent_formula(obligation),
+        text="\n".join(script_lines(obligation, encodings) if smt2 else sequent_lines(obligation)),
+    )

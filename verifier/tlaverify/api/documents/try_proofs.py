@@ -2,15 +2,27 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
-from typing import Any
 
-from tlaverify.api.documents.check import check_document
+from tlaverify.api.documents.check import check_document, open_steps
 from tlaverify.api.documents.project import diff_lines, unread
 from tlaverify.api.trying import NOT_CHECKED, TriedProof, TryResult
 from tlaverify.check.session.exits import exit_for
 from tlaverify.check.session.project import Project
-from tlaverify.report.document import Document, Suggestion, diagnostic_object
+from tlaverify.kernel.dataclass import dataclass
+from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.report.document import Document, Suggestion
+from tlaverify.report.json_report import OpenStepJson
+
+
+@dataclass(frozen=True, slots=True)
+class CandidateJson:
+    verdict: str
+    reason: str
+    diff: str
+    diagnostics: Sequence[Diagnostic]
+    open_steps: Sequence[OpenStepJson]
 
 
 def try_document(result: TryResult) -> Document:
@@ -23,7 +35,7 @@ def try_document(result: TryResult) -> Document:
     if failed:
         steps.append(Suggestion("read the open steps, and split the goal into smaller steps"))
     left = ((f"candidate {n}", c.reason) for n, c in numbered if c.verdict == NOT_CHECKED)
-    body = {"step": result.step, "candidates": [_object(result, c) for c in result.candidates]}
+    body = {"step": result.step, "candidates": [_describe_candidate(result, c) for c in result.candidates]}
     return Document(
         schema="try-proofs",
         exit=code,
@@ -44,12 +56,12 @@ def _without_repaired_errors(result: TryResult) -> Project:
     return replace(result.project, diagnostics=tuple(kept))
 
 
-def _object(result: TryResult, tried: TriedProof) -> dict[str, Any]:
+def _describe_candidate(result: TryResult, tried: TriedProof) -> CandidateJson:
     path = result.project.modules[0].path
-    return {
-        "verdict": tried.verdict,
-        "reason": tried.reason,
-        "diff": "\n".join(diff_lines(path, result.text, tried.text or result.text)),
-        "diagnostics": [diagnostic_object(d) for d in tried.diagnostics],
-        "open_steps": [] if tried.checked is None else check_document(tried.checked).body["open_steps"],
-    }
+    return CandidateJson(
+        verdict=tried.verdict,
+        reason=tried.reason,
+        diff="\n".join(diff_lines(path, result.text, tried.text or result.text)),
+        diagnostics=tried.diagnostics,
+        open_steps=[] if tried.checked is None else open_steps(check_document(tried.checked)),
+    )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import textwrap
 from collections.abc import Mapping
+from dataclasses import dataclass
 from typing import Any
 
 from tlaverify.explain.counterexample.names import fields_in, renamed
@@ -65,26 +66,47 @@ def path_lines(trace: Trace, first: str, width: int = WIDTH) -> list[str]:
     return out
 
 
-def trace_object(trace: Trace) -> dict[str, Any]:
-    """The trace as plain values for JSON; values are TLA+ text, and ITF under ``itf``."""
+@dataclass(frozen=True, slots=True)
+class PrintedAction:
+    """An action of a trace.  An argument is None if its value is not known."""
+
+    name: str
+    arguments: list[str | None]
+
+
+@dataclass(frozen=True, slots=True)
+class PrintedTrace:
+    """A trace whose values are TLA+ text on one line.  ``itf`` has the same trace in ITF."""
+
+    headline: str
+    specification: str
+    goal: str
+    constants: dict[str, str]
+    loop: int | None
+    states: list[dict[str, str]]
+    actions: list[PrintedAction]
+    itf: dict[str, Any]
+
+
+def print_trace(trace: Trace) -> PrintedTrace:
     layout, named = Layout(ONE_LINE, fields_of(trace)), ValueNames(trace)
 
     def values(of: Mapping[Symbol, Value]) -> dict[str, str]:
         return {name: layout.flat(v) for name, v in named(of)}
 
-    return {
-        "headline": trace_headline(trace),
-        "specification": trace.instance.system.name,
-        "goal": _goal(trace, ONE_LINE),
-        "constants": values(trace.instance.constants),
-        "loop": trace.loop,
-        "states": [values(s) for s in trace.states],
-        "actions": [
-            {"name": a.name, "arguments": [None if v is None else layout.flat(v) for v in a.arguments]}
+    return PrintedTrace(
+        headline=trace_headline(trace),
+        specification=trace.instance.system.name,
+        goal=_goal(trace, ONE_LINE),
+        constants=values(trace.instance.constants),
+        loop=trace.loop,
+        states=[values(s) for s in trace.states],
+        actions=[
+            PrintedAction(a.name, [None if v is None else layout.flat(v) for v in a.arguments])
             for a in trace.actions
         ],
-        "itf": trace_itf(trace),
-    }
+        itf=trace_itf(trace),
+    )
 
 
 def trace_itf(trace: Trace) -> dict[str, Any]:

@@ -35,8 +35,6 @@ from tlaverify.report.confirmed import confirmation_lines, tested_lines
 from tlaverify.report.diagnostics import Lines, source_lines
 from tlaverify.report.failures import failure
 from tlaverify.report.formats import document
-from tlaverify.report.json_lines import result_line, summary_json_line
-from tlaverify.report.json_report import run_document
 from tlaverify.report.not_proved import not_proved
 from tlaverify.report.progress import LiveProgress, PlainProgress, Plan, Progress, View
 from tlaverify.report.tree import rests_on_lines, should_fold, summary_line
@@ -89,6 +87,8 @@ def prove(
                 hints += _uncovered(texts, project, run, settings, caches)
     transcript = replace(transcript, advice=tuple(hints))
     if settings.output_format == "json":
+        from tlaverify.report.json_report import run_document
+
         reply(run_document(transcript, lambda: sequents_of(project, settings)))
     _conclude(run, transcript, settings, console, hints)
     keep_record(transcript, settings, console)
@@ -257,6 +257,8 @@ def _progress(
 
     def stream(result: Result) -> None:
         if settings.output_format == "jsonl" and result.id in outlines:
+            from tlaverify.report.json_lines import result_line
+
             console.document(result_line(checked(outlines[result.id], result)))
 
     live = console.live and any(t.obligations for m in batch for t in m.known)
@@ -284,6 +286,8 @@ def _conclude(
     """Print the end of the output: the requested document, the dependencies, the unproved steps, and the
     summary."""
     if settings.output_format == "jsonl":
+        from tlaverify.report.json_lines import summary_json_line
+
         console.document(summary_json_line(transcript))
     elif settings.output_format not in ("text", "json"):
         console.document(document(settings.output_format, transcript))

@@ -3,24 +3,24 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from typing import Any
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from tlaverify.explain.render.trace_text import PrintedAction, PrintedTrace
 
 
-def behaviour_text(trace: Mapping[str, Any]) -> str:
-    """The text for a trace from ``explain.render.trace_text.trace_object``.
-
-    Each state lists all variables; ``*`` marks those that the step has changed.
-    """
+def behaviour_text(trace: PrintedTrace) -> str:
+    """Each state lists all variables; ``*`` marks those that the step has changed."""
     return "\n".join(_lines(trace)) + "\n"
 
 
-def _lines(trace: Mapping[str, Any]) -> Iterator[str]:
-    yield trace["headline"]
-    if trace["constants"]:
-        yield from ("", "Constants", *(f"    {name} = {value}" for name, value in trace["constants"].items()))
+def _lines(trace: PrintedTrace) -> Iterator[str]:
+    yield trace.headline
+    if trace.constants:
+        yield from ("", "Constants", *(f"    {name} = {value}" for name, value in trace.constants.items()))
     before: Mapping[str, str] = {}
-    named = ["initial state", *(_action(action) for action in trace["actions"])]
-    for number, (action, state) in enumerate(zip(named, trace["states"], strict=True), 1):
+    named = ["initial state", *(_action(action) for action in trace.actions)]
+    for number, (action, state) in enumerate(zip(named, trace.states, strict=True), 1):
         yield from ("", f"State {number}: {action}")
         for name, value in state.items():
             changed = bool(before) and before.get(name) != value
@@ -28,6 +28,6 @@ def _lines(trace: Mapping[str, Any]) -> Iterator[str]:
         before = state
 
 
-def _action(action: Mapping[str, Any]) -> str:
-    arguments = ", ".join("?" if value is None else value for value in action["arguments"])
-    return f"{action['name']}({arguments})" if arguments else str(action["name"])
+def _action(action: PrintedAction) -> str:
+    arguments = ", ".join("?" if value is None else value for value in action.arguments)
+    return f"{action.name}({arguments})" if arguments else action.name

@@ -6,7 +6,7 @@ import shlex
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from tlaverify.api.job import Job, ModuleText
 from tlaverify.check.proofs.write import with_proof_module
@@ -24,6 +24,7 @@ from tlaverify.obligations.generate import ProofContext
 
 if TYPE_CHECKING:
     from tlaverify.models.traces.trace import Trace
+    from tlaverify.report.answers.json_types import InvariantJson
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,14 +114,15 @@ def found_invariant(state: ModuleState, question: InvariantRequest, around: Surr
     def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
         assert state.snapshot is not None and state.snapshot.program is not None
         answer, trace = _ask(question.name, *around.job(state, prover, token, on_progress))
-        lemmas = [f"{lemma['name']} == {lemma['formula']}" for lemma in answer["lemmas"]]
+        lemmas = [f"{lemma.name} == {lemma.formula}" for lemma in answer.lemmas]
         around.lemmas(question.failing, lemmas)
-        if answer["result"] != "proved":
-            if answer["result"] != "false" or trace is None:
+        if answer.result != "proved":
+            if answer.result != "false" or trace is None:
                 raise NothingFound(_why(answer))
             raise shown_behaviour(_why(answer), trace, state.path, "--property", question.name)
+        assert answer.proof is not None
         main = state.snapshot.program.main
-        text = with_proof_module(main, question.theorem, answer["proof"]["text"], question.claimed)
+        text = with_proof_module(main, question.theorem, answer.proof.text, question.claimed)
         on_progress("checking the proof where it will stand")
         _demand_proved(state, text, around, prover)
         return text
@@ -152,18 +154,18 @@ def _texts(snapshot: Snapshot, text: str) -> Iterator[str]:
         yield "\n".join(lines[place.line - 1 : place.end_line]).strip()
 
 
-def _ask(name: str, module: ModuleText, job: Job) -> tuple[dict[str, Any], Trace | None]:
+def _ask(name: str, module: ModuleText, job: Job) -> tuple[InvariantJson, Trace | None]:
     """The answer of ``verify infer`` as in its JSON, and the violating behaviour if there is one.
 
     Raises NothingFound if there is no answer.
     """
     from tlaverify import api
-    from tlaverify.report.answers.json_object import report_object
+    from tlaverify.report.answers.json_types import describe_report
 
     result = api.infer(module, name, job=job)
     if result.interrupted:
         raise NothingFound("the search for an invariant was stopped")
-    if result.report is None or "result" not in (answer := report_object(result.report)):
+    if result.report is None or (answer := describe_report(result.report).only_invariant) is None:
         problems = (problem.message for problem in result.diagnostics)
         raise NothingFound("\n".join(problems) or "the search for an invariant failed")
     violation = result.report.first_violation
@@ -178,24 +180,26 @@ def shown_behaviour(why: str, trace: Trace, path: Path, *flags: str) -> NothingF
     from tlaverify.check.session.internal import version
     from tlaverify.check.session.transcript import Circumstances
     from tlaverify.explain.render.picture import picture_of
-    from tlaverify.explain.render.trace_text import trace_object
+    from tlaverify.explain.render.trace_text import print_trace
     from tlaverify.report.behaviour import behaviour_transcript
     from tlaverify.report.formats import document
 
     picture = picture_of(trace)
     made = Circumstances(version(), shlex.join(["verify", "infer", path.name, *flags]), exit=10)
     page = document("html", behaviour_transcript(trace, picture, made, 0.0), dict, None, picture)
-    return NothingFound(why, behaviour_text(trace_object(trace)), page)
+    return NothingFound(why, behaviour_text(print_trace(trace)), page)
 
 
-def _why(answer: Mapping[str, Any]) -> str:
+def _why(answer: InvariantJson) -> str:
     """The reason why there is no proof."""
-    if answer["result"] == "false":
-        way = ", ".join(action["name"] for action in answer["trace"]["actions"])
-        unsaid = "".join(f"; no assumption says that {formula}" for formula in answer["unsaid"])
-        return f"{answer['trace']['headline']}{f' ({way})' if way else ''}{unsaid}"
-    found = ", ".join(lemma["name"] for lemma in answer["lemmas"])
+    if answer.result == "false":
+        assert answer.trace is not None
+        trace = answer.trace.behaviour
+        way = ", ".join(action.name for action in trace.actions)
+        unsaid = "".join(f"; no assumption says that {formula}" for formula in answer.unsaid)
+        return f"{trace.headline}{f' ({way})' if way else ''}{unsaid}"
+    found = ", ".join(lemma.name for lemma in answer.lemmas)
     lemmas = f"; lemmas found so far: {found}" if found else ""
-    if answer["result"] == "not proved":
+    if answer.result == "not proved":
         return f"an invariant was found, but not all of its proof holds{lemmas}"
     return f"no invariant was found{lemmas}"

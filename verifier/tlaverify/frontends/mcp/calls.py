@@ -112,11 +112,7 @@ def _check(module: Module, job: api.Job, _: ServedFolder, selector: str) -> Docu
     """Proved steps are only counted, because a large proof would fill the assistant's context."""
     from tlaverify.api.documents.check import check_document
 
-    document = check_document(api.check(module, selector, advise=True, job=job))
-    for theorem in (t for m in document.body["modules"] for t in m["theorems"]):
-        for key in ("steps", "obligations"):
-            theorem[key] = [part for part in theorem[key] if part["verdict"] != "proved"]
-    return document
+    return check_document(api.check(module, selector, advise=True, job=job), with_proved=False)
 
 
 def _show(module: Module, job: api.Job, _: ServedFolder, selector: str) -> Document:

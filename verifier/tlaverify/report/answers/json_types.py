@@ -1,0 +1,365 @@
+"""The answers of ``verify infer`` in the shape of the schema ``infer``.  Formulas are TLA+ text."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import field, replace
+
+from tlaverify.explain.refute import Refutation
+from tlaverify.explain.render.trace_text import PrintedAction, PrintedTrace, print_trace
+from tlaverify.kernel.dataclass import dataclass
+from tlaverify.kernel.term import Term
+from tlaverify.kernel.verdict import Refuted, Unknown
+from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.models.evaluate.values import to_text
+from tlaverify.models.modelcheck.results import CheckKind, Finding, Status, Violation
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.report.answers.missing import missing_assumptions
+from tlaverify.report.answers.property_text import ranking_rows, step_map_rows
+from tlaverify.report.answers.table import summary
+from tlaverify.report.answers.text import goal_name, said
+from tlaverify.report.serialise import INLINE, OPTIONAL, JsonObject
+from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
+from tlaverify.search.infer.clauses.lemma import Lemma
+from tlaverify.search.infer.learn.reasons import TYPES
+from tlaverify.search.infer.open_step import OpenStep
+from tlaverify.search.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
+from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.properties.outcome import PropertyOutcome
+from tlaverify.solvers.schedule.result import Result
+
+
+@dataclass(frozen=True, slots=True)
+class NamedFormula:
+    name: str
+    formula: str
+
+
+@dataclass(frozen=True, slots=True)
+class Need:
+    """A lemma is needed to preserve a formula under an action."""
+
+    for_: str
+    against: str
+
+
+@dataclass(frozen=True, slots=True)
+class LemmaJson:
+    name: str
+    formula: str
+    needed: Sequence[Need]
+
+
+@dataclass(frozen=True, slots=True)
+class UnprovedJson:
+    id: str
+    verdict: str
+    reason: str
+    counterexample: JsonObject | None
+    formula: str
+
+
+@dataclass(frozen=True, slots=True)
+class ProofJson:
+    text: str
+    obligations: int
+    unproved: Sequence[UnprovedJson]
+    missing: str
+
+
+@dataclass(frozen=True, slots=True)
+class CounterexampleToInduction:
+    constants: dict[str, str]
+    states: list[dict[str, str]]
+    itf: JsonObject
+    action: PrintedAction
+    breaks: str
+    together: Sequence[str]
+    missing: str
+
+
+@dataclass(frozen=True, slots=True)
+class ViolationJson:
+    behaviour: PrintedTrace = field(metadata=INLINE)
+    shortest: bool
+    conditions: Sequence[str]
+    false: str | None
+    bindings: Mapping[str, str]
+    cause: str
+
+
+@dataclass(frozen=True, slots=True)
+class ModelJson:
+    name: str
+    states: int
+    complete: bool
+    replaced: Sequence[str]
+    constraints: Sequence[str]
+    reductions: Sequence[str]
+    walked: int
+    refused: str
+
+
+@dataclass(frozen=True, slots=True)
+class StepMapping:
+    action: str
+    abstract: str
+
+
+@dataclass(frozen=True, slots=True)
+class RankingJson:
+    formula: str
+    components: Sequence[str]
+
+
+@dataclass(frozen=True, slots=True)
+class TemporalJson:
+    step_map: Sequence[StepMapping]
+    rankings: Sequence[RankingJson]
+    lemmas: Sequence[LemmaJson]
+    missing: str
+    proof: ProofJson | None
+
+
+@dataclass(frozen=True, slots=True)
+class CheckJson:
+    """A row of the table of checks."""
+
+    name: str
+    kind: CheckKind
+    selected: bool
+    status: Status
+    summary: str
+    reason: str
+    model: ModelJson | None
+    assumptions: Sequence[NamedFormula]
+    trace: ViolationJson | None
+    temporal: TemporalJson | None
+
+
+@dataclass(frozen=True, slots=True)
+class InvariantJson:
+    """The details of one invariant.  The optional keys exist only after a search."""
+
+    result: str
+    property: NamedFormula
+    lemmas: Sequence[LemmaJson] = ()
+    assumptions: Sequence[NamedFormula] = ()
+    unsaid: Sequence[str] = ()
+    open: CounterexampleToInduction | None = None
+    proof: ProofJson | None = None
+    module: str | None = field(default=None, metadata=OPTIONAL)
+    specification: str | None = field(default=None, metadata=OPTIONAL)
+    types: NamedFormula | None = field(default=None, metadata=OPTIONAL)
+    trace: ViolationJson | None = None
+    model: ModelJson | None = None
+    refused: Sequence[str] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class ReportJson:
+    """The answers about one model.  A single invariant is at the top level; several are in ``answers``."""
+
+    only_invariant: InvariantJson | None = field(metadata=INLINE)
+    answers: Sequence[InvariantJson] | None = field(metadata=OPTIONAL)
+    file: str
+    specification: str
+    configuration: str | None
+    checks: Sequence[CheckJson]
+    written: str | None
+    models: Sequence[JsonObject] = ()
+
+
+def describe_report(report: InferReport, written: str | None = None) -> ReportJson:
+    """``written`` is the file that has got the proofs."""
+    subject = report.subject
+    selected = (a for a in report.answers if a.selected and a.check.kind is CheckKind.INVARIANT)
+    invariants = [_describe_invariant(answer, report.interrupted) for answer in selected]
+    return ReportJson(
+        only_invariant=invariants[0] if len(invariants) == 1 else None,
+        answers=None if len(invariants) == 1 else invariants,
+        file=subject.system.module.path,
+        specification=subject.system.name,
+        configuration=None if subject.model is None else subject.model.place.path,
+        checks=[_describe_check(answer) for answer in report.answers],
+        written=written,
+    )
+
+
+def _describe_check(answer: CheckAnswer) -> CheckJson:
+    attempt, violation = answer.attempt, answer.violation
+    return CheckJson(
+        name=answer.check.name,
+        kind=answer.check.kind,
+        selected=answer.selected,
+        status=answer.status,
+        summary=summary(answer),
+        reason=answer.finding.reason if answer.status in (Status.NOT_CHECKED, Status.VIOLATED) else "",
+        model=_describe_model(answer.finding),
+        assumptions=_name_formulas(attempt.assumptions if attempt else ()),
+        trace=None if violation is None else _describe_violation(violation),
+        temporal=_describe_temporal(attempt, attempt.temporal) if attempt and attempt.temporal else None,
+    )
+
+
+def _describe_temporal(attempt: ProofAttempt, found: PropertyOutcome) -> TemporalJson:
+    problem, outcome = attempt.problem, attempt.outcome
+    checked = Synthesised(found.checked) if found.checked else outcome
+    return TemporalJson(
+        step_map=[StepMapping(action, abstract) for action, abstract in step_map_rows(found)],
+        rankings=[RankingJson(formula, components) for formula, components in ranking_rows(found)],
+        lemmas=[] if problem is None or outcome is None else _describe_lemmas(problem, outcome),
+        missing=found.missing,
+        proof=_describe_proof(checked) if isinstance(checked, Synthesised) else None,
+    )
+
+
+def _describe_violation(violation: Violation) -> ViolationJson:
+    return ViolationJson(
+        behaviour=print_trace(violation.trace),
+        shortest=violation.shortest,
+        conditions=violation.trace.given,
+        false=None if violation.culprit is None else _flat(violation.culprit),
+        bindings={name: to_text(value) for name, value in violation.bindings},
+        cause=violation.cause,
+    )
+
+
+def _describe_model(finding: Finding) -> ModelJson | None:
+    coverage = finding.coverage
+    if not coverage.model and not coverage.states:
+        return None
+    unchecked = finding.reason if finding.status is Status.NOT_CHECKED and not finding.violation else ""
+    return ModelJson(
+        name=coverage.model,
+        states=coverage.states,
+        complete=coverage.complete,
+        replaced=coverage.replaced,
+        constraints=coverage.constraints,
+        reductions=coverage.reductions,
+        walked=coverage.walked,
+        refused=finding.model_refused or coverage.stopped or unchecked,
+    )
+
+
+def _describe_invariant(answer: CheckAnswer, interrupted: bool) -> InvariantJson:
+    attempt, violation = answer.attempt or ProofAttempt(), answer.violation
+    assert answer.check.formula is not None
+    invariant = InvariantJson(
+        result=_result_word(answer, attempt, interrupted),
+        property=NamedFormula(answer.check.name, _flat(answer.check.formula)),
+        trace=None if violation is None or answer.status is Status.PROVED else _describe_violation(violation),
+        model=_describe_model(answer.finding),
+        refused=[*(d.message for d in attempt.refused), *filter(None, [attempt.objection])],
+    )
+    if attempt.problem is None or attempt.outcome is None:
+        return invariant
+    return _add_search(invariant, attempt.problem, attempt.outcome)
+
+
+def _result_word(answer: CheckAnswer, attempt: ProofAttempt, interrupted: bool) -> str:
+    if answer.status is Status.PROVED:
+        return "proved"
+    if answer.violation is not None:
+        return "false" if answer.violation.certain else "not known"
+    if attempt.proved:
+        return "not known"
+    if attempt.problem is not None and attempt.outcome is not None:
+        return _outcome_word(attempt.outcome)
+    return "interrupted" if interrupted and not attempt.refused else "not searched"
+
+
+def _add_search(invariant: InvariantJson, problem: Problem, outcome: Inference) -> InvariantJson:
+    """Add the result of the search for a proof, with the same contents as the text output."""
+    missing: Sequence[Term] = ()
+    if isinstance(outcome, Falsified):
+        missing = outcome.missing_assumptions
+    elif isinstance(outcome, Synthesised) and outcome.checked.unproved:
+        missing = missing_assumptions(problem, outcome)
+    definitions = problem.system.definitions
+    unused = outcome.unused_assumptions if isinstance(outcome, Synthesised) else ()
+    return replace(
+        invariant,
+        module=problem.additions.module or problem.system.module.name,
+        specification=problem.system.name,
+        property=NamedFormula(goal_name(problem), _flat(unfold_head(problem.goal, definitions))),
+        types=NamedFormula(problem.typing.name, _flat(unfold_head(problem.typing.formula, definitions))),
+        assumptions=_name_formulas(problem.assumptions(unused)),
+        unsaid=[_flat(formula) for formula in missing],
+        lemmas=_describe_lemmas(problem, outcome),
+        open=_describe_open_step(outcome.open)
+        if isinstance(outcome, Inconclusive) and outcome.open
+        else None,
+        proof=_describe_proof(outcome) if isinstance(outcome, Synthesised) else None,
+    )
+
+
+def _describe_lemmas(problem: Problem, outcome: Inference) -> list[LemmaJson]:
+    if isinstance(outcome, Falsified):
+        return []
+    if isinstance(outcome, Inconclusive):
+        return [LemmaJson(named.name, _flat(said(problem, named)), ()) for named in outcome.lemmas]
+    names: dict[Lemma | None, str] = {None: goal_name(problem), TYPES: "the types"}
+    names.update((lemma, named.name) for lemma, named in outcome.lemmas.items())
+    return [
+        LemmaJson(
+            named.name,
+            _flat(said(problem, named)),
+            [Need(names[r.target], r.action) for r in outcome.reasons if r.lemma == lemma],
+        )
+        for lemma, named in outcome.lemmas.items()
+    ]
+
+
+def _describe_open_step(step: OpenStep) -> CounterexampleToInduction:
+    trace = print_trace(step.way)
+    return CounterexampleToInduction(
+        constants=trace.constants,
+        states=trace.states,
+        itf=trace.itf,
+        action=trace.actions[0] if trace.actions else PrintedAction(step.action, []),
+        breaks=_flat(step.way.goal),
+        together=[value.name for value in step.apart.values],
+        missing=step.apart.words(),
+    )
+
+
+def _describe_proof(found: Synthesised) -> ProofJson:
+    checked = found.checked
+    goals = {o.id: o.goal for o in checked.obligations}
+    return ProofJson(
+        text=checked.text,
+        obligations=len(checked.results),
+        unproved=[
+            _describe_unproved(r, checked.statement(r) or _flat(goals[r.id])) for r in checked.unproved
+        ],
+        missing=found.apart.words() if found.apart else "",
+    )
+
+
+def _describe_unproved(result: Result, formula: str) -> UnprovedJson:
+    verdict = result.verdict
+    if isinstance(verdict, Refuted) and isinstance(verdict.counterexample, Refutation):
+        return UnprovedJson(result.id, "refuted", "", verdict.counterexample.as_object(), formula)
+    return UnprovedJson(
+        result.id, "unknown", verdict.reason if isinstance(verdict, Unknown) else "", None, formula
+    )
+
+
+def _name_formulas(formulas: Iterable[tuple[str, Term]]) -> list[NamedFormula]:
+    return [NamedFormula(name, _flat(formula)) for name, formula in formulas]
+
+
+def _flat(formula: Term) -> str:
+    return show(formula, ONE_LINE)
+
+
+def _outcome_word(outcome: Inference) -> str:
+    match outcome:
+        case Falsified():
+            return "not known" if outcome.trace.given else "false"
+        case Inconclusive():
+            return "interrupted" if outcome.interrupted else "no invariant"
+    if outcome.checked.interrupted:
+        return "interrupted"
+    return "not proved"  # only the certificate makes it "proved"

@@ -1,0 +1,129 @@
+"""Suggest how to ask again after a search has failed.  The text and the JSON show the same suggestions."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import Final
+
+from tlaverify.explain.refute import Refutation
+from tlaverify.kernel.term import Term
+from tlaverify.kernel.verdict import Cause, Refuted, Unknown
+from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.report.answers.missing import missing_assumptions
+from tlaverify.search.answers.answer import CheckAnswer, ProofAttempt
+from tlaverify.search.infer.outcome import Falsified, Inconclusive, Inference, Synthesised
+from tlaverify.search.infer.problem.problem import Problem
+
+
+@dataclass(frozen=True, slots=True)
+class Retry:
+    """A suggestion to repeat the command with more options.
+
+    options      the options, quoted for a shell.
+    alternative  a sentence about another remedy, which has no command of its own.
+    """
+
+    advice: str
+    options: str
+    alternative: str = ""
+
+    def command(self, original: str) -> str:
+        return f"{original} {self.options}"
+
+
+_NAME_PREDICATE: Final = Retry(
+    "name a predicate that holds in all reachable states and not in this one", "--hint 'PREDICATE'"
+)
+_BUDGET_FACTOR: Final = 4
+"""The suggested growth of a budget: a smaller one rarely changes the result."""
+
+
+def retry_lines(retries: Iterable[Retry], command: str) -> Iterator[str]:
+    """The suggestions as text.  ``command`` repeats the search: ``verify infer M.tla -p P``."""
+    for number, retry in enumerate(retries):
+        yield f"hint: {retry.advice}:" if number == 0 else f"{retry.advice}:"
+        yield f"  {retry.command(command)}"
+        if retry.alternative:
+            yield retry.alternative
+
+
+def suggest_retries(answer: CheckAnswer) -> list[Retry]:
+    """The suggestions for a check; none if it is proved, or if no option can help."""
+    attempt = answer.attempt
+    if attempt is None:
+        return []
+    if answer.finding.violation is not None and not attempt.proved:
+        return _assume_finite_sets(answer.check.name, attempt)
+    if attempt.objection:
+        return []
+    if attempt.problem is not None and attempt.outcome is not None and _ends_with_invariant(attempt):
+        return _retries_of_outcome(attempt.problem, attempt.outcome)
+    return _assume_finite_sets(answer.check.name, attempt)
+
+
+def _ends_with_invariant(attempt: ProofAttempt) -> bool:
+    """Whether the search for an invariant decides the attempt, and no temporal argument does."""
+    temporal = attempt.temporal
+    if temporal is None:
+        return True
+    if attempt.violation is not None or temporal.unranked is not None:
+        return False
+    return temporal.checked is None or not isinstance(attempt.outcome, Synthesised)
+
+
+def _retries_of_outcome(problem: Problem, outcome: Inference) -> list[Retry]:
+    match outcome:
+        case Falsified():
+            return [_assume(outcome.missing_assumptions)] if outcome.missing_assumptions else []
+        case Inconclusive():
+            return _retries_without_invariant(outcome)
+        case Synthesised():
+            return _retries_of_open_proof(problem, outcome)
+
+
+def _retries_without_invariant(outcome: Inconclusive) -> list[Retry]:
+    if outcome.open is None:
+        return []
+    if not outcome.spent:
+        return [] if outcome.interrupted else [_NAME_PREDICATE]
+    longer = Retry("let it search for longer", f"--budget {_BUDGET_FACTOR * outcome.spent:g}")
+    if outcome.interrupted:
+        return [longer]
+    return [longer, replace(_NAME_PREDICATE, advice=f"or {_NAME_PREDICATE.advice}")]
+
+
+def _retries_of_open_proof(problem: Problem, found: Synthesised) -> list[Retry]:
+    verdicts = [result.verdict for result in found.checked.unproved]
+    if not verdicts or found.checked.interrupted:
+        return []
+    if missing := missing_assumptions(problem, found):
+        return [_assume(missing)]
+    counterexamples = (v.counterexample for v in verdicts if isinstance(v, Refuted))
+    refutations = [c for c in counterexamples if isinstance(c, Refutation)]
+    if any(refutation.reading.stepwise for refutation in refutations):
+        alternative = "or, if there are no such constants, say so with --assume 'FORMULA'"
+        return [replace(_NAME_PREDICATE, alternative=alternative)]
+    if refutations:  # no step of the system is involved, so no lemma can help
+        return [Retry("if there are no such constants, say so", "--assume 'FORMULA'")]
+    if any(a.cause is Cause.BUDGET for v in verdicts if isinstance(v, Unknown) for a in v.attempts):
+        return [Retry("the solvers used up their resources; more may help", f"--budget {_BUDGET_FACTOR}")]
+    return []
+
+
+def _assume(formulas: Sequence[Term]) -> Retry:
+    texts = [show(formula) for formula in formulas]
+    return Retry(f"no assumption says that {' and '.join(texts)}; if it is meant", _assume_options(texts))
+
+
+def _assume_finite_sets(name: str, attempt: ProofAttempt) -> list[Retry]:
+    temporal = attempt.temporal
+    if temporal is None or temporal.fairness or not temporal.finite:  # missing fairness is the deeper cause
+        return []
+    options = _assume_options(f"IsFiniteSet({show(s, ONE_LINE)})" for s in temporal.finite)
+    return [Retry(f"the proof of {name} {temporal.missing}; if that is meant", options)]
+
+
+def _assume_options(formulas: Iterable[str]) -> str:
+    return " ".join(f"--assume {shlex.quote(formula)}" for formula in formulas)

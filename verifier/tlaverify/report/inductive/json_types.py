@@ -1,0 +1,185 @@
+"""A table in the shape of the schema ``inductive``.  Formulas are TLA+ text, and values are ITF."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from tlaverify.explain.render.itf import itf_states, itf_value
+from tlaverify.explain.render.text import WIDTH
+from tlaverify.explain.render.trace_text import trace_itf
+from tlaverify.kernel.dataclass import dataclass
+from tlaverify.models.evaluate.action_taken import ActionTaken
+from tlaverify.report.document import Suggestion
+from tlaverify.report.inductive import words
+from tlaverify.report.serialise import JsonObject
+from tlaverify.search.answers.answer import CheckAnswer
+from tlaverify.search.inductive.table import Cell, CellStatus, ConjunctRow, InductionTable, Inductiveness
+
+
+@dataclass(frozen=True, slots=True)
+class ActionJson:
+    name: str
+    arguments: Sequence[Any]
+    witnesses: JsonObject
+
+
+@dataclass(frozen=True, slots=True)
+class TraceJson:
+    itf: JsonObject
+    actions: Sequence[ActionJson]
+    conditions: Sequence[str]
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
+class CounterexampleJson:
+    itf: JsonObject
+    action: ActionJson | None
+    changed: Sequence[str]
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
+class CellJson:
+    column: str
+    status: CellStatus
+    formula: str
+    premises: Sequence[str]
+    reason: str
+    counterexample: CounterexampleJson | None
+    next: Suggestion | None
+
+
+@dataclass(frozen=True, slots=True)
+class RowJson:
+    name: str
+    formula: str
+    false: bool
+    trace: TraceJson | None
+    cells: Sequence[CellJson]
+
+
+@dataclass(frozen=True, slots=True)
+class ViolatedCheck:
+    name: str
+    trace: TraceJson | None
+
+
+@dataclass(frozen=True, slots=True)
+class AssumptionJson:
+    name: str
+    formula: str
+
+
+@dataclass(frozen=True, slots=True)
+class ColumnJson:
+    name: str
+    kind: str
+
+
+@dataclass(frozen=True, slots=True)
+class TableJson:
+    result: Inductiveness
+    summary: str
+    file: str
+    specification: str
+    configuration: str | None
+    replaced: Sequence[str]
+    false_in_model: Sequence[ViolatedCheck]
+    notes: Sequence[str]
+    invariants: Sequence[str]
+    lemmas: Sequence[str]
+    assumptions: Sequence[AssumptionJson]
+    untyped: Sequence[str]
+    columns: Sequence[ColumnJson]
+    conjuncts: Sequence[RowJson]
+    objection: str
+    proof: str | None
+    asked: int
+    written: str | None
+
+
+def describe_table(table: InductionTable, written: str | None = None) -> TableJson:
+    """``written`` is the file that has got the proof."""
+    subject = table.subject
+    return TableJson(
+        result=table.conclusion,
+        summary=words.summary(table),
+        file=subject.system.module.path,
+        specification=subject.system.name,
+        configuration=None if subject.model is None else subject.model.place.path,
+        replaced=table.replaced,
+        false_in_model=[ViolatedCheck(a.check.name, _describe_trace(a)) for a in table.in_model.violated],
+        notes=list(words.notes(table)),
+        invariants=table.invariants,
+        lemmas=table.question.lemmas,
+        assumptions=[AssumptionJson(name, formula) for name, formula in table.assumptions],
+        untyped=table.untyped,
+        columns=[ColumnJson(column.name, column.kind) for column in table.columns],
+        conjuncts=[_describe_row(table, row) for row in table.rows],
+        objection=table.objection,
+        proof=table.proof,
+        asked=table.asked,
+        written=written,
+    )
+
+
+def as_suggestion(step: words.NextStep) -> Suggestion:
+    return Suggestion(step.advice, step.command or None)
+
+
+def _describe_trace(violated: CheckAnswer | None) -> TraceJson | None:
+    if violated is None or (violation := violated.violation) is None:
+        return None
+    return TraceJson(
+        itf=trace_itf(violation.trace),
+        actions=[_describe_action(action) for action in violation.trace.actions],
+        conditions=violation.trace.given,
+        text="\n".join(words.violation_details(violated, WIDTH)),
+    )
+
+
+def _describe_row(table: InductionTable, row: ConjunctRow) -> RowJson:
+    cells = [_describe_cell(table, cell) for cell in row.cells]
+    trace = _describe_trace(row.violated)
+    # The first column is that of the initial states, so its counterexample is a behaviour without steps.
+    if trace is None and (initial := cells[0].counterexample) is not None:
+        trace = TraceJson(initial.itf, actions=(), conditions=(), text=initial.text)
+    return RowJson(row.name, row.formula, row.is_false, trace, cells)
+
+
+def _describe_cell(table: InductionTable, cell: Cell) -> CellJson:
+    return CellJson(
+        column=cell.column.name,
+        status=cell.status,
+        formula=cell.formula,
+        premises=cell.premises,
+        reason=cell.reason,
+        counterexample=_describe_counterexample(cell),
+        next=None if cell.status is CellStatus.PROVED else as_suggestion(words.cell_next_step(table, cell)),
+    )
+
+
+def _describe_counterexample(cell: Cell) -> CounterexampleJson | None:
+    if cell.refutation is None:
+        return None
+    reading, headline = cell.refutation.reading, words.cell_headline(cell)
+    states = [dict(reading.before), dict(reading.after)] if reading.stepwise else [dict(reading.before)]
+    itf = itf_states(headline, dict(reading.constants), list(states[0]), states)
+    if reading.table:
+        itf["#meta"]["operators"] = {name: itf_value(value) for name, value in reading.table}
+    return CounterexampleJson(
+        itf=itf,
+        action=_describe_action(reading.action) if reading.action else None,
+        changed=[name for name, _ in reading.changed()],
+        text="\n".join([headline, *words.cell_details(cell, WIDTH)]),
+    )
+
+
+def _describe_action(action: ActionTaken) -> ActionJson:
+    return ActionJson(
+        name=action.name,
+        arguments=[None if value is None else itf_value(value) for value in action.arguments],
+        witnesses={name: itf_value(value) for name, value in action.witnesses},
+    )
