@@ -63,8 +63,8 @@ def find(tmp_path: Path) -> Find:
 
 
 def traced(found: ClaimSearch) -> Trace:
-    assert found.search.trace is not None
-    return found.search.trace
+    assert found.trace is not None
+    return found.trace
 
 
 def test_a_missing_guard_gives_a_shortest_trace(find: Find) -> None:
@@ -82,7 +82,7 @@ def test_a_missing_guard_gives_a_shortest_trace(find: Find) -> None:
 
 def test_with_the_guard_there_is_none(find: Find) -> None:
     found = find(LEASE.replace("GUARD", "/\\ holder = None"))
-    assert found.search.trace is None and found.search.complete
+    assert found.trace is None and found.finding.coverage.complete
     assert "Once holds in all" in found.lines()[1]
 
 
@@ -93,7 +93,7 @@ def test_a_counterexample_to_induction_may_begin_where_nothing_leads(find: Find)
         "<1>2. QED OMITTED"
     )
     found = find(body, step=True)
-    assert found.reached is False and found.search.trace is None
+    assert found.reached is False and found.trace is None
     assert "the state before is not reachable" in "\n".join(found.lines())
 
 
@@ -132,7 +132,7 @@ THEOREM Goal == Init /\ [][Next]_x => []Safe
 )
 def test_what_a_configuration_replaces_is_no_part_of_the_theorem(find: Find, goal: str, cfg: str) -> None:
     module = COUNT.replace("GOAL", goal).replace("ASSUMED", "N \\in Nat")
-    assert find(module, cfg=f"CONSTANTS N = 4 {cfg}").search.trace is None
+    assert find(module, cfg=f"CONSTANTS N = 4 {cfg}").trace is None
 
 
 def test_a_theorem_may_be_false_without_what_is_replaced_too(find: Find) -> None:
@@ -145,13 +145,13 @@ def test_a_theorem_may_be_false_without_what_is_replaced_too(find: Find) -> None
 def test_constants_that_an_assumption_excludes(find: Find, assumed: str) -> None:
     """Safe is TRUE, but for an N that the configuration gives and the assumption does not allow."""
     module = COUNT.replace("GOAL", "x # 4 \\/ N # 3").replace("ASSUMED", "N \\in Nat \\ {0} /\\ " + assumed)
-    assert find(module, cfg="CONSTANT N = 3").search.trace is None
+    assert find(module, cfg="CONSTANT N = 3").trace is None
 
 
 def test_an_assumption_that_cannot_be_decided_is_a_condition(find: Find) -> None:
     module = COUNT.replace("GOAL", "x # 2").replace("ASSUMED", "\\A k \\in Nat : k % 1000 # N + 900")
     found = find(module)
-    assert found.search.trace is None
+    assert found.trace is None
     text = " ".join(" ".join(found.lines()).split())
     assert "if ASSUME Some holds for N = 2, Safe is false after 1 step" in text
 

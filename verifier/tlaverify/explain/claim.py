@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import re
 import textwrap
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 from typing import Final
@@ -23,15 +23,19 @@ from tlaverify.language.semantics.printing import show
 from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.models.evaluate.reach import Reach
 from tlaverify.models.evaluate.values import Value
+from tlaverify.models.modelcheck.checker import ModelChecker
+from tlaverify.models.modelcheck.instances import evaluate_assumptions
+from tlaverify.models.modelcheck.model import FiniteModel
+from tlaverify.models.modelcheck.results import Check, CheckKind, Finding, Status
 from tlaverify.models.states.constants import small_instances
-from tlaverify.models.states.explore import Reached
+from tlaverify.models.states.explore import State
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.tlc.configured import instance_of
 from tlaverify.models.states.tlc.find import configurations_of, load_configuration, module_of
 from tlaverify.models.systems.read import Claim
 from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.traces.inductive import read_invariant
-from tlaverify.models.traces.trace import LIMIT, TraceSearch, find_trace, search_instance
+from tlaverify.models.traces.trace import LIMIT, Trace
 
 SIZES: Final = (2, 3)
 
@@ -40,30 +44,35 @@ SIZES: Final = (2, 3)
 class ClaimSearch:
     """The result of the search for a violation of the theorem's invariant.
 
-    search   the trace to a state in which the invariant is false, or the states that were listed.
+    finding  a violation, or else the states in which the invariant holds.
     reached  whether the counterexample's first state is reachable with its constants.  None if this is
              unknown, or if there is no counterexample to a step.
     """
 
     claim: Claim
-    search: TraceSearch
+    finding: Finding
     reached: bool | None = None
+
+    @property
+    def trace(self) -> Trace | None:
+        """A behaviour that violates the invariant, and depends on no condition."""
+        return _unconditional_trace(self.finding)
 
     def lines(self, width: int = WIDTH) -> list[str]:
         """The result as text; empty if nothing was found out."""
-        if self.search.trace is not None:
-            return ["", *trace_lines(self.search.trace, width)]
-        if self.search.doubtful is not None:
-            return ["", *textwrap.wrap(conditional_headline(self.search.doubtful), width)]
+        if self.trace is not None:
+            return ["", *trace_lines(self.trace, width)]
+        if self.finding.violation is not None:
+            return ["", *textwrap.wrap(conditional_headline(self.finding.violation.trace), width)]
         return ["", *textwrap.wrap(summary, width)] if (summary := self._summary()) else []
 
     def _summary(self) -> str:
-        states = self.search.reached
+        coverage = self.finding.coverage
         goal = show(self.claim.invariant, names=NamesAt(self.claim.theorem.before))
-        if states is None:
-            why = self.search.refused
+        if self.finding.status is Status.NOT_CHECKED:
+            why = self.finding.reason
             return f"whether {goal} is false in a reachable state is not known: {why}" if why else ""
-        count = f"{'all' if self.search.complete else 'the first'} {len(states.states)} reachable states"
+        count = f"{'all' if coverage.complete else 'the first'} {coverage.states} reachable states"
         holds = f"{goal} holds in {count} of a small instance"
         if self.reached is False:
             return f"the state before is not reachable: a stronger invariant can exclude it ({holds})"
@@ -102,55 +111,78 @@ def search_claim(
     if known is None:
         return None
     claim, system = known
-    instances: list[Instance] = []
-    refused = ""
-    values = {} if found is None else found.constants
-    given = {c: values[c] for c in system.constants if c in values}
-    makers: list[Callable[[], Sequence[Instance]]] = [lambda: _configured(system)]
-    makers += [partial(small_instances, system, n) for n in sizes]
+    instances, refusal = _make_instances(system, found, sizes)
+    if not instances:
+        return ClaimSearch(claim, Finding(Status.NOT_CHECKED, reason=refusal))
+    check = Check(CheckKind.INVARIANT, theorem.id, claim.invariant)
+    findings: list[Finding] = []
+    reached = None
+    for instance in instances:
+        finding, states = _explore(instance, check, limit)
+        if _unconditional_trace(finding) is not None:
+            return ClaimSearch(claim, finding)
+        if instance is instances[0] and found is not None and found.next_state:
+            reached = _is_reached(found, system, states, finding)
+        findings.append(finding)
+    # A conditional violation says more than explored states, and these say more than a refusal.
+    best = max(findings, key=lambda f: (f.violation is not None, f.status is not Status.NOT_CHECKED))
+    return ClaimSearch(claim, best, reached)
+
+
+def _make_instances(
+    system: TransitionSystem, found: Counterexample | None, sizes: Sequence[int]
+) -> tuple[list[Instance], str]:
+    """The instances to explore, and the first reason for which some could not be made."""
+    makers: list[Callable[[], Sequence[Instance]]] = []
     if found is not None:
-        makers.insert(0, lambda: small_instances(system, sizes[0], given)[:1])
+        given = {c: found.constants[c] for c in system.constants if c in found.constants}
+        makers.append(lambda: small_instances(system, sizes[0], given)[:1])
+    makers.append(partial(_configured_instances, system))
+    makers += (partial(small_instances, system, size) for size in sizes)
+    instances: list[Instance] = []
+    refusal = ""
     for make in makers:
         try:
             instances += make()
         except (DiagnosticError, RecursionError) as error:
-            refused = refused or str(error)
-    if not instances:
-        return ClaimSearch(claim, TraceSearch(None, refused=refused))
-    first = search_instance(claim.invariant, instances[0], limit)
-    if first.trace is not None:
-        return ClaimSearch(claim, first)
-    other = find_trace(claim.invariant, instances[1:], limit)
-    if other.trace is not None:
-        return ClaimSearch(claim, other)
-    listed = first if first.reached is not None or other.reached is None else other
-    first = replace(listed, doubtful=first.doubtful or other.doubtful)
-    stepwise = found is not None and found.next_state
-    return ClaimSearch(claim, first, _is_reached(found, instances[0], first) if found and stepwise else None)
+            refusal = refusal or str(error)
+    return instances, refusal
 
 
-def _configured(system: TransitionSystem) -> Sequence[Instance]:
+def _explore(instance: Instance, check: Check, limit: int) -> tuple[Finding, list[State]]:
+    """The finding of the check, and the states that were explored."""
+    assumptions = evaluate_assumptions(instance, (a.hypothesis for a in instance.system.assumptions))
+    if assumptions.false:
+        return Finding(Status.NOT_CHECKED, reason=assumptions.false), []
+    checker = ModelChecker(FiniteModel(instance), [check], (*assumptions.undecided, *assumptions.about_run))
+    checker.explore(limit, sparingly=True)
+    finding = checker.finding(check)
+    if finding.failed and finding.status is Status.TRUE_SO_FAR:  # an error has hidden some states
+        return Finding(Status.NOT_CHECKED, reason=finding.coverage.stopped), []
+    return finding, checker.some_states(checker.coverage.states + 1)
+
+
+def _unconditional_trace(finding: Finding) -> Trace | None:
+    violation = finding.violation
+    return None if violation is None or violation.trace.given else violation.trace
+
+
+def _is_reached(
+    found: Counterexample, system: TransitionSystem, states: Sequence[State], finding: Finding
+) -> bool | None:
+    """Whether the counterexample's first state is reachable; None if the exploration was incomplete."""
+    if any(_agrees(found.state, dict(zip(system.variables, state, strict=True))) for state in states):
+        return True
+    return False if finding.status is Status.TRUE_IN_ALL else None
+
+
+def _configured_instances(system: TransitionSystem) -> Sequence[Instance]:
     file = Path(system.module.path)
     found = next((c for c in configurations_of(file) if module_of(c, file) == file), None)
     if found is None:
         return ()
     known = load_configuration(found)
     return (instance_of(system, *known, Reach(range(SIZES[0]), SIZES[0])).specified(),)
-
-
-def _is_reached(found: Counterexample, instance: Instance, search: TraceSearch) -> bool | None:
-    """Whether the counterexample's first state is reachable; None if the search was incomplete."""
-    reached = search.reached
-    if reached is None:
-        return None
-    if any(_agrees(found.state, state) for state in _states(instance, reached)):
-        return True
-    return False if search.complete else None
-
-
-def _states(instance: Instance, reached: Reached) -> Iterator[dict[Symbol, Value]]:
-    for state in reached.states:
-        yield dict(zip(instance.system.variables, state, strict=True))
 
 
 def _agrees(values: Mapping[Symbol, Value], state: Mapping[Symbol, Value]) -> bool:

@@ -110,7 +110,7 @@ def _hints(found: ExplainResult) -> Iterator[str]:
         hints = [line for line in advice_lines(one, WIDTH) if line.startswith("hint: ")]
         if hints:
             yield from (f"{one.obligation.step}: {hint.removeprefix('hint: ')}" for hint in hints)
-        elif one.claim is not None and one.claim.search.trace is not None:
+        elif one.claim is not None and one.claim.trace is not None:
             yield f"{one.claim.claim.theorem.id} is false in a reachable state: fix the specification"
         elif one.reading is not None:
             yield f"{one.obligation.step} has a counterexample: add a fact or a conjunct that excludes it"
@@ -137,11 +137,11 @@ def _describe_explanation(explanation: Explanation) -> ExplanationJson:
 
 
 def _describe_claim(found: ClaimSearch) -> ClaimJson:
-    search = found.search
+    coverage = found.finding.coverage
     return ClaimJson(
         theorem=found.claim.theorem.id,
-        trace=print_trace(search.trace) if search.trace else None,
-        states=0 if search.reached is None else len(search.reached.states),
-        complete=search.complete,
+        trace=print_trace(found.trace) if found.trace else None,
+        states=coverage.states,
+        complete=coverage.complete,
         state_before_reachable=found.reached,
     )

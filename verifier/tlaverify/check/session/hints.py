@@ -94,7 +94,7 @@ def trace_hints(run: Run, modules: Sequence[SelectedModule]) -> list[str]:
             claimed = search_claim(info, theorem, None, _MAX_STATES, (2,))
         except Exception:  # a defect here must not hide the run's results
             continue
-        if claimed is not None and claimed.search.trace is not None:
-            headline = trace_headline(claimed.search.trace)
+        if claimed is not None and claimed.trace is not None:
+            headline = trace_headline(claimed.trace)
             out.append(f"hint: {headline}; verify explain '{info.name}!{theorem.id}' shows the way there")
     return out

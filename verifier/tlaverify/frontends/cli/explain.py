@@ -69,7 +69,7 @@ def verify_explain(selectors: Sequence[str], flags: ExplainFlags) -> int:
         reply(explain_document(found))
     if found.interrupted:
         console.text("interrupted: nothing is said about the other steps")
-    elif any(e.claim and e.claim.search.trace for e in explained) or not any(e.reading for e in explained):
+    elif any(e.claim and e.claim.trace for e in explained) or not any(e.reading for e in explained):
         _write_files(flags, explained, console)
     return explain_exit(found)
 
@@ -92,7 +92,7 @@ def _write_files(flags: ExplainFlags, explained: Sequence[Explanation], console:
 
     if flags.itf is None and flags.tla is None:
         return
-    way = next((e.claim.search.trace for e in explained if e.claim and e.claim.search.trace), None)
+    way = next((e.claim.trace for e in explained if e.claim and e.claim.trace), None)
     one = next((e for e in explained if e.counterexample is not None), None)
     if way is None and (one is None or one.counterexample is None):
         console.text("no counterexample was found: no file was written")

@@ -61,7 +61,7 @@ class ShownFindings(Findings):
 
     def finished(self, explanations: Sequence[Explanation]) -> None:
         broken = [e.obligation.step for e in explanations if e.reading is not None and e.reading.lacks_lemmas]
-        false = any(e.claim is not None and e.claim.search.trace is not None for e in explanations)
+        false = any(e.claim is not None and e.claim.trace is not None for e in explanations)
         self._print(() if false else infer_hints(self._project.modules, broken))
 
     def _print(self, lines: Iterable[str]) -> None:

@@ -7,7 +7,7 @@ It is found by exploring the states of small instances (``states/``).  So it is 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from itertools import pairwise
 from typing import Final
 
@@ -55,53 +55,32 @@ class TraceSearch:
     trace     a behaviour that violates the goal; None if the goal holds in all explored states.
     doubtful  a behaviour that violates the goal under conditions that may not hold; it refutes nothing.
     reached   the explored states.
-    refused   why the states could not be explored.
-    error     the same reason as an error with a source location.
+    error     why the states could not be explored.
     """
 
     instance: Instance | None
     trace: Trace | None = None
     reached: Reached | None = None
-    refused: str = ""
     error: NotExplored | None = None
     doubtful: Trace | None = None
 
-    @property
-    def complete(self) -> bool:
-        """Whether all reachable states of the instance were explored."""
-        return self.reached is not None and self.reached.complete and not self.reached.cut
-
 
 def find_trace(goal: Term, instances: Iterable[Instance], limit: int = LIMIT) -> TraceSearch:
-    """Return the first violation of ``goal`` in the instances, or else the last instance's result.
+    """Return the first violation of ``goal`` in the instances; the result has no trace if there is none.
 
     limit  the largest number of states listed for each instance.
     """
-    last = TraceSearch(None, refused="there is no small instance")
-    doubtful = None
-    for instance in instances:
-        last = search_instance(goal, instance, limit)
-        if last.trace is not None:
-            return last
-        doubtful = doubtful or last.doubtful
-    return replace(last, doubtful=doubtful)
+    searches = (search_instance(goal, instance, limit) for instance in instances)
+    return next((search for search in searches if search.trace is not None), TraceSearch(None))
 
 
 def search_instance(
-    goal: Term,
-    instance: Instance,
-    limit: int = LIMIT,
-    keep: Callable[[State], bool] | None = None,
-    allow: Callable[[State, State], bool] | None = None,
+    goal: Term, instance: Instance, limit: int = LIMIT, keep: Callable[[State], bool] | None = None
 ) -> TraceSearch:
-    """Search a single instance.
-
-    keep   states for which it is False are left out.
-    allow  steps for which it is False are left out.
-    """
+    """Search a single instance.  States for which ``keep`` is False are left out."""
     try:
         holds = instance.predicate(goal)
-        reached = instance.explore(limit, keep, lambda s: not instance.call(holds, s), allow)
+        reached = instance.explore(limit, keep, lambda s: not instance.call(holds, s))
         states = reached.states
         if not states or instance.call(holds, states[-1]):
             return TraceSearch(instance, None, reached)
@@ -111,10 +90,10 @@ def search_instance(
         )
         given = (*conditions(instance), *_tlc_conditions(instance, [states[n] for n in way], goal))
     except NotExplored as error:
-        return TraceSearch(instance, refused=error.reason, error=error)
+        return TraceSearch(instance, error=error)
     except RecursionError:
         deep = NotExplored("the specification is nested too deeply", instance.system.place)
-        return TraceSearch(instance, refused=deep.reason, error=deep)
+        return TraceSearch(instance, error=deep)
     trace = Trace(instance, goal, tuple(_values(instance, states[n]) for n in way), actions, given)
     return (
         TraceSearch(instance, None, reached, doubtful=trace)
