@@ -82,26 +82,26 @@ docs: .venv/.docs-stamp
 	@echo 'wrote build/docs/index.html'
 
 bench: .venv/.dev-stamp
-	$(BIN)/python bench/bench.py $(BENCH_ARGS)
-	$(BIN)/python bench/exploration.py $(EXPLORATION_ARGS)
+	$(BIN)/python -m bench scaling $(BENCH_ARGS)
+	$(BIN)/python -m bench exploration $(EXPLORATION_ARGS)
 
 drills: .venv/.runtime-stamp
-	$(BIN)/python tools/drills.py kill
-	$(BIN)/python tools/drills.py throttle
-	$(BIN)/python tools/editor_drill.py
+	$(BIN)/python -m bench drills kill
+	$(BIN)/python -m bench drills throttle
+	$(BIN)/python -m bench editor_drill
 
 infer-bench: .venv/.dev-stamp
 	@test -n "$(DIR)" || { echo 'usage: make infer-bench DIR=... [NAMES=...]'; exit 2; }
-	$(BIN)/python tools/infer_bench.py $(DIR) $(NAMES); proofs=$$?; \
-	$(BIN)/python tools/infer_mutants.py $(DIR) $(NAMES) && exit $$proofs
+	$(BIN)/python -m bench infer_bench $(DIR) $(NAMES); proofs=$$?; \
+	$(BIN)/python -m bench infer_mutants $(DIR) $(NAMES) && exit $$proofs
 
 corpus: .venv/.runtime-stamp
 	@test -n "$(CORPUS)" || { echo 'usage: make corpus CORPUS=DIR [CORPUS_ARGS=...]'; exit 2; }
-	$(BIN)/python tools/corpus.py $(CORPUS_ARGS) "$(CORPUS)"
+	$(BIN)/python -m bench corpus $(CORPUS_ARGS) "$(CORPUS)"
 
 find-again: .venv/.runtime-stamp
 	@test -n "$(CORPUS)" || { echo 'usage: make find-again CORPUS=DIR [CORPUS_ARGS=...]'; exit 2; }
-	$(BIN)/python tools/find_again.py $(CORPUS_ARGS) "$(CORPUS)"
+	$(BIN)/python -m bench find_again $(CORPUS_ARGS) "$(CORPUS)"
 
 # Hours of solver time, of which only what has changed is asked: answers are kept by the exact text, solver and budget.
 # What is left out asks how good advice on citations is; "make drill-missing" does that.
@@ -114,7 +114,7 @@ soundness: .venv/.dev-stamp
 	--ignore tests/systems/test_minimise.py --ignore tests/systems/test_missing_drill.py
 
 drill-missing: .venv/.dev-stamp
-	$(BIN)/python tools/drill_missing.py $(DRILL_ARGS) specs/paxos/PaxosHistVar.tla specs/bakery/Bakery*Proof.tla
+	$(BIN)/python -m bench drill_missing $(DRILL_ARGS) specs/paxos/PaxosHistVar.tla specs/bakery/Bakery*Proof.tla
 	$(BIN)/python -m pytest -q tests/systems/test_minimise.py --full-budget
 
 # Ten runs of 2,000, each with its own seed; the first that fails shows a small theorem and ends it.
@@ -126,7 +126,7 @@ differential: .venv/.dev-stamp
 MINUTES ?= 30
 SEED ?= 1
 random-proofs: .venv/.runtime-stamp
-	$(BIN)/python tools/proof_drill.py --minutes $(MINUTES) --seed $(SEED)
+	$(BIN)/python -m bench proof_drill --minutes $(MINUTES) --seed $(SEED)
 
 # The same versions as in runtime.txt, for every platform, with the hashes that pip checks.
 lock: .venv/.dev-stamp

@@ -1,4 +1,4 @@
-"""Hold this program's speed against that of another revision: ``python bench/against.py REV``.
+"""Hold this program's speed against that of another revision: ``python -m bench against REV``.
 
 Both are built from git, each in a worktree with an environment of its own (kept for the next time, see
 ``--builds``); what is not committed yet counts as this program's.  Then whole commands are run, one build's

@@ -1,4 +1,4 @@
-"""Speed and memory of the exploration: ``python bench/exploration.py [--before PYTHON] [--bugs N]``.
+"""Speed and memory of the exploration: ``python -m bench exploration [--before PYTHON] [--bugs N]``.
 
 - Whole models, against commit 80fb812 (``--before`` is the Python of its environment): CPU time, and the
   growth of the peak memory for each state.

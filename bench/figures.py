@@ -1,4 +1,4 @@
-"""``python bench/figures.py``: print the table of CPU times in ``docs/figures.md``.
+"""``python -m bench figures``: print the table of CPU times in ``docs/figures.md``.
 
 Each command runs once, with one job and without the cache.  A command that fails ends the script.
 """

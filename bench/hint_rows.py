@@ -1,4 +1,4 @@
-"""What hints save: the rows of ``python bench/against.py --hints REV``, for a revision without them."""
+"""What hints save: the rows of ``python -m bench against --hints REV``, for a revision without them."""
 
 from __future__ import annotations
 

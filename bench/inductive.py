@@ -1,6 +1,6 @@
 """What ``verify inductive`` costs after a change of one conjunct, as a share of its first run.
 
-    python bench/inductive.py [raft] [paxos]
+    python -m bench inductive [raft] [paxos]
 
 Each conjunct in turn is restated, with the cache of the first run. The new statement is equivalent, but has
 another structure, so every obligation that mentions the conjunct is new. The figures are CPU seconds

@@ -82,7 +82,7 @@ def installed() -> str:
 
 @pytest.fixture(scope="session")
 def loaded() -> str:
-    """``verify`` as well, but starting at once: for tests of what it says (``tools/preloaded.py``)."""
+    """``verify`` as well, but starting at once: for tests of its output (``tests/support/preloaded.py``)."""
     return preloaded.command()
 
 

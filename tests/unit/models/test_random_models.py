@@ -1,4 +1,4 @@
-"""No command is greener than the exploration, on the models of ``tools/random_models.py``."""
+"""No command is greener than the exploration, on the models of ``bench/random_models.py``."""
 
 from __future__ import annotations
 

@@ -36,7 +36,8 @@ def test_an_error_in_any_source_root_is_reported(copy: Path) -> None:
         "verifier/tlaverify/check/session/exits.py",
         "encodings/tlaverify/encodings/encode.py",
         "obligations/tlaverify/obligations/generate.py",
-        "tools/corpus.py",
+        "tools/lint_style.py",
+        "bench/corpus.py",
         "tests/conftest.py",
     ]
     for name in planted:

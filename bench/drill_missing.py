@@ -1,6 +1,6 @@
 """Delete needed citations from proofs that hold, at random, and see whether "missing facts" puts them right.
 
-    python tools/drill_missing.py [--count N] [--seed N] [--jobs N] [--budget F] MODULE.tla ...
+    python -m bench drill_missing [--count N] [--seed N] [--jobs N] [--budget F] MODULE.tla ...
 
 One drill takes one fact or definition out of one BY and keeps the deletion if the step fails without it.
 Then ``missing_citations`` is asked about each obligation that fails, as ``verify explain`` asks it; what it

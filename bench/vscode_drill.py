@@ -1,6 +1,6 @@
 """Use ``verify lsp`` in a real VS Code, with the public TLA+ extension.
 
-    python tools/vscode_drill.py [--folder DIR] [--extension DIR]
+    python -m bench vscode_drill [--folder DIR] [--extension DIR]
 
 Opens a module with a forgotten citation, checks it, types, accepts the quick fix, reads a hover, renames a
 definition, and looks at the panel "Current Proof Step".  A screenshot of each stage is saved in DIR/shots.

@@ -1,6 +1,6 @@
 """Look for false steps that the program proves, in random hierarchical proofs.
 
-    python tools/proof_drill.py --minutes 30 --seed 7
+    python -m bench proof_drill --minutes 30 --seed 7
 
 Module N of a run depends only on the seed and on N.  Each fault is printed as a minimised module, and the
 exit code is 1 if there is one.  ``random_proofs`` describes the method.

@@ -1,4 +1,4 @@
-"""``python tools/infer_models.py DIR [NAMES...]``: what ``verify infer`` says of the models that people have.
+"""``python -m bench infer_models DIR [NAMES...]``: what ``verify infer`` says of the models that people have.
 
 A model is a TLC configuration with an INVARIANT below DIR, and the module beside it; or a model of the TLA+
 Toolbox, of which only the INVARIANTs are read.  Of several models of one specification the first by name

@@ -1,6 +1,6 @@
 """Read every module with proofs below a folder and print what came of it, a row for each.
 
-    python tools/corpus.py [--no-solve] [--budget FACTOR] [--jobs N] [--json FILE] DIR
+    python -m bench corpus [--no-solve] [--budget FACTOR] [--jobs N] [--json FILE] DIR
 
 Each module is read in a process of its own with a time limit, so that nothing it does stops the others.
 The exit code is 0 when every module was parsed and elaborated and gave its obligations, else 1: what was

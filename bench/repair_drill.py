@@ -1,6 +1,6 @@
 """Edit specifications at random, let TLC say which edits are harmless, and run ``verify repair`` on each.
 
-    python tools/repair_drill.py FOLDER [--seed N...] [--models DIR] [--only NAME...] [--again]
+    python -m bench repair_drill FOLDER [--seed N...] [--models DIR] [--only NAME...] [--again]
 
 FOLDER keeps each model with its proof and ledger, TLC's verdicts and the results, so a run can be resumed.
 DIR has more specifications with configurations.  The exit code is 1 if a bug was repaired or got no trace.

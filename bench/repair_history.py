@@ -1,6 +1,6 @@
 """Replay the commits of a repository in which a specification and its proof changed together.
 
-    python tools/repair_history.py REPOSITORY FOLDER [--list] [--lines N] [--budget FACTOR]
+    python -m bench repair_history REPOSITORY FOLDER [--list] [--lines N] [--budget FACTOR]
 
 Each case is the new specification with the old proof.  If both are in one module, the old theorems replace
 the new ones of the same names.  A case is repaired if as many theorems are proved as in the old version.

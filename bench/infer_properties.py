@@ -1,4 +1,4 @@
-"""``python tools/infer_properties.py EXAMPLES work|unseen``: how many PROPERTYs ``verify infer`` proves.
+"""``python -m bench infer_properties EXAMPLES work|unseen``: how many PROPERTYs ``verify infer`` proves.
 
 EXAMPLES is a checkout of tlaplus/Examples. A PROPERTY counts if the manifest says that TLC confirms its model
 by an exhaustive search in 30 seconds. The hash of its folder's name assigns it to one of two halves, so that

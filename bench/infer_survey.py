@@ -1,4 +1,4 @@
-"""``python tools/infer_survey.py LIST``: count the invariants that ``verify infer`` settles in whole models.
+"""``python -m bench infer_survey LIST``: count the invariants that ``verify infer`` settles in whole models.
 
 LIST has one line for each model: the folder of its repository beside LIST, the module and the configuration,
 separated by tabs.  A hash of the folder's name assigns each repository to

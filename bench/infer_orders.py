@@ -1,4 +1,4 @@
-"""``python tools/infer_orders.py FILE:PROPERTY ...``: is the search for an invariant steady?
+"""``python -m bench infer_orders FILE:PROPERTY ...``: is the search for an invariant steady?
 
 Runs ``verify infer`` on copies of each module whose variables, constants and actions are in another order.
 """

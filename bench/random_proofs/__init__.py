@@ -2,5 +2,5 @@
 
 ``trees`` has the syntax and its text, ``semantics`` the meaning of formulas, and ``contexts`` that of proof
 steps.  ``formulas`` and ``proofs`` generate modules.  ``judge`` compares the program's verdicts with the
-semantics, and ``shrink`` minimises a module that shows a fault.  ``tools/proof_drill.py`` is the command.
+semantics, and ``shrink`` minimises a module that shows a fault.  ``bench/proof_drill.py`` is the command.
 """

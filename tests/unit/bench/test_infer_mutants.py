@@ -7,7 +7,7 @@ from pathlib import Path
 
 from tlaverify.language.semantics.load import load_module
 
-TOOL = Path(__file__).parents[3] / "tools" / "infer_mutants.py"
+TOOL = Path(__file__).parents[3] / "bench" / "infer_mutants.py"
 MODULE = r"""---- MODULE Lock ----
 EXTENDS Naturals
 CONSTANT Proc

@@ -1,4 +1,4 @@
-"""Measure runs over ``specs`` and over generated modules, as ratios: ``python bench/bench.py [PATH...]``.
+"""Measure runs over ``specs`` and over generated modules, as ratios: ``python -m bench scaling [PATH...]``.
 
 What is measured, and the aims:
 

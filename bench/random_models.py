@@ -1,7 +1,7 @@
-"""``python tools/random_models.py DIR COUNT``: write small random TLC models, one folder for each.
+"""``python -m bench random_models DIR COUNT``: write small random TLC models, one folder for each.
 
 Their invariants are mostly easy to prove, and the trouble lies elsewhere: in an assertion, an undefined
-value, a replacement, an instance, a constraint, a VIEW or a SYMMETRY.  ``tools/against_tlc.py`` compares the
+value, a replacement, an instance, a constraint, a VIEW or a SYMMETRY.  ``bench/against_tlc.py`` compares the
 verdicts with TLC's, and ``tests/unit/models`` those of the commands with each other.
 """
 

@@ -1,6 +1,6 @@
 """Hours of typing in a few minutes: does a language server end as it began?
 
-    python tools/editor_drill.py [--changes N] [--seed N]
+    python -m bench editor_drill [--changes N] [--seed N]
 
 Somebody types steps letter by letter, changes definitions and takes that back, checks and stops checks.
 Ends with 0 if memory is then what it was, no process is left over, nothing is said to be under way, and all

@@ -1,4 +1,4 @@
-"""``python tools/against_tlc.py DIR...``: compare the answers of ``verify infer`` with TLC's.
+"""``python -m bench against_tlc DIR...``: compare the answers of ``verify infer`` with TLC's.
 
 A model is a TLC configuration below DIR with the module of its name; a checkout of tlaplus/Examples and
 ``test-model`` of tlaplus/tlaplus have many, and ``random_models.py`` writes more.  Both programs stop at the

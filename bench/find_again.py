@@ -1,6 +1,6 @@
 """Take the proof of each theorem out, one at a time, and look for it again; print a row for each theorem.
 
-    python tools/find_again.py [--every N] [--first K] [--most N] [--budget SECONDS]
+    python -m bench find_again [--every N] [--first K] [--most N] [--budget SECONDS]
                                [--json FILE] [--keep FILE] [-I DIR] DIR
 
 The theorems before it may be cited, whatever proofs they have.  A proof counts as found when all of it is

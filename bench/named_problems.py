@@ -1,4 +1,4 @@
-"""Problems for ``tlaverify.search.infer`` from the names in a module, for tools and tests."""
+"""Problems for ``tlaverify.search.infer`` from the names in a module, for measurements and tests."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 """Drills that are too rough or too long for the suite, which runs short forms of them.
 
-    python tools/drills.py kill [--kills N] [--seed N]        kill -9 at random, two processes on one cache
-    python tools/drills.py throttle [--modules FILE...]       a quarter of the CPU, and all cores loaded
+    python -m bench drills kill [--kills N] [--seed N]        kill -9 at random, two processes on one cache
+    python -m bench drills throttle [--modules FILE...]       a quarter of the CPU, and all cores loaded
 
 Each ends with 0 if all verdicts were right, else with 1 and what was wrong.
 """

@@ -13,7 +13,7 @@ SOURCES = [str(ROOT / part) for part in ("verifier", "encodings", "obligations")
 
 def corpus(*arguments):
     return subprocess.run(
-        [sys.executable, "tools/corpus.py", *arguments], cwd=ROOT, capture_output=True, text=True,
+        [sys.executable, "-m", "bench", "corpus", *arguments], cwd=ROOT, capture_output=True, text=True,
         env={**os.environ, "PYTHONPATH": os.pathsep.join(SOURCES)}, timeout=120, check=False,
         stdin=subprocess.DEVNULL,
     )  # fmt: skip

@@ -1,0 +1,62 @@
+"""The entry point of all measurements: ``python -m bench NAME ARGUMENT...``, from the repository's root.
+
+Without a name, it lists them.  The docstring of ``bench/NAME.py`` describes the arguments.
+"""
+
+from __future__ import annotations
+
+import os
+import sys
+from pathlib import Path
+from typing import Final
+
+SCRIPTS: Final = {
+    "Speed": {
+        "against": "compare the speed of this revision with another",
+        "scaling": "measure how time and memory grow with jobs and obligations",
+        "figures": "print the CPU times in docs/figures.md",
+        "exploration": "measure the exploration of models, and how soon it finds bugs",
+        "inductive": "measure verify inductive after a change of one conjunct",
+    },
+    "Success rates": {
+        "corpus": "check every module with proofs below a folder",
+        "find_again": "delete each proof below a folder, and search for it again",
+        "drill_missing": "delete citations at random, and see whether they are named again",
+        "infer_bench": "prove the public protocols of will62794/endive",
+        "infer_mutants": "refute the same protocols without one of their guards",
+        "infer_models": "run verify infer on one invariant of each model in a folder",
+        "infer_survey": "count the invariants that verify infer settles in whole models",
+        "infer_properties": "count the PROPERTYs of tlaplus/Examples that verify infer proves",
+        "infer_orders": "run verify infer on specifications with shuffled declarations",
+        "repair_drill": "edit specifications at random, and repair their proofs",
+        "repair_history": "repair proofs after the commits of a real repository",
+    },
+    "Searches for faults": {
+        "against_tlc": "compare the verdicts and state counts of models with TLC's",
+        "random_models": "write small random TLC models for against_tlc",
+        "proof_drill": "look for false steps that are proved, in random proofs",
+        "drills": "kill or throttle runs, and compare their results",
+        "editor_drill": "send hours of typing to the language server",
+        "vscode_drill": "use the language server in a real VS Code",
+    },
+}
+
+
+def main(arguments: list[str]) -> None:
+    if not arguments or arguments[0] in ("-h", "--help"):
+        print("usage: python -m bench NAME ARGUMENT...")
+        for title, scripts in SCRIPTS.items():
+            print(f"\n{title}:")
+            for name, purpose in scripts.items():
+                print(f"  {name:18}{purpose}")
+        return
+    name, *rest = arguments
+    if not any(name in scripts for scripts in SCRIPTS.values()):
+        print(f"there is no measurement {name!r}; python -m bench lists them", file=sys.stderr)
+        sys.exit(2)
+    # The script replaces this process, so it finds its neighbours, and its workers can import it again.
+    os.execv(sys.executable, [sys.executable, str(Path(__file__).with_name(f"{name}.py")), *rest])
+
+
+if __name__ == "__main__":
+    main(sys.argv[1:])
