@@ -3,7 +3,7 @@
 Both are built from git, each in a worktree with an environment of its own (kept for the next time, see
 ``--builds``); what is not committed yet counts as this program's.  Then whole commands are run, one build's
 and the other's in turn, at least five times each.  Wall and CPU time are those of all processes that a
-command starts; what counts is the ratio of the medians.  The table goes to ``bench/README.md``.
+command starts; what counts is the ratio of the medians.
 
 ``--examples DIR`` adds rows for a checkout of github.com/tlaplus/Examples.
 """
@@ -29,8 +29,6 @@ from processes import adopt_orphans, cost_of, peak_of
 from rows import Build, Row, figures_of
 
 ROOT = Path(__file__).resolve().parent.parent
-README = ROOT / "bench" / "README.md"
-BEGIN, END = "<!-- against.py: begin -->", "<!-- against.py: end -->"
 LEAST = 5
 TWO_PHASE = "specifications/TwoPhase/TwoPhase_proof.tla"
 
@@ -57,7 +55,7 @@ def main() -> int:
     parser.add_argument("--quick", action="store_true", help="leave out the rows that take many minutes")
     parser.add_argument("--only", metavar="WORDS", default="", help="only rows whose name has these words")
     parser.add_argument("--builds", type=Path, default=Path(tempfile.gettempdir()) / "tlaverify-builds")
-    parser.add_argument("--hints", action="store_true", help="the rows about hints instead; only printed")
+    parser.add_argument("--hints", action="store_true", help="the rows about hints instead")
     parser.add_argument("--z3", type=Path, metavar="DIR", help="with --hints: has another package z3")
     flags = parser.parse_args()
     adopt_orphans()
@@ -68,9 +66,7 @@ def main() -> int:
         rows = [r for r in every if flags.only in r.name and not (flags.quick and r.long)]
         figures = measured(rows, before, now, max(LEAST, flags.runs))
     table = "\n".join(table_of(rows, *figures))
-    print(table)
-    if not (flags.only or flags.hints):
-        write(README, f"{heading(before, now, max(LEAST, flags.runs))}\n\n{table}")
+    print(f"{heading(before, now, max(LEAST, flags.runs))}\n\n{table}")
     return 0
 
 
@@ -217,13 +213,6 @@ def heading(before: Build, now: Build, runs: int) -> str:
         f"`{now.commit[:7]}` against `{before.commit[:7]}`: medians of {runs} runs of each, in turn. "
         f"{os.cpu_count()} cores, {platform.system()}, Python {platform.python_version()}."
     )
-
-
-def write(file: Path, text: str) -> None:
-    """Put ``text`` between the two marks of ``file``."""
-    head, _, rest = file.read_text(encoding="utf-8").partition(BEGIN)
-    tail = rest.partition(END)[2]
-    file.write_text(f"{head}{BEGIN}\n{text}\n{END}{tail}", encoding="utf-8")
 
 
 if __name__ == "__main__":
