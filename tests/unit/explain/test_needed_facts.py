@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from tlaverify.explain.citations.needed import NeededCitations, needed_citations, with_citations
-from tlaverify.explain.citations.shorten import shortened
+from tlaverify.explain.citations.shorten import shorten_proofs
 from tlaverify.frontends.cli.start import run as verify
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.language.semantics.load import load_module
@@ -118,14 +118,14 @@ def test_only_keeps_a_fact(program: Program) -> None:
 def test_what_is_not_confirmed_stays(program: Program, quick: object, thorough: object) -> None:
     found = needed_citations(program.main, program, {"Stock!Step", "Stock!Nothing"}, quick, thorough)  # type: ignore[arg-type]
     assert [n.unused for n in found] == [0, 0]
-    assert shortened(program.main.source, found) == program.main.source.text
+    assert shorten_proofs(program.main.source, found) == program.main.source.text
 
 
 def test_the_shortened_module_is_the_shortened_text(program: Program, tmp_path: Path) -> None:
     found = needed_citations(program.main, program, {"Stock!First", "Stock!Nothing"}, yes, yes)
     edited = tmp_path / "Edited" / "Stock.tla"
     edited.parent.mkdir()
-    edited.write_text(shortened(program.main.source, found), encoding="utf-8")
+    edited.write_text(shorten_proofs(program.main.source, found), encoding="utf-8")
     again = load_module(edited)
     wanted = with_citations(program.main, found)
     assert [u.node for u in again.main.theorems] == [u.node for u in wanted.theorems]
@@ -140,7 +140,7 @@ def test_every_choice_of_citations_reads_as_meant(program: Program, tmp_path: Pa
         facts = tuple(i for i in range(2) if bits >> i & 1)
         defs = tuple(i for i in range(4) if bits >> (i + 2) & 1)
         some = NeededCitations(whole.step, whole.node, facts, defs)
-        edited.write_text(shortened(program.main.source, [some]), encoding="utf-8")
+        edited.write_text(shorten_proofs(program.main.source, [some]), encoding="utf-8")
         assert "(* why *)" in edited.read_text(encoding="utf-8")
         wanted = with_citations(program.main, [some])
         again = load_module(edited)

@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 from test_edits import actions, at, edited
 from wire import Editor
 
-from tlaverify.frontends.lsp.merge import merged
+from tlaverify.frontends.lsp.merge import merge_changes
 from tlaverify.frontends.lsp.text import TextLines
 
 MODULE = r"""---- MODULE Typed ----
@@ -205,7 +205,7 @@ def test_a_change_is_made_in_a_newer_text_or_not_at_all(
     """Words that are new on either side are all in the text that comes of both."""
     mine = [f"{word}1" if n % 2 else word for n, word in enumerate(wanted)]
     yours = [f"{word}2" if n % 2 else word for n, word in enumerate(now)]
-    both = merged(TextLines("\n".join(read)), "\n".join(mine), TextLines("\n".join(yours)), range(0))
+    both = merge_changes(TextLines("\n".join(read)), "\n".join(mine), TextLines("\n".join(yours)), range(0))
     if both is not None:
         lines = both.split("\n")
         assert [w for w in lines if w.endswith("2")] == [w for w in yours if w.endswith("2")]

@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from tlaverify.check.stability import category
-from tlaverify.check.stability.category import Category, counted, inferred
+from tlaverify.check.stability.category import Category, categorise_by_count, infer_category
 
 
 def test_the_examples_in_the_docstrings() -> None:
@@ -35,15 +35,15 @@ def test_the_examples_in_the_docstrings() -> None:
     ],
 )
 def test_mariposas_test(counts: list[tuple[int, int]], expected: str) -> None:
-    assert inferred(counts).value == expected
+    assert infer_category(counts).value == expected
 
 
 @given(st.integers(1, 200).flatmap(lambda n: st.tuples(st.integers(0, n), st.just(n))))
 def test_counting_and_testing_do_not_contradict_each_other(count: tuple[int, int]) -> None:
-    said = inferred([count])
+    said = infer_category([count])
     if said is Category.STABLE:
         assert count[0] > 0.95 * count[1]
-    if counted(*count) is Category.STABLE:
+    if categorise_by_count(*count) is Category.STABLE:
         assert said in (Category.STABLE, Category.INCONCLUSIVE)
-    if counted(*count) is Category.UNSOLVABLE:
+    if categorise_by_count(*count) is Category.UNSOLVABLE:
         assert said in (Category.UNSOLVABLE, Category.INCONCLUSIVE)

@@ -244,7 +244,7 @@ class ProofRequest:
             with suppress(DiagnosticError):
                 if (again := self.run(wider, depth, theorem, other.draft)).confirmed:
                     return replace(again, theorem=theorem, extends=other.extends)
-        return _explained(found, other.attempt)
+        return _add_inference(found, other.attempt)
 
     def _by_strategies(self, theorem: ProofContext, depth: int) -> FoundProof:
         names = missing_rules(theorem) if depth and self.step == theorem.id else ()
@@ -338,7 +338,7 @@ def _open_obligations(theorem: ProofContext, draft: Draft, step: str) -> tuple[O
     return ()
 
 
-def _explained(found: FoundProof, attempt: ProofAttempt) -> FoundProof:
+def _add_inference(found: FoundProof, attempt: ProofAttempt) -> FoundProof:
     """Add what the search of ``verify infer`` has learned. A false theorem keeps no sketch."""
     assert isinstance(found.theorem.unit, TheoremUnit)
     missing, place = attempt.temporal.missing if attempt.temporal else "", found.theorem.unit.place
@@ -367,7 +367,7 @@ def _theorems(module: SelectedModule) -> Iterator[tuple[ProofContext, str]]:
     if module.info is not None:
         for context in proof_contexts(module.info):
             if context.id in chosen and isinstance(context.unit, TheoremUnit):
-                yield context, _selected(chosen[context.id])
+                yield context, _find_selected_step(chosen[context.id])
 
 
 def _conjecture(theorem: ProofContext) -> Conjecture:
@@ -375,7 +375,7 @@ def _conjecture(theorem: ProofContext) -> Conjecture:
     return Conjecture(theorem.module, theorem.unit.statement)
 
 
-def _selected(theorem: SelectedTheorem) -> str:
+def _find_selected_step(theorem: SelectedTheorem) -> str:
     """The id of the innermost theorem or step that contains everything selected."""
     if not theorem.left_out or not theorem.obligations:
         return theorem.outline.id

@@ -165,7 +165,7 @@ class _Slot:
             placed = tuple(_in_file(d, str(self._path)) for d in error.diagnostics)
             return TriedProof(_REJECTED, f"{placed[0].message}; {hint}", text, placed)
         node = _find(tree, self._node)
-        if node is None or _erased(tree, node) != _erased(self.editor.tree, self._node):
+        if node is None or _erase_proof(tree, node) != _erase_proof(self.editor.tree, self._node):
             return TriedProof(_REJECTED, f"the text changes the module outside this proof; {hint}", text)
         proof = node.proof
         if proof is None or isinstance(proof, ast.Unreadable) or editor.code[editor.end(proof) : end].strip():
@@ -220,9 +220,9 @@ def _find(part: ast.Node, node: ast.Node) -> ast.Theorem | ast.Step | None:
     return next((one for one in found if one is not None), None)
 
 
-def _erased(part: ast.Node, node: ast.Node) -> object:
+def _erase_proof(part: ast.Node, node: ast.Node) -> object:
     """A value that compares like ``part`` without the proof of ``node``."""
-    children = tuple(_erased(child, node) for child in _children(part))
+    children = tuple(_erase_proof(child, node) for child in _children(part))
     if isinstance(part, ast.Theorem | ast.Step) and (children or _begins_with(part, node)):
         return replace(part, proof=None), () if _begins_with(part, node) else children
     return (replace(part, units=()), children) if isinstance(part, ast.Module) else part

@@ -12,7 +12,7 @@ from tlaverify.language.semantics.printing import show
 from tlaverify.models.evaluate.values import ORDER, Function, Value, to_text
 
 
-def wrapped(text: str, width: int, indent: int = 4, further: int = 0) -> list[str]:
+def wrap_text(text: str, width: int, indent: int = 4, further: int = 0) -> list[str]:
     """The text in lines of at most ``width`` columns; further lines are indented more."""
     return textwrap.wrap(
         text,
@@ -25,10 +25,10 @@ def wrapped(text: str, width: int, indent: int = 4, further: int = 0) -> list[st
 
 
 def wrapped_formula(text: str, width: int) -> list[str]:
-    """Like ``wrapped``, but each line of the formula keeps its own indentation."""
+    """Like ``wrap_text``, but each line of the formula keeps its own indentation."""
     out = []
     for line in text.split("\n"):
-        out += wrapped(line.strip(), width, 7 + len(line) - len(line.lstrip()), 4)
+        out += wrap_text(line.strip(), width, 7 + len(line) - len(line.lstrip()), 4)
     return out
 
 

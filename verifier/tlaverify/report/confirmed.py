@@ -62,8 +62,8 @@ def confirmation_lines(obligations: Iterable[CheckedObligation]) -> Iterator[str
         yield f"{name} is not confirmed by {why}"
     alike = f", {figures.without_other} have no other" if figures.without_other else ""
     yield (
-        f"of {figures.proofs} proofs, {_counted(figures.by_solver)} are confirmed by another solver "
-        f"and {_counted(figures.by_encoding)} from another encoding{alike}"
+        f"of {figures.proofs} proofs, {_format_counts(figures.by_solver)} are confirmed by another solver "
+        f"and {_format_counts(figures.by_encoding)} from another encoding{alike}"
     )
 
 
@@ -84,7 +84,7 @@ def tested_lines(run: Transcript) -> Iterator[str]:
         yield f"{figures.tested} of {theorems} tested in small interpretations"
 
 
-def _counted(by: dict[str, int]) -> str:
+def _format_counts(by: dict[str, int]) -> str:
     named = ", ".join(f"{name} {count}" for name, count in by.items())
     return f"{sum(by.values())}{f' ({named})' if named else ''}"
 

@@ -55,13 +55,13 @@ def render_diagnostic(
         )
         previous = (place.path, place.line, place.column)
     for text in diagnostic.notes:
-        out.extend(_attached(_wrapped(text, width, gutter), gutter))
+        out.extend(_attach_to_gutter(_wrap_note(text, width, gutter), gutter))
     for text in diagnostic.hints:
-        out.extend(_attached(f"hint: {text}", gutter))
+        out.extend(_attach_to_gutter(f"hint: {text}", gutter))
     return "\n".join(out)
 
 
-def _wrapped(text: str, width: int | None, gutter: int) -> str:
+def _wrap_note(text: str, width: int | None, gutter: int) -> str:
     """Wrap long lines of a note at the terminal's width.  Hints are not wrapped, because users copy them."""
     if width is None:
         return text
@@ -73,7 +73,7 @@ def _wrapped(text: str, width: int | None, gutter: int) -> str:
     return "\n".join(out)
 
 
-def _attached(text: str, gutter: int) -> list[str]:
+def _attach_to_gutter(text: str, gutter: int) -> list[str]:
     first, *rest = text.split("\n")
     return [f"{' ' * gutter}= {first}", *(f"{' ' * gutter}  {line}".rstrip() for line in rest)]
 

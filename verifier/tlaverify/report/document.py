@@ -105,7 +105,7 @@ def _remedies(error: Diagnostic) -> tuple[str, ...]:
     return (f"correct the error{next(places, '')}: {error.message}",)
 
 
-def unanswered(
+def unanswered_document(
     schema: str, code: Exit, diagnostics: Iterable[Diagnostic], asked: Iterable[str], **known: object
 ) -> Document:
     """The document of a command that ended without results.  It has all required keys.

@@ -96,7 +96,7 @@ def failure(obligation: CheckedObligation) -> Diagnostic | None:
         obligation.code,
         f"cannot prove {_goal(obligation)}",
         places,
-        notes=(*map(str, obligation.parts), f"unknown: {obligation.reason}", *_tried(obligation)),
+        notes=(*map(str, obligation.parts), f"unknown: {obligation.reason}", *_describe_attempts(obligation)),
         hints=(explain_failure(obligation.id),),
     )
 
@@ -108,7 +108,7 @@ def _goal(obligation: CheckedObligation) -> str:
     return text if len(text) <= 60 else text[:59] + "…"
 
 
-def _tried(obligation: CheckedObligation) -> tuple[str, ...]:
+def _describe_attempts(obligation: CheckedObligation) -> tuple[str, ...]:
     if obligation.solver is None:
         return ()
     encodings = (obligation.encoding or "").replace("+", ", ")

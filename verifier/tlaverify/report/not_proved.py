@@ -29,7 +29,7 @@ def not_proved(transcript: Transcript) -> list[Line]:
         for module in transcript.modules
         if (place := omitted_at(module))
     ]
-    lines = [line for theorem in transcript.theorems for line in _failed(theorem)]
+    lines = [line for theorem in transcript.theorems for line in _failure_lines(theorem)]
     failed = sorted(lines, key=lambda line: line.verdict != "conditional")
     column = max((len(line.verdict) for line in (*omitted, *failed)), default=0)
     return [replace(line, column=column) for line in (*omitted, *failed)]
@@ -50,7 +50,7 @@ def _first_omitted(module: CheckedModule) -> str:
     return next(o.step for t in module.theorems for o in t.obligations if o.verdict == "omitted")
 
 
-def _failed(theorem: CheckedTheorem) -> Iterator[Line]:
+def _failure_lines(theorem: CheckedTheorem) -> Iterator[Line]:
     worst: dict[str, CheckedObligation] = {}
     for obligation in theorem.obligations:
         if obligation.verdict not in ("proved", "omitted"):

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from statistics import median
 from typing import Any, Final
 
-from tlaverify.check.stability.category import Category, counted, inferred
+from tlaverify.check.stability.category import Category, categorise_by_count, infer_category
 from tlaverify.check.stability.run import ObligationTrials
 from tlaverify.check.stability.trial import Mutation, Variant
 from tlaverify.kernel.words import plural
@@ -64,8 +64,10 @@ def figures(tried: ObligationTrials, solver: str) -> Figures:
     ]
     return Figures(
         tried,
-        category=counted(len(trials) - len(tried.failed), len(trials)) if tried.whole else _part(tried),
-        inferred=inferred(counts),
+        category=categorise_by_count(len(trials) - len(tried.failed), len(trials))
+        if tried.whole
+        else _part(tried),
+        inferred=infer_category(counts),
         passes=tuple(Counter(t.by for t in own if t.solved).most_common()),
         spread=Spread(min(units), round(median(units)), max(units)),
         share=max((t.share for t in own), default=0.0),

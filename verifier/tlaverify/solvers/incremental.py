@@ -45,10 +45,10 @@ class LocalContext:
     def __init__(self) -> None:
         """Raises ImportError if Z3 is not installed."""
         self._library: Final = load_library()
-        self._context: Final = self._library.run(self._opened)
+        self._context: Final = self._library.run(self._open_context)
         weakref.finalize(self, self._library.later, self._context.close).atexit = False
 
-    def _opened(self) -> Z3Context:
+    def _open_context(self) -> Z3Context:
         self._library.forget_options(0)
         return self._library.open()
 

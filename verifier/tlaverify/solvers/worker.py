@@ -132,7 +132,7 @@ def _loop(connection: Connection, factory: str, settings: bytes, memory: int) ->
     try:
         handler = resolve(factory)(pickle.loads(settings))  # type: ignore[assignment]
     except Exception as problem:
-        failure = _failed(problem)
+        failure = _describe_failure(problem)
     gc.freeze()  # no collection first: it would copy the memory pages shared with the parent
     gc.disable()
     inherited = resident(os.getpid()) or 0  # a forked worker shares the pages of a parent that may be large
@@ -150,13 +150,13 @@ def _loop(connection: Connection, factory: str, settings: bytes, memory: int) ->
                 reply = handler(pickle.loads(packed), progress)
                 answer = Done(reply, memory > 0 and (resident(os.getpid()) or 0) - inherited > memory // 2)
         except Exception as problem:
-            answer = _failed(problem)
+            answer = _describe_failure(problem)
         try:
             connection.send(answer)
         except (BrokenPipeError, OSError):
             return
         except Exception as problem:  # a reply that cannot be pickled
-            connection.send(_failed(problem))
+            connection.send(_describe_failure(problem))
         if isinstance(answer, Done) and answer.retire:
             return
         del answer
@@ -164,6 +164,6 @@ def _loop(connection: Connection, factory: str, settings: bytes, memory: int) ->
             gc.collect()
 
 
-def _failed(problem: BaseException) -> Failed:
+def _describe_failure(problem: BaseException) -> Failed:
     text = f"{type(problem).__name__}: {problem}".splitlines()[0]
     return Failed(text[:300], "".join(traceback.format_exception(problem))[-4000:])

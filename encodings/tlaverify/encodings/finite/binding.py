@@ -88,7 +88,7 @@ def _domains_of(
     return out
 
 
-def quantified(grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame) -> Ternary:
+def expand_quantifier(grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame) -> Ternary:
     """Expand a quantifier over the domains of its variables."""
     every = term.binder is Binder.FORALL
     bases: dict[Symbol, Domain] = {}

@@ -12,7 +12,7 @@ _MAX_SEQUENCE_LENGTH = 2
 _MAX_ELEMENTS = 6_000
 
 
-def bounded(s: Value, integers: Iterable[int], strings: Iterable[str] = ()) -> Value:
+def restrict_to_scope(s: Value, integers: Iterable[int], strings: Iterable[str] = ()) -> Value:
     """The explicit set, restricted to a scope.
 
     Int is restricted to ``integers``, Nat to the natural numbers among them, STRING to ``strings``, and Seq

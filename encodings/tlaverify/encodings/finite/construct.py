@@ -119,7 +119,7 @@ def except_at(grounder: Grounder, args: tuple[Term, ...], env: Env, frame: Symbo
     whole = grounder.combine.as_function(f)
     if whole is None:
         new = grounder.value(args[2], env, frame)
-        return None if new is None else lift(grounder, [f, key, new], _updated)
+        return None if new is None else lift(grounder, [f, key, new], _update_function)
     hits = {k: grounder.combine.equal(key, k) for k in whole.items}
     if all(h.fails == TRUE for h in hits.values()):
         return f
@@ -133,7 +133,7 @@ def except_at(grounder: Grounder, args: tuple[Term, ...], env: Env, frame: Symbo
     return SymbolicFunction(out, whole.guards, whole.numbers)
 
 
-def _updated(args: tuple[Value, ...]) -> Value | None:
+def _update_function(args: tuple[Value, ...]) -> Value | None:
     f, key, new = args
     if not isinstance(f, values.Function):
         return None

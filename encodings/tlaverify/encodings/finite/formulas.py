@@ -101,22 +101,22 @@ def _prime(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
     return UNDEFINED if frame.following is None else g.formula(t.args[0], env, frame.following)
 
 
-def _unchanged(g: Grounder, term: Term, env: Env, frame: SymbolicFrame) -> Ternary:
+def _ground_unchanged(g: Grounder, term: Term, env: Env, frame: SymbolicFrame) -> Ternary:
     if frame.following is None:
         return UNDEFINED
     return g.equal(g.value(term, env, frame.following), g.value(term, env, frame))
 
 
 def _square(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
-    return g.combine.any_of((g.formula(t.args[0], env, frame), _unchanged(g, t.args[1], env, frame)))
+    return g.combine.any_of((g.formula(t.args[0], env, frame), _ground_unchanged(g, t.args[1], env, frame)))
 
 
 def _angle(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
-    same = _unchanged(g, t.args[1], env, frame)
+    same = _ground_unchanged(g, t.args[1], env, frame)
     return g.combine.all_of((g.formula(t.args[0], env, frame), negate(same)))
 
 
-def _enabled(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
+def _ground_enabled(g: Grounder, t: Apply, env: Env, frame: SymbolicFrame) -> Ternary:
     """Ground ENABLED A as an equivalent state formula. If none is found, the truth value is guessed."""
     if t not in g.written:
         written = expand_enabled(t, g.definitions)
@@ -135,7 +135,7 @@ RULES: Final[Mapping[str, Rule]] = {
     "/\\": _and, "\\/": _or, "~": _not, "=>": _implies, "<=>": _iff, "IF": _if,
     "=": _equal, "\\in": _in, "\\subseteq": _subseteq,
     "'": _prime,
-    "UNCHANGED": lambda g, t, env, frame: _unchanged(g, t.args[0], env, frame),
-    "[]_": _square, "<<>>_": _angle, "ENABLED": _enabled,
+    "UNCHANGED": lambda g, t, env, frame: _ground_unchanged(g, t.args[0], env, frame),
+    "[]_": _square, "<<>>_": _angle, "ENABLED": _ground_enabled,
 }  # fmt: skip
 """The rules by operator name.  All other operators have a value, which may be a Boolean."""

@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Final, TypeAlias, TypeVar
 
-from tlaverify.encodings.finite.binding import bind, native_operator, quantified
-from tlaverify.encodings.finite.bounds import bounded
+from tlaverify.encodings.finite.binding import bind, expand_quantifier, native_operator
+from tlaverify.encodings.finite.bounds import restrict_to_scope
 from tlaverify.encodings.finite.circuit import FALSE, TRUE, Circuit, Lit
 from tlaverify.encodings.finite.combine import Combine, TooLarge
 from tlaverify.encodings.finite.construct import case_of, construct, except_at, lift
 from tlaverify.encodings.finite.environment import Env, SymbolicClosure, SymbolicFrame, SymbolicThunk
 from tlaverify.encodings.finite.formulas import RULES, UNDEFINED
 from tlaverify.encodings.finite.guesses import Guess
-from tlaverify.encodings.finite.spaces import as_space, listed, member_of_space
+from tlaverify.encodings.finite.spaces import as_space, list_elements, member_of_space
 from tlaverify.encodings.finite.symbolic import Choice, Space, Symbolic, Ternary
 from tlaverify.kernel.binders import fresh
 from tlaverify.kernel.rewrite import subterms
@@ -104,14 +104,14 @@ class Grounder:
             concrete = self.concretely(term, env)
             if concrete is not None:
                 return self.truth(concrete)
-            return quantified(self, term, env, frame)
+            return expand_quantifier(self, term, env, frame)
         if isinstance(term, Let):
             return self.formula(term.body, self._let(term, env), frame)
         if not isinstance(term, Apply):
             return self.truth(self.value(term, env, frame))
         op, args = term.op, term.args
         if self._is_defined(op) and (op.scope, op.name) not in NATIVE and op in self.definitions:
-            return self._defined(self.formula, self._formulas, term, env, frame)
+            return self._ground_definition(self.formula, self._formulas, term, env, frame)
         if op.kind is Kind.BOUND:
             found = env.get(op)
             if isinstance(found, SymbolicThunk):
@@ -158,9 +158,9 @@ class Grounder:
     def items(self, s: Symbolic) -> list[tuple[Value, Lit]]:
         """The possible elements of a set within the scope, with their guards. Raises TooLarge."""
         if isinstance(s, Space):
-            return listed(self, s)
+            return list_elements(self, s)
         if isinstance(s, LazySet):
-            return list(self.combine.as_set(bounded(s, self.integers, self.strings)).items.items())
+            return list(self.combine.as_set(restrict_to_scope(s, self.integers, self.strings)).items.items())
         return list(self.combine.as_set(s).items.items())
 
     def value(self, term: Term, env: Env, frame: SymbolicFrame, formula: bool = False) -> Symbolic | None:
@@ -195,7 +195,7 @@ class Grounder:
                 return native_operator(self, op, args, env, frame)
             if op not in self.definitions:
                 return None
-            return self._defined(self.value, self._values, term, env, frame)
+            return self._ground_definition(self.value, self._values, term, env, frame)
         if op.kind is Kind.CONSTANT:
             if not args:
                 return self.constants.get(op)
@@ -248,7 +248,7 @@ class Grounder:
         """Whether the symbol has a definition.  In an instance, this can be a declared constant."""
         return op.kind is Kind.DEFINED or (op.kind is Kind.CONSTANT and op in self.definitions)
 
-    def _defined(
+    def _ground_definition(
         self,
         evaluate: Callable[[Term, Env, SymbolicFrame], T],
         known: dict[_Call, T],

@@ -25,7 +25,7 @@ from tlaverify.encodings.finite.symbolic import (
     SymbolicSet,
     Ternary,
 )
-from tlaverify.encodings.finite.type_facts import TypeFacts, is_symbol, primed
+from tlaverify.encodings.finite.type_facts import TypeFacts, is_primed, is_symbol
 from tlaverify.encodings.finite.unconstrained import PrimedMentions, actions_of, any_similar_value
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.mentions import mentions_next
@@ -240,7 +240,7 @@ class Unknowns:
             if is_builtin(fact, "="):
                 left, right = fact.args
                 mine = is_builtin(left, "'") and is_symbol(left.args[0], symbol)
-                if mine and not self._missing([right]) and not primed(right):
+                if mine and not self._missing([right]) and not is_primed(right):
                     return right
             if is_builtin(fact, "UNCHANGED"):
                 inside = self._type_facts.unfold_head(fact.args[0])

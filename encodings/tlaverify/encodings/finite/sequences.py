@@ -70,15 +70,15 @@ def _tail(grounder: Grounder, s: SymbolicSequence, rest: Sequence[Symbolic]) -> 
 
 
 def _append(grounder: Grounder, s: SymbolicSequence, rest: Sequence[Symbolic]) -> Symbolic | None:
-    return _joined(grounder, s, SymbolicSequence(rest, [TRUE], TRUE))
+    return _concatenate_sequences(grounder, s, SymbolicSequence(rest, [TRUE], TRUE))
 
 
 def _concatenation(grounder: Grounder, s: SymbolicSequence, rest: Sequence[Symbolic]) -> Symbolic | None:
     other = as_sequence(grounder, rest[0])
-    return None if other is None else _joined(grounder, s, other)
+    return None if other is None else _concatenate_sequences(grounder, s, other)
 
 
-def _joined(grounder: Grounder, s: SymbolicSequence, t: SymbolicSequence) -> Symbolic | None:
+def _concatenate_sequences(grounder: Grounder, s: SymbolicSequence, t: SymbolicSequence) -> Symbolic | None:
     circuit = grounder.circuit
     lengths = _lengths(grounder, s)
     items: list[Symbolic] = []

@@ -42,7 +42,7 @@ def member_of_space(grounder: Grounder, value: Symbolic, s: Space) -> Ternary:
         return combine.all_of([domain, *_values_in(grounder, f, s.parts[1])])
     if s.op == "Seq":
         return combine.all_of([_sequence(grounder, f), *_values_in(grounder, f, s.parts[0])])
-    return _fields(grounder, f, _named(s))
+    return _fields(grounder, f, _pair_fields(s))
 
 
 def as_space(s: Symbolic) -> Space | None:
@@ -69,7 +69,7 @@ def grounder_set(grounder: Grounder, s: Symbolic) -> Symbolic:
     return SymbolicSet(dict(grounder.items(s)))
 
 
-def _named(s: Space) -> dict[Value, Symbolic]:
+def _pair_fields(s: Space) -> dict[Value, Symbolic]:
     if s.op == "\\X":
         return dict(enumerate(s.parts, 1))
     return {k: p for k, p in zip(s.parts[::2], s.parts[1::2], strict=True) if isinstance(k, str)}
@@ -99,7 +99,7 @@ def _fields(grounder: Grounder, f: SymbolicFunction, fields: dict[Value, Symboli
     return grounder.combine.all_of([*map(grounder.combine.exact, f.guards.values()), *parts])
 
 
-def listed(grounder: Grounder, s: Space) -> list[tuple[Value, Lit]]:
+def list_elements(grounder: Grounder, s: Space) -> list[tuple[Value, Lit]]:
     """The elements with their guards.  Raises TooLarge."""
     circuit = grounder.circuit
     if s.op == "\\cup":
@@ -119,7 +119,7 @@ def listed(grounder: Grounder, s: Space) -> list[tuple[Value, Lit]]:
     elif s.op == "Seq":
         raise TooLarge
     else:
-        fields = _named(s)
+        fields = _pair_fields(s)
         names = list(fields)
         columns = [grounder.items(p) for p in fields.values()]
     if prod(map(len, columns)) > _MAX_ELEMENTS:

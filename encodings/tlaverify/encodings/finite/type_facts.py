@@ -94,7 +94,11 @@ class TypeFacts:
         for fact in facts:
             if is_builtin_of(fact, relations):
                 left, right = fact.args
-                if is_symbol(left, symbol) and symbol not in self.symbols_of([right]) and not primed(right):
+                if (
+                    is_symbol(left, symbol)
+                    and symbol not in self.symbols_of([right])
+                    and not is_primed(right)
+                ):
                     return fact.op.name, right
         return self._pointwise_typing(symbol, facts)
 
@@ -156,6 +160,6 @@ def is_symbol(term: Term, symbol: Symbol) -> bool:
     return isinstance(term, Apply) and term.op == symbol and not term.args
 
 
-def primed(term: Term) -> bool:
+def is_primed(term: Term) -> bool:
     """Whether the term itself refers to the next state."""
     return any(is_builtin_of(t, ("'", "UNCHANGED")) for t in subterms(term))

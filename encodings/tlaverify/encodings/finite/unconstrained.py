@@ -67,10 +67,10 @@ class PrimedMentions:
         """The variables that the term mentions; with ``each``, only those mentioned in each case."""
         key = term, each
         if key not in self._cache:
-            self._cache[key] = self._found(term, each, depth)
+            self._cache[key] = self._find_symbols(term, each, depth)
         return self._cache[key]
 
-    def _found(self, term: Term, each: bool, depth: int) -> frozenset[Symbol]:
+    def _find_symbols(self, term: Term, each: bool, depth: int) -> frozenset[Symbol]:
         def cases(*terms: Term) -> frozenset[Symbol]:
             found = [self._of(t, each, depth + 1) for t in terms]
             return frozenset.intersection(*found) if each else frozenset.union(*found)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from tlaverify.api.documents.project import goals, unfinished
+from tlaverify.api.documents.project import goals, list_unanswered
 from tlaverify.api.explaining import ExplainResult
 from tlaverify.check.session.exits import Exit, exit_for
 from tlaverify.check.session.explanation import Explanation
@@ -101,7 +101,7 @@ def explain_document(found: ExplainResult) -> Document:
         body=body,
         diagnostics=(*project.diagnostics, *found.conditions),
         next=next_steps(_hints(found)),
-        not_checked=(*unfinished(project, left), *errors),
+        not_checked=(*list_unanswered(project, left), *errors),
     )
 
 

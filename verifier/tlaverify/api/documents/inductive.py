@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 from tlaverify.api.induction import InductiveResult
 from tlaverify.models.modelcheck.results import MODEL
-from tlaverify.report.document import INTERRUPTED, Document, Suggestion, unanswered
+from tlaverify.report.document import INTERRUPTED, Document, Suggestion, unanswered_document
 from tlaverify.report.inductive.json_types import as_suggestion, describe_table
 from tlaverify.report.inductive.words import next_step
 from tlaverify.search.inductive.table import CellStatus
@@ -22,7 +22,7 @@ def inductive_document(result: InductiveResult, asked: Sequence[str], written: s
     table, code = result.table, result.exit_code
     if table is None:
         word = "interrupted" if result.interrupted else "error"
-        return unanswered("inductive", code, result.diagnostics, asked, result=word)
+        return unanswered_document("inductive", code, result.diagnostics, asked, result=word)
     suggestion = as_suggestion(next_step(table))
     if written is not None:
         suggestion = Suggestion("check the proof", shlex.join(["verify", "all", written]))

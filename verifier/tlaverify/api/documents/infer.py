@@ -12,7 +12,7 @@ from tlaverify.check.session.exits import Exit, first_of, refusal_exit
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.models.modelcheck.results import CheckKind, Status
 from tlaverify.report.answers.table import summary
-from tlaverify.report.document import INTERRUPTED, Document, Suggestion, unanswered
+from tlaverify.report.document import INTERRUPTED, Document, Suggestion, unanswered_document
 from tlaverify.search.answers.answer import Conclusion, InferReport
 from tlaverify.search.answers.subject import Question
 
@@ -50,7 +50,7 @@ def unanswered_model(question: Question, code: Exit, diagnostics: Sequence[Diagn
     """The document of a model that was not read.  It lists the checks that its configuration names."""
     file = question.configuration
     names = question.properties or configured_checks(question.file, file, "properties")
-    return unanswered(
+    return unanswered_document(
         "infer", code, diagnostics, names, file=str(question.file), configuration=file and str(file)
     )
 

@@ -11,7 +11,7 @@ from tlaverify.check.session.transcribe import Goal
 from tlaverify.report.document import INTERRUPTED
 
 
-def unread(project: Project) -> tuple[tuple[str, str], ...]:
+def list_unread(project: Project) -> tuple[tuple[str, str], ...]:
     """The selected things that have no obligations, each with the reason."""
     files = (shown_path(str(m.path)) for m in project.modules if not m.readable)
     return (
@@ -20,14 +20,14 @@ def unread(project: Project) -> tuple[tuple[str, str], ...]:
     )
 
 
-def unfinished(project: Project, ids: Iterable[str]) -> tuple[tuple[str, str], ...]:
-    """``unread``, and the ids that an interruption has left without an answer."""
-    return (*unread(project), *((name, INTERRUPTED) for name in ids))
+def list_unanswered(project: Project, ids: Iterable[str]) -> tuple[tuple[str, str], ...]:
+    """``list_unread``, and the ids that an interruption has left without an answer."""
+    return (*list_unread(project), *((name, INTERRUPTED) for name in ids))
 
 
 def selected_ids(project: Project) -> Iterator[str]:
     """The ids of the selected obligations, after the things that have none."""
-    yield from (name for name, _ in unread(project))
+    yield from (name for name, _ in list_unread(project))
     yield from (name for module in project.modules for theorem in module.theorems for name in theorem.ids)
 
 

@@ -6,7 +6,7 @@ import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
-from tlaverify.api.documents.project import unread
+from tlaverify.api.documents.project import list_unread
 from tlaverify.api.proving import FoundProof, ProveResult
 from tlaverify.check.session.exits import Exit, exit_for
 from tlaverify.kernel.dataclass import dataclass
@@ -56,7 +56,7 @@ def prove_document(result: ProveResult) -> Document:
         body={"proofs": [_describe_proof(proof) for proof in result.proofs]},
         diagnostics=(*result.diagnostics, *(d for proof in result.proofs for d in proof.diagnostics)),
         next=tuple(step for proof in result.proofs for step in _next(proof)),
-        not_checked=(*unread(result.project), *((step, why) for step in result.unsought)),
+        not_checked=(*list_unread(result.project), *((step, why) for step in result.unsought)),
     )
 
 

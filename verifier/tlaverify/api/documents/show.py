@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from tlaverify.api.documents.project import unread
+from tlaverify.api.documents.project import list_unread
 from tlaverify.check.session.exits import exit_for
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.project import Project
@@ -37,7 +37,7 @@ def show_document(project: Project, smt2: bool = False, encodings: Sequence[str]
         body=body,
         diagnostics=project.diagnostics,
         next=(),
-        not_checked=unread(project),
+        not_checked=list_unread(project),
     )
 
 

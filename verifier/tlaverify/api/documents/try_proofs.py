@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from tlaverify.api.documents.check import check_document, open_steps
-from tlaverify.api.documents.project import diff_lines, unread
+from tlaverify.api.documents.project import diff_lines, list_unread
 from tlaverify.api.trying import NOT_CHECKED, TriedProof, TryResult
 from tlaverify.check.session.exits import exit_for
 from tlaverify.check.session.project import Project
@@ -42,7 +42,7 @@ def try_document(result: TryResult) -> Document:
         body=body,
         diagnostics=project.diagnostics,
         next=tuple(steps),
-        not_checked=(*unread(project), *left),
+        not_checked=(*list_unread(project), *left),
     )
 
 

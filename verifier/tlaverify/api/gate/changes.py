@@ -16,7 +16,7 @@ from tlaverify.check.ledger.files import ledger_files
 from tlaverify.check.ledger.model import Ledger, Recorded
 from tlaverify.check.ledger.models import model_assumptions
 from tlaverify.check.ledger.outcomes import NEEDS_REPAIR
-from tlaverify.check.ledger.violations import falsified, violation_diagnostic
+from tlaverify.check.ledger.violations import find_violation, violation_diagnostic
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.suggestions import repair_proofs, show_behaviour, write_ledgers
 from tlaverify.kernel.diagnostic import Diagnostic
@@ -141,7 +141,9 @@ def find_violations(work: GateRun, found: Sequence[Change]) -> tuple[list[Diagno
     )
     models = [now.model for now in work.models.recorded.values()]
     for theorem in doubtful:
-        if theorem.module.name not in false and (outcome := falsified(theorem.module, theorem.unit, models)):
+        if theorem.module.name not in false and (
+            outcome := find_violation(theorem.module, theorem.unit, models)
+        ):
             own = ledgers[Path(theorem.module.path).resolve()]
             before = _ledger_of(work, own)
             changed = [] if before is None else changed_definitions(before, own.ledger)

@@ -9,7 +9,7 @@ from enum import Enum
 from tlaverify.api.gate.changes import find_changes, find_violations, repair_commands
 from tlaverify.api.gate.run import GateRun
 from tlaverify.check.ledger.compare import Change
-from tlaverify.check.ledger.outcomes import condensed, needs_repair
+from tlaverify.check.ledger.outcomes import condense_changes, needs_repair
 from tlaverify.check.session.exits import Exit, exit_code, first_of
 from tlaverify.kernel.diagnostic import Diagnostic
 
@@ -54,7 +54,7 @@ def compare_with_ledgers(work: GateRun, strict: bool = False) -> Comparison:
     changes = [] if interrupted else find_changes(work)
     violations, false_modules = ([], []) if interrupted else find_violations(work, changes)
     unfinished = work.models.unfinished()
-    failing_changes = condensed(changes, repair_commands(work), false_modules, not unfinished)
+    failing_changes = condense_changes(changes, repair_commands(work), false_modules, not unfinished)
     failures = [*violations, *failing_changes, *unfinished]
     code = _exit_code(work, changes, strict)
     outcome = GateOutcome.INTERRUPTED if interrupted else _outcome(changes, violations, unfinished, code)

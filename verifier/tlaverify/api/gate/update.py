@@ -12,7 +12,7 @@ from tlaverify.api.gate.changes import find_regressions, find_violations, repair
 from tlaverify.api.gate.run import GateRun, new_ledgers
 from tlaverify.check.ledger.files import ledger_file, model_ledger_file, write_hints, write_ledger
 from tlaverify.check.ledger.model import Ledger
-from tlaverify.check.ledger.outcomes import condensed
+from tlaverify.check.ledger.outcomes import condense_changes
 from tlaverify.check.ledger.record import relative_path
 from tlaverify.check.session.exits import Exit, exit_code, first_of
 from tlaverify.check.session.files import shown_path
@@ -91,7 +91,7 @@ def plan_update(work: GateRun, accept_regressions: bool = False) -> UpdatePlan:
         violations=violations,
         unfinished=unfinished,
         regressions=len(regressions),
-        losses=list(condensed(regressions, repair_commands(work), false_modules)),
+        losses=list(condense_changes(regressions, repair_commands(work), false_modules)),
     )
 
 

@@ -196,15 +196,17 @@ class _Comparison:
                 yield from self._obligation(listed, line)
         yield from self.open_steps()
         yield from self.unconfirmed()
-        yield from _counted("new and proved", (n for n, o in after.items() if n not in before and _proved(o)))
-        yield from _counted("gone", (n for n in before if n not in after))
+        yield from _group_changes(
+            "new and proved", (n for n, o in after.items() if n not in before and _is_proved(o))
+        )
+        yield from _group_changes("gone", (n for n in before if n not in after))
         yield from self._versions(before, after)
 
     def open_steps(self) -> Iterator[Change]:
         """Unproved obligations that the ledger does not list."""
         listed = {o.step for o in self.old.obligations}
         for line in self.new.obligations:
-            if line.step not in listed and not _proved(line):
+            if line.step not in listed and not _is_proved(line):
                 yield self._bad(
                     "ledger-new",
                     line.step,
@@ -214,9 +216,9 @@ class _Comparison:
 
     def unconfirmed(self) -> Iterator[Change]:
         """Proofs without the requested confirmation, unless the ledger lists them as unconfirmed."""
-        before = {o.step: _unconfirmed(o) for o in self.old.obligations}
+        before = {o.step: _find_missing_confirmations(o) for o in self.old.obligations}
         for line in self.new.obligations:
-            missing = _unconfirmed(line) - before.get(line.step, frozenset())
+            missing = _find_missing_confirmations(line) - before.get(line.step, frozenset())
             if missing:
                 by = " and ".join(sorted(missing)).replace("no ", "no other ")
                 message = f"{line.step} is proved by {line.solver}, and {by} confirms it"
@@ -225,14 +227,14 @@ class _Comparison:
     def _obligation(self, listed: ObligationLine, line: ObligationLine) -> Iterator[Change]:
         name = line.step
         same = listed.statement == line.statement
-        if _proved(listed) and not _proved(line):
+        if _is_proved(listed) and not _is_proved(line):
             notes = [*self._why(name)]
             if same:
                 notes.append("the obligation is the same as when the ledger was written")
                 notes.append(f"it was proved by {listed.solver} {listed.version} on {listed.encoding}")
             else:
                 notes.append("the obligation has changed since the ledger was written")
-                notes.extend(self._causes(self._reached(name)) or self._causes())
+                notes.extend(self._causes(self._find_used_definitions(name)) or self._causes())
             message = f"{name} is {line.verdict}; the ledger lists it as proved"
             yield self._bad("ledger-unproved", name, message, tuple(notes))
         elif listed.verdict != line.verdict:
@@ -247,7 +249,7 @@ class _Comparison:
         moved: dict[tuple[str, str], list[str]] = {}
         for name, line in after.items():
             listed = before.get(name)
-            if listed is None or not _proved(listed) or not _proved(line):
+            if listed is None or not _is_proved(listed) or not _is_proved(line):
                 continue
             pair = (_prover(listed), _prover(line))
             if pair[0] != pair[1]:
@@ -257,12 +259,12 @@ class _Comparison:
             yield Change("", self.new.module, f"{shown} proved by {now}, was {was}")
 
     def _bad(self, code: str, name: str, message: str, notes: tuple[str, ...] = ()) -> Change:
-        changed = [n for n in self._changed if n in self._reached(name)]
+        changed = [n for n in self._changed if n in self._find_used_definitions(name)]
         cause = next((self.now.places[n] for n in changed if n in self.now.places), None)
         hints = (ACCEPT,) if code == "ledger-statement" else ()
         return Change(code, name, message, notes, place=self.now.places.get(name), cause=cause, hints=hints)
 
-    def _reached(self, name: str) -> tuple[str, ...]:
+    def _find_used_definitions(self, name: str) -> tuple[str, ...]:
         """The definitions that the statement of a theorem uses; for a step, those of its theorem."""
         return self.now.reaches.get(theorem_of(name), ())
 
@@ -300,11 +302,11 @@ def _without_state(rest: str) -> str:
     return f"unproved {name}" if kind in ("refuted", "unknown", "error") else rest
 
 
-def _proved(line: ObligationLine) -> bool:
+def _is_proved(line: ObligationLine) -> bool:
     return line.verdict == "proved"
 
 
-def _unconfirmed(line: ObligationLine) -> frozenset[str]:
+def _find_missing_confirmations(line: ObligationLine) -> frozenset[str]:
     """The parts of a requested confirmation that are missing."""
     return frozenset(part for part in line.confirmed.split(", ") if part in ("no solver", "no encoding"))
 
@@ -313,7 +315,7 @@ def _prover(line: ObligationLine) -> str:
     return f"{line.solver} {line.version} on {line.encoding}"
 
 
-def _counted(what: str, names: Iterable[str]) -> Iterator[Change]:
+def _group_changes(what: str, names: Iterable[str]) -> Iterator[Change]:
     """One line for many obligations with the same change."""
     affected = list(names)
     if affected:

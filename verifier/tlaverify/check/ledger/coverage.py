@@ -152,7 +152,7 @@ class ConfiguredModel:
         """The specification; for INIT and NEXT also with the theorem's subscript, which allows more steps."""
         yield self.system.specification
         if not self.model.configuration.named("specification") and read_claim(module, theorem):
-            subscript = self._translated(read_system(module, theorem.id).subscript, module)
+            subscript = self._translate_term(read_system(module, theorem.id).subscript, module)
             yield replace(self.system, subscript=subscript).formula
 
     def uncovered(self, theorems: Iterable[SpecTheorem]) -> list[Check]:
@@ -178,20 +178,20 @@ class ConfiguredModel:
             statement = None if used.place is None else stated.get(used.place)
             if not isinstance(statement, Term):
                 return Proof(f"it rests on {used.name}, which the model does not have")
-            assumed.append(own := self._translated(statement, theorem.module))
+            assumed.append(own := self._translate_term(statement, theorem.module))
             if mismatch(Conjecture(self.model.module, own), replace(theorem.module, assumes=()), statement):
                 return Proof(f"{used.name} means something else in the model")
         return self._exploration.proof(check, assumed)
 
-    def _translated(self, term: Term, module: ModuleInfo) -> Term:
+    def _translate_term(self, term: Term, module: ModuleInfo) -> Term:
         """The term of another module, without the definitions that the model's module lacks."""
-        term = map_children(term, lambda part: self._translated(part, module))
+        term = map_children(term, lambda part: self._translate_term(part, module))
         if not isinstance(term, Apply) or term.op in self.model.module.definitions:
             return term
         definition = module.definitions.get(term.op)
         if definition is None or definition.recursive or term.op.scope == "FiniteSets":
             return term
-        return self._translated(expand_call(definition, term.args), module)
+        return self._translate_term(expand_call(definition, term.args), module)
 
     def outcomes(
         self,

@@ -38,7 +38,7 @@ def broken_theorems(changes: Sequence[Change]) -> list[str]:
     return list(dict.fromkeys(theorem_of(c.name) for c in changes if c.code in _STEP_CODES and "/" in c.name))
 
 
-def condensed(
+def condense_changes(
     changes: Sequence[Change], repairs: Mapping[str, str], false: Sequence[str], finished: bool = True
 ) -> Iterator[Diagnostic]:
     """One diagnostic for each theorem with failing changes; the theorems that cite a broken one share its.
@@ -58,7 +58,7 @@ def condensed(
     for name, group in groups.items():
         module = name.partition("!")[0]
         if name in broken and module not in false:
-            yield _broken(name, group, resting[name], repairs.get(module))
+            yield _describe_broken_theorem(name, group, resting[name], repairs.get(module))
         elif name in broken or name in following:
             assumed = (c for c in group if c.code == "ledger-assumption" and c.message.endswith(_ASSUMED))
             yield from map(diagnostic_of, islice(assumed, 1))
@@ -66,11 +66,11 @@ def condensed(
             continue  # a generated lemma, whose assumptions the ledger does not list
         elif any(c.regression for c in group):
             if name not in unreadable or module not in false:
-                yield _joined(group, clean)
+                yield _join_changes(group, clean)
         elif not (broken or false or unreadable):  # a new meaning matters once the proofs hold
             cause = group[0].cause if group[0].code == "ledger-statement" else None
             restated.setdefault((module, cause) if cause else name, []).extend(group)
-    yield from (_joined(group, clean) for group in restated.values())
+    yield from (_join_changes(group, clean) for group in restated.values())
 
 
 def _only_conditional(group: Sequence[Change]) -> bool:
@@ -83,7 +83,7 @@ def needs_repair(change: Change) -> bool:
     return lost or any(NEEDS_REPAIR in hint for hint in change.hints)
 
 
-def _broken(
+def _describe_broken_theorem(
     name: str, group: Sequence[Change], following: Sequence[Change], repair: str | None
 ) -> Diagnostic:
     """The first failing step in full; the other steps, and the theorems that rest on them, by name."""
@@ -106,7 +106,7 @@ def _broken(
     return replace(diagnostic_of(first), message=message, notes=(first.message, *notes), hints=hints)
 
 
-def _joined(group: Sequence[Change], clean: bool) -> Diagnostic:
+def _join_changes(group: Sequence[Change], clean: bool) -> Diagnostic:
     """The first change, with the messages of the others as notes."""
     first, *others = group
     notes = [*first.notes, *(text for c in others for text in (c.message, *c.notes))]

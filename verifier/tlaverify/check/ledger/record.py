@@ -68,12 +68,12 @@ def record(
         places[name] = theorem.outline.head
         unit = units.get(own)
         if unit is not None:
-            reaches[name] = tuple(_shown(s) for s in reached(unit.statement, lookup))
+            reaches[name] = tuple(_qualify_name(s) for s in reached(unit.statement, lookup))
         rests = []
         for kind, support, chain in _rests_on(own, theorem.dependencies):
-            rest = f"{kind} {_renamed(support, names)}"
+            rest = f"{kind} {_rename_id(support, names)}"
             rests.append(rest)
-            chains[name, rest] = tuple(_renamed(c, names) for c in chain)
+            chains[name, rest] = tuple(_rename_id(c, names) for c in chain)
         theorems.append(
             TheoremLine(
                 name,
@@ -84,7 +84,7 @@ def record(
             )
         )
         for result in theorem.results:
-            line = _line(_renamed(result.id, names), digests[result.id], result)
+            line = _line(_rename_id(result.id, names), digests[result.id], result)
             lines.append(line)
             places[line.step] = result.place
             second = result.confirmation
@@ -126,7 +126,7 @@ def _line(name: str, digest: str, result: Result) -> ObligationLine:
     """The solver is recorded for proved obligations only: which others were tried depends on budgets."""
     verdict = word(result.verdict)
     solver, version, encoding, _ = provenance(result) if verdict == "proved" else (None, None, None, None)
-    second = "" if result.confirmation is None else _confirmed(result.confirmation)
+    second = "" if result.confirmation is None else _format_confirmation(result.confirmation)
     return ObligationLine(
         step=name,
         statement=digest,
@@ -138,7 +138,7 @@ def _line(name: str, digest: str, result: Result) -> ObligationLine:
     )
 
 
-def _confirmed(confirmation: Confirmation) -> str:
+def _format_confirmation(confirmation: Confirmation) -> str:
     if confirmation.alike and not confirmation.reason and not confirmation.solver:
         return "needs none"
     encoding = confirmation.encoding or ("one text" if confirmation.alike else "no encoding")
@@ -184,16 +184,16 @@ def _stable_names(
             else hashlib.sha256(" ".join(digests[r.id] for r in theorem.results).encode()).hexdigest()
         )
         wanted = f"{own.partition('!')[0]}!{'unnamed' if unit is not None else 'USE'} {digest[:8]}"
-        names[own] = _unused(wanted, names.values())
+        names[own] = _make_unique_name(wanted, names.values())
     return names
 
 
-def _unused(wanted: str, taken: Collection[str]) -> str:
+def _make_unique_name(wanted: str, taken: Collection[str]) -> str:
     """``wanted``, or ``wanted-2`` and so on if it is taken."""
     return free_name(wanted, lambda n: n in taken, "-", first=2)
 
 
-def _renamed(name: str, names: Mapping[str, str]) -> str:
+def _rename_id(name: str, names: Mapping[str, str]) -> str:
     """The id of a theorem, step or obligation, with the theorem's name as in the ledger."""
     module, _, rest = name.partition("!")
     theorem, mark, inner = re.match(r"([^!/]*)([!/]?)(.*)", rest, re.DOTALL).groups()  # type: ignore[union-attr]
@@ -215,7 +215,7 @@ def assumption_records(info: ModuleInfo, program: Program) -> dict[AssumptionRec
     for module in _own_and_extended(info, program):
         for stated in (u for inner in module.with_nested for u in inner.units if isinstance(u, AssumedUnit)):
             digest, taken = statement_digest(stated.statement, lookup), {a.assumption for a in found}
-            name = _unused(f"{module.name}!{stated.name or f'unnamed {digest[:8]}'}", taken)
+            name = _make_unique_name(f"{module.name}!{stated.name or f'unnamed {digest[:8]}'}", taken)
             found[AssumptionRecord(name, stated.keyword, digest)] = stated.place
     return found
 
@@ -226,10 +226,10 @@ def definition_records(info: ModuleInfo, program: Program) -> dict[str, tuple[De
     for module in _own_and_extended(info, program):
         for unit in module.units:
             if isinstance(unit, DefinedUnit):
-                name = _unused(_shown(unit.definition.symbol), definitions)
+                name = _make_unique_name(_qualify_name(unit.definition.symbol), definitions)
                 definitions[name] = DefinitionRecord(name, definition_digest(unit.definition)), unit
     return definitions
 
 
-def _shown(symbol: Symbol) -> str:
+def _qualify_name(symbol: Symbol) -> str:
     return f"{symbol.scope}!{symbol.name}" if symbol.scope else symbol.name

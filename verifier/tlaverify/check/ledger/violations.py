@@ -37,7 +37,7 @@ _MAX_STEP_LINES: Final = 10
 _WIDTH: Final = 104
 
 
-def falsified(
+def find_violation(
     module: ModuleInfo, theorem: TheoremUnit, models: Iterable[ConfiguredModel], states: int = SMALL_STATES
 ) -> CheckOutcome | None:
     """A behaviour that violates the theorem ``Spec => F``; None if none is found.
@@ -123,7 +123,7 @@ def find_violations(
     for theorem in doubtful:
         if thorough or not any(m.is_stated(c, module, theorem) for m in models for c in m.checks):
             status(f"looking for a behaviour that violates {theorem.id}")
-            if outcome := falsified(module, theorem, models, min(states, SMALL_STATES)):
+            if outcome := find_violation(module, theorem, models, min(states, SMALL_STATES)):
                 return [outcome]
     return []
 

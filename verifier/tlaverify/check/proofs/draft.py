@@ -89,18 +89,18 @@ def lines(draft: Draft, level: int = 1, indent: int = 0) -> list[str]:
 def _by(by: ByProof, width: int) -> list[str]:
     if by == OBVIOUS:
         return ["OBVIOUS"]
-    facts = _wrapped("BY ", by.facts, width) if by.facts else ["BY"]
+    facts = _wrap_names("BY ", by.facts, width) if by.facts else ["BY"]
     if not by.definitions:
         return facts
     whole = f"{facts[-1]} DEF {', '.join(by.definitions)}"
     if len(whole) <= width:
         return [*facts[:-1], whole]
     if not by.facts:
-        return _wrapped("BY DEF ", by.definitions, width)
-    return [*facts, *_wrapped("DEF ", by.definitions, width - 3, "   ")]
+        return _wrap_names("BY DEF ", by.definitions, width)
+    return [*facts, *_wrap_names("DEF ", by.definitions, width - 3, "   ")]
 
 
-def _wrapped(head: str, names: tuple[str, ...], width: int, pad: str = "") -> list[str]:
+def _wrap_names(head: str, names: tuple[str, ...], width: int, pad: str = "") -> list[str]:
     """The names separated by commas, wrapped at ``width``."""
     out = [pad + head]
     for number, name in enumerate(names):
@@ -124,7 +124,7 @@ def leaves(draft: Draft, step: str) -> Iterator[tuple[str, ByProof | OpenLeaf]]:
     if not isinstance(draft, StepsProof):
         yield step, draft
         return
-    for name, part in _named(draft, step):
+    for name, part in _name_steps(draft, step):
         if part.proof is not None:
             yield from leaves(part.proof, name)
 
@@ -137,7 +137,7 @@ def replaced(draft: Draft, proofs: Mapping[str, Draft], step: str) -> Draft:
         return draft
     steps = tuple(
         part if part.proof is None else replace(part, proof=replaced(part.proof, proofs, name))
-        for name, part in _named(draft, step)
+        for name, part in _name_steps(draft, step)
     )
     return StepsProof(steps)
 
@@ -150,7 +150,7 @@ def steps_at(draft: Draft, step: str, at: str) -> tuple[DraftStep, ...]:
         return draft.steps
     inside = (
         steps_at(part.proof, name, at)
-        for name, part in _named(draft, step)
+        for name, part in _name_steps(draft, step)
         if part.proof is not None and f"{at}!".startswith(f"{name}!")
     )
     return next(inside, ())
@@ -165,7 +165,7 @@ def size(draft: Draft) -> int:
     return sum(1 + (0 if s.proof is None else size(s.proof)) for s in draft.steps)
 
 
-def _named(draft: StepsProof, at: str) -> Iterator[tuple[str, DraftStep]]:
+def _name_steps(draft: StepsProof, at: str) -> Iterator[tuple[str, DraftStep]]:
     """The steps with their ids, as ``obligations.outline.step_names`` gives them; ``at`` is their parent."""
     level = level_below(at)
     for number, step in enumerate(draft.steps, 1):

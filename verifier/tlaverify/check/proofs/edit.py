@@ -123,7 +123,7 @@ class ModuleEditor:
         """Insert lines above a step or a unit, at its column, and above the comments that introduce it."""
         at, pad = self.offset(node.span.line), " " * (node.span.column - 1)
         if self.code[at : self.start(node)].strip():
-            return Edit(self.start(node), self.start(node), f"{_indented(text, pad).lstrip()}\n{pad}")
+            return Edit(self.start(node), self.start(node), f"{_indent_lines(text, pad).lstrip()}\n{pad}")
         for start, end in reversed(self._comments):
             line = self.text.rfind("\n", 0, start) + 1
             if (
@@ -132,7 +132,7 @@ class ModuleEditor:
                 and not self.code[line:start].strip()
             ):
                 at = line
-        return Edit(at, at, f"{_indented(text, pad)}\n")
+        return Edit(at, at, f"{_indent_lines(text, pad)}\n")
 
     def after(self, node: ast.Node, text: str) -> Edit:
         """Insert lines below a step or a unit, at its column."""
@@ -141,7 +141,7 @@ class ModuleEditor:
         while spanning := [b for a, b in self._comments if a < stop < b]:
             stop = self._line_end(spanning[0])
         at = end if self.code[end:stop].strip() else stop
-        return Edit(at, at, "\n" + _indented(text, " " * (node.span.column - 1)))
+        return Edit(at, at, "\n" + _indent_lines(text, " " * (node.span.column - 1)))
 
     def cite(
         self, proof: ast.By | ast.Obvious | ast.UseHide, facts: Sequence[str], definitions: Sequence[str]
@@ -198,12 +198,12 @@ class ModuleEditor:
             if edit.start >= reached or edit.end > reached:
                 chosen.append(Edit(max(edit.start, reached), edit.end, edit.text))
         parts, at = [], 0
-        for edit in sorted((*self._realigned(chosen), *chosen), key=lambda e: e.start):
+        for edit in sorted((*self._realign_lists(chosen), *chosen), key=lambda e: e.start):
             parts += [self.text[at : edit.start], edit.text]
             at = max(at, edit.end)
         return "".join(parts) + self.text[at:]
 
-    def _realigned(self, edits: Sequence[Edit]) -> Iterator[Edit]:
+    def _realign_lists(self, edits: Sequence[Edit]) -> Iterator[Edit]:
         """Move the later lines of each bulleted list whose first bullet the edits move."""
         lists = [n.span for n in nodes(self.tree) if isinstance(n, ast.Junction)]
         shifts: dict[int, int] = {}
@@ -246,5 +246,5 @@ def proof_text(node: ast.Theorem | ast.Step, draft: Draft) -> str:
     return "\n".join(lines(draft, level, indent))
 
 
-def _indented(text: str, pad: str) -> str:
+def _indent_lines(text: str, pad: str) -> str:
     return "\n".join(pad + line if line else line for line in text.split("\n"))

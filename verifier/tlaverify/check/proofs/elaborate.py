@@ -33,14 +33,14 @@ def obligations_of_draft(theorem: ProofContext, draft: Draft, step: str = "") ->
         return made.obligations
     assert isinstance(theorem.unit, TheoremUnit)
     path = step.removeprefix(f"{theorem.id}!").split("!")
-    made, wrong = theorem.prove(_placed(theorem.unit.node.proof, path, proof))
+    made, wrong = theorem.prove(_replace_subproof(theorem.unit.node.proof, path, proof))
     own = tuple(o for o in made.obligations if f"{o.step}!".startswith(f"{step}!"))
     if any(o.refused for o in own):
         raise DiagnosticError(wrong)
     return own
 
 
-def _placed(whole: ast.Proof | None, path: list[str], proof: ast.Proof | None) -> ast.Proof | None:
+def _replace_subproof(whole: ast.Proof | None, path: list[str], proof: ast.Proof | None) -> ast.Proof | None:
     """The proof ``whole`` with a new proof for the step at ``path``, a list of step names."""
     if not path:
         return proof
@@ -48,7 +48,7 @@ def _placed(whole: ast.Proof | None, path: list[str], proof: ast.Proof | None) -
         raise KeyError(path[0])
     names = step_names(whole.steps)
     steps = tuple(
-        replace(s, proof=_placed(s.proof, path[1:], proof)) if name == path[0] else s
+        replace(s, proof=_replace_subproof(s.proof, path[1:], proof)) if name == path[0] else s
         for name, s in zip(names, whole.steps, strict=True)
     )
     return replace(whole, steps=steps)

@@ -57,11 +57,11 @@ class _Proof:
     @property
     def asked(self) -> frozenset[str]:
         """The digests of the queries that the first proof used."""
-        return _answered(self.result, Answer.UNSAT)
+        return _digests_with_answer(self.result, Answer.UNSAT)
 
     def note(self, second: Result) -> None:
         """Record the result of another attempt."""
-        refuting = self.asked & _answered(second, Answer.SAT)
+        refuting = self.asked & _digests_with_answer(second, Answer.SAT)
         if refuting:
             names = {a.solver for a in second.attempts if a.digest in refuting}
             self.disagrees = f"{self.proved.solver} says unsat and {'+'.join(sorted(names))} sat of one query"
@@ -135,7 +135,7 @@ def _confirmation(proof: _Proof) -> Confirmation:
     return Confirmation(proof.solver, proof.encoding, proof.alike, why, proof.disagrees)
 
 
-def _answered(result: Result, answer: Answer) -> frozenset[str]:
+def _digests_with_answer(result: Result, answer: Answer) -> frozenset[str]:
     return frozenset(a.digest for a in result.attempts if a.outcome and a.outcome.answer is answer)
 
 

@@ -74,7 +74,7 @@ def with_consistency(
         problems = (_diagnostic(c, consistency[c.id]) for c in contexts.values())
         diagnostics = dict.fromkeys(d for d in problems if d is not None)
         absurd = {
-            name: _cited(c, consistency[c.id])
+            name: _name_contradictory_facts(c, consistency[c.id])
             for name, c in contexts.items()
             if consistency[c.id].contradictory
         }
@@ -87,7 +87,7 @@ def known_contradictions(module: SelectedModule, memory: ModuleCache) -> dict[st
     contexts = dict(_contexts(module))
     consistency = _cached_results(module, [*contexts.values()], memory, {})
     return {
-        name: _cited(c, consistency[c.id])
+        name: _name_contradictory_facts(c, consistency[c.id])
         for name, c in contexts.items()
         if c.id in consistency and consistency[c.id].contradictory
     }
@@ -107,7 +107,9 @@ def consistency_of_proof(
     """
     from tlaverify.explain.vacuity.contradiction import context_of_theorem
 
-    context = context_of_theorem(theorem, f"{info.name}!{theorem.id}", obligations, _assumed(info))
+    context = context_of_theorem(
+        theorem, f"{info.name}!{theorem.id}", obligations, _list_assumption_names(info)
+    )
     if context is None:
         return Consistency(), None
     work = {context.id: max((r.work for r in results), default=0.0)}
@@ -147,7 +149,7 @@ def _fact_indices(context: Obligation, consistency: Consistency) -> list[list[in
     ]
 
 
-def _cited(context: Obligation, consistency: Consistency) -> tuple[Cited, ...]:
+def _name_contradictory_facts(context: Obligation, consistency: Consistency) -> tuple[Cited, ...]:
     """The contradictory facts, as reports name them."""
     from tlaverify.kernel.sequent import Cited
 
@@ -212,7 +214,7 @@ def _contexts(module: SelectedModule) -> Iterator[tuple[str, Obligation]]:
     from tlaverify.explain.vacuity.contradiction import context_of_theorem
 
     units = _theorems(module)
-    assumed = cache(_assumed)
+    assumed = cache(_list_assumption_names)
     for theorem in module.known:
         if theorem.outline.id in units:
             owner, unit = units[theorem.outline.id]
@@ -222,7 +224,7 @@ def _contexts(module: SelectedModule) -> Iterator[tuple[str, Obligation]]:
                 yield theorem.outline.id, context
 
 
-def _assumed(info: ModuleInfo) -> set[str]:
+def _list_assumption_names(info: ModuleInfo) -> set[str]:
     """The names of the ASSUMEs and AXIOMs in scope."""
     from tlaverify.language.semantics.scope import FactEntry
 

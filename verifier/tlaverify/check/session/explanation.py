@@ -75,7 +75,7 @@ class Explainer:
 
         if not isinstance(result.verdict, Unknown):
             return None
-        return first_hints([obligation], self._proved, self._standing).get(obligation.id)
+        return first_hints([obligation], self._prove_quickly, self._standing).get(obligation.id)
 
     def refuted(self, obligation: Obligation, result: Result) -> Explanation:
         """The explanation with a counterexample, if there is one."""
@@ -149,7 +149,7 @@ class Explainer:
         project = add_cited(replace(self._project, modules=modules))
         return run_project(project, replace(self._options, refuter=REFUTER), self._pool)
 
-    def _proved(self, obligations: Sequence[Obligation]) -> list[bool]:
+    def _prove_quickly(self, obligations: Sequence[Obligation]) -> list[bool]:
         """Whether quick queries prove the obligations."""
         from tlaverify.solvers.schedule.portfolio import probing
 
@@ -169,7 +169,7 @@ class Explainer:
             options = replace(self._options, fail_fast=False)
             return [r.proved for r in run_or_raise(obligations, options, pool=self._pool)]
 
-        obligation, counterexample, proved = one.obligation, one.counterexample, self._proved
+        obligation, counterexample, proved = one.obligation, one.counterexample, self._prove_quickly
         if one.missing is None and may_be_missing(obligation, counterexample):
             one = replace(one, missing=missing_citations(obligation, proved, self._standing))
         if one.missing is None and counterexample is None:

@@ -27,16 +27,16 @@ def parse_keywords(text: str) -> Test:
 
 
 def _either(tokens: list[str]) -> tuple[Test, list[str]]:
-    tests, rest = _separated("or", _both, tokens)
+    tests, rest = _parse_separated("or", _both, tokens)
     return (lambda name: any(test(name) for test in tests)), rest
 
 
 def _both(tokens: list[str]) -> tuple[Test, list[str]]:
-    tests, rest = _separated("and", _one, tokens)
+    tests, rest = _parse_separated("and", _one, tokens)
     return (lambda name: all(test(name) for test in tests)), rest
 
 
-def _separated(
+def _parse_separated(
     word: str, parse: Callable[[list[str]], tuple[Test, list[str]]], tokens: list[str]
 ) -> tuple[list[Test], list[str]]:
     test, rest = parse(tokens)

@@ -236,12 +236,12 @@ class _Opener:
     def open(self, file: ModuleFile) -> SelectedModule:
         """The module with its selected parts."""
         record = self._find(file.path, file.roots) if self._find is not None else None
-        return self._read(file) if record is None else self._restored(file, record)
+        return self._read(file) if record is None else self._restore_module(file, record)
 
-    def _restored(self, file: ModuleFile, record: ModuleRecord) -> SelectedModule:
+    def _restore_module(self, file: ModuleFile, record: ModuleRecord) -> SelectedModule:
         self._report(record.diagnostics)
         names = [r.id for results in record.results.values() for r in results]
-        chosen = self._chosen(file, record.outlines, names)
+        chosen = self._choose_obligations(file, record.outlines, names)
         theorems = []
         for outline in record.outlines:
             results = record.results.get(outline.id, ())
@@ -276,7 +276,7 @@ class _Opener:
         if program is None:
             return unread
         names = [o.id for obligations in made.values() for o in obligations]
-        chosen = self._chosen(file, snapshot.outline, names)
+        chosen = self._choose_obligations(file, snapshot.outline, names)
         theorems = []
         for name, obligations in made.items():
             kept = tuple(o for o in obligations if o.id in chosen)
@@ -296,14 +296,14 @@ class _Opener:
             snapshot=snapshot,
         )
 
-    def _chosen(
+    def _choose_obligations(
         self, file: ModuleFile, outlines: Sequence[StepOutline], names: Sequence[str]
     ) -> frozenset[str]:
         """The ids of the obligations that the selectors and keywords choose."""
-        chosen = frozenset(names) if file.whole else self._selected(file, outlines, names)
+        chosen = frozenset(names) if file.whole else self._apply_selectors(file, outlines, names)
         return frozenset(n for n in chosen if self._test is None or self._test(n))
 
-    def _selected(
+    def _apply_selectors(
         self, file: ModuleFile, outlines: Sequence[StepOutline], names: Sequence[str]
     ) -> frozenset[str]:
         ids: set[str] = set()

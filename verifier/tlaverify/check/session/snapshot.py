@@ -41,7 +41,7 @@ class TheoremSnapshot:
 
     @property
     def obligations(self) -> tuple[Obligation, ...]:
-        return self._generated()[0]
+        return self._generate_obligations()[0]
 
     @property
     def digests(self) -> tuple[str, ...]:
@@ -53,9 +53,9 @@ class TheoremSnapshot:
     @property
     def diagnostics(self) -> tuple[Diagnostic, ...]:
         """The errors in its proof.  The affected steps have ``refused`` obligations."""
-        return self._generated()[1]
+        return self._generate_obligations()[1]
 
-    def _generated(self) -> tuple[tuple[Obligation, ...], tuple[Diagnostic, ...]]:
+    def _generate_obligations(self) -> tuple[tuple[Obligation, ...], tuple[Diagnostic, ...]]:
         if self._made is None:
             with uncollected():
                 made, wrong = deeply(self.context.obligations)

@@ -24,12 +24,12 @@ __all__ = [
 
 def explain_in_full(obligation: str) -> str:
     """Suggest how to see the full counterexample of a refuted obligation."""
-    return f"verify explain {_quoted(obligation)} shows it in full"
+    return f"verify explain {_quote_id(obligation)} shows it in full"
 
 
 def explain_failure(obligation: str) -> str:
     """Suggest how to investigate an obligation that is neither proved nor refuted."""
-    return f"verify explain {_quoted(obligation)} looks for a larger counterexample and for missing facts"
+    return f"verify explain {_quote_id(obligation)} looks for a larger counterexample and for missing facts"
 
 
 def check_fact(fact: str, checked: bool) -> str:
@@ -37,12 +37,12 @@ def check_fact(fact: str, checked: bool) -> str:
 
     checked  whether it was checked and failed; otherwise its state is not known yet.
     """
-    return f"verify check {_quoted(fact)} {'shows why' if checked else 'finds out'}"
+    return f"verify check {_quote_id(fact)} {'shows why' if checked else 'finds out'}"
 
 
 def find_proof(step: str) -> str:
     """Suggest a proof search for a theorem or step whose proof is omitted."""
-    return f"verify prove {_quoted(step)} looks for a proof"
+    return f"verify prove {_quote_id(step)} looks for a proof"
 
 
 def find_smaller_steps(theorem: str) -> str:
@@ -86,5 +86,5 @@ def write_ledgers() -> str:
     return "verify ledger update writes them; --ledgers DIR or the setting ledgers says where"
 
 
-def _quoted(identifier: str) -> str:
+def _quote_id(identifier: str) -> str:
     return f"'{identifier}'"

@@ -147,7 +147,7 @@ def checked(
         worker=span.worker if span is not None else "",
         began=span.began if span is not None else 0.0,
         ended=span.ended if span is not None else 0.0,
-        tried=tuple(_tried(a) for a in result.attempts),
+        tried=tuple(_transcribe_attempt(a) for a in result.attempts),
         confirmation=result.confirmation,
         breaks=explained.breaks if explained is not None else "",
         parts=result.parts,
@@ -176,7 +176,7 @@ def _where(theorem: StepOutline, result: Result) -> str:
     return f"{result.step[len(theorem.id) + 1 :]} of {title}"
 
 
-def _tried(attempt: Attempt) -> Tried:
+def _transcribe_attempt(attempt: Attempt) -> Tried:
     outcome = attempt.outcome
     return Tried(
         attempt.name,
@@ -200,16 +200,16 @@ def provenance(result: Result) -> Provenance:
             ran = [a for a in result.attempts if a.outcome is not None]
             outcomes = [a.outcome for a in ran if a.outcome is not None]
             return (
-                _joined(o.solver for o in outcomes),
-                _joined(o.version for o in outcomes),
-                _joined(a.encoding for a in ran),
+                _join_with_plus(o.solver for o in outcomes),
+                _join_with_plus(o.version for o in outcomes),
+                _join_with_plus(a.encoding for a in ran),
                 unknown.budget or None,
             )
         case Refuted() | Omitted() | Error():
             return None, None, None, None
 
 
-def _joined(parts: Iterable[str]) -> str | None:
+def _join_with_plus(parts: Iterable[str]) -> str | None:
     return "+".join(dict.fromkeys(p for p in parts if p)) or None
 
 

@@ -33,7 +33,7 @@ class Category(Enum):
     INCONCLUSIVE = "inconclusive"
 
 
-def counted(solved: int, tried: int) -> Category:
+def categorise_by_count(solved: int, tried: int) -> Category:
     """The category of exactly these variants: a single failure makes the obligation UNSTABLE.
 
     This is stricter than ``inferred``, which estimates the success rate among all possible mutants.
@@ -48,7 +48,7 @@ def counted(solved: int, tried: int) -> Category:
     return Category.UNSTABLE if solved else Category.UNSOLVABLE
 
 
-def inferred(counts: Iterable[tuple[int, int]]) -> Category:
+def infer_category(counts: Iterable[tuple[int, int]]) -> Category:
     """The paper's category, from (solved, tried) for each kind of mutation, at a significance level of 5 %.
 
     A kind is unsolvable if its rate is significantly below 5 %, unstable if significantly below 95 %, and

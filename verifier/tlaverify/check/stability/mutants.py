@@ -51,12 +51,12 @@ def rename_symbols(text: str, number: int) -> str:
     assertions.
     """
     commands = _commands(text)
-    own = dict.fromkeys(name for c in commands for name in _introduced(c))
+    own = dict.fromkeys(name for c in commands for name in _find_introduced_symbols(c))
     taken = set(re.findall(r"s\d+!", text))
     names = list(islice((name for n in count(1) if (name := f"s{n}!") not in taken), len(own)))
     random.Random(f"rename {number}").shuffle(names)
     new = dict(zip(own, names, strict=True))
-    return "".join(f"{written(_renamed(c, new))}\n" for c in commands)
+    return "".join(f"{written(_rename_symbols(c, new))}\n" for c in commands)
 
 
 def _commands(text: str) -> list[list[Sexpr]]:
@@ -67,7 +67,7 @@ def _commands(text: str) -> list[list[Sexpr]]:
     return commands
 
 
-def _introduced(e: Sexpr) -> Iterator[str]:
+def _find_introduced_symbols(e: Sexpr) -> Iterator[str]:
     """The symbols that an expression declares or binds, without bars."""
     if isinstance(e, str) or not e:
         return
@@ -76,11 +76,11 @@ def _introduced(e: Sexpr) -> Iterator[str]:
     elif str(e[0]) in _BINDERS:
         yield from (_bare(pair[0]) for pair in e[1])
     for part in e:
-        yield from _introduced(part)
+        yield from _find_introduced_symbols(part)
 
 
-def _renamed(e: Sexpr, new: Mapping[str, str]) -> Sexpr:
-    return new.get(_bare(e), e) if isinstance(e, str) else [_renamed(part, new) for part in e]
+def _rename_symbols(e: Sexpr, new: Mapping[str, str]) -> Sexpr:
+    return new.get(_bare(e), e) if isinstance(e, str) else [_rename_symbols(part, new) for part in e]
 
 
 def _bare(symbol: Sexpr) -> str:

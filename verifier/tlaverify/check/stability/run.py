@@ -17,8 +17,8 @@ from tlaverify.solvers.schedule.result import Attempt
 from tlaverify.solvers.schedule.run import immediate_verdict
 from tlaverify.solvers.schedule.task import Finished, Report, Started
 from tlaverify.solvers.schedule.tools import Plan, plan_of
-from tlaverify.solvers.schedule.wire import Sender, pickled
-from tlaverify.solvers.schedule.words import ended
+from tlaverify.solvers.schedule.wire import Sender, pickle_message
+from tlaverify.solvers.schedule.words import record_death
 
 TRIER: Final = "tlaverify.check.stability.trial:make_trier"
 
@@ -153,7 +153,7 @@ class _TrialJob:
         self._worker = worker
         try:
             message = self._sender.pack(self._obligation, worker)
-            return pickled(TrialTask(message, tuple(self._left), tuple(self._prior)))
+            return pickle_message(TrialTask(message, tuple(self._left), tuple(self._prior)))
         except Exception:
             self._sender.forget(worker)
             raise
@@ -179,7 +179,7 @@ class _TrialJob:
         self._sender.forget(self._worker)
         self._deaths += 1
         if self._current is not None:
-            self._prior.append(ended(self._current, how, detail))
+            self._prior.append(record_death(self._current, how, detail))
             self._current = None
         if self._deaths >= MAX_DEATHS:
             verdict = Unknown(f"the worker did not survive it: {death(how, detail)[1]}")

@@ -162,11 +162,15 @@ class _MutantTools(Tools):
         queries = self._queries.of(obligation, strategy)
         if not all(query.exact for query in queries):
             raise NotApplicable("the encoding is not exact")
-        return tuple(_mutated(query, self._variant) for query in queries)
+        return tuple(_mutate_query(query, self._variant) for query in queries)
 
     def decide(self, obligation: Obligation) -> object:
         found = super().decide(obligation)
-        return tuple(_mutated(query, self._variant) for query in found) if isinstance(found, tuple) else found
+        return (
+            tuple(_mutate_query(query, self._variant) for query in found)
+            if isinstance(found, tuple)
+            else found
+        )
 
     def conclude(self, answered: Sequence[tuple[Query, Outcome]], budget: str) -> Verdict:
         return _SOLVED
@@ -179,7 +183,7 @@ def _plan_for(variant: Variant, plan: Plan) -> Plan:
     return plan
 
 
-def _mutated(query: Query, variant: Variant) -> Query:
+def _mutate_query(query: Query, variant: Variant) -> Query:
     text = query.text
     if variant.mutation is Mutation.SHUFFLE:
         text = shuffle_assertions(text, variant.number)

@@ -51,7 +51,7 @@ def install_z3(wanted: str, folder: Path, announce: Callable[[str], None] | None
         raise VersionProblem(f"{wanted!r} is not a version: digits and points are needed, 4.13")
     python = ".".join(map(str, sys.version_info[:2]))
     home = folder / f"z3-{wanted}-python{python}"
-    installed = _probed(home)
+    installed = _probe_version(home)
     if isinstance(installed, Z3Version):
         return installed
     if announce is not None:
@@ -65,7 +65,7 @@ def install_z3(wanted: str, folder: Path, announce: Callable[[str], None] | None
                 made.replace(home)
     except OSError as problem:
         raise VersionProblem(f"cannot make a virtual environment in {folder}: {problem}") from None
-    installed = _probed(home)
+    installed = _probe_version(home)
     if isinstance(installed, str):
         raise VersionProblem(f"z3-solver {wanted} does not work with this Python: {installed}")
     return installed
@@ -93,7 +93,7 @@ def _install(wanted: str, home: Path) -> None:
         raise VersionProblem(f"pip cannot install z3-solver {wanted}: {why}")
 
 
-def _probed(home: Path) -> Z3Version | str:
+def _probe_version(home: Path) -> Z3Version | str:
     """The version installed in ``home``, or the reason why there is none."""
     if not home.is_dir():
         return "it is not there"

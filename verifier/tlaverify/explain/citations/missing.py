@@ -100,9 +100,9 @@ def missing_citations(
         if found is None:
             return None
         problems = _problems_of(obligation, found, judge)
-        if not _excluded(problems):
-            return _named(found, problems, obligation)
-        obligation = _without(obligation, _excluded(problems))
+        if not _select_excluded_facts(problems):
+            return _name_citations(found, problems, obligation)
+        obligation = _without(obligation, _select_excluded_facts(problems))
     return None
 
 
@@ -114,7 +114,7 @@ def _problems_of(
     return judge(with_additions(obligation, found), facts) if judge is not None and facts else {}
 
 
-def _excluded(problems: Mapping[Hypothesis, str]) -> frozenset[Hypothesis]:
+def _select_excluded_facts(problems: Mapping[Hypothesis, str]) -> frozenset[Hypothesis]:
     return frozenset(fact for fact, state in problems.items() if state in _EXCLUDED_STATUSES)
 
 
@@ -170,8 +170,8 @@ def first_hints(
                 else lot
             )
             problems = _problems_of(obligation, enough, judge)
-            if not _excluded(problems):
-                out[obligation.id] = _named(enough, problems, obligation)
+            if not _select_excluded_facts(problems):
+                out[obligation.id] = _name_citations(enough, problems, obligation)
     return out
 
 
@@ -184,7 +184,7 @@ def _own_assumption_groups(obligation: Obligation, own: list[Addition]) -> list[
     return [*groups, *([own] if len(groups) > 1 else []), *([[*own, *opened]] if opened else [])]
 
 
-def _named(
+def _name_citations(
     found: Sequence[Addition], problems: Mapping[Hypothesis, str], obligation: Obligation
 ) -> MissingCitations:
     return MissingCitations(

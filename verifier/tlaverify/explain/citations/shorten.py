@@ -19,7 +19,7 @@ def text_of(source: Source, node: ast.Node) -> str:
     return " ".join(source.text[slice(*text.range(node.span))].split())
 
 
-def shortened(source: Source, needed: Iterable[NeededCitations]) -> str:
+def shorten_proofs(source: Source, needed: Iterable[NeededCitations]) -> str:
     """The text in which each BY proof has only the needed citations; comments inside them are kept."""
     text = _Text(source.text)
     cuts: list[tuple[int, int, str]] = []
@@ -27,7 +27,7 @@ def shortened(source: Source, needed: Iterable[NeededCitations]) -> str:
         if one.unused:
             cuts.extend(_cuts(text, one))
     out = source.text
-    for start, end, new in _merged(cuts):
+    for start, end, new in _merge_ranges(cuts):
         out = out[:start] + new + out[end:]
     return out
 
@@ -123,7 +123,7 @@ def _list(text: _Text, items: Sequence[tuple[int, int]], kept: Sequence[int]) ->
     return out
 
 
-def _merged(cuts: Sequence[tuple[int, int, str]]) -> list[tuple[int, int, str]]:
+def _merge_ranges(cuts: Sequence[tuple[int, int, str]]) -> list[tuple[int, int, str]]:
     """Merge overlapping ranges; the last one comes first."""
     out: list[tuple[int, int, str]] = []
     for start, end, new in sorted(cuts):

@@ -88,12 +88,12 @@ def find_condition(
         offer = learner.propose()
         if offer is None:
             break
-        condition = _confirmed(case, *offer, "<=>", prover)
+        condition = _confirm_condition(case, *offer, "<=>", prover)
         if condition is not None:
             return condition
         learner.reject()
     for formula, negated in learner.necessary()[:_MAX_OFFERS]:
-        condition = _confirmed(case, formula, negated, "=>", prover)
+        condition = _confirm_condition(case, formula, negated, "=>", prover)
         if condition is not None:
             return condition
     return None
@@ -285,7 +285,7 @@ def _negated_literal(predicate: Term) -> Term:
     return builtin("~", predicate)
 
 
-def _confirmed(
+def _confirm_condition(
     case: FailingCase, formula: Term, negated: Term, relation: str, prover: Provers
 ) -> Condition | None:
     """The condition if the prover confirms it and if it is not merely equivalent to the goal.
@@ -314,7 +314,7 @@ def _confirmed(
         return None
     answers = prover.thoroughly([t.obligation(case) for t in exact])
     theorem = next((t for t, ok in zip(exact, answers, strict=True) if ok), only)
-    return Condition(case, formula, negated, _shortened(theorem, case, prover))
+    return Condition(case, formula, negated, _drop_unneeded_assumptions(theorem, case, prover))
 
 
 def _all_visible(case: FailingCase) -> FailingCase:
@@ -325,7 +325,9 @@ def _all_visible(case: FailingCase) -> FailingCase:
     return case if visible == base.visible else replace(case, obligation=replace(base, visible=visible))
 
 
-def _shortened(theorem: ConditionTheorem, case: FailingCase, prover: Provers) -> ConditionTheorem:
+def _drop_unneeded_assumptions(
+    theorem: ConditionTheorem, case: FailingCase, prover: Provers
+) -> ConditionTheorem:
     """The theorem without the assumptions that the prover does not need."""
     facts = list(theorem.given)
     size = len(facts)

@@ -61,7 +61,7 @@ def terms_in_play(case: FailingCase) -> list[Term]:
     found = [
         t
         for whole in (case.obligation.goal, *case.steps, *_own_facts(case))
-        for t in subterms(_unprimed(whole))
+        for t in subterms(_remove_primes(whole))
         if isinstance(t, Apply) and _is_data(t)
     ]
     out.update(dict.fromkeys(t for t in found if not t.free))
@@ -126,10 +126,10 @@ def _is_data(t: Apply) -> bool:
     return t.op.kind in (Kind.CONSTANT, Kind.VARIABLE) and not t.args
 
 
-def _unprimed(term: Term) -> Term:
+def _remove_primes(term: Term) -> Term:
     if is_builtin(term, "'"):
-        return _unprimed(term.args[0])
-    return map_children(term, _unprimed)
+        return _remove_primes(term.args[0])
+    return map_children(term, _remove_primes)
 
 
 def predicates_of(case: FailingCase, samples: Sequence[CaseSample]) -> list[Term]:
@@ -246,7 +246,7 @@ def _sort(value: Value) -> object:
 def _instances(case: FailingCase, values: Values) -> Iterator[Term]:
     """Apply the module's state predicates, first as in the goal and action, then to other arguments."""
     for whole in (case.obligation.goal, *case.steps):
-        for t in subterms(_unprimed(whole)):
+        for t in subterms(_remove_primes(whole)):
             if isinstance(t, Apply) and _is_state_predicate(t.op) and not t.free:
                 yield t
     used: dict[Symbol, None] = {}

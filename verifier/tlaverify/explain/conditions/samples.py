@@ -82,7 +82,7 @@ class Sampler:
             if model is None:
                 return None
             try:
-                sample = self._confirmed(self._unknowns.read(model), fails)
+                sample = self._confirm_sample(self._unknowns.read(model), fails)
             except TooLarge:
                 return None
             if sample is not None:
@@ -90,7 +90,7 @@ class Sampler:
             self._solver.exclude(model)
         return None
 
-    def _confirmed(self, candidate: Candidate, fails: bool) -> CaseSample | None:
+    def _confirm_sample(self, candidate: Candidate, fails: bool) -> CaseSample | None:
         meaning = interpretation_of(candidate, self._case.obligation)
         if truth(self._case.obligation.goal, meaning) is not (not fails):
             return None

@@ -19,13 +19,13 @@ STUTTERING: Final = "a stuttering step"
 def action_taken(machine: Machine, facts: Sequence[Term], frame: Frame) -> ActionTaken | None:
     """The innermost named action that is TRUE of the step; None if there is none."""
     for fact in facts:
-        found = _taken(machine, term=fact, env={}, frame=frame, best=None, depth=0)
+        found = _find_action(machine, term=fact, env={}, frame=frame, best=None, depth=0)
         if found is not None:
             return found
     return None
 
 
-def _taken(
+def _find_action(
     machine: Machine, term: Term, env: Env, frame: Frame, best: ActionTaken | None, depth: int
 ) -> ActionTaken | None:
     """Follow the disjuncts, witnesses and definitions that are TRUE."""
@@ -34,7 +34,7 @@ def _taken(
     if isinstance(term, Bind) and term.binder is Binder.EXISTS:
         return _instance(machine, term, env, frame, best, depth=depth)
     if isinstance(term, Let):
-        return _taken(
+        return _find_action(
             machine, term=term.body, env=machine.opened(term, env), frame=frame, best=best, depth=depth + 1
         )
     if not isinstance(term, Apply):
@@ -43,21 +43,22 @@ def _taken(
         definition = machine.definitions[term.op]
         if not mentions_next(definition.body, machine.definitions):
             return None
-        own = _named(machine, term, env, frame)
+        own = _name_action(machine, term, env, frame)
         opened = machine.arguments(definition.params, term.args, env)
         return (
-            _taken(machine, term=definition.body, env=opened, frame=frame, best=own, depth=depth + 1) or own
+            _find_action(machine, term=definition.body, env=opened, frame=frame, best=own, depth=depth + 1)
+            or own
         )
     if is_builtin(term, "\\/"):
         for part in term.args:
-            found = _taken(machine, term=part, env=env, frame=frame, best=best, depth=depth + 1)
+            found = _find_action(machine, term=part, env=env, frame=frame, best=best, depth=depth + 1)
             if found is not None:
                 return found
         return best
     if is_builtin(term, "/\\") and term.args:
         return _conjunction(machine, term, env, frame, best, depth=depth)
     if is_builtin(term, "[]_"):
-        return _taken(
+        return _find_action(
             machine, term=term.args[0], env=env, frame=frame, best=None, depth=depth + 1
         ) or ActionTaken(STUTTERING)
     return best
@@ -69,11 +70,11 @@ def _conjunction(
     """Inside a named action, conjuncts only add witnesses.  Otherwise one of them may be a named action."""
     for part in term.args:
         if best is None:
-            found = _taken(machine, term=part, env=env, frame=frame, best=None, depth=depth + 1)
+            found = _find_action(machine, term=part, env=env, frame=frame, best=None, depth=depth + 1)
             if found is not None:
                 return found
         elif isinstance(part, Bind) and part.binder is Binder.EXISTS:
-            best = _taken(machine, term=part, env=env, frame=frame, best=best, depth=depth + 1) or best
+            best = _find_action(machine, term=part, env=env, frame=frame, best=best, depth=depth + 1) or best
     return best
 
 
@@ -86,10 +87,10 @@ def _instance(
         if best is not None and mentions_next(term, machine.definitions):
             chosen = tuple((b.symbol.name, v) for b in term.bounds if isinstance(v := inner[b.symbol], Value))
             best = ActionTaken(best.name, best.arguments, (*best.witnesses, *chosen))
-        return _taken(machine, term=term.body, env=inner, frame=frame, best=best, depth=depth + 1)
+        return _find_action(machine, term=term.body, env=inner, frame=frame, best=best, depth=depth + 1)
     return best
 
 
-def _named(machine: Machine, term: Apply, env: Env, frame: Frame) -> ActionTaken:
+def _name_action(machine: Machine, term: Apply, env: Env, frame: Frame) -> ActionTaken:
     found = [machine.value(a, env, frame) for a in term.args]
     return ActionTaken(term.op.name, tuple(None if isinstance(v, Undefined) else v for v in found))

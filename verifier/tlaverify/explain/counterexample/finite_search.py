@@ -231,7 +231,7 @@ class _FiniteSearch:
             return self._confirms(candidate) and all(truth(t, meaning) is not False for _, t in self.extra)
 
         model = _confirmed_model(unknowns, Solver(unknowns.circuit, asserted, self.budget, self.where), good)
-        return None if model is None else self._minimised(read(model)[1], scope)
+        return None if model is None else self._build_minimal_counterexample(read(model)[1], scope)
 
     def _confirms(self, candidate: Candidate | Counterexample) -> bool:
         """Whether the evaluator finds the goal FALSE and every hypothesis TRUE.
@@ -244,7 +244,7 @@ class _FiniteSearch:
             raise OutOfWork("the evaluation of the goal")
         return value is False and all(truth(s, meaning) is True for s in self.stated)
 
-    def _minimised(self, candidate: Candidate, scope: SearchBounds) -> Counterexample:
+    def _build_minimal_counterexample(self, candidate: Candidate, scope: SearchBounds) -> Counterexample:
         """Build the counterexample, and undo each change of a variable that it does not need."""
         meaning = interpretation_of(candidate, self.obligation)
         found = Counterexample(
@@ -294,7 +294,7 @@ def statements(obligation: Obligation) -> list[Term] | None:
         if isinstance(h.statement, Term):
             out.append(h.statement)
             continue
-        closed = _closed(h.statement)
+        closed = _close_sequent(h.statement)
         if closed is not None:
             out.append(closed)
         elif h.place not in library:
@@ -302,7 +302,7 @@ def statements(obligation: Obligation) -> list[Term] | None:
     return out
 
 
-def _closed(statement: Sequent) -> Term | None:
+def _close_sequent(statement: Sequent) -> Term | None:
     """The sequent as a formula, if it declares only constants."""
     for e in statement.context:
         if isinstance(e, New) and (e.symbol.arity or e.symbol.kind is not Kind.CONSTANT):

@@ -115,12 +115,12 @@ class _Opening:
             of_goal=tuple(self.of_goal),
             values=tuple(self.values),
             home=self.home,
-            given=self._given(facts),
+            given=self._select_first_facts(facts),
             inside=tuple(h.statement for h in self.facts[facts:] if isinstance(h.statement, Term)),
             own=tuple(s for s, _ in self.values[constants:]),
         )
 
-    def _given(self, count: int) -> tuple[Term | Sequent, ...]:
+    def _select_first_facts(self, count: int) -> tuple[Term | Sequent, ...]:
         """The first facts, with the action's name in place of its conjuncts."""
         facts = [h.statement for h in self.facts[:count]]
         if self.named is not None and self.action is not None and self.named[1] <= count:

@@ -26,7 +26,7 @@ def reached_in(obligation: Obligation) -> Iterator[Term]:
     return reached((*stated, obligation.goal), obligation.definitions)
 
 
-def renamed(value: Value, names: Mapping[str, str]) -> Value:
+def rename_model_values(value: Value, names: Mapping[str, str]) -> Value:
     """Rename the model values in a value; its sets are listed explicitly."""
     return _map_models(tabulate(value), lambda m: Model(names.get(m.name, m.name)))
 
@@ -70,18 +70,21 @@ def with_short_names(obligation: Obligation, found: Counterexample) -> Counterex
         return found
 
     def change(values: Mapping[Symbol, Value]) -> dict[Symbol, Value]:
-        return {s: renamed(v, names) for s, v in values.items()}
+        return {s: rename_model_values(v, names) for s, v in values.items()}
 
     out = replace(
         found,
         constants=change(found.constants),
         tables={
-            s: {tuple(renamed(a, names) for a in args): renamed(v, names) for args, v in table.items()}
+            s: {
+                tuple(rename_model_values(a, names) for a in args): rename_model_values(v, names)
+                for args, v in table.items()
+            }
             for s, table in found.tables.items()
         },
         state=change(found.state),
         next_state=change(found.next_state),
-        witnesses=tuple(renamed(v, names) for v in found.witnesses),
+        witnesses=tuple(rename_model_values(v, names) for v in found.witnesses),
     )
     return out if _still_refutes(obligation, found, out) else found
 
@@ -102,7 +105,7 @@ def _short(obligation: Obligation, models: list[str]) -> dict[str, str]:
         match = _NUMBERED.match(name)
         if match is not None and not name.startswith("choice!") and match[1]:
             families.setdefault(match[1], []).append(match[2])
-    taken = _taken(obligation) | set(models)
+    taken = _collect_used_names(obligation) | set(models)
     out: dict[str, str] = {}
     for base, numbers in families.items():
         word = base.rsplit("!", 1)[-1].lower()
@@ -116,7 +119,7 @@ def _short(obligation: Obligation, models: list[str]) -> dict[str, str]:
     return out
 
 
-def _taken(obligation: Obligation) -> set[str]:
+def _collect_used_names(obligation: Obligation) -> set[str]:
     """The names that the obligation uses, including bound variables."""
     out = {s.name for s in obligation.declared}
     for whole in reached_in(obligation):

@@ -11,7 +11,7 @@ from tlaverify.explain.counterexample.finite_search import Counterexample, inter
 from tlaverify.explain.counterexample.focus import focus
 from tlaverify.explain.counterexample.forgotten import UnconstrainedVariables, forgotten
 from tlaverify.explain.counterexample.machine import machine_of
-from tlaverify.explain.counterexample.names import chosen_names, field_order, models_of, renamed
+from tlaverify.explain.counterexample.names import chosen_names, field_order, models_of, rename_model_values
 from tlaverify.explain.layout import Layout
 from tlaverify.kernel.binders import placeholder
 from tlaverify.kernel.mentions import mentions_next
@@ -96,24 +96,24 @@ def read_counterexample(obligation: Obligation, found: Counterexample) -> Readin
     stepwise = bool(found.next_state) and any(mentions_next(t, machine.definitions) for t in formulas)
     declared = {s.name for s in obligation.declared}
     return Reading(
-        assumed=tuple(_assumed(stated, obligation.names)),
+        assumed=tuple(_name_assumed_predicates(stated, obligation.names)),
         stepwise=stepwise,
         action=action and _named_action(action, names),
         constants=_values(((s, v) for s, v in found.constants.items() if s.name in declared), names),
         table=tuple(_table(found, names)),
         before=_values(found.state.items(), names),
         after=_values(found.next_state.items(), names) if stepwise else (),
-        reasons=tuple(_named(_renamed_apart(r, declared | set(case)), names) for r in reasons),
+        reasons=tuple(_rename_blame(_renamed_apart(r, declared | set(case)), names) for r in reasons),
         undecided=found.undecided,
         fields=field_order(obligation),
         names=obligation.names,
-        violated=tuple(_violated(reasons)),
+        violated=tuple(_find_violated_definitions(reasons)),
         unused=found.unused,
         forgotten=forgotten(obligation, found, "" if action is None else action.name),
     )
 
 
-def _violated(reasons: Sequence[Blame]) -> Iterator[tuple[Symbol, Term]]:
+def _find_violated_definitions(reasons: Sequence[Blame]) -> Iterator[tuple[Symbol, Term]]:
     """Each definition on the path, with the last conjunct before the next definition."""
     asserted = [r for r in reasons if not r.holds]
     names = [(i, t.op) for i, t in enumerate(r.term for r in asserted) if isinstance(t, Apply)]
@@ -135,7 +135,7 @@ def stated_and_goal(obligation: Obligation) -> tuple[list[Term], Term]:
     return stated, goal
 
 
-def _assumed(stated: Sequence[Term], names: Naming | None) -> Iterable[str]:
+def _name_assumed_predicates(stated: Sequence[Term], names: Naming | None) -> Iterable[str]:
     """The named state predicates among the assumptions; those with arguments come last."""
     found = {
         part: None
@@ -157,21 +157,21 @@ def _plain_names(found: Counterexample, chosen: Mapping[str, str]) -> dict[str, 
 
 
 def _values(pairs: Iterable[tuple[Symbol, Value]], names: Mapping[str, str]) -> Values:
-    return tuple((s.name, renamed(v, names)) for s, v in pairs)
+    return tuple((s.name, rename_model_values(v, names)) for s, v in pairs)
 
 
 def _table(found: Counterexample, names: Mapping[str, str]) -> Iterable[tuple[str, Value]]:
     for symbol, table in found.tables.items():
         for args, value in table.items():
-            shown = ", ".join(to_text(renamed(a, names)) for a in args)
-            yield f"{symbol.name}({shown})", renamed(value, names)
+            shown = ", ".join(to_text(rename_model_values(a, names)) for a in args)
+            yield f"{symbol.name}({shown})", rename_model_values(value, names)
 
 
 def _named_action(action: ActionTaken, names: Mapping[str, str]) -> ActionTaken:
     return ActionTaken(
         action.name,
-        tuple(v if v is None else renamed(v, names) for v in action.arguments),
-        tuple((n, renamed(v, names)) for n, v in action.witnesses),
+        tuple(v if v is None else rename_model_values(v, names) for v in action.arguments),
+        tuple((n, rename_model_values(v, names)) for n, v in action.witnesses),
     )
 
 
@@ -196,15 +196,15 @@ def _with_names(term: Term, other: Mapping[Symbol, Symbol]) -> Term:
     return replace_terms(term, {ref(s): ref(o) for s, o in other.items()})
 
 
-def _named(reason: Blame, names: Mapping[str, str]) -> Blame:
+def _rename_blame(reason: Blame, names: Mapping[str, str]) -> Blame:
     note = reason.note
     for old, new in names.items():
         note = note.replace(old, new)
     return replace(
         reason,
-        values=tuple((n, renamed(v, names)) for n, v in reason.values),
-        parts=tuple((t, renamed(v, names)) for t, v in reason.parts),
-        each=tuple((t, _named(r, names)) for t, r in reason.each),
+        values=tuple((n, rename_model_values(v, names)) for n, v in reason.values),
+        parts=tuple((t, rename_model_values(v, names)) for t, v in reason.parts),
+        each=tuple((t, _rename_blame(r, names)) for t, r in reason.each),
         note=note,
-        culprit=None if reason.culprit is None else renamed(reason.culprit, names),
+        culprit=None if reason.culprit is None else rename_model_values(reason.culprit, names),
     )

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from tlaverify.explain.counterexample.blame import Blame
-from tlaverify.explain.layout import Layout, enumerated, wrapped, wrapped_formula
+from tlaverify.explain.layout import Layout, enumerated, wrap_text, wrapped_formula
 from tlaverify.kernel.rewrite import subterms
 from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Level, Term, builtin, is_builtin
 from tlaverify.models.evaluate.values import Value
@@ -29,14 +29,14 @@ def why_lines(reasons: Sequence[Blame], layout: Layout, brief: bool = False) -> 
     subject = "the goal" if home is None else _home(reasons, home, layout)
     values = _new_values(reasons[: asserted + 1])
     part = next((r for r in inside[:-1] if r.conjunct), None)
-    part = part or next((r for r in inside[:-1] if not _quantified(r.term)), None)
+    part = part or next((r for r in inside[:-1] if not _is_quantified(r.term)), None)
     if brief or part is None or part.term == reasons[asserted].term:
-        yield from wrapped(f"{subject}{'' if values else ' demands'}", layout.width, 4, 2)
+        yield from wrap_text(f"{subject}{'' if values else ' demands'}", layout.width, 4, 2)
         yield from _values(values, layout)
         if values:
             yield "    demands"
     else:
-        yield from wrapped(subject, layout.width, 4, 2)
+        yield from wrap_text(subject, layout.width, 4, 2)
         yield from _values(values, layout)
         if home is not None:
             yield "    its conjunct" if part.conjunct else "    says"
@@ -63,7 +63,7 @@ def _home(reasons: Sequence[Blame], home: int, layout: Layout) -> str:
     return f"{name}, a part of {outer}" if outer else name
 
 
-def _quantified(term: Term) -> bool:
+def _is_quantified(term: Term) -> bool:
     return isinstance(term, Bind) and term.binder is Binder.FORALL
 
 
@@ -96,11 +96,11 @@ def _contradiction_lines(
         head = f"but {' and '.join(values)} makes this TRUE" if values else "but this is TRUE"
         shown = f"~({layout.formula(last.term)})"
         if values or layout.formula(asserted.term) not in (shown, f"~{layout.formula(last.term)}"):
-            yield from _wrapped(head, layout)
+            yield from _wrap_sentence(head, layout)
             yield from _formula(last.term, layout)
             facts = _facts(last, layout, set(_new_values([asserted, *flipped])))
             if facts:
-                yield from _wrapped(f"for {facts}", layout)
+                yield from _wrap_sentence(f"for {facts}", layout)
             return
     known = set(last.values)
     if last.each:
@@ -112,7 +112,7 @@ def _contradiction_lines(
         return
     words = _note(last, layout) or _facts(last, layout, known)
     if words:
-        yield from _wrapped(f"but {words}", layout)
+        yield from _wrap_sentence(f"but {words}", layout)
 
 
 def _note(reason: Blame, layout: Layout) -> str:
@@ -133,7 +133,7 @@ def _alternative(term: Term, reason: Blame, known: set[tuple[str, Value]], layou
     new = [(n, v) for n, v in reason.values if (n, v) not in known and n in other]
     facts = [*(_unbroken(f"{n} = {layout.flat(v)}") for n, v in new), *facts]
     summary = ": ".join(texts) or "one"
-    yield from _wrapped(f"{summary}, but {', '.join(facts)}" if facts else summary, layout, 7)
+    yield from _wrap_sentence(f"{summary}, but {', '.join(facts)}" if facts else summary, layout, 7)
 
 
 def _facts(last: Blame, layout: Layout, known: set[tuple[str, Value]]) -> str:
@@ -162,5 +162,5 @@ def _unbroken(text: str) -> str:
     return text.replace(" ", _HARD_SPACE) if len(text) <= _MAX_UNBROKEN_CHARS else text
 
 
-def _wrapped(text: str, layout: Layout, indent: int = 4) -> list[str]:
-    return [line.replace(_HARD_SPACE, " ") for line in wrapped(text, layout.width, indent, 4)]
+def _wrap_sentence(text: str, layout: Layout, indent: int = 4) -> list[str]:
+    return [line.replace(_HARD_SPACE, " ") for line in wrap_text(text, layout.width, indent, 4)]

@@ -6,7 +6,7 @@ from typing import Any, Final
 
 from tlaverify.explain.conditions.condition import Condition
 from tlaverify.explain.conditions.condition_theorem import theorem_text
-from tlaverify.explain.layout import wrapped, wrapped_formula
+from tlaverify.explain.layout import wrap_text, wrapped_formula
 from tlaverify.kernel.term import Apply, Term, is_builtin
 from tlaverify.language.semantics.printing import ONE_LINE, Writer
 
@@ -18,7 +18,7 @@ NONE_FOUND: Final = "no condition in terms of the module was found that says whe
 def condition_lines(condition: Condition | None, width: int) -> list[str]:
     """The lines that say when the case fails, what the prover confirms, and how to use this."""
     if condition is None:
-        return ["", *wrapped(NONE_FOUND, width, 2)]
+        return ["", *wrap_text(NONE_FOUND, width, 2)]
     case = condition.case
     show = Writer(case.obligation.names).formula
     subject = "the step" if case.action is None else show(case.action)
@@ -26,9 +26,9 @@ def condition_lines(condition: Condition | None, width: int) -> list[str]:
     aim = show(_bare(condition.theorem.about))
     when = "when" if condition.exact else "only when"
     head = f"{subject} breaks {aim}" if len(aim) <= _MAX_GOAL_CHARS else f"{subject} breaks the goal"
-    out = ["", "  when it fails", *wrapped(f"{head}; the prover confirms {when}:", width)]
+    out = ["", "  when it fails", *wrap_text(f"{head}; the prover confirms {when}:", width)]
     out += wrapped_formula(theorem_text(condition.theorem, case, max(30, width - 7)), width)
-    return [*out, *wrapped(f"(strengthen {guard}, or the invariant, to exclude it)", width)]
+    return [*out, *wrap_text(f"(strengthen {guard}, or the invariant, to exclude it)", width)]
 
 
 def condition_object(condition: Condition) -> dict[str, Any]:

@@ -176,7 +176,7 @@ class _Painter:
             old = before.get(name)
             if old == value:
                 continue
-            sent = [] if old is None else list(self._sent(name, old, value, actor))
+            sent = [] if old is None else list(self._find_messages(name, old, value, actor))
             messages += (message for _, message in sent)
             if name in self.read:
                 sent = []
@@ -207,7 +207,9 @@ class _Painter:
         else:
             yield f"{name} = {self.layout.flat(new)}"
 
-    def _sent(self, name: str, old: Value, new: Value, actor: int | None) -> Iterator[tuple[Value, Message]]:
+    def _find_messages(
+        self, name: str, old: Value, new: Value, actor: int | None
+    ) -> Iterator[tuple[Value, Message]]:
         """Find the messages among a variable's new elements.
 
         A message is a record or tuple that names a process other than the sender, or any element that one
@@ -218,10 +220,10 @@ class _Painter:
             for process, mine in pairs(new).items():
                 column = self._column(process)
                 if actor is not None and column != actor:
-                    for element in _added(pairs(old)[process], mine):
+                    for element in _find_added_elements(pairs(old)[process], mine):
                         yield element, self._message(actor, column, element)
             return
-        for element in _added(old, new):
+        for element in _find_added_elements(old, new):
             named = [self._column(p) for p in _parts(element) if p in self.processes]
             sender = actor if actor is not None else next(iter(named), None)
             if sender is None or not named:
@@ -243,7 +245,7 @@ class _Painter:
         return Message(sender, receiver, text, ", ".join(payload) or text)
 
 
-def _added(old: Value, new: Value) -> tuple[Value, ...]:
+def _find_added_elements(old: Value, new: Value) -> tuple[Value, ...]:
     """The elements that a set has gained, or a sequence at its end."""
     if isinstance(old, frozenset) and isinstance(new, frozenset):
         return tuple(v for v in ORDER.sorted(new) if v not in old)
@@ -256,7 +258,7 @@ def _without(new: Value, old: Value | None, sent: Sequence[Value]) -> Value:
     """Remove the drawn messages from the new value. Returns the old value if nothing else changed."""
     if not sent or old is None:
         return new
-    left = [v for v in _added(old, new) if v not in sent]
+    left = [v for v in _find_added_elements(old, new) if v not in sent]
     gone = isinstance(old, frozenset) and isinstance(new, frozenset) and old - new
     return new if left or gone else old
 

@@ -11,7 +11,7 @@ from tlaverify.explain.counterexample.action import STUTTERING
 from tlaverify.explain.counterexample.forgotten import UnconstrainedVariables
 from tlaverify.explain.counterexample.reading import Reading, Values
 from tlaverify.explain.counterexample.why import why_lines
-from tlaverify.explain.layout import Layout, enumerated, wrapped
+from tlaverify.explain.layout import Layout, enumerated, wrap_text
 from tlaverify.kernel.term import Apply, Kind
 from tlaverify.models.evaluate.action_taken import ActionTaken
 from tlaverify.models.evaluate.values import ORDER, FiniteFunction, Function, Value, domain, pairs, to_text
@@ -64,7 +64,7 @@ def headline(reading: Reading) -> str:
         place = "in this step" if reading.stepwise else "here"
         return f"does not follow: all that is assumed holds {place}, and the goal does not"
     goal = next((reading.layout().formula(r.term) for r in reading.reasons if r.primed and not r.holds), "")
-    assumed = _joined(sorted(reading.assumed, key=lambda name: name != goal))
+    assumed = _join_names(sorted(reading.assumed, key=lambda name: name != goal))
     if assumed == goal:
         wrong = "does not"
     elif goal and len(goal) <= _MAX_NAME_CHARS:
@@ -111,7 +111,7 @@ def action_text(action: ActionTaken) -> str:
     return text if len(text) <= _MAX_NAME_CHARS else f"{action.name}(...)"
 
 
-def _joined(names: Sequence[str]) -> str:
+def _join_names(names: Sequence[str]) -> str:
     short = [n for n in names if len(n) <= _MAX_NAME_CHARS]
     if not short:
         return "what is assumed"
@@ -150,7 +150,7 @@ def changes(layout: Layout, before: Values, after: Values) -> Iterator[str]:
         yield from _difference(layout, f"{name}'", name, old.get(name), value)
     same = [n for n, _ in after if n not in dict(changed)]
     if same:
-        yield from wrapped(f"unchanged: {', '.join(same)}", layout.width, 4, 2)
+        yield from wrap_text(f"unchanged: {', '.join(same)}", layout.width, 4, 2)
 
 
 def _difference(layout: Layout, new_name: str, name: str, old: Value | None, new: Value) -> Iterator[str]:
@@ -180,4 +180,4 @@ def undecided_lines(reading: Reading, width: int) -> list[str]:
     if not reading.undecided:
         return []
     names = ", ".join(n for n in reading.undecided if n) or "an unnamed ASSUME"
-    return ["", *wrapped(f"{names} is not cited, and could not be evaluated here", width, 2)]
+    return ["", *wrap_text(f"{names} is not cited, and could not be evaluated here", width, 2)]

@@ -16,7 +16,7 @@ from typing import Final
 from tlaverify.explain.counterexample.finite_search import Counterexample, interpretation_of, statements
 from tlaverify.explain.counterexample.focus import focus
 from tlaverify.explain.counterexample.machine import machine_of
-from tlaverify.explain.counterexample.names import chosen_names, field_order, models_of, renamed
+from tlaverify.explain.counterexample.names import chosen_names, field_order, models_of, rename_model_values
 from tlaverify.explain.counterexample.reading import read_counterexample
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.tlc_names import TlcNames, is_infix
@@ -117,7 +117,7 @@ class _Writer:
         facts = statements(obligation) or []
         self.facts = [f for f in facts if self.evaluable(f)]
         self.left_out = [f for f in facts if f not in self.facts]
-        self.definitions = self._used([*self.facts, obligation.goal])
+        self.definitions = self._sort_used_definitions([*self.facts, obligation.goal])
         self.names = TlcNames({*_RESERVED, name})
         values = (self._value(d, self.machine, self.frame) for d in self.definitions)
         models = list(dict.fromkeys([*models_of(found), *(v for v in values if isinstance(v, Model))]))
@@ -136,7 +136,7 @@ class _Writer:
         own = ("StateBefore", "StateAfter", "Step", "Assumed", "Goal", "allVariables")
         self.before, self.after, self.next, self.assumed, self.goal, self.all = map(self.names.new, own)
 
-    def _used(self, terms: Iterable[Term]) -> list[Definition]:
+    def _sort_used_definitions(self, terms: Iterable[Term]) -> list[Definition]:
         """The definitions that the terms use, each after those on which it depends."""
         out: dict[Symbol, Definition] = {}
         begun: set[Symbol] = set()
@@ -156,10 +156,10 @@ class _Writer:
 
     def evaluable(self, fact: Term) -> bool:
         """Whether TLC can evaluate the formula: no quantifier ranges over all values, Seq(S) or STRING."""
-        if _unbounded(fact):
+        if _is_unbounded(fact):
             return False
-        for definition in self._used([fact]):
-            if _unbounded(definition.body) and self._value(definition, self.machine, self.frame) is None:
+        for definition in self._sort_used_definitions([fact]):
+            if _is_unbounded(definition.body) and self._value(definition, self.machine, self.frame) is None:
                 return False
         return True
 
@@ -267,7 +267,7 @@ class _Writer:
         assert callable(wanted)
         for symbol, value in self.found.constants.items():
             if symbol in self.symbols and wanted(symbol):
-                yield from self._assigned(f"{self.symbols[symbol].name} == ", value)
+                yield from self._format_assignment(f"{self.symbols[symbol].name} == ", value)
         for symbol, table in self.found.tables.items():
             if symbol in self.symbols and wanted(symbol):
                 yield from self._table(self.symbols[symbol], table)
@@ -289,14 +289,14 @@ class _Writer:
         value = self._value(definition, self.machine, self.frame)
         if value is not None:
             yield "\\* one possible choice"
-            yield from self._assigned(f"{symbol.name} == ", value)
+            yield from self._format_assignment(f"{symbol.name} == ", value)
             return
         function = _function(definition)
         if function is not None:
             # recursive calls in the body must use the function's name
             assert isinstance(definition.body, Bind)
             _, whole = children(instantiate(definition.body, (ref(definition.symbol),)))
-            whole = self._renamed(whole)
+            whole = self._rename_symbols(whole)
             bounds, _, text = show(whole, 100_000, 0, known)[1:-1].partition(" |-> ")
             yield f"{symbol.name}[{bounds}] =="
             yield f"  {text}"
@@ -330,7 +330,7 @@ class _Writer:
         yield f'  /\\ {self.step} = "before"'
         for symbol, value in self.found.state.items():
             if symbol in self.symbols:
-                yield from self._assigned(f"  /\\ {self.symbols[symbol].name} = ", value)
+                yield from self._format_assignment(f"  /\\ {self.symbols[symbol].name} = ", value)
         yield ""
         if not self.reading.stepwise:
             yield f"{self.next} == UNCHANGED {self.all}"
@@ -339,7 +339,7 @@ class _Writer:
         yield f'  /\\ {self.step}\' = "after"'
         for symbol, value in self.found.next_state.items():
             if symbol in self.symbols:
-                yield from self._assigned(f"  /\\ {self.symbols[symbol].name}' = ", value)
+                yield from self._format_assignment(f"  /\\ {self.symbols[symbol].name}' = ", value)
         yield ""
         yield f"{self.next} =="
         yield f'  \\/ {self.step} = "before" /\\ {self.after}'
@@ -351,17 +351,17 @@ class _Writer:
         for fact in facts:
             yield "  /\\ " + self._show(fact, 5, known)
 
-    def _renamed(self, term: Term) -> Term:
+    def _rename_symbols(self, term: Term) -> Term:
         return with_symbols(_equations_first(term), self.symbols)
 
     def _show(self, term: Term, indent: int, known: set[str]) -> str:
-        return show(self._renamed(term), _WIDTH, indent, known)
+        return show(self._rename_symbols(term), _WIDTH, indent, known)
 
-    def _assigned(self, head: str, value: Value) -> list[str]:
-        return self.layout.assigned(head, renamed(value, self.models), 0)
+    def _format_assignment(self, head: str, value: Value) -> list[str]:
+        return self.layout.assigned(head, rename_model_values(value, self.models), 0)
 
     def _flat(self, value: Value) -> str:
-        return self.layout.flat(renamed(value, self.models))
+        return self.layout.flat(rename_model_values(value, self.models))
 
 
 def _model_name(name: str, chosen: Mapping[str, str]) -> str:
@@ -373,7 +373,7 @@ def _free_name(name: str, known: set[str], taken: set[str]) -> str:
     return free_name(name.replace("$", "_"), lambda n: n in known or (n != name and n in taken), "_")
 
 
-def _unbounded(term: Term) -> bool:
+def _is_unbounded(term: Term) -> bool:
     for t in subterms(term):
         if isinstance(t, Bind):
             for bound in t.bounds:

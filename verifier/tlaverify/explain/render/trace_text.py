@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from tlaverify.explain.counterexample.names import fields_in, renamed
+from tlaverify.explain.counterexample.names import fields_in, rename_model_values
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.itf import itf_states
 from tlaverify.explain.render.text import WIDTH, action_text, changes, section
@@ -133,4 +133,4 @@ class ValueNames:
         self._names = chosen_values(trace.instance)
 
     def __call__(self, values: Mapping[Symbol, Value]) -> tuple[tuple[str, Value], ...]:
-        return tuple((s.name, renamed(v, self._names)) for s, v in values.items())
+        return tuple((s.name, rename_model_values(v, self._names)) for s, v in values.items())

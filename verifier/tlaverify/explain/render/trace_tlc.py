@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Final
 
-from tlaverify.explain.counterexample.names import renamed
+from tlaverify.explain.counterexample.names import rename_model_values
 from tlaverify.explain.layout import Layout
 from tlaverify.explain.render.tlc import TlcModule, atoms_of
 from tlaverify.explain.render.tlc_names import TlcNames
@@ -73,7 +73,7 @@ class _Writer:
                 config.append(f"CONSTANT {symbol.name} = {symbol.name}")
                 continue
             constant = self.names.new(f"const_{symbol.name}")
-            lines += [*self._assigned(f"{constant} == ", value, 0), ""]
+            lines += [*self._format_assignment(f"{constant} == ", value, 0), ""]
             config.append(f"CONSTANT {symbol.name} <- {constant}")
         for symbol, definition in self.trace.instance.replaced.items():
             other = self.names.new(f"new_{symbol.name}")
@@ -107,7 +107,7 @@ class _Writer:
 
     def _state(self, state: dict[Symbol, Value], prime: str, indent: int) -> Iterator[str]:
         for symbol, value in state.items():
-            yield from self._assigned(f"/\\ {symbol.name}{prime} = ", value, indent)
+            yield from self._format_assignment(f"/\\ {symbol.name}{prime} = ", value, indent)
 
-    def _assigned(self, head: str, value: Value, indent: int) -> list[str]:
-        return self.layout.assigned(head, renamed(value, self.models), indent)
+    def _format_assignment(self, head: str, value: Value, indent: int) -> list[str]:
+        return self.layout.assigned(head, rename_model_values(value, self.models), indent)

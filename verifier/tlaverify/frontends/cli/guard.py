@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from tlaverify.report.document import Document
 
 
-def guarded(command: Callable[[], int], schema: Callable[[], str | None]) -> int:
+def run_guarded(command: Callable[[], int], schema: Callable[[], str | None]) -> int:
     """Run ``command``, print its JSON document if it has one, and return its exit code.
 
     schema  returns the name of the schema if standard output must contain a document even after an error.
@@ -43,7 +43,7 @@ def guarded(command: Callable[[], int], schema: Callable[[], str | None]) -> int
         else:
             found, ended = (internal_error(error, "while running verify"),), Exit.INTERNAL
     try:
-        return _failed(found, ended, schema())
+        return _report_failure(found, ended, schema())
     except OSError:  # the output cannot be written, as on a full disk
         return Exit.INTERNAL
 
@@ -62,17 +62,17 @@ def report_problem(diagnostics: Sequence[Diagnostic], code: Exit) -> int:
     return code
 
 
-def _failed(diagnostics: Sequence[Diagnostic], code: Exit, schema: str | None) -> int:
+def _report_failure(diagnostics: Sequence[Diagnostic], code: Exit, schema: str | None) -> int:
     document, asked = take_reply()
     report_problem(diagnostics, code)
     if document is not None:
         _print(replace(document, exit=code, diagnostics=(*document.diagnostics, *diagnostics)))
     elif schema is not None:
-        from tlaverify.report.document import unanswered
+        from tlaverify.report.document import unanswered_document
 
         if not asked and code is Exit.INTERRUPTED:
             asked = (".",)
-        _print(unanswered(schema, code, diagnostics, asked))
+        _print(unanswered_document(schema, code, diagnostics, asked))
     return code
 
 

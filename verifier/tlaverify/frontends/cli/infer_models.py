@@ -227,7 +227,7 @@ def serve() -> None:
         ):
             stack.enter_context(context)
         if task.files is not None:
-            task = _unpacked(task, Path(stack.enter_context(tempfile.TemporaryDirectory())))
+            task = _unpack_task(task, Path(stack.enter_context(tempfile.TemporaryDirectory())))
         stack.enter_context(chdir(task.folder))
         running.set()
         threading.Thread(target=watch, daemon=True).start()
@@ -237,7 +237,7 @@ def serve() -> None:
     reply.close()
 
 
-def _unpacked(task: _Task, root: Path) -> _Task:
+def _unpack_task(task: _Task, root: Path) -> _Task:
     """Write the task's files below ``root``; returns the task that reads them there."""
 
     def moved(path: Path) -> Path:

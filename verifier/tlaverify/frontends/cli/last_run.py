@@ -10,7 +10,7 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from tlaverify.api.documents.project import goals, unread
+from tlaverify.api.documents.project import goals, list_unread
 from tlaverify.check.session.caching import user_cache_folder
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.files import write_atomically
@@ -28,7 +28,9 @@ from tlaverify.report.stored import parse_transcript, render_transcript
 
 def transcript_of(run: Run, project: Project, settings: Settings, code: Exit) -> Transcript:
     made = circumstances(run.wall_s, settings, code)
-    return replace(transcribe(run, made, goals(project.modules), _texts(project)), unread=unread(project))
+    return replace(
+        transcribe(run, made, goals(project.modules), _texts(project)), unread=list_unread(project)
+    )
 
 
 def circumstances(seconds: float, settings: Settings, code: Exit) -> Circumstances:

@@ -68,7 +68,7 @@ def _counts(theorem: SelectedTheorem) -> Counter[str]:
 
 
 def _document(project: Project) -> Document:
-    from tlaverify.api.documents.project import unread
+    from tlaverify.api.documents.project import list_unread
     from tlaverify.report.document import Document
 
     modules = project.modules
@@ -89,7 +89,7 @@ def _document(project: Project) -> Document:
         body=body,
         diagnostics=project.diagnostics,
         next=(),
-        not_checked=unread(project),
+        not_checked=list_unread(project),
     )
 
 

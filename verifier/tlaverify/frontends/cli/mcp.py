@@ -28,7 +28,7 @@ def command(
     """Offer tools to a coding assistant, by the Model Context Protocol.  They write no file."""
     from tlaverify.check.session.usage import UsageProblem
 
-    served = [_served(folder) for folder in folders or [Path()]]
+    served = [_configure_folder(folder) for folder in folders or [Path()]]
     if find_spec("mcp") is None or find_spec("mcp.server.mcpserver") is None:
         raise UsageProblem("verify mcp needs version 2 of the package mcp", "pip install 'tlaverify[mcp]'")
     from tlaverify.frontends.mcp.tools import make_server
@@ -37,7 +37,7 @@ def command(
     return 0
 
 
-def _served(folder: Path) -> ServedFolder:
+def _configure_folder(folder: Path) -> ServedFolder:
     """The folder with its own settings.  No setting that names a program or an address is passed on."""
     from tlaverify.check.session.usage import UsageProblem
     from tlaverify.frontends.cli.config import read_settings

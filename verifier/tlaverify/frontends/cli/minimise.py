@@ -34,7 +34,7 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
 
     A step stays as it is if it is not proved, or proved from contradictory facts.
     """
-    from tlaverify.api.documents.project import unfinished
+    from tlaverify.api.documents.project import list_unanswered
     from tlaverify.check.session.contexts import contradictory_steps
     from tlaverify.check.session.shorter_proofs import ShorterProofs
     from tlaverify.check.session.suggestions import explain_failure
@@ -109,7 +109,9 @@ def verify_minimise(selectors: Sequence[str], flags: MinimiseFlags) -> int:
                 body=body,
                 diagnostics=(*project.diagnostics, *absurd.values()),
                 next=next_steps(hints),
-                not_checked=unfinished(project, (name for m in left for t in m.theorems for name in t.ids)),
+                not_checked=list_unanswered(
+                    project, (name for m in left for t in m.theorems for name in t.ids)
+                ),
             )
         )
     return code
@@ -166,14 +168,14 @@ def _write(module: SelectedModule, found: Sequence[NeededCitations]) -> None:
     """
     from tlaverify.check.session.module_files import edited, replace_file
     from tlaverify.explain.citations.needed import with_citations
-    from tlaverify.explain.citations.shorten import shortened
+    from tlaverify.explain.citations.shorten import shorten_proofs
     from tlaverify.frontends.cli.config import UsageProblem
     from tlaverify.language.syntax.parse import parse_module
     from tlaverify.language.syntax.source import Source, source_of
 
     assert module.info is not None
     path, source = Path(module.path), module.info.source
-    text = shortened(source, found)
+    text = shorten_proofs(source, found)
     wanted = [u.node for u in with_citations(module.info, found).theorems]
     written = [u for u in parse_module(Source(source.path, text)).units if type(u) is type(wanted[0])]
     if written != wanted:

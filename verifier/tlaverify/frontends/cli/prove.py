@@ -73,7 +73,7 @@ def prove(
         readers = settings.output_format in ("text", "json")
         plain = readers and known is None and not (settings.confirm or settings.fail_fast)
         unchanged = advice.unchanged(opened) if plain else None
-        project = unchanged or opened(_finding(None if settings.confirm else caches, pool))
+        project = unchanged or opened(_make_finder(None if settings.confirm else caches, pool))
         project = replace(project, diagnostics=(*project.diagnostics, *_nothing(project, flags.keywords)))
         console.diagnostics(project.diagnostics)
         run = run_project(project, settings, console, started, caches, pool=pool)
@@ -84,7 +84,7 @@ def prove(
         if readers and not (run.interrupted or project.unreadable or project.unmatched):
             hints += [f"hint: {command}" for command in without_theorems(project.modules)]
             if known is None and run.results and not project.partial:
-                hints += _uncovered(texts, project, run, settings, caches)
+                hints += _report_uncovered_checks(texts, project, run, settings, caches)
     transcript = replace(transcript, advice=tuple(hints))
     if settings.output_format == "json":
         from tlaverify.report.json_report import run_document
@@ -97,7 +97,7 @@ def prove(
     return code
 
 
-def _uncovered(
+def _report_uncovered_checks(
     texts: Sequence[str], project: Project, run: Run, settings: Settings, caches: Caches | None
 ) -> list[str]:
     """The line about the checks of TLC models that no theorem covers.  It is cached, like the results."""
@@ -133,7 +133,7 @@ def _uncovered_lines(uncovered: Mapping[Path, list[str] | None]) -> list[str]:
     return [f"no theorem covers these checks, which verify ledger check tests: {'; '.join(parts)}"]
 
 
-def _finding(caches: Caches | None, pool: WorkerPool) -> Find:
+def _make_finder(caches: Caches | None, pool: WorkerPool) -> Find:
     """Look up modules in the caches.  If a module must be read and proved, the workers are started at the
     same time."""
 

@@ -72,7 +72,7 @@ def repair_paths(selectors: Sequence[str], flags: RepairFlags) -> int:
         )
         try:
             for file in files:
-                results.append(_repaired(repairer, file))
+                results.append(_repair_file(repairer, file))
         except KeyboardInterrupt:
             results += ((ModuleRepair(f.path, "", "", interrupted=True), b"") for f in files[len(results) :])
         finally:
@@ -112,7 +112,7 @@ def _proof_files(selectors: Sequence[str], settings: Settings, every: Sequence[P
     return sorted(files, key=lambda f: -len(dependents(f.path, paths)))
 
 
-def _repaired(repairer: Repairer, file: ModuleFile) -> tuple[ModuleRepair, bytes]:
+def _repair_file(repairer: Repairer, file: ModuleFile) -> tuple[ModuleRepair, bytes]:
     try:
         before = file.path.read_bytes()
         text = read_source(file.path).text

@@ -61,7 +61,7 @@ def command(
         return report_problem([missing], Exit.NOTHING)
     changed = [shown_path(path) for path in changed_since(run)]
     if changed:
-        run = _dated(run, changed)
+        run = _warn_if_outdated(run, changed)
     if not quiet:
         console.text(f"{run.made.command}  ({run.made.began}, exit code {run.made.exit})")
         console.text(summary_line(run.summary, run.modules))
@@ -85,7 +85,7 @@ def command(
     return Exit.PROVED
 
 
-def _dated(run: Transcript, changed: list[str]) -> Transcript:
+def _warn_if_outdated(run: Transcript, changed: list[str]) -> Transcript:
     """Add a warning that the modules have changed since the run."""
     from tlaverify.kernel.diagnostic import Diagnostic
 

@@ -140,7 +140,7 @@ def _document(
     settings: Settings,
     code: Exit,
 ) -> Document:
-    from tlaverify.api.documents.project import unfinished
+    from tlaverify.api.documents.project import list_unanswered
     from tlaverify.check.session.files import shown_path
     from tlaverify.check.stability.category import Category
     from tlaverify.report.document import Document, Suggestion
@@ -165,7 +165,7 @@ def _document(
     brittle = (f.tried.obligation.step for f in asked if f.tried.failed)
     steps = (Suggestion(f"{step} fails in some trials: split it, or cite fewer facts") for step in brittle)
     whole = {t.obligation.id for t in tried if t.whole}
-    left = unfinished(project, (o.id for o in project.obligations if o.id not in whole))
+    left = list_unanswered(project, (o.id for o in project.obligations if o.id not in whole))
     left += tuple((t.obligation.id, "the step cannot be read") for t in tried if t.unreadable)
     return Document(
         schema="stability",

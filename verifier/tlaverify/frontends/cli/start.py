@@ -9,7 +9,7 @@ from contextlib import suppress
 from itertools import pairwise
 from pathlib import Path
 
-from tlaverify.frontends.cli.guard import guarded
+from tlaverify.frontends.cli.guard import run_guarded
 from tlaverify.frontends.cli.quick import run_quickly
 from tlaverify.kernel.deep import more_recursion
 from tlaverify.kernel.garbage import rarely_collected
@@ -25,7 +25,7 @@ def main() -> None:
 
 def run(arguments: Sequence[str]) -> int:
     """Run a command and return its exit code.  It prints errors instead of raising them."""
-    return guarded(lambda: _dispatch(arguments), lambda: _wanted_schema(arguments))
+    return run_guarded(lambda: _dispatch(arguments), lambda: _wanted_schema(arguments))
 
 
 def _dispatch(arguments: Sequence[str]) -> int:

@@ -17,7 +17,7 @@ def command(json: Annotated[bool, typer.Option("--json", help="Print a JSON docu
     from tlaverify.check.session.internal import version
     from tlaverify.report.document import Document
 
-    solvers = {"Z3": _installed("z3-solver"), "cvc5": _installed("cvc5")}
+    solvers = {"Z3": _find_version("z3-solver"), "cvc5": _find_version("cvc5")}
     if json:
         body = {"version": version(), "python": platform.python_version(), "solvers": solvers}
         return reply(Document("version", Exit.PROVED, body))
@@ -28,7 +28,7 @@ def command(json: Annotated[bool, typer.Option("--json", help="Print a JSON docu
     return 0
 
 
-def _installed(package: str) -> str | None:
+def _find_version(package: str) -> str | None:
     try:
         return metadata.version(package)
     except metadata.PackageNotFoundError:

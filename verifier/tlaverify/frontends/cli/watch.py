@@ -26,7 +26,7 @@ def verify_watch(selectors: Sequence[str], flags: ProofFlags) -> int:
     from tlaverify.frontends.cli.prove import prove
 
     settings = replace(read_settings(flags.settings()), quiet=True)
-    saved = _saved(selectors, settings)
+    saved = _read_modification_times(selectors, settings)
     if not saved:
         raise UsageProblem("there is no module to watch", "name a module or a folder")
     console = make_console(settings.output_format not in ("text", "github"))
@@ -40,7 +40,7 @@ def verify_watch(selectors: Sequence[str], flags: ProofFlags) -> int:
                 return code
             print_reply(code)
             console.text("waiting for a module to be saved (Ctrl-C ends this)")
-            while (now := _saved(selectors, settings)) == saved:
+            while (now := _read_modification_times(selectors, settings)) == saved:
                 time.sleep(_POLL_SECONDS)
             changed = [path for path in now if now[path] != saved.get(path)]
             due = max(changed, key=lambda path: now[path]) if changed else due
@@ -49,7 +49,7 @@ def verify_watch(selectors: Sequence[str], flags: ProofFlags) -> int:
         return code
 
 
-def _saved(selectors: Sequence[str], settings: Settings) -> dict[Path, int]:
+def _read_modification_times(selectors: Sequence[str], settings: Settings) -> dict[Path, int]:
     """The watched module files, with their modification times."""
     from tlaverify.check.session.find_modules import find_modules
     from tlaverify.check.session.selectors import parse_selector

@@ -16,8 +16,8 @@ from tlaverify.frontends.lsp.arguments import check_command, lines_of
 from tlaverify.frontends.lsp.fixes import added_citations, changed_lines, edits_of_names, leaf_proof
 from tlaverify.frontends.lsp.induction import candidates_at
 from tlaverify.frontends.lsp.invariants import question_at
-from tlaverify.frontends.lsp.names import renumbered
-from tlaverify.frontends.lsp.proposals import written
+from tlaverify.frontends.lsp.names import renumber_steps
+from tlaverify.frontends.lsp.proposals import insert_draft
 from tlaverify.frontends.lsp.repair import can_repair
 from tlaverify.frontends.lsp.state import EditorStatus, ModuleState, StepState
 from tlaverify.frontends.lsp.text import TextLines, text_of
@@ -87,13 +87,16 @@ def offers(ls: Server, state: ModuleState, uri: str, where: types.Range) -> Iter
             yield types.Command(title, INDUCTIVE, arguments=[*given, [*candidate]])
         return
     text = text_of(state.text)
-    for title, kind, preferred, edits in (*_citations(text, theorem, step), *_opened(state, theorem, first)):
+    for title, kind, preferred, edits in (
+        *_citations(text, theorem, step),
+        *_expose_definitions(state, theorem, first),
+    ):
         edit = edit_of(ls, uri, state.version, edits)
         yield types.CodeAction(title, kind, is_preferred=preferred, edit=edit)
     yield from fixes * can_repair(state, first)
     yield from _searches(state, theorem, step, first, given)
     proof = next((s for s in _steps(state, theorem.id) if first in _lines(s) and s.children), None)
-    names = renumbered(text, proof.outline) if proof is not None else {}
+    names = renumber_steps(text, proof.outline) if proof is not None else {}
     if names:
         edit = edit_of(ls, uri, state.version, edits_of_names(text, names))
         title = "Renumber the steps of this proof"
@@ -143,7 +146,7 @@ def _citations(text: TextLines, theorem: ProofContext, step: StepState) -> Itera
             yield f"Cite {one.missing.text()}{but}", types.CodeActionKind.QuickFix, not but, edits
 
 
-def _opened(state: ModuleState, theorem: ProofContext, line: int) -> Iterator[Edits]:
+def _expose_definitions(state: ModuleState, theorem: ProofContext, line: int) -> Iterator[Edits]:
     """The edits that make a definition visible in the proof of an unproved step which mentions it."""
     step, text = state.at(line), text_of(state.text)
     if step is None or step.children or not step.obligations:
@@ -158,7 +161,7 @@ def _opened(state: ModuleState, theorem: ProofContext, line: int) -> Iterator[Ed
         if isinstance(proof, ast.By | ast.Obvious):
             edits = added_citations(text, proof, MissingCitations((), (name,)))
         elif open_step(state, theorem, line) is not None:
-            edits = changed_lines(text, written(state, theorem, step.outline.id, ByProof((), (name,))))
+            edits = changed_lines(text, insert_draft(state, theorem, step.outline.id, ByProof((), (name,))))
         else:
             return
         yield f"Open the definition of {name}", types.CodeActionKind.RefactorRewrite, False, edits

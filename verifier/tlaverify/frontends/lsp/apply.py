@@ -10,7 +10,7 @@ from lsprotocol import types
 
 from tlaverify.frontends.lsp.arguments import path_of
 from tlaverify.frontends.lsp.fixes import changed_lines
-from tlaverify.frontends.lsp.merge import merged
+from tlaverify.frontends.lsp.merge import merge_changes
 from tlaverify.frontends.lsp.text import TextLines, text_of
 
 if TYPE_CHECKING:
@@ -67,7 +67,7 @@ async def apply_change(ls: Server, uri: str, change: TextChange) -> None:
         document = ls.workspace.get_text_document(uri)
         # the text can change during the next request
         now, version = text_of(document.source), document.version or 0
-        text = merged(change.read, change.wanted, now, change.theorem)
+        text = merge_changes(change.read, change.wanted, now, change.theorem)
         if text is None:
             ls.say("this theorem has changed in the meantime: nothing was edited")
             return

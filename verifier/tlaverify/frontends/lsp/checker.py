@@ -372,7 +372,7 @@ class Checker:
 
     def _prove(self) -> None:
         cache = None if self._cache is None else SqliteCache(self._cache)
-        with RememberingProver(self._options, cache, self._proved) as prover:
+        with RememberingProver(self._options, cache, self._keep_proof) as prover:
             while True:
                 with self._changed:
                     self._changed.wait_for(lambda: self._closed or self._next is not None)
@@ -456,7 +456,7 @@ class Checker:
                 self._read_again()
         return reading, roots
 
-    def _proved(self, digest: str, result: Result) -> None:
+    def _keep_proof(self, digest: str, result: Result) -> None:
         """Keep a proof, even if it is for a text that is not yet in the module."""
         with self._changed:
             self._known.keep(digest, result, saved=False)

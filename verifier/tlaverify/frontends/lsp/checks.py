@@ -60,13 +60,13 @@ def hints_for(
             other
             for digest, obligation in failed
             if digest in found
-            for other in _cited(contexts, obligation, found[digest])
+            for other in _obligations_with_citations(contexts, obligation, found[digest])
         ]
     )
     return found
 
 
-def _cited(
+def _obligations_with_citations(
     contexts: dict[str, ProofContext], obligation: Obligation, missing: MissingCitations
 ) -> list[Obligation]:
     """The obligations of a step after the citations have been added."""

@@ -25,8 +25,14 @@ from tlaverify.frontends.lsp.apply import TextChange, apply_change
 from tlaverify.frontends.lsp.arguments import line_of, path_of, uri_of
 from tlaverify.frontends.lsp.induction import induction_table
 from tlaverify.frontends.lsp.invariants import Surroundings, found_invariant, question_at
-from tlaverify.frontends.lsp.proposals import NothingFound, Proposal, decomposed, found_proof, shorter_proofs
-from tlaverify.frontends.lsp.repair import repaired
+from tlaverify.frontends.lsp.proposals import (
+    NothingFound,
+    Proposal,
+    found_proof,
+    propose_decomposition,
+    shorter_proofs,
+)
+from tlaverify.frontends.lsp.repair import propose_repair
 from tlaverify.frontends.lsp.state import ModuleState
 from tlaverify.frontends.lsp.text import text_of
 from tlaverify.language.semantics.program import TheoremUnit
@@ -64,7 +70,7 @@ def register_edits(server: Server) -> None:
     @server.command(REPAIR)
     async def repair(ls: Any, document: Any, place: Any) -> None:
         if (state := await ls.newest(uri := uri_of(document))) is not None:
-            _begin(ls, uri, state, repaired(state, around(), server.checker.ledgers), range(1))
+            _begin(ls, uri, state, propose_repair(state, around(), server.checker.ledgers), range(1))
 
     @server.command(INDUCTIVE)
     async def inductive(ls: Any, document: Any, place: Any, invariants: Any) -> None:
@@ -75,7 +81,7 @@ def register_edits(server: Server) -> None:
     async def decompose(ls: Any, document: Any, place: Any, title: str) -> None:
         def propose(state: ModuleState, theorem: ProofContext, line: int) -> Proposal | None:
             step = open_step(state, theorem, line)
-            return None if step is None else decomposed(state, theorem, step.outline.id, title)
+            return None if step is None else propose_decomposition(state, theorem, step.outline.id, title)
 
         await _propose(ls, uri_of(document), line_of(place), propose)
 

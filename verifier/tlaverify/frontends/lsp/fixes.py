@@ -60,7 +60,7 @@ def with_citations(theorem: ProofContext, step: str, missing: MissingCitations) 
     edits = [] if proof is None else added_citations(source, proof, missing)
     if not edits or not isinstance(theorem.unit, TheoremUnit):
         return ()
-    lines, span = edited(source, edits).split("\n"), theorem.unit.node.span
+    lines, span = apply_text_edits(source, edits).split("\n"), theorem.unit.node.span
     first = " " * (span.column - 1) + lines[span.line - 1][span.column - 1 :]
     own = (first, *lines[span.line : span.end_line])
     try:
@@ -71,7 +71,7 @@ def with_citations(theorem: ProofContext, step: str, missing: MissingCitations) 
     return made.obligations
 
 
-def edited(text: TextLines, edits: Sequence[types.TextEdit]) -> str:
+def apply_text_edits(text: TextLines, edits: Sequence[types.TextEdit]) -> str:
     """Apply the edits to the text as an editor does."""
     lines = [*text.lines]
     for edit in sorted(edits, key=lambda e: (e.range.start.line, e.range.start.character), reverse=True):
@@ -98,10 +98,10 @@ def edits_of_names(text: TextLines, names: Mapping[Word, str]) -> list[types.Tex
 
 def changed_lines(old: TextLines, new: str) -> list[types.TextEdit]:
     """The edits that turn the old text into ``new``; they replace only the changed lines."""
-    return [_replaced(old, *part) for part in changed_parts(old.lines, TextLines(new).lines)]
+    return [_replace_lines(old, *part) for part in changed_parts(old.lines, TextLines(new).lines)]
 
 
-def _replaced(old: TextLines, first: int, end: int, lines: Sequence[str]) -> types.TextEdit:
+def _replace_lines(old: TextLines, first: int, end: int, lines: Sequence[str]) -> types.TextEdit:
     """The edit that replaces the lines from ``first`` (from 0) to before ``end`` by ``lines``."""
     if end == len(old.lines):  # the last line has no line end
         if first:

@@ -75,20 +75,20 @@ def question_at(state: ModuleState, theorem: ProofContext, step: StepState) -> I
     whole = next((t for t in state.theorems if t.outline.id == theorem.id), step)
     if whole.status in (EditorStatus.PROVED, EditorStatus.PROGRESS):
         return None
-    kept = [*_kept(whole)]
+    kept = [*_find_broken_invariants(whole)]
     if read_claim(theorem.module, unit) is not None:
         missing = whole.status in (EditorStatus.MISSING, EditorStatus.OMITTED) and not whole.children
         if missing or kept:
             return InvariantRequest(unit, unit.id, True, tuple(digest for _, digest in kept))
         return None
-    here = [*_kept(step)]
+    here = [*_find_broken_invariants(step)]
     if not here:
         return None
     name = here[0][0]
     return InvariantRequest(unit, name, False, tuple(digest for n, digest in kept if n == name))
 
 
-def _kept(step: StepState) -> Iterator[tuple[str, str]]:
+def _find_broken_invariants(step: StepState) -> Iterator[tuple[str, str]]:
     """The names of the invariants that failing steps should preserve, with the digests of the obligations."""
     for one in step.walk():
         for found in one.obligations:

@@ -20,7 +20,7 @@ def changed_parts(old: Sequence[str], new: Sequence[str]) -> Iterator[Part]:
             yield head + first, head + last, [*new[head + start : head + end]]
 
 
-def merged(read: TextLines, wanted: str, now: TextLines, theorem: range) -> str | None:
+def merge_changes(read: TextLines, wanted: str, now: TextLines, theorem: range) -> str | None:
     """Apply the changes from ``read`` to ``wanted`` to the text ``now``.
 
     None if a changed line, or a line of ``theorem`` (from 0), is different in ``now``.

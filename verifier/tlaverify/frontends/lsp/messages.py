@@ -93,7 +93,7 @@ def hover(step: StepState) -> str:
     lines = [_status(step)]
     lines += [conditional_message(step.outline.name, step.open)] if step.open else []
     for one in step.obligations:
-        lines += [said(one).message] if one.status is EditorStatus.FAILED else []
+        lines += [describe_failure(one).message] if one.status is EditorStatus.FAILED else []
         lines += _advice(one)
     return "\n".join(lines)
 
@@ -103,7 +103,7 @@ def _advice(one: ObligationState) -> list[str]:
     return [*cite, *(f"an inductive invariant has this lemma too: {lemma}" for lemma in one.lemmas)]
 
 
-def said(one: ObligationState) -> Diagnostic:
+def describe_failure(one: ObligationState) -> Diagnostic:
     """The diagnostic of an unproved obligation, as the command line reports it."""
     obligation = one.obligation
     if one.result is None:
@@ -137,18 +137,18 @@ def _failures(state: ModuleState, step: StepState, text: TextLines, uri: str) ->
     for one in step.obligations:
         if one.status is not EditorStatus.FAILED or one.result is None:
             continue
-        finding = said(one)
+        finding = describe_failure(one)
         yield types.Diagnostic(
             text.range(one.obligation.place),
             "\n".join((_with_hints(finding), *_advice(one))),
             _SEVERITY[finding.severity],
             code=finding.code,
             source="verify",
-            related_information=[*_violated(state, one, text, uri)] or None,
+            related_information=[*_mark_violated_conjuncts(state, one, text, uri)] or None,
         )
 
 
-def _violated(
+def _mark_violated_conjuncts(
     state: ModuleState, one: ObligationState, text: TextLines, uri: str
 ) -> Iterator[types.DiagnosticRelatedInformation]:
     """The conjuncts that a counterexample violates, at their places in the definitions; innermost
@@ -223,7 +223,7 @@ def _obligation(one: ObligationState, text: TextLines, main: bool) -> dict[str, 
     notes = []
     results = []
     if one.status is EditorStatus.FAILED:
-        finding = said(one)
+        finding = describe_failure(one)
         lines = (line for note in (finding.message, *finding.notes) for line in note.splitlines())
         # the extension joins the lines of a single note
         notes = [{"level": "error", "text": line} for line in lines]

@@ -86,7 +86,7 @@ def step_list(theorems: tuple[StepOutline, ...], word: Word) -> StepOutline | No
     return found
 
 
-def renumbered(text: TextLines, proof: StepOutline) -> Mapping[Word, str]:
+def renumber_steps(text: TextLines, proof: StepOutline) -> Mapping[Word, str]:
     """New names for the numbered steps of a proof, counted from 1, at all their occurrences."""
     names: dict[str, str] = {}
     for step in proof.children:

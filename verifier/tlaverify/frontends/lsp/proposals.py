@@ -89,14 +89,14 @@ def found_proof(state: ModuleState, theorem: ProofContext, step: str, depth: int
         split = depth == 1 and left and step not in left
         # The editor's prover checks the leaves again, so that their results are known after the edit.
         if (split or found.confirmed) and _prove_leaves(prover, theorem, step, draft):
-            return written(state, theorem, step, draft)
+            return insert_draft(state, theorem, step, draft)
         reasons = (text for d in found.diagnostics for text in (d.message, *d.notes))
         raise NothingFound("; ".join(["no proof was found", *reasons]))
 
     return Proposal("Proof found", work)
 
 
-def decomposed(state: ModuleState, theorem: ProofContext, step: str, title: str) -> Proposal:
+def propose_decomposition(state: ModuleState, theorem: ProofContext, step: str, title: str) -> Proposal:
     """Decompose a step or theorem by the method of ``proof_search.decompose`` with this title.
 
     A part is proved if citations suffice for it; else it stays open.
@@ -119,7 +119,7 @@ def decomposed(state: ModuleState, theorem: ProofContext, step: str, title: str)
         except OutOfBudget:
             on_progress("the rest is left open")
         _prove_leaves(prover, theorem, step, draft)
-        return written(state, theorem, step, draft)
+        return insert_draft(state, theorem, step, draft)
 
     return Proposal(title, work)
 
@@ -153,7 +153,7 @@ def _prove_leaves(prover: Prover, theorem: ProofContext, step: str, draft: Draft
     return True
 
 
-def written(state: ModuleState, theorem: ProofContext, step: str, draft: Draft) -> str:
+def insert_draft(state: ModuleState, theorem: ProofContext, step: str, draft: Draft) -> str:
     """Insert the draft into the module's text.
 
     The theorem's own source may be older than the module's text (``session.unchanged``).
@@ -169,7 +169,7 @@ def shorter_proofs(state: ModuleState, theorem: ProofContext) -> Proposal:
 
     def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:
         from tlaverify.explain.citations.needed import needed_citations
-        from tlaverify.explain.citations.shorten import shortened
+        from tlaverify.explain.citations.shorten import shorten_proofs
 
         snapshot = state.snapshot
         assert snapshot is not None and snapshot.program is not None
@@ -181,6 +181,6 @@ def shorter_proofs(state: ModuleState, theorem: ProofContext) -> Proposal:
         found = needed_citations(program.main, program, steps, proofs.quick, proofs.thorough)
         if not any(n.unused for n in found):
             raise NothingFound("this proof needs all that it cites")
-        return shortened(program.main.source, found)
+        return shorten_proofs(program.main.source, found)
 
     return Proposal("Citations dropped", work)

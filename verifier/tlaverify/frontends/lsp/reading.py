@@ -16,7 +16,7 @@ from tlaverify.check.session.run import in_dependency_order
 from tlaverify.check.session.snapshot import Snapshot
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.frontends.lsp.grounds import Contradictions, recall_contradictions
-from tlaverify.frontends.lsp.renamed import Renamed, renamed
+from tlaverify.frontends.lsp.renamed import Renamed, find_renamed_obligations
 from tlaverify.kernel.sequent import Obligation
 from tlaverify.language.semantics.files import Files
 from tlaverify.obligations.step_outline import StepOutline
@@ -116,11 +116,13 @@ class ModuleReader:
                 _ = theorem.digests
             last = self._last.get(path)
             if last is None:
-                self._last[path] = ReadText(text, version, snapshot, self._cited(snapshot, roots), {})
+                self._last[path] = ReadText(
+                    text, version, snapshot, self._load_cited_modules(snapshot, roots), {}
+                )
                 continue
             same = last.snapshot is snapshot
-            cited = last.cited if same and not self._stale else self._cited(snapshot, roots)
-            others = last.renamed if same else renamed(last.snapshot, last.renamed, snapshot)
+            cited = last.cited if same and not self._stale else self._load_cited_modules(snapshot, roots)
+            others = last.renamed if same else find_renamed_obligations(last.snapshot, last.renamed, snapshot)
             self._last[path] = ReadText(text, version, snapshot, cited, others)
         self._stale = False
         return dict(self._last)
@@ -157,7 +159,7 @@ class ModuleReader:
             if memory is not None and proved:
                 memory.keep_verdicts(path, [o for o, _ in proved], {r.id: r for _, r in proved})
 
-    def _cited(self, snapshot: Snapshot, roots: tuple[Path, ...]) -> tuple[SelectedModule, ...]:
+    def _load_cited_modules(self, snapshot: Snapshot, roots: tuple[Path, ...]) -> tuple[SelectedModule, ...]:
         """The state of the other modules' theorems on which this module depends, from earlier runs."""
         if snapshot.program is None:
             return ()

@@ -18,7 +18,7 @@ Renamed = Mapping[str, tuple[str, Obligation]]
 """For an obligation's digest: its digest under the first id, and the obligation with that id."""
 
 
-def renamed(before: Snapshot, known: Renamed, now: Snapshot) -> Renamed:
+def find_renamed_obligations(before: Snapshot, known: Renamed, now: Snapshot) -> Renamed:
     """The obligations of ``now`` that had another id in ``before``; ``known`` is the result for
     ``before``."""
     old, new = _by_digest(before), _by_digest(now)

@@ -14,7 +14,7 @@ from pygls.exceptions import JsonRpcInvalidParams
 
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.frontends.lsp.apply import edit_of, edits_of
-from tlaverify.frontends.lsp.fixes import edited, edits_of_names
+from tlaverify.frontends.lsp.fixes import apply_text_edits, edits_of_names
 from tlaverify.frontends.lsp.names import Word, occurrences, step_list, word_at, words
 from tlaverify.frontends.lsp.state import ModuleState
 from tlaverify.frontends.lsp.text import TextLines, text_of
@@ -34,7 +34,7 @@ def register_renaming(server: Server) -> None:
         state = await ls.newest(params.text_document.uri)
         if state is None or state.snapshot is None:
             return None
-        word = _named(state, params.position)
+        word = _find_renamable_name(state, params.position)
         return types.PrepareRenamePlaceholder(word.range(text_of(state.text)), word.text)
 
     @server.feature(types.TEXT_DOCUMENT_RENAME, types.RenameOptions(prepare_provider=True))
@@ -43,14 +43,16 @@ def register_renaming(server: Server) -> None:
         state = await ls.newest(uri)
         if state is None or state.snapshot is None:
             return None
-        word = _named(state, params.position)
+        word = _find_renamable_name(state, params.position)
         if word.is_step:
             new = _name_for_step(state, word, params.new_name)
             uses = occurrences(text_of(state.text), word, state.snapshot.outline)
             edits = edits_of_names(text_of(state.text), dict.fromkeys(uses, new))
             return edit_of(ls, uri, state.version, edits)
         texts = {**_beside(state.path), **ls.checker.texts}
-        rename = partial(_changed, state, word.text, params.new_name, texts=texts, roots=ls.checker.roots)
+        rename = partial(
+            _collect_edits, state, word.text, params.new_name, texts=texts, roots=ls.checker.roots
+        )
         found = await asyncio.get_running_loop().run_in_executor(None, rename)
         versions = {path: ls.workspace.get_text_document(own).version for path, own in ls.uris.items()}
         return edits_of(
@@ -59,11 +61,11 @@ def register_renaming(server: Server) -> None:
         )
 
 
-def _refused(why: str) -> JsonRpcInvalidParams:
+def _make_refusal(why: str) -> JsonRpcInvalidParams:
     return JsonRpcInvalidParams(why)
 
 
-def _named(state: ModuleState, position: types.Position) -> Word:
+def _find_renamable_name(state: ModuleState, position: types.Position) -> Word:
     """The name at a position, if it can be renamed.  Raises an error for the editor if it cannot."""
     word = word_at(text_of(state.text), position)
     program = None if state.snapshot is None else state.snapshot.program
@@ -76,7 +78,9 @@ def _named(state: ModuleState, position: types.Position) -> Word:
             place = entry.definition.place
         if place is not None and place.path == str(state.path):
             return word
-    raise _refused("only steps, and what this module defines, declares or states, can be given another name")
+    raise _make_refusal(
+        "only steps, and what this module defines, declares or states, can be given another name"
+    )
 
 
 def _name_for_step(state: ModuleState, word: Word, given: str) -> str:
@@ -85,9 +89,9 @@ def _name_for_step(state: ModuleState, word: Word, given: str) -> str:
     level = word.text[: word.text.index(">") + 1]
     name = given if given.startswith("<") else level + given
     if proof is None or not re.fullmatch(rf"{re.escape(level)}\w+", name):
-        raise _refused(f"{given} is not a name for a step of this proof")
+        raise _make_refusal(f"{given} is not a name for a step of this proof")
     if any(name in (step.name, step.alias) for step in proof.children):
-        raise _refused(f"there is already a step {name} in this proof")
+        raise _make_refusal(f"there is already a step {name} in this proof")
     return name
 
 
@@ -97,7 +101,7 @@ def _beside(path: Path) -> dict[Path, str]:
     return {file: file.read_text(encoding="utf-8", errors="surrogateescape") for file in files}
 
 
-def _changed(
+def _collect_edits(
     state: ModuleState, old: str, new: str, texts: Mapping[Path, str], roots: Sequence[Path]
 ) -> dict[Path, list[types.TextEdit]]:
     """The edits that rename something in this module and in all modules that use it.
@@ -107,7 +111,7 @@ def _changed(
     assert state.snapshot is not None and state.snapshot.program is not None
     main = state.snapshot.program.main
     if not _NAME.fullmatch(new) or main.scope.lookup(new) is not None:
-        raise _refused(f"{new} is not a name, or means something here already")
+        raise _make_refusal(f"{new} is not a name, or means something here already")
     before, after = Workspace(), Workspace()
     found: dict[Path, list[types.TextEdit]] = {}
     concerned = [path for path, said in texts.items() if any(w.text == old for w in words(text_of(said)))]
@@ -116,15 +120,15 @@ def _changed(
         text = text_of(said)
         uses = [*_uses(text, old, main.name, path.stem in same)]
         if uses and any(w.text == new for w in words(text)):
-            raise _refused(f"{path.name} has a name {new} already")
+            raise _make_refusal(f"{path.name} has a name {new} already")
         if uses:
             found[path] = edits_of_names(text, dict.fromkeys(uses, new))
         before.edit(path, said)
-        after.edit(path, edited(text, found.get(path, ())))
+        after.edit(path, apply_text_edits(text, found.get(path, ())))
     for path in concerned:
         problems = after.snapshot(path, roots).diagnostics
         if len(problems) > len(before.snapshot(path, roots).diagnostics):
-            raise _refused(f"{path.name} could not be read then: {problems[0].message}")
+            raise _make_refusal(f"{path.name} could not be read then: {problems[0].message}")
     return found
 
 

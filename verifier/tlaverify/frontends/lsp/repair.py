@@ -30,7 +30,7 @@ def can_repair(state: ModuleState, line: int) -> bool:
     return any(place.path == str(state.path) and place.line == line for place in unknown)
 
 
-def repaired(state: ModuleState, around: Surroundings, ledgers: Path) -> Proposal:
+def propose_repair(state: ModuleState, around: Surroundings, ledgers: Path) -> Proposal:
     """A proposal with the text that ``verify repair`` gives the module."""
 
     def work(prover: Prover, token: Cancellation, on_progress: Callable[[str], None]) -> str:

@@ -73,7 +73,7 @@ class SearchPaths:
         for prefix in ("jarfile:", "jar:file:", "jar:"):
             if text.startswith(prefix):
                 archive, _, inner = text.removeprefix(prefix).partition("!")
-                return self._unpacked(Path(unquote(archive)), inner.strip("/"), set(known))
+                return self._unpack_archive(Path(unquote(archive)), inner.strip("/"), set(known))
         folder = Path(unquote(text.removeprefix("file://")))
         if not folder.is_dir():
             return None
@@ -85,7 +85,7 @@ class SearchPaths:
             shutil.copyfile(file, out / file.name)
         return out
 
-    def _unpacked(self, archive: Path, inner: str, known: set[str]) -> Path | None:
+    def _unpack_archive(self, archive: Path, inner: str, known: set[str]) -> Path | None:
         try:
             with zipfile.ZipFile(archive) as opened:
                 out = self._new()

@@ -264,11 +264,11 @@ def _state(
         return before
     status = EditorStatus.PROGRESS if running else _status(theorem, step, obligation, found)
     return ObligationState(
-        obligation, status, digest, found, *hints, judged=_judged(obligation, digest, found)
+        obligation, status, digest, found, *hints, judged=_current_result(obligation, digest, found)
     )
 
 
-def _judged(obligation: Obligation, digest: str, found: Result | None) -> Result | None:
+def _current_result(obligation: Obligation, digest: str, found: Result | None) -> Result | None:
     """The result with the obligation's present dependencies, or the result of an obligation that needs no
     solver."""
     if found is None:

@@ -25,7 +25,7 @@ from tlaverify.frontends.mcp.request import ServedFolder, ToolCall
 from tlaverify.kernel.deep import more_recursion
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.garbage import rarely_collected
-from tlaverify.report.document import Document, unanswered
+from tlaverify.report.document import Document, unanswered_document
 
 _NOTICE_SECONDS: Final = 1.0
 """The time that the work gets to notice its cancelled token, before it is interrupted as by Ctrl-C."""
@@ -52,7 +52,7 @@ def serve() -> None:
     _thread.start_new_thread(_watch, (token,))
     send("started")  # the server sends nothing more before this, so the buffer of the input is empty
     with rarely_collected():
-        document = _guarded(call, api.Job(on_progress=send, token=token))
+        document = _run_call(call, api.Job(on_progress=send, token=token))
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     send(document.as_object())
 
@@ -68,7 +68,7 @@ def _watch(token: api.Cancellation) -> None:
     os._exit(1)
 
 
-def _guarded(call: ToolCall, job: api.Job) -> Document:
+def _run_call(call: ToolCall, job: api.Job) -> Document:
     try:
         return _answer(call, job)
     except DiagnosticError as problem:
@@ -81,16 +81,18 @@ def _guarded(call: ToolCall, job: api.Job) -> Document:
         found, code = (), Exit.INTERRUPTED
     except Exception as error:
         found, code = (internal_error(error, f"in the tool {call.schema}"),), Exit.INTERNAL
-    return unanswered(call.schema, code, found, call.asked)
+    return unanswered_document(call.schema, code, found, call.asked)
 
 
 def _answer(call: ToolCall, job: api.Job) -> Document:
     given = dict(call.arguments)
-    path, folder = _located(given.pop("path"), call)
+    path, folder = _locate_path(given.pop("path"), call)
     if path.suffix != ".tla":
         raise UsageProblem(f"{path} is not a module's file", "name a file that ends with .tla")
     if "configuration" in given:
-        given["configuration"] = _located(given["configuration"], call)[0] if given["configuration"] else None
+        given["configuration"] = (
+            _locate_path(given["configuration"], call)[0] if given["configuration"] else None
+        )
     text = given.pop("text")
     module = path if text is None else api.ModuleText(path, text)
     tops = (top for top in folder.paths or (folder.path,) if top.is_dir() and is_below(path, [top.resolve()]))
@@ -99,7 +101,7 @@ def _answer(call: ToolCall, job: api.Job) -> Document:
     return _TOOLS[call.schema](module, replace(job, options=options, roots=roots), folder, **given)
 
 
-def _located(text: str, call: ToolCall) -> tuple[Path, ServedFolder]:
+def _locate_path(text: str, call: ToolCall) -> tuple[Path, ServedFolder]:
     """The path, and the innermost served folder that contains it.  Raises UsageProblem if there is none."""
     around = [] if "\0" in text else [folder for folder in call.folders if is_below(text, [folder.path])]
     if not around:

@@ -18,7 +18,7 @@ from anyio.streams.buffered import BufferedByteReceiveStream
 from tlaverify.check.session.exits import Exit
 from tlaverify.frontends.mcp.request import ToolCall
 from tlaverify.kernel.diagnostic import Diagnostic
-from tlaverify.report.document import unanswered
+from tlaverify.report.document import unanswered_document
 
 _COMMAND: Final = (
     sys.executable,
@@ -53,9 +53,9 @@ async def run_call(call: ToolCall, seconds: float, report: Report) -> dict[str, 
     if document is not None:
         return document
     if overdue.cancelled_caught:
-        return unanswered(call.schema, Exit.INTERRUPTED, (), call.asked).as_object()
+        return unanswered_document(call.schema, Exit.INTERRUPTED, (), call.asked).as_object()
     died = Diagnostic("internal", f"the process of this call has ended with the status {process.returncode}")
-    return unanswered(call.schema, Exit.INTERNAL, [died], call.asked).as_object()
+    return unanswered_document(call.schema, Exit.INTERNAL, [died], call.asked).as_object()
 
 
 async def _exchange(

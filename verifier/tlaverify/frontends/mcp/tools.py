@@ -20,7 +20,7 @@ from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.internal import version
 from tlaverify.frontends.mcp.process import run_call
 from tlaverify.frontends.mcp.request import ServedFolder, ToolCall
-from tlaverify.report.document import unanswered
+from tlaverify.report.document import unanswered_document
 from tlaverify.report.schemas import read_schema
 
 _INSTRUCTIONS: Final = """\
@@ -213,7 +213,7 @@ class _Tools:
 
         call = ToolCall(schema, arguments, self._folders, self._jobs)
         deadline = anyio.current_time() + seconds
-        document = unanswered(schema, Exit.INTERRUPTED, (), call.asked).as_object()
+        document = unanswered_document(schema, Exit.INTERRUPTED, (), call.asked).as_object()
         with anyio.CancelScope(deadline=deadline) as waiting:
             async with self._running:
                 waiting.deadline = math.inf

@@ -17,7 +17,7 @@ from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.report.answers.missing import missing_assumptions
 from tlaverify.report.answers.property_text import ranking_rows, step_map_rows
 from tlaverify.report.answers.table import summary
-from tlaverify.report.answers.text import goal_name, said
+from tlaverify.report.answers.text import expand_conjunct, goal_name
 from tlaverify.report.serialise import INLINE, OPTIONAL, JsonObject
 from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
 from tlaverify.search.infer.clauses.lemma import Lemma
@@ -298,13 +298,13 @@ def _describe_lemmas(problem: Problem, outcome: Inference) -> list[LemmaJson]:
     if isinstance(outcome, Falsified):
         return []
     if isinstance(outcome, Inconclusive):
-        return [LemmaJson(named.name, _flat(said(problem, named)), ()) for named in outcome.lemmas]
+        return [LemmaJson(named.name, _flat(expand_conjunct(problem, named)), ()) for named in outcome.lemmas]
     names: dict[Lemma | None, str] = {None: goal_name(problem), TYPES: "the types"}
     names.update((lemma, named.name) for lemma, named in outcome.lemmas.items())
     return [
         LemmaJson(
             named.name,
-            _flat(said(problem, named)),
+            _flat(expand_conjunct(problem, named)),
             [Need(names[r.target], r.action) for r in outcome.reasons if r.lemma == lemma],
         )
         for lemma, named in outcome.lemmas.items()

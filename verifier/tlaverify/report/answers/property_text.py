@@ -113,11 +113,11 @@ def _reduction_lines(name: str, temporal: PropertyOutcome, proved: bool, width: 
         yield f"step map of {name}{guessed}:"
         column = min(max(len(action) for action, _ in rows), width // 3)
         for action, targets in rows:
-            yield from _wrapped(f"  {action:{column}}  ", targets, width)
+            yield from _wrap_after_head(f"  {action:{column}}  ", targets, width)
     for formula, components in ranking_rows(temporal):
         yield from textwrap.wrap(f"ranking for {textwrap.shorten(formula, 2 * width)}{guessed}:", width)
         for number, words in enumerate(components, 1):
-            yield from _wrapped(f"  {number}. ", words, width)
+            yield from _wrap_after_head(f"  {number}. ", words, width)
 
 
 def _targets(mapped: MappedAction, exact: bool) -> str:
@@ -176,14 +176,14 @@ def _verdict(name: str, attempt: ProofAttempt, checked: Checked, how: str, width
     for result in checked.unproved:
         yield from ("", f"  {checked.statement(result) or result.step}")
         if isinstance(result.verdict, Unknown):
-            yield from _wrapped("     ", f"unknown: {result.verdict.reason}", width)
+            yield from _wrap_after_head("     ", f"unknown: {result.verdict.reason}", width)
         elif isinstance(result.verdict, Refuted):
             yield "     this step is false"
             if isinstance(result.verdict.counterexample, Refutation):
                 yield from (f"     {line}" for line in result.verdict.counterexample.lines(width - 5))
 
 
-def _wrapped(head: str, text: str, width: int) -> list[str]:
+def _wrap_after_head(head: str, text: str, width: int) -> list[str]:
     return textwrap.wrap(
         text, width, initial_indent=head, subsequent_indent=" " * len(head), break_on_hyphens=False
     )

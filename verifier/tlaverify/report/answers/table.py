@@ -56,7 +56,7 @@ def _summary(answer: CheckAnswer) -> str:
         case Status.VIOLATED if answer.violation is None:
             return f"violated: {finding.reason}{where}"
         case Status.VIOLATED:
-            return _violated(answer) + _missing(answer, ";")
+            return _summarise_violation(answer) + _missing(answer, ";")
         case Status.PROVED:
             assert attempt is not None
             assumed = ", ".join(show(formula, ONE_LINE) for _, formula in attempt.assumptions)
@@ -85,7 +85,7 @@ def _summary(answer: CheckAnswer) -> str:
     return text + _no_proof(answer)
 
 
-def _violated(answer: CheckAnswer) -> str:
+def _summarise_violation(answer: CheckAnswer) -> str:
     violation = answer.violation
     assert violation is not None
     trace = violation.trace

@@ -73,10 +73,10 @@ def false_lines(name: str, outcome: Falsified, width: int) -> Iterator[str]:
 def lemma_lines(problem: Problem, named: Conjunct, width: int) -> Iterator[str]:
     yield ""
     yield f"{named.name} =="
-    yield "  " + show(said(problem, named), width, 2)
+    yield "  " + show(expand_conjunct(problem, named), width, 2)
 
 
-def said(problem: Problem, named: Conjunct) -> Term:
+def expand_conjunct(problem: Problem, named: Conjunct) -> Term:
     """The formula of a part of the invariant; a name that the module defines for it is expanded."""
     return unfold_head(named.formula, problem.system.definitions) if named.defined else named.formula
 

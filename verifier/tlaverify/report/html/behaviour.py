@@ -74,7 +74,7 @@ def behaviour_page(run: Transcript, picture: Picture) -> str:
 
 def behaviour_picture(picture: Picture) -> Html:
     """The picture as an SVG element, which can also stand alone in a file."""
-    steps, picture = len(picture.rows), _wrapped(picture)
+    steps, picture = len(picture.rows), _wrap_values(picture)
     columns = _columns(picture)
     parts: list[Html] = []
     y = 34
@@ -132,7 +132,7 @@ def _letters(picture: Picture) -> int:
     return max(_MIN_COLUMN_LETTERS, _PAGE_LETTERS // len(picture.columns))
 
 
-def _wrapped(picture: Picture) -> Picture:
+def _wrap_values(picture: Picture) -> Picture:
     """The picture with long values on several lines, and with the final values as a row."""
 
     def lines(cell: Sequence[str]) -> tuple[str, ...]:

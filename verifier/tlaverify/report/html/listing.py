@@ -27,8 +27,8 @@ def listing(module: CheckedModule, number: int, anchors: Mapping[str, str]) -> H
     if lines and not lines[-1]:
         lines.pop()
     cover = _innermost(module, len(lines))
-    starts = {step.head.line: step for step in reversed(_checked(module))}
-    coloured = _coloured(module.text, len(lines))
+    starts = {step.head.line: step for step in reversed(_list_checked_steps(module))}
+    coloured = _colour_lines(module.text, len(lines))
     rows = []
     for at, body in enumerate(coloured, 1):
         step = cover.get(at)
@@ -53,7 +53,7 @@ def _mark(step: CheckedStep, anchor: str) -> Html:
     return tag("a", sign(step.verdict), class_="mark", href=f"#{anchor}", aria_label=label, title=label)
 
 
-def _checked(module: CheckedModule) -> list[CheckedStep]:
+def _list_checked_steps(module: CheckedModule) -> list[CheckedStep]:
     """The steps with checked obligations, outer ones before inner ones."""
     return [step for theorem in module.theorems for step in theorem.root.walk() if step.verdict]
 
@@ -61,7 +61,7 @@ def _checked(module: CheckedModule) -> list[CheckedStep]:
 def _innermost(module: CheckedModule, last: int) -> dict[int, CheckedStep]:
     """Map each line of a proof to the innermost step that covers it."""
     cover: dict[int, CheckedStep] = {}
-    for step in _checked(module):
+    for step in _list_checked_steps(module):
         place = step.place
         end = place.end_line - 1 if place.end_column <= 1 else place.end_line
         for line in range(place.line, min(end, last) + 1):
@@ -69,7 +69,7 @@ def _innermost(module: CheckedModule, last: int) -> dict[int, CheckedStep]:
     return cover
 
 
-def _coloured(text: str, count: int) -> Iterator[Html]:
+def _colour_lines(text: str, count: int) -> Iterator[Html]:
     """The lines, with markup for comments, strings, keywords and step names."""
     lines: list[list[str]] = [[] for _ in range(count + 1)]
     line = 0

@@ -130,13 +130,13 @@ def _problems(run: Transcript, failing: Sequence[Html]) -> Html | None:
         tag("h2", "What is amiss"),
         tag("ul", *failing, class_="failing") if failing else None,
         *(_diagnostic(d, lines) for d in (*errors, *conditional)),
-        _omitted(omitted, run.summary.verdicts["omitted"]) if omitted else None,
+        _summarise_omitted_proofs(omitted, run.summary.verdicts["omitted"]) if omitted else None,
         *(_diagnostic(d, lines) for d in notes),
         id="amiss",
     )
 
 
-def _omitted(places: Sequence[str], count: int) -> Html:
+def _summarise_omitted_proofs(places: Sequence[str], count: int) -> Html:
     """One line for all omitted proofs; their places appear after a click."""
     summary = tag("summary", badge("omitted"), f" {plural(count, 'proof')}")
     return tag("details", summary, tag("ul", *(tag("li", p) for p in places), class_="where"), class_="gaps")

@@ -43,7 +43,7 @@ def _picture(graph: LemmaDiagram) -> Html:
     needs = [n for n in graph.needs if n.part in row and n.lemma in row]
     gutter = max((_reach(row[n.part], row[n.lemma]) for n in needs), default=0) + 12
     widest = max(len(p.name) for p in graph.parts)
-    actions = {name: _stopped(graph, name) for name in row}
+    actions = {name: _name_excluded_actions(graph, name) for name in row}
     widest = max(widest, *(round(0.87 * (len(text) + 6)) for text in actions.values()))
     width, height = round(gutter + 22 + _CHAR_WIDTH_PX * widest), _ROW_HEIGHT_PX * len(row)
     arrow = tag(
@@ -81,7 +81,7 @@ def _picture(graph: LemmaDiagram) -> Html:
     )
 
 
-def _stopped(graph: LemmaDiagram, lemma: str) -> str:
+def _name_excluded_actions(graph: LemmaDiagram, lemma: str) -> str:
     return ", ".join(dict.fromkeys(n.action for n in graph.needs if n.lemma == lemma and n.action))
 
 

@@ -46,7 +46,7 @@ class _Tree:
         note = None
         rests = rests_on(theorem.rests_on, theorem.open)
         if rests:
-            note = tag("p", "rests on ", *_listed(rests), class_="rests")
+            note = tag("p", "rests on ", *_list_names(rests), class_="rests")
         return self.step(theorem.root, by_step, theorem.verdict, note)
 
     def step(
@@ -168,7 +168,7 @@ def _proof_summary(obligation: CheckedObligation) -> str:
     return " · ".join(w for w in (words, took, "from the cache" if cached else "") if w)
 
 
-def _listed(names: Sequence[str]) -> Iterator[str]:
+def _list_names(names: Sequence[str]) -> Iterator[str]:
     for n, name in enumerate(names):
         if n:
             yield ", "

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-from tlaverify.explain.layout import enumerated, wrapped
+from tlaverify.explain.layout import enumerated, wrap_text
 from tlaverify.explain.render.text import action_text, headline, reading_lines
 from tlaverify.report.answers.answer_text import violation_lines
 from tlaverify.search.answers.answer import CheckAnswer
@@ -194,12 +194,12 @@ def cell_headline(cell: Cell) -> str:
 def cell_details(cell: Cell, width: int) -> Iterator[str]:
     """The counterexample of a cell, or its formula and the reason why it is unknown."""
     if cell.refutation is None:
-        yield from ("", *wrapped(cell.formula, width, 2, 2), "", *wrapped(cell.reason, width, 2))
+        yield from ("", *wrap_text(cell.formula, width, 2, 2), "", *wrap_text(cell.reason, width, 2))
         return
     reading = cell.refutation.reading
     lines = reading_lines(reading, width)
     if reading.forgotten is not None:
-        yield from wrapped(headline(reading), width, 2)
+        yield from wrap_text(headline(reading), width, 2)
     yield from lines[lines.index("") :] if "" in lines else ()
 
 

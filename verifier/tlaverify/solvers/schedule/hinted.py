@@ -76,11 +76,11 @@ class Hinting:
         if not learn and hints.whole(self._obligation):
             return None
         hint = None if learn else hints.find(self._obligation)
-        found = None if hint is None else self._proved(step, hint)
+        found = None if hint is None else self._prove_from_hint(step, hint)
         if found is not None:
             self._hint = hint
             return found
-        return self._learned(step) if learn or hints.worth_learning(self._obligation) else None
+        return self._prove_and_learn(step) if learn or hints.worth_learning(self._obligation) else None
 
     def late_pass(self, step: Pass) -> Pass | None:
         """The pass that the hints name, if ``step`` is the first pass that takes hints."""
@@ -110,7 +110,7 @@ class Hinting:
     def _hypotheses(self) -> Digests:
         return frozenset[str]().union(*hypotheses_of(self._obligation, _ENCODING))
 
-    def _proved(self, step: Pass, hint: Hint) -> HintedProof | None:
+    def _prove_from_hint(self, step: Pass, hint: Hint) -> HintedProof | None:
         """Prove the obligation from the hinted hypotheses; None if they are missing or insufficient."""
         started = time.process_time()
         try:
@@ -118,9 +118,9 @@ class Hinting:
         except NotApplicable:
             return None
         seconds = time.process_time() - started
-        return self._concluded(step, queries, min(step.budget, _HINT_BUDGET_S), seconds)
+        return self._conclude_proof(step, queries, min(step.budget, _HINT_BUDGET_S), seconds)
 
-    def _learned(self, step: Pass) -> HintedProof | None:
+    def _prove_and_learn(self, step: Pass) -> HintedProof | None:
         """Prove the obligation from all hypotheses, and take the unsat core as the new hint.
 
         A hint for a file is tested first, because it must be sufficient.
@@ -132,20 +132,20 @@ class Hinting:
             return None
         seconds = time.process_time() - started
         queries = [query for sequent in sequents for query in sequent]
-        found = self._concluded(step, queries, step.budget, seconds, core=True)
+        found = self._conclude_proof(step, queries, step.budget, seconds, core=True)
         if found is None:
             return None
         cores = iter([a.outcome.core for a in found.attempts if a.outcome is not None])
         needed = tuple(frozenset().union(*(used(next(cores)) for _ in sequent)) for sequent in sequents)
         hint = Hint(needed, self._hypotheses())
         if self._tools.plan.learn:
-            self._hint = hint if self._proved(step, hint) is not None else None
+            self._hint = hint if self._prove_from_hint(step, hint) is not None else None
         else:
             self._tools.hints.keep(self._obligation, hint)
             self._new = True
         return found
 
-    def _concluded(
+    def _conclude_proof(
         self, step: Pass, queries: Sequence[Query], seconds: float, encode_seconds: float, core: bool = False
     ) -> HintedProof | None:
         """The proof if all queries are unsatisfiable.  With ``core``, the outcomes have unsat cores."""

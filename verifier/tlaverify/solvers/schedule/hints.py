@@ -66,7 +66,7 @@ class Hints:
     def find(self, obligation: Obligation) -> Hint | None:
         """The hint for ``obligation``: the one in the cache, or else in the first folder that has one."""
         key = statement_key(obligation)
-        own = parse_hints(f"{key} {self._kept(key).rstrip(_CHANGED)}")
+        own = parse_hints(f"{key} {self._read_cached_hint(key).rstrip(_CHANGED)}")
         files = (file.hints for file in self._files(obligation))
         found = (hints.get(key) for hints in chain((own,), files))
         return next((hint for hint in found if hint is not None), None)
@@ -79,7 +79,7 @@ class Hints:
     def keep(self, obligation: Obligation, hint: Hint) -> None:
         """Store the hint in the cache."""
         if self.cache is not None:
-            self.cache.put_hint(statement_key(obligation), _written(hint))
+            self.cache.put_hint(statement_key(obligation), _format_hint(hint))
 
     def keep_whole(self, obligation: Obligation) -> None:
         """Record in the cache that unhinted queries proved the obligation under these definitions."""
@@ -87,17 +87,17 @@ class Hints:
             self.cache.put_hint(form_digest(obligation), _WHOLE)
             if not self.worth_learning(obligation):
                 key = statement_key(obligation)
-                self.cache.put_hint(key, self._kept(key) + _CHANGED)
+                self.cache.put_hint(key, self._read_cached_hint(key) + _CHANGED)
 
     def whole(self, obligation: Obligation) -> bool:
         """Whether the cache has the answers to the unhinted queries, so that no hint is needed."""
-        return self.cache is not None and self._kept(form_digest(obligation)) == _WHOLE
+        return self.cache is not None and self._read_cached_hint(form_digest(obligation)) == _WHOLE
 
     def worth_learning(self, obligation: Obligation) -> bool:
         """Whether unhinted queries proved the obligation under two earlier versions of its definitions."""
-        return self._kept(statement_key(obligation)).endswith(2 * _CHANGED)
+        return self._read_cached_hint(statement_key(obligation)).endswith(2 * _CHANGED)
 
-    def _kept(self, key: str) -> str:
+    def _read_cached_hint(self, key: str) -> str:
         return "" if self.cache is None else self.cache.get_hint(key)
 
     def _files(self, obligation: Obligation) -> Iterator[_File]:
@@ -127,7 +127,7 @@ def statement_key(obligation: Obligation) -> str:
 
 def hint_line(key: str, hint: Hint) -> str:
     """The text for one obligation: ``key`` is its ``statement_key``."""
-    return f"{key} {_written(hint)}"
+    return f"{key} {_format_hint(hint)}"
 
 
 def pass_line(key: str, name: str) -> str:
@@ -139,7 +139,7 @@ def _passes(text: str) -> dict[str, str]:
     return {m[1]: m[2] for m in map(_PASS.fullmatch, text.splitlines()) if m is not None}
 
 
-def _written(hint: Hint) -> str:
+def _format_hint(hint: Hint) -> str:
     used = ",".join("".join(sorted(part)) or _NOTHING for part in hint.used)
     return used if hint.known is None else f"{used} ={''.join(sorted(hint.known))}"
 

@@ -14,8 +14,8 @@ from tlaverify.solvers.schedule.cancel import Cancellation
 from tlaverify.solvers.schedule.result import Attempt, Result, WorkerSpan, result_for
 from tlaverify.solvers.schedule.task import Finished, Report, Started, Task, cost
 from tlaverify.solvers.schedule.tools import Plan
-from tlaverify.solvers.schedule.wire import Sender, pickled
-from tlaverify.solvers.schedule.words import ended, summary
+from tlaverify.solvers.schedule.wire import Sender, pickle_message
+from tlaverify.solvers.schedule.words import record_death, summary
 from tlaverify.solvers.schedule.workers import Workers
 
 MAX_DEATHS: Final = 8
@@ -110,7 +110,7 @@ class ObligationJob:
                 message = self._sender.pack(self._obligation, worker)
             else:
                 message = self._sender.pack_alone(self._obligation)
-            return pickled(Task(message, tuple(self._prior), self._plan))
+            return pickle_message(Task(message, tuple(self._prior), self._plan))
         except Exception:
             self._sender.forget(worker)
             raise
@@ -146,7 +146,7 @@ class ObligationJob:
                 self._give_up(Unknown(f"the worker did not survive it: {death(how, detail)[1]}"))
                 return False
             return True
-        self._prior.append(ended(self._current, how, detail))
+        self._prior.append(record_death(self._current, how, detail))
         self._current = None
         if self._deaths >= MAX_DEATHS:
             self._give_up(Unknown(summary(self._prior)))

@@ -14,7 +14,7 @@ from tlaverify.solvers.schedule.identity import versions
 from tlaverify.solvers.schedule.job import run_one
 from tlaverify.solvers.schedule.task import Task
 from tlaverify.solvers.schedule.tools import Plan
-from tlaverify.solvers.schedule.wire import Receiver, pickled
+from tlaverify.solvers.schedule.wire import Receiver, pickle_message
 from tlaverify.solvers.schedule.workers import RUNNER
 
 Versions = tuple[tuple[str, str], ...]
@@ -55,7 +55,7 @@ def prove_here(settings: bytes, message: bytes, expected: Versions) -> bytes | V
         raise
     with _LOCK:
         _IDLE.setdefault(_digest(settings), []).append(pool)
-    return pickled(report)
+    return pickle_message(report)
 
 
 def _pool_for(settings: bytes) -> Pool:

@@ -40,11 +40,11 @@ def parts_of(obligation: Obligation, proved: Callable[[Obligation], bool]) -> tu
     for cases in (_actions(obligation), _conjuncts(obligation)):
         parts = _try_cases(cases, proved)
         if parts.holds:
-            out.append(replace(parts, uncited=_uncited(parts, cases, obligation, proved)))
+            out.append(replace(parts, uncited=_find_uncited_cases(parts, cases, obligation, proved)))
     return tuple(out)
 
 
-def _uncited(
+def _find_uncited_cases(
     parts: Parts, cases: _Cases, obligation: Obligation, proved: Callable[[Obligation], bool]
 ) -> tuple[str, ...]:
     """The open cases that can be proved once their definition may be expanded."""
@@ -71,7 +71,7 @@ def _actions(obligation: Obligation) -> _Cases:
     """One case for each action of the next-state relation that is assumed last."""
     visible = {s: d for s, d in obligation.definitions.items() if s in obligation.visible}
     levels = Levels()
-    every = [*_assumed(obligation)]
+    every = [*_split_assumptions(obligation)]
     for assumed in reversed(every):
         relation = assumed.args[0] if is_builtin(assumed, "[]_") else assumed
         if levels.of(relation) is not Level.ACTION:
@@ -110,7 +110,7 @@ def _actions_in(term: Term) -> set[Symbol]:
     return {op for op in operators if op.kind is Kind.DEFINED and op.level is Level.ACTION}
 
 
-def _assumed(obligation: Obligation) -> Iterator[Apply]:
+def _split_assumptions(obligation: Obligation) -> Iterator[Apply]:
     """The assumed formulas, split into conjuncts: first the hypotheses, then the antecedents of the goal."""
     terms = [h.statement for h in obligation.hypotheses if isinstance(h.statement, Term)]
     goal = obligation.goal

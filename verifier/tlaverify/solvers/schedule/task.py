@@ -188,7 +188,7 @@ class PortfolioRun:
                 self._learn_pass(step, verdict)
                 break
         if verdict is None:
-            verdict = self._unproved()
+            verdict = self._make_open_verdict()
         parts = self._parts() if isinstance(verdict, Unknown | Refuted) else ()
         work = self.spent + self.written + self.wasted
         hint = self.hinting.line(verdict)
@@ -208,7 +208,7 @@ class PortfolioRun:
             case "ptl":
                 return self._temporal(step)
             case "finite":
-                return self._refuted()
+                return self._search_counterexample()
         return self._smt(step)
 
     def _by_hint(self, step: Pass) -> Proved | None:
@@ -247,7 +247,7 @@ class PortfolioRun:
     def _asking(self, seconds: float) -> None:
         self.progress(Started(Attempt(HINT, HINT)), hang_timeout(seconds, self.tools.plan.timeout))
 
-    def _refuted(self) -> Refuted | None:
+    def _search_counterexample(self) -> Refuted | None:
         """Search for a counterexample, at most once; not if a defect of this program must be reported."""
         if self.sought or next(self._defects(), None) is not None:
             return None
@@ -261,7 +261,7 @@ class PortfolioRun:
         Returns Unknown if the reason for the failure is known, so that no other pass needs to be tried.
         """
         cited = not self.obligation.backends.isdisjoint(("ptl", "enabledaxioms"))
-        if not (cited or self.obligation.level is Level.TEMPORAL) or self._died(step, "ptl"):
+        if not (cited or self.obligation.level is Level.TEMPORAL) or self._has_died(step, "ptl"):
             return None
         attempt = Attempt(step.name, "ptl", "ptl")
         self.progress(Started(attempt), ENCODER_TIMEOUT_S)
@@ -322,7 +322,7 @@ class PortfolioRun:
         mark = text_digest(query.text)
         if mark in self.settled:
             return self.settled[mark]
-        return None if self._tried(step, query, mark) else self._run(step, query, mark)
+        return None if self._was_tried(step, query, mark) else self._run(step, query, mark)
 
     def _run(self, step: Pass, query: Query, mark: str) -> tuple[Outcome, int] | None:
         """Give one query to the pass's solver."""
@@ -419,7 +419,7 @@ class PortfolioRun:
             more = outcome.cause is Cause.BUDGET
             self.asked[attempt.digest, step.solver, step.options, step.seed] = attempt.budget if more else 0
 
-    def _tried(self, step: Pass, query: Query, mark: str) -> bool:
+    def _was_tried(self, step: Pass, query: Query, mark: str) -> bool:
         """Whether an earlier worker tried this query without an answer (answered ones are in ``settled``)."""
         return any(
             (a.name, a.part, a.encoding, a.digest) == (step.name, query.part, query.encoding, mark)
@@ -427,14 +427,14 @@ class PortfolioRun:
             if a.outcome is not None
         )
 
-    def _died(self, step: Pass, encoding: str) -> bool:
+    def _has_died(self, step: Pass, encoding: str) -> bool:
         return any(a.name == step.name and a.encoding == encoding for a in self.prior)
 
-    def _unproved(self) -> Verdict:
+    def _make_open_verdict(self) -> Verdict:
         trouble = next(self._defects(), None)
         if trouble is not None:
             return Error(trouble)
-        refuted = self._refuted()
+        refuted = self._search_counterexample()
         if refuted is not None:
             return refuted
         outcomes = tuple(a.outcome for a in self.attempts if a.outcome is not None)

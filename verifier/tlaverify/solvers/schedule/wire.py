@@ -236,14 +236,14 @@ class Receiver:
             self._scopes.clear()
         self._entries.extend(message.fresh)
         if message.layers is not None:
-            self._scopes[message.scope] = self._received(message.layers)
+            self._scopes[message.scope] = self._receive_definitions(message.layers)
             self._scopes.pop(message.dropped, None)
         received = self._scopes[message.scope]
         layers = list(received.layers.values())
         visible = frozenset(layers[n][0][place] for n, place in message.visible)
         return replace(message.obligation, definitions=received.definitions, visible=visible | message.others)
 
-    def _received(self, sent: _Layers) -> _Received:
+    def _receive_definitions(self, sent: _Layers) -> _Received:
         has = {number: layer for scope in self._scopes.values() for number, layer in scope.layers.items()}
         layers = {
             number: has[number] if members is None else self._members(members) for number, members in sent
@@ -258,7 +258,7 @@ class Receiver:
         return tuple(layer), layer
 
 
-def pickled(message: object) -> bytes:
+def pickle_message(message: object) -> bytes:
     """The message as bytes.  Raises RecursionError for terms nested too deeply, or PicklingError."""
     try:
         return pickle.dumps(message, protocol=pickle.HIGHEST_PROTOCOL)

@@ -43,7 +43,7 @@ def summary(attempts: Iterable[Attempt]) -> str:
     return "; ".join(lines) or "no pass of the portfolio applies"
 
 
-def ended(attempt: Attempt, how: str, detail: str) -> Attempt:
+def record_death(attempt: Attempt, how: str, detail: str) -> Attempt:
     """The attempt during which a worker died, with the cause of death as its outcome."""
     cause, words = death(how, detail)
     if not attempt.solver:
