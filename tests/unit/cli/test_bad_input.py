@@ -14,7 +14,7 @@ BAD = sorted(p.name for p in (ROOT / "tests/data/bad").glob("*.tla"))
 
 
 @pytest.mark.parametrize("name", BAD)
-def test_its_diagnostic(name, golden, capsys, monkeypatch):
+def test_bad_input_gets_a_diagnostic_and_exit_code_4(name, golden, capsys, monkeypatch):
     monkeypatch.chdir(ROOT)
     code = run(["list", f"tests/data/bad/{name}"])
     out, err = capsys.readouterr()

@@ -120,7 +120,7 @@ def test_an_assumption_of_the_command_line(verify: Verify, tmp_path: Path) -> No
 FERMAT = "K \\in Nat /\\ \\E a, b, c \\in Nat : a > 0 /\\ b > 0 /\\ a * a * a + b * b * b = c * c * c"
 
 
-def test_assumptions_of_which_nobody_knows_whether_they_can_hold(verify: Verify, tmp_path: Path) -> None:
+def test_assumptions_without_known_constants_get_a_note_but_pass(verify: Verify, tmp_path: Path) -> None:
     (tmp_path / "Counts.tla").write_text(SYSTEM.replace("{}", FERMAT), encoding="utf-8")
     found = verify("infer", "Counts.tla", "-p", "TypeOK")
     assert found.returncode == 0, found.stdout + found.stderr

@@ -34,7 +34,7 @@ EDITS = {
 
 @pytest.mark.drill
 @pytest.mark.parametrize("edit", EDITS)
-def test_an_edited_module_is_told_of_as_a_new_one(
+def test_an_edited_module_gives_the_same_output_with_and_without_the_cache(
     edit: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     file, cache = tmp_path / "Edited.tla", ["--cache-dir", str(tmp_path / "cache")]

@@ -36,7 +36,7 @@ def verify(loaded: str, folder: Path, *arguments: str, code: int = 10) -> list[s
     return done.stdout.splitlines()
 
 
-def test_many_modules(loaded: str, tmp_path: Path) -> None:
+def test_proved_modules_take_one_line_each_if_there_are_many(loaded: str, tmp_path: Path) -> None:
     (tmp_path / "Notes.tla").write_text(STEP, encoding="utf-8")
     for n in range(10, 20):
         text = f"---- MODULE M{n} ----\nTHEOREM A == 1 = 1 OBVIOUS\nTHEOREM B == 2 = 2 OBVIOUS\n====\n"

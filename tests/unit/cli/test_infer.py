@@ -181,7 +181,9 @@ def test_a_hint_goes_on_where_the_search_gave_up(folder: Path, capsys: pytest.Ca
     assert r"MostIsNat: Most \in Nat" in said, "what is assumed is repeated"
 
 
-def test_an_assumption_that_nobody_wrote_down(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_a_missing_assumption_is_suggested_with_the_trace(
+    folder: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
     code, found = asked(capsys, "Keys.tla", "-p", "Single")
     missing = r'"none" \notin Node'
     assert (code, found["result"], found["unsaid"]) == (10, "false", [missing])
@@ -223,7 +225,7 @@ def test_assumptions_that_nothing_satisfies_are_named(
         (("Lock.tla", "--config", "None.cfg"), "there is no file None.cfg"),
     ],
 )
-def test_what_cannot_be_asked(
+def test_an_invalid_question_is_a_usage_error(
     words: tuple[str, ...], expected: str, folder: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     assert run(["infer", *words]) == 2

@@ -57,7 +57,9 @@ def asked(capsys: pytest.CaptureFixture[str], *words: str) -> dict[str, Any]:
         ("Twice.tla -p Even", 0, []),
     ],
 )
-def test_exit_codes(capsys: pytest.CaptureFixture[str], command: str, code: int, violated: list[str]) -> None:
+def test_the_exit_code_follows_the_violated_checks(
+    capsys: pytest.CaptureFixture[str], command: str, code: int, violated: list[str]
+) -> None:
     found = asked(capsys, *command.split())
     assert (found["exit"], found["diagnostics"]) == (code, [])
     assert [c["name"] for c in found["checks"] if c["status"] == "violated"] == violated
@@ -134,7 +136,7 @@ def test_an_empty_init_never_gives_0(capsys: pytest.CaptureFixture[str], configu
 
 
 @pytest.mark.parametrize("jobs", ["1", "2"])
-def test_a_folder(capsys: pytest.CaptureFixture[str], jobs: str) -> None:
+def test_a_folder_gets_an_answer_for_each_model(capsys: pytest.CaptureFixture[str], jobs: str) -> None:
     Path("some/deep").mkdir(parents=True)
     for name in ("Lift.tla", "Lift.cfg", "Lift_possible.cfg", "Blink.tla"):
         shutil.copy(name, "some/deep")
@@ -156,7 +158,7 @@ def test_a_folder_without_a_model_and_a_model_that_cannot_be_read(capsys: pytest
 
 
 @pytest.mark.parametrize("name", ["jsonl", "github", "junit", "sarif", "markdown"])
-def test_output_formats(capsys: pytest.CaptureFixture[str], name: str) -> None:
+def test_each_output_format_reports_the_violation(capsys: pytest.CaptureFixture[str], name: str) -> None:
     assert run(["infer", "Gauge.tla", *QUICK, "--output-format", name]) == 10
     document = capsys.readouterr().out
     assert "Positive" in document and "violated after 1 step" in document

@@ -82,7 +82,7 @@ def test_a_repository_is_set_up_and_its_workflow_finds_a_regression(loaded: str,
     assert typed(loaded, folder, hook["entry"]).returncode == 13
 
 
-def test_what_is_there_stays(loaded: str, tmp_path: Path) -> None:
+def test_init_keeps_existing_files(loaded: str, tmp_path: Path) -> None:
     """Also where the settings are in pyproject.toml, and the command is typed in a folder below."""
     (tmp_path / ".git").mkdir()
     (tmp_path / "specs").mkdir()

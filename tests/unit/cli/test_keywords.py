@@ -20,7 +20,7 @@ from tlaverify.check.session.keywords import parse_keywords
         ("(a or b) and c", "a", False),
     ],
 )
-def test_expressions(text, name, expected):
+def test_a_keyword_expression_selects_names(text, name, expected):
     assert parse_keywords(text)(name) is expected
 
 

@@ -55,7 +55,7 @@ def test_the_step_is_to_be_cited(output: dict[str, Any]) -> None:
     assert "cite <1>e" in output["<1>e!<2>1"]["text"]
 
 
-def test_a_step_that_is_false_as_stated_is_told_to_be(output: dict[str, Any]) -> None:
+def test_a_false_step_is_refuted_without_advice_on_citations(output: dict[str, Any]) -> None:
     assert "not used" not in output["<1>f"]["text"]
     assert output["<1>f"]["verdict"] == "refuted" and output["<1>f"]["missing"] is None
 

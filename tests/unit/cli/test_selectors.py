@@ -58,7 +58,7 @@ NAMES = (
         ("M!T!<1>2/goal", IdSelector("M!T!<1>2/goal")),
     ],
 )
-def test_kinds(text, expected, tmp_path, monkeypatch):
+def test_a_selector_is_parsed_by_its_form(text, expected, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     assert parse_selector(text) == expected
 
@@ -81,7 +81,7 @@ def test_kinds(text, expected, tmp_path, monkeypatch):
         ("M!T!<1>", ()),
     ],
 )
-def test_ids(text, expected):
+def test_an_id_selects_its_obligations(text, expected):
     chosen = matching(IdSelector(text), THEOREMS, NAMES)
     assert tuple(n for n in NAMES if n in select(chosen, NAMES)) == expected
 
@@ -100,6 +100,6 @@ def test_ids(text, expected):
         (25, None),
     ],
 )
-def test_lines(line, expected):
+def test_a_line_selects_its_step(line, expected):
     found = innermost(THEOREMS, line)
     assert (found.id if found else None) == expected

@@ -7,12 +7,12 @@ import pytest
 from tlaverify.frontends.cli.config import UsageProblem, read_settings
 
 
-def test_defaults(tmp_path):
+def test_settings_have_defaults(tmp_path):
     settings = read_settings({}, {}, tmp_path)
     assert (settings.jobs, settings.budget, settings.solver) == (None, 1.0, ("z3", "cvc5"))
 
 
-def test_precedence(tmp_path):
+def test_flags_override_the_environment_which_overrides_the_file(tmp_path):
     (tmp_path / "tlaverify.toml").write_text('jobs = 3\nseed = 3\nmemory = 300\nsolver = ["cvc5"]\n')
     settings = read_settings(
         {"jobs": 1, "seed": None}, {"TLAVERIFY_JOBS": "2", "TLAVERIFY_SEED": "2"}, tmp_path
@@ -73,12 +73,12 @@ SHARES = [("5%", 0.05), ("0.05", 0.05), ("100 %", 1.0), (0, 0.0), (1, 1.0)]
 
 
 @pytest.mark.parametrize(("given", "share"), SHARES)
-def test_shares(tmp_path, given, share):
+def test_a_share_is_a_fraction_or_a_percentage(tmp_path, given, share):
     assert read_settings({"recheck": given}, {}, tmp_path).recheck == share
 
 
 @pytest.mark.parametrize("given", ["5", "-1%", "101%", "nan", "many", "%", True])
-def test_what_is_no_share(tmp_path, given):
+def test_an_invalid_share_is_refused(tmp_path, given):
     with pytest.raises(UsageProblem, match="share"):
         read_settings({"recheck": given}, {}, tmp_path)
 

@@ -55,7 +55,7 @@ def test_10_one_that_fails_and_the_table(verify) -> None:
     assert "2 obligations: 1 stable, 0 unstable, 1 unsolvable" in done.stdout
 
 
-def test_json(verify) -> None:
+def test_the_json_document_lists_the_variants(verify) -> None:
     done = verify("stability", "Hard.tla", "--budget", "0.02", "--json", *FEW)
     value = json.loads(done.stdout)
     assert value["exit"] == done.returncode == 10

@@ -285,7 +285,7 @@ def mutant(system: str, name: str, module: str, theorem: str, folder: Path) -> O
     ],
     ids=lambda v: v if isinstance(v, str) and "-" in v else "",
 )
-def test_mutants(
+def test_mutants_get_exact_conditions(
     system: str, name: str, module: str, theorem: str, expected: set[str], tmp_path: Path
 ) -> None:
     condition = condition_of(mutant(system, name, module, theorem, tmp_path))
@@ -296,7 +296,7 @@ def test_mutants(
 
 
 @pytest.mark.drill
-def test_where_none_is_exact_it_is_reported_when_alone_it_fails(tmp_path: Path) -> None:
+def test_a_necessary_condition_is_reported_if_none_is_exact(tmp_path: Path) -> None:
     """Two values are chosen by quorums that do not meet; whether the values differ is the goal itself."""
     step = "Consistent!<1>1!<2>2!<3>QED"
     condition = condition_of(mutant("paxos", "quorums-disjoint", "PaxosHistVar", step, tmp_path))

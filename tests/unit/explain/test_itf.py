@@ -47,7 +47,7 @@ ONE, TWO = 1, 2
     ],
     ids=repr,
 )
-def test_values(value: Value, expected: Any) -> None:
+def test_values_are_converted_to_itf(value: Value, expected: Any) -> None:
     assert itf_value(value) == expected
 
 
@@ -85,7 +85,7 @@ THEOREM State == TypeOK /\\ F(1) \\in Nat => n = F(1) OBVIOUS
 
 
 @pytest.mark.parametrize(("name", "states"), [("Step", 2), ("State", 1)])
-def test_traces(name: str, states: int, tmp_path: Path) -> None:
+def test_a_counterexample_becomes_an_itf_trace(name: str, states: int, tmp_path: Path) -> None:
     path = tmp_path / "Trace.tla"
     path.write_text(MODULE, encoding="utf-8")
     program = load_module(path)

@@ -81,7 +81,9 @@ def test_without_a_refuter_it_stays_unknown(stock: dict[str, Obligation]) -> Non
     assert isinstance(result.verdict, Unknown)
 
 
-def test_the_command(path: Path, capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
+def test_explain_reports_the_unproved_steps(
+    path: Path, capsys: pytest.CaptureFixture[str], tmp_path: Path
+) -> None:
     trace = tmp_path / "trace.json"
     code = verify(["explain", f"{path}", "-k", "False", "--budget", "0.2", "--itf", str(trace)])
     text = capsys.readouterr().out

@@ -63,7 +63,7 @@ def words(reading: Reading) -> str:
     return " ".join(text(reading).split())
 
 
-def test_the_words(readings: dict[str, Reading]) -> None:
+def test_the_text_names_the_invariant_and_the_action(readings: dict[str, Reading]) -> None:
     shown = words(readings["Voting"])
     assert shown.startswith("not inductive: this state satisfies Inv, and Vote(a")
     assert "leads to one that does not constants" in shown
@@ -110,7 +110,7 @@ def test_what_does_not_fit_a_set_is_reported(readings: dict[str, Reading]) -> No
     assert "is -1, which is not in Nat" in shown
 
 
-def test_what_is_true_and_should_not_be(readings: dict[str, Reading]) -> None:
+def test_a_negated_formula_that_holds_is_shown(readings: dict[str, Reading]) -> None:
     shown = words(readings["Silent"])
     assert 'but this is TRUE m.type = "2b" /\\ m.bal = 1' in shown or 'demands ~(m.type = "2b"' in shown
 
@@ -122,7 +122,7 @@ def test_without_a_step_nothing_is_said_of_a_state_after(readings: dict[str, Rea
 
 
 @pytest.mark.parametrize("width", [50, 60, 80])
-def test_it_fits(readings: dict[str, Reading], width: int) -> None:
+def test_the_text_fits_the_width_and_forty_lines(readings: dict[str, Reading], width: int) -> None:
     for name, reading in readings.items():
         lines = reading_lines(reading, width)
         assert max(map(len, lines)) <= width, name

@@ -122,7 +122,7 @@ def test_the_module_shows_the_same(name: str, shop: dict[str, Obligation], tmp_p
     check(shop[name], with_short_names(shop[name], found), tmp_path)
 
 
-def test_what_the_module_says(shop: dict[str, Obligation], tmp_path: Path) -> None:
+def test_the_module_declares_the_model_values(shop: dict[str, Obligation], tmp_path: Path) -> None:
     found = find_counterexample(shop["Owned"])
     assert found is not None
     text = check(shop["Owned"], with_short_names(shop["Owned"], found), tmp_path)

@@ -53,7 +53,7 @@ def project(workspace):
     return workspace
 
 
-def test_what_everything_rests_on(project):
+def test_audit_lists_the_dependencies_of_each_theorem(project):
     done = project.verify("audit", "--json")
     assert done.returncode == 10  # Wrong is not proved
     output = json.loads(done.stdout)
@@ -105,7 +105,7 @@ def test_which_theorems_of_the_library_are_proved(project):
         ("Top!Uses", "magic", 2, "--deny: there is no magic"),
     ],
 )
-def test_deny(project, theorem, kinds, code, words):
+def test_a_denied_dependency_fails_the_audit(project, theorem, kinds, code, words):
     done = project.verify("audit", theorem, "--deny", kinds)
     assert done.returncode == code, done.stdout + done.stderr
     assert words in done.stderr

@@ -97,7 +97,7 @@ def test_only_whole_modules(workspace):
     assert workspace.verify("ledger", "check", "specs/Pairs.tla").returncode == 0
 
 
-def test_json(workspace):
+def test_the_json_document_lists_restated_theorems(workspace):
     workspace.edit("specs/Pairs.tla", "a = b => b = a", "a = b => a = a")
     done = workspace.verify("ledger", "check", "specs/Pairs.tla", "--json")
     assert done.returncode == 13

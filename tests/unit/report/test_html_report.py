@@ -104,7 +104,7 @@ def shown(driver: Driver) -> list[str]:
 
 
 @needs_browser
-def test_folding(opened: Driver) -> None:
+def test_proved_steps_are_folded_and_failing_ones_open(opened: Driver) -> None:
     proved, open_one = step(opened, "<1>1"), step(opened, "<1>2")
     assert proved.get_attribute("open") is None, "what is proved is folded"
     assert open_one.get_attribute("open") is not None, "the way to what is not proved is open"

@@ -188,7 +188,7 @@ def verdicts(done: subprocess.CompletedProcess[str]) -> list[tuple[str, str, str
 
 
 @pytest.mark.drill
-def test_the_command(cluster: Cluster, tmp_path: Path) -> None:
+def test_a_run_on_a_cluster_has_the_local_verdicts(cluster: Cluster, tmp_path: Path) -> None:
     cluster.worker("--no-nanny")
     folder = ROOT / "tests/data/cli"
     words = ("all", "--json", "--no-cache", "Counter.tla", "Mixed.tla")

@@ -108,7 +108,9 @@ def test_a_proof_teaches_a_hint_that_is_used(tmp_path: Path) -> None:
     # what the proof used is gone, and there is nothing new
     ("Counted == sent >= length", "Counted == TRUE", False),
 ])  # fmt: skip
-def test_what_an_edit_leaves_of_a_hint(tmp_path: Path, before: str, after: str, used: bool) -> None:
+def test_an_edited_obligation_is_proved_whether_or_not_its_hint_suffices(
+    tmp_path: Path, before: str, after: str, used: bool
+) -> None:
     learned(obligations(tmp_path), tmp_path)
     made = obligations(tmp_path, MODULE.replace(before, after, 1))
     made = [o for o in made if "Kep" in o.id or "Keep" in o.id]

@@ -112,7 +112,7 @@ def test_only_what_is_proved_is_sealed(other: object) -> None:
 # -- records -------------------------------------------------------------------------------------------
 
 
-def test_round_trip(proof: Proved) -> None:
+def test_a_record_is_read_back_unchanged(proof: Proved) -> None:
     tried = attempt(GIVEN_UP)
     results = (
         result(proof, attempt(None, "not applicable: Nat^Nat", Cause.INAPPLICABLE), attempt(UNSAT)),
@@ -185,7 +185,7 @@ def test_an_edited_record_with_a_fresh_checksum_proves_nothing(proof: Proved) ->
 @pytest.mark.parametrize(
     "body", ["", "{}", "[]", "null", '{"format": 1}', '{"format": 1, "name": "M", "outlines": 3}']
 )
-def test_no_record(body: str) -> None:
+def test_an_invalid_record_is_refused(body: str) -> None:
     from tlaverify.solvers.schedule.record import _digest
 
     with pytest.raises(ValueError):

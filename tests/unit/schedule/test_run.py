@@ -287,7 +287,7 @@ def test_options_that_make_no_sense(obligation: Make, options: Settings, setting
         "total = 1" + 2 * "\n[[pass]]\nname='a'\nencoding='e'\nsolver='z3'",
     ],
 )
-def test_bad_portfolios(obligation: Make, options: Settings, text: str) -> None:
+def test_an_invalid_portfolio_is_refused(obligation: Make, options: Settings, text: str) -> None:
     with pytest.raises(ValueError):
         run([obligation("smt: (assert false)")], options(text, solvers=("z3", "nobody")))
 
@@ -295,7 +295,7 @@ def test_bad_portfolios(obligation: Make, options: Settings, text: str) -> None:
 # -- temporal ------------------------------------------------------------------------------------------
 
 
-def test_temporal_obligations(obligation: Make, options: Settings) -> None:
+def test_temporal_obligations_get_their_own_encoding(obligation: Make, options: Settings) -> None:
     ptl = frozenset({"ptl"})
     goals = {
         "valid": ptl,
@@ -374,7 +374,7 @@ def test_endless_recursion_in_the_encoder(obligation: Make, options: Settings) -
     assert after.proved
 
 
-def test_safety_timeout(obligation: Make, options: Settings, diverges: str) -> None:
+def test_the_safety_timeout_gives_unknown(obligation: Make, options: Settings, diverges: str) -> None:
     portfolio = "total = 999.0\n[[pass]]\nname = 'p'\nencoding = 'a'\nsolver = '{}'\nbudget = 400.0\n"
     for solver in ("z3", "cvc5"):
         (result,) = run([obligation(diverges)], options(portfolio.format(solver), timeout=0.3)).results
@@ -392,7 +392,7 @@ def test_terms_too_deep_to_send(obligation: Make, options: Settings) -> None:
     assert results[1].proved
 
 
-def test_fail_fast(obligation: Make, options: Settings) -> None:
+def test_fail_fast_stops_at_the_first_unproved_obligation(obligation: Make, options: Settings) -> None:
     goals = ["smt: (assert false)", "none", *["smt: (assert false)"] * 20]
     outcome = run([obligation(g, f"o{n}") for n, g in enumerate(goals)], options(jobs=1, fail_fast=True))
     assert outcome.stopped

@@ -24,7 +24,7 @@ from tlaverify.solvers.schedule.sqlite_cache import FORMAT, SqliteCache
 UNSAT = Outcome(Answer.UNSAT, "z3", "5.4.0", "", 123, 0.5, "", ("h1", "h 2"))
 
 
-def test_round_trip(tmp_path: Path) -> None:
+def test_an_outcome_survives_reopening_the_cache(tmp_path: Path) -> None:
     cache = SqliteCache(tmp_path / "deep" / "folder")
     assert cache.get("k") is None
     cache.put("k", UNSAT)
@@ -51,7 +51,9 @@ def test_round_trip(tmp_path: Path) -> None:
     st.text(min_size=1),
 )
 @settings(max_examples=40, deadline=None)
-def test_any_outcome(tmp_path_factory: pytest.TempPathFactory, outcome: Outcome, key: str) -> None:
+def test_an_outcome_is_read_back_unchanged_or_not_at_all(
+    tmp_path_factory: pytest.TempPathFactory, outcome: Outcome, key: str
+) -> None:
     cache = SqliteCache(tmp_path_factory.getbasetemp() / "any")
     cache.put(key, outcome)
     assert cache.get(key) in (outcome, None)
@@ -72,7 +74,7 @@ def filled(folder: Path, count: int = 200) -> Path:
 
 
 @pytest.mark.parametrize("keep", [0, 1, 50, 99, 100, 4000, 4096, 5000, 12_288, 20_000])
-def test_truncated(tmp_path: Path, keep: int) -> None:
+def test_a_truncated_cache_is_replaced(tmp_path: Path, keep: int) -> None:
     path = filled(tmp_path)
     assert path.stat().st_size > keep
     path.write_bytes(path.read_bytes()[:keep])
@@ -90,7 +92,7 @@ def test_truncated(tmp_path: Path, keep: int) -> None:
 
 
 @pytest.mark.parametrize("content", [b"not a database, but quite long enough to be taken for one" * 90, b"x"])
-def test_foreign_file(tmp_path: Path, content: bytes) -> None:
+def test_a_foreign_file_is_replaced_with_a_warning(tmp_path: Path, content: bytes) -> None:
     path = tmp_path / "outcomes-1.sqlite"
     path.write_bytes(content)
     cache = SqliteCache(tmp_path)
@@ -135,7 +137,9 @@ def test_a_changed_row_is_a_miss(tmp_path: Path) -> None:
 
 @given(st.lists(st.tuples(st.floats(0, 1, exclude_max=True), st.integers(0, 255)), min_size=1, max_size=30))
 @settings(max_examples=40, deadline=None)
-def test_random_damage(tmp_path_factory: pytest.TempPathFactory, damage: list[tuple[float, int]]) -> None:
+def test_random_damage_never_gives_a_wrong_outcome(
+    tmp_path_factory: pytest.TempPathFactory, damage: list[tuple[float, int]]
+) -> None:
     folder = tmp_path_factory.mktemp("damage")
     path = filled(folder, 40)
     content = bytearray(path.read_bytes())
@@ -264,7 +268,7 @@ def test_a_run_with_a_cache(
     assert not any(a.cached for a in other.results[0].attempts)
 
 
-def test_what_is_not_kept() -> None:
+def test_only_reproducible_outcomes_are_cacheable() -> None:
     assert is_cacheable(UNSAT)
     for cause in Cause:
         lasts = cause in (Cause.BUDGET, Cause.INCOMPLETE)

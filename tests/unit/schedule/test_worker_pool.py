@@ -91,7 +91,7 @@ def test_ctrl_c_is_nothing_to_a_worker_that_is_just_starting(obligation: Make, o
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="signals")
-def test_what_more_depends_on_is_not_answered_by_ctrl_c(obligation: Make, options: Settings) -> None:
+def test_run_or_raise_raises_after_ctrl_c(obligation: Make, options: Settings) -> None:
     def stop(result: Result) -> None:
         os.kill(os.getpid(), signal.SIGINT)
 
@@ -108,7 +108,7 @@ def test_what_more_depends_on_is_not_answered_by_ctrl_c(obligation: Make, option
             run_or_raise(Interrupting(goals), options(jobs=1), pool=pool)
 
 
-def test_nobody_stays_at_work_for_a_run_that_was_stopped(obligation: Make, options: Settings) -> None:
+def test_a_stopped_run_leaves_no_busy_worker(obligation: Make, options: Settings) -> None:
     before = processes()
     goals = [obligation("smt: (assert true)", f"o{n}") for n in range(4)]
     with WorkerPool(options(jobs=2)) as pool:

@@ -17,7 +17,9 @@ THEOREM T == 1 = 2
 """
 
 
-def test_it_is_said_on_what_it_rests(edit: Callable[[], Editor], tmp_path: Path) -> None:
+def test_a_theorem_that_cites_an_unchecked_one_is_not_marked_proved(
+    edit: Callable[[], Editor], tmp_path: Path
+) -> None:
     (tmp_path / "Base.tla").write_text(BASE, encoding="utf-8")
     editor = edit()
     uri = editor.open(tmp_path / "Main.tla", MAIN)

@@ -35,7 +35,7 @@ def engine(request: pytest.FixtureRequest) -> Engine:
     return make_engine(load_driver(request.param))
 
 
-def test_answers(engine: Engine) -> None:
+def test_an_engine_answers_sat_and_unsat(engine: Engine) -> None:
     assert engine.ask(Request("(declare-const x Int)(assert (< x x))")).answer is Answer.UNSAT
     assert engine.ask(Request("(declare-const x Int)(assert (< x 3))")).answer is Answer.SAT
     assert engine.ask(Request(DIVERGES, budget=50_000)).answer is Answer.UNKNOWN
@@ -234,7 +234,7 @@ def test_bad_drivers_are_refused(tmp_path: Path, text: str) -> None:
         read_driver(path)
 
 
-def test_unknown_driver() -> None:
+def test_an_unknown_driver_is_refused() -> None:
     with pytest.raises(DriverError, match="unknown solver 'z4'"):
         load_driver("z4")
 

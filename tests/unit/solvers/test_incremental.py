@@ -29,7 +29,7 @@ def where(request: pytest.FixtureRequest, pool: WorkerPool) -> Open:
     return LocalContext if request.param == "here" else pool.open_context
 
 
-def test_what_is_reported_stays_and_what_is_pushed_goes(where: Open) -> None:
+def test_assertions_stay_and_pushed_ones_are_removed(where: Open) -> None:
     dialogue = IncrementalSolver(BUDGET, options=OPTIONS, where=where)
     dialogue.add("(declare-const x Int)(declare-const p Bool)(assert (=> p (< x 3)))")
     assert dialogue.ask() is Answer.SAT

@@ -38,6 +38,7 @@ from tlaverify.models.traces.inductive import read_invariant
 from tlaverify.models.traces.trace import LIMIT, Trace
 
 SIZES: Final = (2, 3)
+"""Two elements show most faults of a protocol, and quorums that differ from the whole set need three."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)

@@ -14,6 +14,8 @@ from tlaverify.explain.render.text import short_lines, violation_text
 from tlaverify.kernel.sequent import Obligation
 
 _MAX_STEPS: Final = 60_000
+"""This search runs for every failing step of every run, so it must be short; ``verify explain`` goes
+further."""
 _MAX_MODEL_SCOPES: Final = 3
 QUICK: Final = (
     SearchBounds(2, 2, steps=_MAX_STEPS),

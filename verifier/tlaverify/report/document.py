@@ -21,6 +21,7 @@ INTERRUPTED: Final = "interrupted"
 """The reason of an unanswered question after Ctrl-C, a cancellation or a time limit."""
 
 _MAX_NEXT: Final = 10
+"""A failing module has a suggestion for each step, but a reader acts on the first few."""
 _FALLBACKS: Final = {
     Exit.INTERRUPTED: "ask again for what is not checked, with more time or a smaller selection",
     Exit.NOTHING: "name a module, a theorem or a model that exists",

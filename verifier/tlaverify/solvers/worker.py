@@ -36,6 +36,7 @@ _THREAD_RESERVE_MIB = 128
 """MiB of address space for another thread: its stack and its malloc arena."""
 
 _RECURSION_LIMIT = 50_000
+"""The passes recurse over terms, and Python's default of 1,000 is too low for large specifications."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -27,6 +27,7 @@ if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder
 
 _MAX_COMBINATIONS: Final = 20_000
+"""The body of a binder is grounded once for each combination of values of its variables."""
 
 
 def _conditions(term: Bind) -> Iterable[Term]:

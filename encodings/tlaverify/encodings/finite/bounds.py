@@ -9,7 +9,9 @@ from tlaverify.models.evaluate.show import tabulate
 from tlaverify.models.evaluate.values import Value
 
 _MAX_SEQUENCE_LENGTH = 2
+"""The number of sequences grows exponentially with their length, and two elements already have an order."""
 _MAX_ELEMENTS = 6_000
+"""Each possible element of a set is an input of the circuit."""
 
 
 def restrict_to_scope(s: Value, integers: Iterable[int], strings: Iterable[str] = ()) -> Value:

@@ -30,8 +30,10 @@ Domain = list[tuple[Any, Lit]]
 """The values of a bound variable, with their guards."""
 
 _MAX_BASE_SIZE: Final = 10
+"""A guess is checked against all subsets of this many elements."""
 _MAX_ROWS: Final = 4_000
 _MAX_LEARNED_CLAUSES: Final = 12
+"""Each clause grounds the formula again for another subset, which enlarges the circuit."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -16,6 +16,8 @@ from tlaverify.models.evaluate.work import Work
 
 _MODELS: Final = tuple(Model(f"m{n}") for n in (1, 2, 3))
 _SIZES: Final = (0, 1, 1, 2, 2, 2, 3)
+"""Repeated sizes are drawn more often.  Small sets make it likely that premises hold and elements
+coincide."""
 _MAX_DEPTH: Final = 4
 """Sorts may be cyclic, so values are nested at most this deep."""
 _FEW: Final = 4

@@ -28,6 +28,7 @@ from tlaverify.models.evaluate.values import Function, Undefined, Value
 from tlaverify.models.evaluate.work import Work
 
 _MAX_DEAD_ENDS: Final = 150
+"""After so many failed choices, the rest of the budget is better spent on another interpretation."""
 _TRIES: Final = 3
 """How often a random value is drawn again if it leads to a dead end."""
 

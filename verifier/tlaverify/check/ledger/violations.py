@@ -33,6 +33,7 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.traces.trace import Trace
 
 SMALL_STATES: Final = 10_000
+"""The theorem has failed the gate already; this search only looks for a better message."""
 _MAX_STEP_LINES: Final = 10
 _WIDTH: Final = 104
 

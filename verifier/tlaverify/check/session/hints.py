@@ -21,6 +21,7 @@ _MAX_TRIES: Final = "tries"
 _MAX_FAILED_STEPS: Final = 3
 """If more steps than this fail, a single forgotten citation is probably not the cause."""
 _MAX_OWN: Final = 12
+"""If many steps fail, only so many get a search for citations, so that advice does not delay the result."""
 _MAX_OWN_TRIES: Final = 2
 _MAX_STATES: Final = 1_000
 """The number of states to explore when looking for an invariant violation after a normal run."""

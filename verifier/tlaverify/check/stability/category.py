@@ -19,6 +19,7 @@ STABLE: Final = 0.95
 """A query with a success rate above this is stable."""
 
 SIGNIFICANCE: Final = 0.05
+"""The customary level of a statistical test."""
 
 MIN_MUTANTS: Final = 52
 """With fewer mutants, not even a success rate of 100 % is significantly above STABLE.  The paper uses 60."""

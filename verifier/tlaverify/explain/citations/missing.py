@@ -30,11 +30,13 @@ Judge = Callable[[Obligation, Sequence[Hypothesis]], Mapping[Hypothesis, str]]
 
 _EXCLUDED_STATUSES: Final = ("refuted", "contradictory")
 _MAX_ROUNDS: Final = 4
+"""Each round repeats the whole search without the facts that the judge has excluded."""
 
 QUICK: Final = Options(portfolio="probe")
 """Options for one query. A helpful citation usually succeeds at once, and most others fail at once."""
 
 _MAX_CANDIDATES: Final = 60
+"""With more facts in one query, the solvers give up even if the missing one is among them."""
 _CHUNK: Final = 12
 
 

@@ -37,9 +37,13 @@ _SCOPES: Final = (
     SearchBounds(3, 3, steps=120_000),
 )
 _MAX_ROUNDS: Final = 40
+"""Each round adds a sample that contradicts the last guess, and that need not end by itself."""
 _MAX_OFFERS: Final = 4
+"""Each offered condition costs a run of the prover."""
 _MAX_CONDITION_SIZE: Final = 4
+"""A condition with more predicates explains no more than the counterexample does."""
 _MAX_SETS: Final = 150_000
+"""The number of sets of predicates grows exponentially with their size."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -44,7 +44,9 @@ from tlaverify.models.evaluate.values import (
 )
 
 _MAX_TERMS: Final = 28
+"""Predicates compare pairs of terms, so their number grows with the square of this one."""
 _MAX_PREDICATES: Final = 140
+"""Each predicate is grounded in every scope, and is evaluated in every sample."""
 _MAX_TRIED: Final = 1_000
 _MAX_FREE: Final = 3
 _MAX_INSTANCES_PER_TERM: Final = 6

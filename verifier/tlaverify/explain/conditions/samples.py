@@ -18,6 +18,7 @@ from tlaverify.models.evaluate.values import Undefined, Value
 from tlaverify.solvers.incremental import Open
 
 _MAX_TRIES: Final = 6
+"""The circuit is approximate, so the evaluator may reject a model; then another one is tried."""
 _MAX_RESOURCE_UNITS: Final = 8_000_000
 """Z3's resource units for all samples in one scope."""
 

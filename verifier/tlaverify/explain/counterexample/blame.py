@@ -17,9 +17,12 @@ from tlaverify.models.evaluate.values import Boolean, LazySet, Undefined, Value
 from tlaverify.models.evaluate.work import Work
 
 _MAX_DEPTH: Final = 40
+"""A recursive definition can be unfolded without an end."""
 _MAX_PARTS: Final = 6
 _MAX_ROWS: Final = 50_000
+"""The values of a quantifier's variables multiply, and an explanation must not delay the verdict."""
 _MAX_MAGNITUDE: Final = 1_000
+"""A set of integers may be infinite, so witnesses are only sought near 0."""
 
 
 @dataclass(frozen=True, slots=True)

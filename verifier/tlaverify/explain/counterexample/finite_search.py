@@ -44,6 +44,7 @@ _MAX_STEPS: Final = 2_000_000
 _MAX_TRIES: Final = 10
 _MAX_ASSUMPTIONS: Final = 12
 _LARGEST_NUMERAL: Final = 24
+"""A circuit has inputs for each number in its scope, so the scope does not grow to larger numerals."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -30,12 +30,14 @@ _MAX_RESOURCE_UNITS: Final = 200_000
 """Z3's resource units for each query."""
 
 _MAX_PARTS: Final = 8
+"""Each part of an encoding costs a query, and any one model can enlarge the scope."""
 _MAX_QUERY_CHARS: Final = 400_000
 """For a longer query, a model takes seconds and is rarely found."""
 
 _MAX_TERMS: Final = 4_000
 _MAX_NUMBERS: Final = 12
 _MAX_ELEMENTS: Final = 7
+"""The circuit of a set of subsets doubles with each element."""
 _MAX_SEQUENCE_LENGTH: Final = 8
 _MIN_SEQUENCE_LENGTH: Final = 2
 _LARGEST_INTERVAL: Final = 64

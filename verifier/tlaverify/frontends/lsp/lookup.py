@@ -26,6 +26,7 @@ _THEOREM: Final = re.compile(
 )
 _INSTANCES: Final = re.compile(r"(?:\w+!)*\Z")
 _MAX_SYMBOLS: Final = 200
+"""An editor asks again after each keystroke, so a longer list would only delay it."""
 
 
 def register_names(server: Server) -> None:

@@ -18,6 +18,7 @@ from tlaverify.solvers.schedule.options import Options
 from tlaverify.solvers.schedule.result import Result
 
 _MAX_RESULTS: Final = 20_000
+"""Each edit adds results, so the oldest ones are dropped to bound the memory of a long session."""
 
 
 class Results:

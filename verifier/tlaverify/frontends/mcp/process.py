@@ -30,6 +30,7 @@ _COMMAND: Final = (
 _GRACE_SECONDS: Final = 10.0
 """The time after the limit in which a process must give its partial result."""
 _MAX_LINE: Final = 1 << 30
+"""A whole document is one line, so this limit only guards against a process that never ends its line."""
 
 Report = Callable[[str], Awaitable[None]]
 

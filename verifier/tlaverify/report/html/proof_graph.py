@@ -18,6 +18,7 @@ _MIN_ARC_PX: Final = 20
 """The width of an arc to the next part.  Arcs to later parts are wider, up to ``_MAX_ARC_PX``."""
 _MAX_ARC_PX: Final = 96
 _CHAR_WIDTH_PX: Final = 7.9
+"""An estimate, because the page is laid out without a browser that could measure the text."""
 
 
 def graph_section(graph: LemmaDiagram) -> Html:

@@ -32,6 +32,7 @@ _TASKS_PER_THREAD: Final = 2
 """Tasks queued for each thread of the cluster, so that no thread is idle."""
 
 _MAX_REFUSALS: Final = 3
+"""A worker of another version refuses its tasks.  Without a limit, a task could return to it for ever."""
 
 
 class ClusterProblem(ValueError):

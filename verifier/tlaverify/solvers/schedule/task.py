@@ -44,11 +44,14 @@ from tlaverify.solvers.schedule.words import current_state_note, instance_fairne
 from tlaverify.solvers.worker import Progress
 
 MIN_TIMEOUT_S: Final = 60.0
+"""Budgets end queries, not the clock.  So the timeout must be too long for a slow machine to reach it."""
 ENCODER_TIMEOUT_S: Final = 300.0
 """Wall seconds of silence after which a query or the encoder counts as hanging."""
 
 _SLACK_SECONDS: Final = 30.0
+"""The solver gets this long to obey its own timeout before its process is killed."""
 _MIN_BUDGET: Final = 0.05
+"""A smaller rest of the portfolio's budget is not worth the start of a query."""
 _LATE_PASS_SECONDS: Final = 0.05
 """If the failed passes took at least this many nominal seconds, a hint records the successful pass."""
 
