@@ -54,9 +54,7 @@ def test_a_module_that_was_not_looked_over_is_not_kept(tmp_path, monkeypatch, ca
     monkeypatch.chdir(tmp_path)
     path = tmp_path / "Absurd.tla"
     path.write_text(ABSURD, encoding="utf-8")
-    monkeypatch.setattr(
-        "tlaverify.frontends.cli.prove.WorkerPool", lambda *args: stopped(WorkerPool(*args), 1)
-    )
+    monkeypatch.setattr("tlaverify.api.checking.WorkerPool", lambda *args: stopped(WorkerPool(*args), 1))
     assert prove([str(path)], Flags(), settings(tmp_path)) == 130
     output = capsys.readouterr()
     assert "interrupted" in output.out

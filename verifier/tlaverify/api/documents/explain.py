@@ -138,10 +138,11 @@ def _describe_explanation(explanation: Explanation) -> ExplanationJson:
 
 def _describe_claim(found: ClaimSearch) -> ClaimJson:
     coverage = found.finding.coverage
+    violating = 0 if found.finding.violation is None else 1  # the coverage ends before that state
     return ClaimJson(
         theorem=found.claim.theorem.id,
         trace=print_trace(found.trace) if found.trace else None,
-        states=coverage.states,
+        states=coverage.states + violating,
         complete=coverage.complete,
         state_before_reachable=found.reached,
     )

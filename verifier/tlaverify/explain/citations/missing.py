@@ -36,7 +36,7 @@ QUICK: Final = Options(portfolio="probe")
 """Options for one query. A helpful citation usually succeeds at once, and most others fail at once."""
 
 _MAX_CANDIDATES: Final = 60
-"""With more facts in one query, the solvers give up even if the missing one is among them."""
+"""Candidates are tried with the prover, so only the most relevant ones are."""
 _CHUNK: Final = 12
 
 
