@@ -27,6 +27,7 @@ if TYPE_CHECKING:
     from tlaverify.encodings.finite.ground import Grounder
 
 _MAX_COMBINATIONS: Final = 20_000
+"""The body of a binder is grounded once for each combination of values of its variables."""
 
 
 def _conditions(term: Bind) -> Iterable[Term]:
@@ -88,7 +89,7 @@ def _domains_of(
     return out
 
 
-def quantified(grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame) -> Ternary:
+def expand_quantifier(grounder: Grounder, term: Bind, env: Env, frame: SymbolicFrame) -> Ternary:
     """Expand a quantifier over the domains of its variables."""
     every = term.binder is Binder.FORALL
     bases: dict[Symbol, Domain] = {}

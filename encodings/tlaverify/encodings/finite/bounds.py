@@ -9,10 +9,12 @@ from tlaverify.models.evaluate.show import tabulate
 from tlaverify.models.evaluate.values import Value
 
 _MAX_SEQUENCE_LENGTH = 2
+"""The number of sequences grows exponentially with their length, and two elements already have an order."""
 _MAX_ELEMENTS = 6_000
+"""Each possible element of a set is an input of the circuit."""
 
 
-def bounded(s: Value, integers: Iterable[int], strings: Iterable[str] = ()) -> Value:
+def restrict_to_scope(s: Value, integers: Iterable[int], strings: Iterable[str] = ()) -> Value:
     """The explicit set, restricted to a scope.
 
     Int is restricted to ``integers``, Nat to the natural numbers among them, STRING to ``strings``, and Seq

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
-from itertools import pairwise
 from typing import Final
 
 from tlaverify.api.documents.models import configured_checks
@@ -13,9 +11,8 @@ from tlaverify.api.inferring import InferResult
 from tlaverify.check.session.exits import Exit, first_of, refusal_exit
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.models.modelcheck.results import CheckKind, Status
-from tlaverify.report.answers.answer_text import attempt_lines
 from tlaverify.report.answers.table import summary
-from tlaverify.report.document import INTERRUPTED, Document, Suggestion, unanswered
+from tlaverify.report.document import INTERRUPTED, Document, Suggestion, unanswered_document
 from tlaverify.search.answers.answer import Conclusion, InferReport
 from tlaverify.search.answers.subject import Question
 
@@ -26,7 +23,6 @@ _EXITS: Final = {
     Conclusion.CONTRADICTORY: Exit.INTERNAL,
     Conclusion.INTERRUPTED: Exit.INTERRUPTED,
 }
-_ONE_LINE: Final = 10_000
 
 
 def infer_exit(result: InferResult) -> Exit:
@@ -38,16 +34,14 @@ def infer_document(result: InferResult, written: str | None = None) -> Document:
     report = result.report
     if report is None:
         return unanswered_model(result.question, infer_exit(result), result.diagnostics)
-    from tlaverify.report.answers.json_object import report_object
+    from tlaverify.report.answers.json_types import describe_report
 
-    body = {**report_object(report), "written": written, "models": []}
-    steps = tuple(_next(report, written is not None))
     return Document(
         schema="infer",
         exit=infer_exit(result),
-        body=body,
+        body=describe_report(report, written),
         diagnostics=report.warnings,
-        next=steps,
+        next=tuple(_next(report, written is not None)),
         not_checked=tuple(_not_checked(report)),
     )
 
@@ -56,22 +50,23 @@ def unanswered_model(question: Question, code: Exit, diagnostics: Sequence[Diagn
     """The document of a model that was not read.  It lists the checks that its configuration names."""
     file = question.configuration
     names = question.properties or configured_checks(question.file, file, "properties")
-    document = unanswered("infer", code, diagnostics, names)
-    place = {"file": str(question.file), "configuration": file and str(file)}
-    return replace(document, body={**document.body, **place})
+    return unanswered_document(
+        "infer", code, diagnostics, names, file=str(question.file), configuration=file and str(file)
+    )
 
 
 def models_document(models: Sequence[Document]) -> Document:
     """The answers about several models.  An unanswered check has the id ``CONFIGURATION:CHECK``."""
+    objects = [model.as_object() for model in models]
     left = (
-        (f"{m.body['configuration'] or m.body['file']}:{name}", why)
-        for m in models
-        for name, why in m.not_checked
+        (f"{plain['configuration'] or plain['file']}:{name}", why)
+        for model, plain in zip(models, objects, strict=True)
+        for name, why in model.not_checked
     )
     return Document(
         schema="infer",
         exit=first_of(m.exit for m in models) if models else Exit.NOTHING,
-        body={"checks": [], "models": [m.as_object() for m in models]},
+        body={"checks": [], "models": objects},
         diagnostics=(),
         next=tuple(step for m in models for step in m.next),
         not_checked=tuple(left),
@@ -104,16 +99,18 @@ def _not_checked(report: InferReport) -> Iterator[tuple[str, str]]:
 
 
 def _next(report: InferReport, written: bool) -> Iterator[Suggestion]:
-    """The violations, the commands that the text output suggests, and the command that saves the proofs."""
+    """The violations, the ways to ask again, and the command that saves the proofs."""
+    from tlaverify.report.answers.retries import suggest_retries
+
     answers = [a for a in report.answers if a.selected]
     for answer in answers:
         name, command = answer.check.name, infer_command(report.question, answer.check.name)
         if answer.status is Status.VIOLATED:
             yield Suggestion(f"{name} is violated: read its trace, and fix the specification or the property")
         if answer.attempt and answer.check.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY):
-            for why, line in pairwise(attempt_lines(answer, command, _ONE_LINE)):
-                if line.startswith(f"  {command} "):
-                    yield Suggestion(f"{name}: {why.strip(' :').removeprefix('hint: ')}", line.strip())
+            yield from (
+                Suggestion(f"{name}: {r.advice}", r.command(command)) for r in suggest_retries(answer)
+            )
         if not answer.holds and answer.status is not Status.VIOLATED and not report.interrupted:
             yield Suggestion(f"settle {name}, which is open: {summary(answer)}")
     if not written and any(a.status is Status.PROVED and a.attempt for a in answers):

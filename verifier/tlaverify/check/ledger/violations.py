@@ -33,11 +33,12 @@ from tlaverify.models.systems.system import TransitionSystem
 from tlaverify.models.traces.trace import Trace
 
 SMALL_STATES: Final = 10_000
+"""The theorem has failed the gate already; this search only looks for a better message."""
 _MAX_STEP_LINES: Final = 10
 _WIDTH: Final = 104
 
 
-def falsified(
+def find_violation(
     module: ModuleInfo, theorem: TheoremUnit, models: Iterable[ConfiguredModel], states: int = SMALL_STATES
 ) -> CheckOutcome | None:
     """A behaviour that violates the theorem ``Spec => F``; None if none is found.
@@ -123,7 +124,7 @@ def find_violations(
     for theorem in doubtful:
         if thorough or not any(m.is_stated(c, module, theorem) for m in models for c in m.checks):
             status(f"looking for a behaviour that violates {theorem.id}")
-            if outcome := falsified(module, theorem, models, min(states, SMALL_STATES)):
+            if outcome := find_violation(module, theorem, models, min(states, SMALL_STATES)):
                 return [outcome]
     return []
 

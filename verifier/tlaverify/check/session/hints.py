@@ -21,6 +21,7 @@ _MAX_TRIES: Final = "tries"
 _MAX_FAILED_STEPS: Final = 3
 """If more steps than this fail, a single forgotten citation is probably not the cause."""
 _MAX_OWN: Final = 12
+"""If many steps fail, only so many get a search for citations, so that advice does not delay the result."""
 _MAX_OWN_TRIES: Final = 2
 _MAX_STATES: Final = 1_000
 """The number of states to explore when looking for an invariant violation after a normal run."""
@@ -94,7 +95,7 @@ def trace_hints(run: Run, modules: Sequence[SelectedModule]) -> list[str]:
             claimed = search_claim(info, theorem, None, _MAX_STATES, (2,))
         except Exception:  # a defect here must not hide the run's results
             continue
-        if claimed is not None and claimed.search.trace is not None:
-            headline = trace_headline(claimed.search.trace)
+        if claimed is not None and claimed.trace is not None:
+            headline = trace_headline(claimed.trace)
             out.append(f"hint: {headline}; verify explain '{info.name}!{theorem.id}' shows the way there")
     return out

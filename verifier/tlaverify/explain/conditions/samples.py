@@ -18,6 +18,7 @@ from tlaverify.models.evaluate.values import Undefined, Value
 from tlaverify.solvers.incremental import Open
 
 _MAX_TRIES: Final = 6
+"""The circuit is approximate, so the evaluator may reject a model; then another one is tried."""
 _MAX_RESOURCE_UNITS: Final = 8_000_000
 """Z3's resource units for all samples in one scope."""
 
@@ -82,7 +83,7 @@ class Sampler:
             if model is None:
                 return None
             try:
-                sample = self._confirmed(self._unknowns.read(model), fails)
+                sample = self._confirm_sample(self._unknowns.read(model), fails)
             except TooLarge:
                 return None
             if sample is not None:
@@ -90,7 +91,7 @@ class Sampler:
             self._solver.exclude(model)
         return None
 
-    def _confirmed(self, candidate: Candidate, fails: bool) -> CaseSample | None:
+    def _confirm_sample(self, candidate: Candidate, fails: bool) -> CaseSample | None:
         meaning = interpretation_of(candidate, self._case.obligation)
         if truth(self._case.obligation.goal, meaning) is not (not fails):
             return None

@@ -9,33 +9,32 @@ from dataclasses import fields, replace
 from pathlib import Path
 from typing import Any
 
-from tlaverify.api.checking import check_project
+from tlaverify.api.checking import cached_workers, check_project, load_caches
+from tlaverify.api.configurations import configurations
 from tlaverify.api.documents.project import goals, selected_ids
+from tlaverify.api.suggest_infer import without_theorems
 from tlaverify.check.audit.dependencies import DependencyGraph
 from tlaverify.check.session import run as session
-from tlaverify.check.session.caching import Caches, open_caches
+from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.cited import Verdicts, add_cited
 from tlaverify.check.session.exits import exit_code
+from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.project import Find, Project, SelectedModule, open_project
 from tlaverify.check.session.results import ModuleRun, Run, TheoremRun
 from tlaverify.check.session.transcribe import checked, checked_theorem
 from tlaverify.check.session.transcript import Transcript
 from tlaverify.frontends.cli.advice import Advice
 from tlaverify.frontends.cli.config import Settings
-from tlaverify.frontends.cli.configurations import configurations
 from tlaverify.frontends.cli.console import Console, make_console
 from tlaverify.frontends.cli.flags import Flags
 from tlaverify.frontends.cli.last_run import keep_record, transcript_of
 from tlaverify.frontends.cli.reply import asked_for, reply
 from tlaverify.frontends.cli.reports import formats_of, sequents_of, write_report
-from tlaverify.frontends.cli.suggest_infer import without_theorems
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.report.confirmed import confirmation_lines, tested_lines
 from tlaverify.report.diagnostics import Lines, source_lines
 from tlaverify.report.failures import failure
 from tlaverify.report.formats import document
-from tlaverify.report.json_lines import result_line, summary_json_line
-from tlaverify.report.json_report import run_document
 from tlaverify.report.not_proved import not_proved
 from tlaverify.report.progress import LiveProgress, PlainProgress, Plan, Progress, View
 from tlaverify.report.tree import rests_on_lines, should_fold, summary_line
@@ -64,7 +63,7 @@ def prove(
     console = make_console(settings.output_format not in ("text", "github"), settings.quiet, settings.color)
     options = options_of(settings, parts=True)
     caches = caches_of(settings, options, console)
-    with WorkerPool(options, None if caches is None else caches.outcomes) as pool:
+    with cached_workers(options, caches) as pool:
         known = None if with_cited and flags.keywords is None else _verdicts(caches)
 
         def opened(find: Find) -> Project:
@@ -74,7 +73,7 @@ def prove(
         readers = settings.output_format in ("text", "json")
         plain = readers and known is None and not (settings.confirm or settings.fail_fast)
         unchanged = advice.unchanged(opened) if plain else None
-        project = unchanged or opened(_finding(None if settings.confirm else caches, pool))
+        project = unchanged or opened(_make_finder(None if settings.confirm else caches, pool))
         project = replace(project, diagnostics=(*project.diagnostics, *_nothing(project, flags.keywords)))
         console.diagnostics(project.diagnostics)
         run = run_project(project, settings, console, started, caches, pool=pool)
@@ -85,11 +84,11 @@ def prove(
         if readers and not (run.interrupted or project.unreadable or project.unmatched):
             hints += [f"hint: {command}" for command in without_theorems(project.modules)]
             if known is None and run.results and not project.partial:
-                hints += _uncovered(texts, project, run, settings, caches)
-    if caches is not None:
-        caches.outcomes.checkpoint()
+                hints += _report_uncovered_checks(texts, project, run, settings, caches)
     transcript = replace(transcript, advice=tuple(hints))
     if settings.output_format == "json":
+        from tlaverify.report.json_report import run_document
+
         reply(run_document(transcript, lambda: sequents_of(project, settings)))
     _conclude(run, transcript, settings, console, hints)
     keep_record(transcript, settings, console)
@@ -98,11 +97,11 @@ def prove(
     return code
 
 
-def _uncovered(
+def _report_uncovered_checks(
     texts: Sequence[str], project: Project, run: Run, settings: Settings, caches: Caches | None
 ) -> list[str]:
     """The line about the checks of TLC models that no theorem covers.  It is cached, like the results."""
-    if not (files := configurations(texts, settings)):
+    if not (files := configurations(texts, settings.folders, settings.skip_models)):
         return []
     from tlaverify.language.semantics.files import state_of
 
@@ -113,15 +112,28 @@ def _uncovered(
     state = "" if caches is None else " ".join(state_of(path) for path in dict.fromkeys(paths))
     if caches is not None and (kept := caches.modules.advice(question)) is not None and kept[0] == state:
         return kept[1]
-    from tlaverify.frontends.cli.ledger_models import uncovered_line
+    from tlaverify.api.gate.models import uncovered_checks
 
-    lines = uncovered_line(list(files.values()), project, run, settings)
+    lines = _uncovered_lines(uncovered_checks(list(files.values()), project, run, settings.roots))
     if caches is not None:
         caches.modules.keep_advice(question, state, lines)
     return lines
 
 
-def _finding(caches: Caches | None, pool: WorkerPool) -> Find:
+def _uncovered_lines(uncovered: Mapping[Path, list[str] | None]) -> list[str]:
+    """One line for the result of ``uncovered_checks``; none if theorems cover all checks."""
+    parts = []
+    for file, names in uncovered.items():
+        if names is None:
+            parts.append(f"{shown_path(str(file))}: all, because it cannot be read")
+        elif names:
+            parts.append(f"{shown_path(str(file))}: {', '.join(names)}")
+    if not parts:
+        return []
+    return [f"no theorem covers these checks, which verify ledger check tests: {'; '.join(parts)}"]
+
+
+def _make_finder(caches: Caches | None, pool: WorkerPool) -> Find:
     """Look up modules in the caches.  If a module must be read and proved, the workers are started at the
     same time."""
 
@@ -153,55 +165,26 @@ def run_project(
     settings: Settings,
     console: Console,
     started: float,
-    caches: Caches | None = None,
-    pool: WorkerPool | None = None,
-    silent: bool = False,
-    known: Mapping[str, Result] | None = None,
+    caches: Caches | None,
     *,
-    test: bool = False,
+    pool: WorkerPool,
 ) -> Run:
     """Prove the selected steps and show the progress; see ``api.checking.check_project``.
 
-    caches  the caches in which the modules were looked up; by default those of the settings.
-    pool    workers with the settings' options and these caches; by default they are started for this run.
-    silent  whether to show nothing of the results.
-    known   results that are not computed again, by id.
-    test    whether to test the statements of proved theorems even without ``--confirm``.
+    caches  the caches in which the modules were looked up.
+    pool    workers with the settings' options and these caches.
     """
     options = options_of(settings, parts=True)
     asked_for(selected_ids(project))
-    caches = caches or caches_of(settings, options, console)
-    if pool is None:
-        with WorkerPool(options, None if caches is None else caches.outcomes) as own:
-            run = run_project(
-                project, settings, console, started, caches, pool=own, silent=silent, known=known, test=test
-            )
-        if caches is not None:
-            caches.outcomes.checkpoint()
-        return run
-    shown = _Warnings(console) if silent else _Shown(settings, console, should_fold(project.modules))
-    result = check_project(
-        project,
-        options,
-        pool,
-        observer=shown,
-        caches=caches,
-        confirm=settings.confirm,
-        started=started,
-        known=known,
-        test=test,
-    )
-    return result.run
+    observer = ConsoleObserver(settings, console, should_fold(project.modules))
+    return check_project(
+        project, options, pool, observer, caches, confirm=settings.confirm, started=started
+    ).run
 
 
 def caches_of(settings: Settings, options: Options, console: Console) -> Caches | None:
     """The caches according to ``settings``; None with ``--no-cache``."""
-    if not settings.cache:
-        return None
-    caches, warnings = open_caches(settings.cache_dir, options)
-    messages = (w.removeprefix("cache: ") for w in warnings)
-    console.diagnostics(Diagnostic("cache", text, severity="warning") for text in messages)
-    return caches
+    return load_caches(settings.cache_dir, options, console.diagnostics) if settings.cache else None
 
 
 def options_of(settings: Settings, parts: bool = False) -> Options:
@@ -233,17 +216,7 @@ def options_of(settings: Settings, parts: bool = False) -> Options:
     return options
 
 
-class _Warnings(session.Observer):
-    """Shows only the new diagnostics of a run."""
-
-    def __init__(self, console: Console) -> None:
-        self._console = console
-
-    def warn(self, diagnostics: Iterable[Diagnostic]) -> None:
-        self._console.diagnostics(diagnostics)
-
-
-class _Shown(_Warnings):
+class ConsoleObserver(session.Observer):
     """Shows a run on the console."""
 
     def __init__(self, settings: Settings, console: Console, folded: bool) -> None:
@@ -252,6 +225,9 @@ class _Shown(_Warnings):
 
     def watch(self, batch: Sequence[SelectedModule]) -> Progress:
         return _progress(batch, self._settings, self._console, self._dependency_graph, self._folded)
+
+    def warn(self, diagnostics: Iterable[Diagnostic]) -> None:
+        self._console.diagnostics(diagnostics)
 
 
 def _progress(
@@ -281,6 +257,8 @@ def _progress(
 
     def stream(result: Result) -> None:
         if settings.output_format == "jsonl" and result.id in outlines:
+            from tlaverify.report.json_lines import result_line
+
             console.document(result_line(checked(outlines[result.id], result)))
 
     live = console.live and any(t.obligations for m in batch for t in m.known)
@@ -308,6 +286,8 @@ def _conclude(
     """Print the end of the output: the requested document, the dependencies, the unproved steps, and the
     summary."""
     if settings.output_format == "jsonl":
+        from tlaverify.report.json_lines import summary_json_line
+
         console.document(summary_json_line(transcript))
     elif settings.output_format not in ("text", "json"):
         console.document(document(settings.output_format, transcript))

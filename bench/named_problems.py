@@ -1,0 +1,30 @@
+"""Problems for ``tlaverify.search.infer`` from the names in a module, for measurements and tests."""
+
+from __future__ import annotations
+
+from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.models.systems.read import read_system
+from tlaverify.search.answers.subject import named_check
+from tlaverify.search.infer.problem.additions import Additions
+from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.infer.question import SafetyGoal, goal_of, problem_of, typed
+
+
+def read_goal(module: ModuleInfo, name: str) -> SafetyGoal:
+    """The state predicate P for the name of P, of ``[]P`` or of a theorem ``Spec => []P``."""
+    formula = named_check(module, name)[0].formula
+    assert formula is not None
+    return goal_of(module, formula)
+
+
+def read_problem(
+    module: ModuleInfo,
+    name: str,
+    specification: str = "",
+    typing: str = "",
+    additions: Additions | None = None,
+) -> Problem:
+    """The problem for a property. Empty names of the specification and the type invariant mean: find them."""
+    claimed = None if specification else named_check(module, name)[1]
+    system = claimed or read_system(module, specification)
+    return problem_of(system, read_goal(module, name), typed(system, typing, additions), additions)
