@@ -2,7 +2,9 @@
 
 A model is a TLC configuration below DIR with the module of its name; a checkout of tlaplus/Examples and
 ``test-model`` of tlaplus/tlaplus have many, and ``random_models.py`` writes more.  Both programs stop at the
-first violation.  A search for proofs is interrupted at the limit, and what is known by then counts.
+first violation in the model.  A search for proofs is interrupted at the limit, and what is known by then
+counts.  If the model passes and a check is violated with other constants, the verdict is TLC's, but
+``verify infer`` exits with 10; such models are counted apart.
 
 The exit code is 1 if, without a warning, a verdict is the opposite of TLC's, a model holds in which TLC meets
 an error, or the numbers of states of a complete exploration differ.
@@ -21,7 +23,7 @@ import sys
 import tempfile
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from importlib import resources
 from pathlib import Path
 
@@ -30,25 +32,32 @@ from tlaverify.kernel.deep import more_recursion
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.garbage import rarely_collected
 from tlaverify.models.modelcheck.results import Status
-from tlaverify.search.answers.answer import CheckAnswer
+from tlaverify.search.answers.answer import CheckAnswer, InferReport
 from tlaverify.search.answers.run import InferOptions, Listener, answer_question
 from tlaverify.search.answers.subject import Question
 from tlaverify.solvers.schedule.options import Options
 
 VIOLATIONS = {10: "ASSUME", 11: "deadlock", 12: "safety", 13: "liveness", 14: "assertion"}
 """TLC's exit codes for violations."""
-OTHER_CONSTANTS = "in a small instance"
+UNREADABLE = "exit 150"
+"""TLC cannot find or parse a module."""
 
 
 @dataclass(frozen=True)
 class Verdict:
-    """``answer`` is "ok", "violated", "error" or "none"; ``states`` is 0 unless all were explored."""
+    """``answer`` is "ok", "violated", "error" or "none"; ``states`` is 0 unless all were explored.
+
+    needs_modules       whether a note says that TLC needs further modules.
+    violated_elsewhere  whether a check is violated outside the model, such as with other constants.
+    """
 
     answer: str
     states: int = 0
     detail: str = ""
     warned: bool = False
     seconds: float = 0.0
+    needs_modules: bool = False
+    violated_elsewhere: bool = False
 
 
 def limited(command: Sequence[str], folder: Path, seconds: int) -> tuple[int, str, float]:
@@ -109,7 +118,7 @@ def answer(configuration: Path, prove: bool) -> Verdict:
     """The verdict of this program, in this process."""
 
     def stop(found: CheckAnswer) -> None:
-        if found.status is Status.VIOLATED:
+        if violates_model(found):
             raise KeyboardInterrupt
 
     question = Question(configuration.with_suffix(".tla"), configuration=configuration)
@@ -119,38 +128,54 @@ def answer(configuration: Path, prove: bool) -> Verdict:
             report = answer_question(question, prover, options, Listener(violated=stop))
     except DiagnosticError as error:
         return Verdict("none", detail=error.diagnostics[0].message)
-    warned = any(w.code in ("two-readings", "configuration") for w in report.warnings)
-    warned = warned or any(row.finding.hidden_by for row in report.answers)
-    for row in report.answers:
-        if row.status is Status.VIOLATED:
-            return Verdict(
-                "violated",
-                0,
-                row.check.name if row.finding.status is Status.VIOLATED else OTHER_CONSTANTS,
-                warned,
-            )
-    for row in report.answers:
-        if row.status in (Status.NOT_CHECKED, Status.TRUE_SO_FAR):
-            why = row.finding.reason or row.finding.coverage.stopped
-            return Verdict("none", 0, f"{row.check.name}: {why}", warned)
-    complete = [a.finding.coverage.states for a in report.answers if a.finding.coverage.complete]
-    return Verdict("ok", max(complete, default=0), "", warned)
+    return verdict_about_model(report)
+
+
+def verdict_about_model(report: InferReport) -> Verdict:
+    """What the report says about the model that TLC checks, as opposed to other constants."""
+    codes = {warning.code for warning in report.warnings}
+    rows = report.answers
+    verdict = Verdict(
+        "none",
+        warned=bool(codes & {"two-readings", "configuration"}) or any(row.finding.hidden_by for row in rows),
+        needs_modules="missing-module" in codes,
+        violated_elsewhere=any(row.status is Status.VIOLATED and not violates_model(row) for row in rows),
+    )
+    for row in filter(violates_model, rows):
+        return replace(verdict, answer="violated", detail=row.check.name)
+    for row in rows:
+        if not holds_in_model(row, report.interrupted):
+            finding = row.finding
+            why = finding.model_refused or finding.reason or finding.coverage.stopped or "unfinished"
+            return replace(verdict, detail=f"{row.check.name}: {why}")
+    complete = [row.finding.coverage.states for row in rows if row.finding.coverage.complete]
+    return replace(verdict, answer="ok", states=max(complete, default=0))
+
+
+def violates_model(row: CheckAnswer) -> bool:
+    return row.finding.status is Status.VIOLATED and bool(row.finding.coverage.model)
+
+
+def holds_in_model(row: CheckAnswer, interrupted: bool) -> bool:
+    if not row.finding.coverage.model or row.status is Status.NOT_CHECKED:
+        return False  # a small instance stands in for a model that could not be explored
+    # A proof counts only after the exploration, which may still meet an error.
+    return row.finding.passed or (row.status is Status.PROVED and not interrupted)
 
 
 def compared(tlc: Verdict, own: Verdict) -> str:
     if tlc.answer == "error":
         if own.answer != "ok":
             return "error in TLC, not ok"
-        return "error in TLC, ok with a warning" if own.warned else "ERROR MISSED"
+        warned = own.warned or (own.needs_modules and tlc.detail == UNREADABLE)
+        return "error in TLC, ok with a warning" if warned else "ERROR MISSED"
     if own.answer == "none":
         return "no verdict"
-    if own.detail == OTHER_CONSTANTS:
-        return "violated with other constants"
     if own.answer != tlc.answer:
         return "opposite, with a warning" if own.warned else "OPPOSITE"
     if own.states and own.states != tlc.states:
         return "other count, with a warning" if own.warned else "OTHER COUNT"
-    return "same"
+    return "same, but violated elsewhere" if own.violated_elsewhere and own.answer == "ok" else "same"
 
 
 def main() -> int:
