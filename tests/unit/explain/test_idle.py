@@ -86,3 +86,22 @@ def test_an_action_that_chooses_among_quorums_is_not_idle(
     Path("Quorums.tla").write_text(QUORUMS, encoding="utf-8")
     assert verify(["infer", "Quorums.tla", "-p", "Known", *ALONE]) == 0
     assert output(capsys.readouterr().out) == []
+
+
+@pytest.mark.parametrize(
+    ("first", "following"), [("2", "x * x * x"), ("<<0>>", "x \\o x"), ("<<>>", "<<x, x>>")]
+)
+def test_values_that_explode_end_the_search(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, first: str, following: str
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    text = f"""---- MODULE Grow ----
+EXTENDS Naturals, Sequences
+VARIABLE x
+Never == FALSE /\\ x' = x
+Spec == x = {first} /\\ [][x' = {following} \\/ Never]_x
+THEOREM Spec => [](x = x)
+====
+"""
+    Path("Grow.tla").write_text(text, encoding="utf-8")
+    assert verify(["all", "Grow.tla", *ALONE]) == 11, "it has no proof, and that is all"

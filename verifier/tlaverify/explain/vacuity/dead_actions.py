@@ -17,7 +17,7 @@ from tlaverify.kernel.sequent import Place
 from tlaverify.kernel.term import builtin, is_builtin
 from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.states.constants import small_instances
-from tlaverify.models.states.explore import State
+from tlaverify.models.states.explore import State, is_huge
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.states.problems import NotExplored
 from tlaverify.models.states.walks import random_walk
@@ -123,7 +123,7 @@ def _walk(instance: Instance, idle: dict[int, bool]) -> None:
         steps = [(n, after) for n, after in instance.steps(state) if after != state]
         for number, _ in steps:
             idle.pop(number, None)
-        return chance.choice(steps)[1] if steps and idle else None
+        return chance.choice(steps)[1] if steps and idle and not is_huge(state) else None
 
     for _ in range(count):
         if idle:

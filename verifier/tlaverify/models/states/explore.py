@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Final, TypeAlias
 
+from tlaverify.models.evaluate.values import Function
 from tlaverify.models.states.problems import OutOfSteps
 
 if TYPE_CHECKING:
@@ -13,6 +14,10 @@ if TYPE_CHECKING:
 
 STEPS_PER_STATE: Final = 200
 """The iteration budget of a search, per state of its state limit."""
+_MAX_STATE_SIZE: Final = 20_000
+"""A search ends at a state with more parts.  Values that double in each step would soon fill the memory."""
+_STEPS_BETWEEN_MEASURES: Final = 4
+"""Measuring takes time, so only every fourth state of a path is measured."""
 
 State: TypeAlias = tuple[Any, ...]
 """The values of a system's variables, in their order."""
@@ -44,6 +49,21 @@ class Reached:
         return out[::-1]
 
 
+def is_huge(state: State) -> bool:
+    """Whether the state has too many parts: elements at any depth, characters, and bytes of numbers."""
+    size, todo = 0, list(state)
+    while todo and size <= _MAX_STATE_SIZE:
+        value = todo.pop()
+        if isinstance(value, int):
+            size += value.bit_length() // 8
+        elif isinstance(value, str):
+            size += len(value)
+        elif isinstance(value, (frozenset, tuple, Function)):
+            size += len(value)
+            todo += value.values() if isinstance(value, Function) else value
+    return size > _MAX_STATE_SIZE
+
+
 def explore(
     instance: Instance,
     limit: int,
@@ -58,13 +78,14 @@ def explore(
     allow  steps for which it is False are not taken, as by TLC's ACTION_CONSTRAINT.
     until  the search ends with the first state for which it is True; this state is then the last one.
 
-    The search also stops after about ``STEPS * limit`` iterations.  Raises NotExplored.
+    The search also stops after about ``STEPS * limit`` iterations, and at a huge state.  Raises NotExplored.
     """
     instance.allow(STEPS_PER_STATE * (limit + 100))
     seen: dict[State, None] = {}
     states: list[State] = []
     parents: list[int] = []
     actions: list[int] = []
+    depths: list[int] = []
 
     def found(after: State, parent: int, action: int) -> bool:
         """Record a state; returns whether the search is over."""
@@ -78,6 +99,9 @@ def explore(
         states.append(after)
         parents.append(parent)
         actions.append(action)
+        depths.append(depth := 0 if parent < 0 else depths[parent] + 1)
+        if depth and not depth % _STEPS_BETWEEN_MEASURES and is_huge(after):
+            return True
         return until is not None and until(after)
 
     try:

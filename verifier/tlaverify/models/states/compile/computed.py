@@ -157,6 +157,17 @@ def _interval(low: int, high: int) -> frozenset[Value]:
     return frozenset(range(low, high + 1))
 
 
+_MAX_PRODUCT_BITS: Final = 10_000
+
+
+def _multiply(a: int, b: int) -> int:
+    """``a * b``.  Without a limit, forty steps of ``x' = x * x`` would fill the memory."""
+    product = a * b
+    if product.bit_length() > _MAX_PRODUCT_BITS:
+        raise Unlisted("a product is too large")
+    return product
+
+
 def _union(sets: Iterable[Value]) -> frozenset[Value]:
     out: set[Value] = set()
     for s in sets:
@@ -284,6 +295,7 @@ def runtime(order: Order, reach: Reach, departures: dict[str, None], like_tlc: b
         "update": _update,
         "domain": _domain,
         "interval": _interval,
+        "multiply": _multiply,
         "union": _union,
         "each": each,
         "items": each if like_tlc else items,  # the order decides whether a quantifier meets an error

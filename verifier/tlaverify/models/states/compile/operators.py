@@ -242,14 +242,18 @@ def _union(w: TermCompiler, args: Args, here: CodeScope) -> str:
 
 
 def _product(w: TermCompiler, args: Args, here: CodeScope) -> str:
-    text = _numbers("({0} * {1})")(w, args, here)
+    linear = any(isinstance(factor, Num) for factor in args)
+    text = _numbers("({0} * {1})" if linear else "multiply({0}, {1})")(w, args, here)
     return f"sized({text})" if w.like_tlc else text
 
 
 def _prime(w: TermCompiler, args: Args, here: CodeScope) -> str:
     if here.after is None:
         raise w.refuse(builtin("'", args[0]), "there is no next state here")
-    return w.raw(args[0], CodeScope(here.after, None, here.bound))
+    primed = CodeScope(here.after, None, here.bound)
+    if not w.facts.by_level(args[0]):
+        return w.raw(args[0], primed)
+    return f"at_next_level(lambda: {w.value(args[0], primed)})"
 
 
 VALUES: Final[dict[str, Rule]] = {
