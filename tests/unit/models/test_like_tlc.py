@@ -92,6 +92,8 @@ ACTIONS = [
     ("y' = 9 * (CHOOSE r \\in [late : 0..1, early : 0..1] : r.late # r.early).early", FAILS),
     ("y' = 9 * (CHOOSE r \\in [early : 0..1, late : 0..1] : r.late # r.early).early", PASSES),
     ("y' = Cardinality(RandomSubset(2, 0..5))", PASSES),
+    ("y' = IF -1 \\in (CHOOSE s \\in {Nat, Int} : -2 \\in s) THEN 0 ELSE 9", PASSES),
+    ("y' = IF -1 \\in (CHOOSE s \\in {Nat, Int} : -2 \\notin s) THEN 0 ELSE 9", FAILS),
 ]
 REPLACEMENTS = [
     ("y' = 9 - 9 * Cardinality({x})", "Cardinality <- Zero", FAILS),
@@ -132,6 +134,11 @@ def test_a_difference_from_tlc_has_a_warning(folder: Folder, action: str, warnin
     write(folder, action)
     assert folder.verify("ledger update") == 0
     assert warning in folder.output
+
+
+def test_several_infinite_candidates_leave_a_choice_open(folder: Folder) -> None:
+    write(folder, "y' = IF -1 \\in (CHOOSE s \\in {Nat, Int} : 0 \\in s) THEN 0 ELSE 9")
+    assert folder.gate() == 11
 
 
 def test_a_comparison_that_cannot_be_replaced_is_refused(folder: Folder) -> None:
@@ -215,3 +222,83 @@ def test_a_model_that_tlc_refuses_has_a_warning(
     folder.module("M", f"{body}\nLive == {formula}", configuration)
     assert folder.gate() == 0
     assert warning in folder.output if warning else "warning" not in folder.output
+
+
+@pytest.mark.parametrize(("count", "warned"), [(30, False), (31, True)])
+def test_more_strong_fairness_than_tlc_handles_has_a_warning(
+    folder: Folder, count: int, warned: bool
+) -> None:
+    fairness = f"\\A i \\in 1..{count} : SF_x(Next)"
+    body = f"VARIABLE x\nNext == x' = 1\nSpec == x = 0 /\\ [][Next]_x /\\ {fairness}\nLive == <>(x = 1)"
+    folder.module("M", body, "SPECIFICATION Spec PROPERTY Live")
+    assert folder.verify("ledger update") == 0
+    assert ("conditions of strong fairness" in folder.output) == warned
+
+
+@pytest.mark.parametrize(
+    ("body", "text"),
+    [
+        ("ASSUME Fact == TRUE\nHIDE Fact, 1 = 1", "TLC refuses this module"),
+        ("ASSUME Fact == TRUE\nHIDE Fact", ""),
+        (
+            "EXTENDS SequencesExt\nASSUME Last(<<TRUE>>)",
+            "CommunityModules on its class path to read SequencesExt",
+        ),
+    ],
+)
+def test_a_module_that_tlc_cannot_read_is_named(folder: Folder, body: str, text: str) -> None:
+    folder.module("M", body, "")
+    assert folder.verify("infer M.tla") == 0
+    assert text in folder.output if text else "TLC" not in folder.output
+
+
+@pytest.mark.parametrize(
+    ("name", "other", "code", "text"),
+    [
+        ("Up", "IF n = 0 THEN 1 ELSE Up(n - 1) + 9", 11, "Other replaces Up and mentions it"),
+        ("Set", "LET I == INSTANCE Base IN I!Set(n + 1)", 0, ""),
+        ("Set", "LET I == INSTANCE Base IN I!Set(n + 2)", 10, "violated"),
+        ("Set", "LET I == INSTANCE Base IN I!Set(I!Up(n))", 11, "inside an INSTANCE in a LET"),
+        ("Up", "LET I == INSTANCE Base IN I!Up(n)", 11, "inside an INSTANCE in a LET"),
+    ],
+)
+def test_a_replacement_that_uses_the_original(
+    folder: Folder, name: str, other: str, code: int, text: str
+) -> None:
+    base = """VARIABLE x
+Up(n) == n + 1
+Set(n) == x' = n
+Next == Set(Up(1) + 1)
+Spec == x = Up(0) + 1 /\\ [][Next]_x
+Ok == x \\in 2..4"""
+    folder.module("Base", base)
+    folder.module(
+        "M", f"EXTENDS Base\nOther(n) == {other}", f"SPECIFICATION Spec INVARIANT Ok CONSTANT {name} <- Other"
+    )
+    assert folder.gate() == code
+    assert text in folder.output
+
+
+@pytest.mark.parametrize(
+    ("step", "section", "code"),
+    [
+        ("Level < 4 /\\ y' = Level", "", 0),
+        ("Level < 5 /\\ y' = Level", "", 10),
+        ("Level' < 5 /\\ y' = Level' - 1", "", 0),
+        ("Level' < 6 /\\ y' = Level' - 1", "", 10),
+        ("y' = y + 1", "ACTION_CONSTRAINT Early", 0),
+        ("y' = y + 1", "ACTION_CONSTRAINT Late", 10),  # TLC also checks the state after a rejected step
+        ("y < 3 /\\ y' = y + 1", "PROPERTY Counts", 0),
+        ("y < 3 /\\ y' \\in {y + 1, 3}", "PROPERTY Counts", 10),
+    ],
+)
+def test_steps_read_the_level(folder: Folder, step: str, section: str, code: int) -> None:
+    body = f"""VARIABLE y
+Level == TLCGet("level")
+Spec == y = Level /\\ [][{step}]_y
+Ok == y < 4
+Early == Level < 3
+Late == Level < 4
+Counts == [][y' = Level /\\ Level' = Level + 1]_y"""
+    folder.module("M", body, f"SPECIFICATION Spec INVARIANT Ok CHECK_DEADLOCK FALSE {section}")
+    assert folder.verify("ledger update --accept-regressions") == code, folder.output

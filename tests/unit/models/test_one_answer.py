@@ -124,6 +124,24 @@ def test_a_proof_stands_for_the_states_beyond_the_bound(folder: Folder) -> None:
     assert folder.gate() == 0
 
 
+@pytest.mark.parametrize(("value", "early"), [("x..(x + 600)", True), ("x", False)])
+def test_an_exploration_that_ends_early_says_how_far_it_came(folder: Folder, value: str, early: bool) -> None:
+    body = f"""VARIABLES x, y
+Next == x' = x + 1 /\\ y' = {value}
+Spec == x = 0 /\\ y = {value} /\\ [][Next]_<<x, y>>
+Ok == x \\in Nat"""
+    folder.module("M", body, "SPECIFICATION Spec INVARIANT Ok CHECK_DEADLOCK FALSE")
+    assert folder.verify("infer M.tla -p Ok --max-states 3000") == 0
+    assert ("states of the model in M.cfg were explored" in folder.output) == early
+
+
+def test_numbers_that_explode_end_the_exploration(folder: Folder) -> None:
+    body = "VARIABLE x\nSpec == x = 2 /\\ [][x' = x * x * x]_x\nOk == x # 1"
+    folder.module("M", body, "SPECIFICATION Spec INVARIANT Ok")
+    assert folder.gate() == 11
+    assert "a product is too large" in folder.output
+
+
 def test_a_witness_does_not_end_the_exploration(folder: Folder) -> None:
     body = "VARIABLE x\nSpec == x = 1 /\\ [][x' = <<2, 3>>[x]]_x\nStart == x = 1"
     folder.module("M", body, "SPECIFICATION Spec _POSSIBLE Start CHECK_DEADLOCK FALSE")

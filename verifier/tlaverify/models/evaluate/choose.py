@@ -11,7 +11,7 @@ If the set cannot be enumerated, the evaluator only makes a choice among integer
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.kernel.rewrite import conjuncts, subterms
@@ -82,8 +82,7 @@ def _choose_bounded(machine: Machine, domain: Value, test: Callable[[Value], Tru
                 return n
         return listed
     if any(contains_symbolic(x) for x in listed):
-        # the position of an unknown value in the order is unknown, too
-        return Undefined("CHOOSE among values that are not fully known")
+        return _choose_only_candidate(listed, test)
     ordered = list(listed)
     if machine.descending:
         ordered = [x for x in ordered if _reserved(x)] + [x for x in reversed(ordered) if not _reserved(x)]
@@ -96,6 +95,15 @@ def _choose_bounded(machine: Machine, domain: Value, test: Callable[[Value], Tru
                 return Undefined("CHOOSE among values of different kinds, which have no order")
             return x
     return Undefined("CHOOSE from an empty set")
+
+
+def _choose_only_candidate(listed: Sequence[Value], test: Callable[[Value], Truth]) -> Result:
+    """Choose among values whose positions in the order are unknown.  That needs a unique candidate."""
+    results = [(x, test(x)) for x in listed]
+    candidates = [(x, held) for x, held in results if held is not False]
+    if len(candidates) == 1 and candidates[0][1] is True:
+        return candidates[0][0]
+    return Undefined("CHOOSE among values that are not fully known")
 
 
 def _reserved(x: Value) -> bool:

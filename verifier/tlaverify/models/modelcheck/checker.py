@@ -84,7 +84,7 @@ class ModelChecker:
     ) -> None:
         self.model: Final = model
         self._undecided, self._violated, self._progress = undecided, violated, progress
-        self._space: Final = StateSpace(model.instance)
+        self._space: Final = StateSpace(model.instance, self._level_of)
         self._compile: Final = StepTests(self._space)
         self._compile_live: Final = StepTests(self._space, _MAX_CACHED_FOR_LIVENESS)
         self._open = dict.fromkeys(checks)
@@ -131,6 +131,12 @@ class ModelChecker:
                 self._give_up(check, error)
         predicates = (*model.constraints.values(), *(test.atom.term for test in self._state_tests))
         self._by_level: Final = any(map(model.instance.reads_level, predicates))
+        steps = (
+            model.instance.system.next,
+            *model.action_constraints.values(),
+            *(test.atom.term for test in self._step_tests),
+        )
+        self._steps_by_level: Final = any(map(model.instance.reads_level, steps))
         with self._limited(0):
             self._prepare()
 
@@ -188,7 +194,7 @@ class ModelChecker:
             replaced=self._replaced,
             constraints=tuple(self._rejected),
             reductions=self._reductions,
-            walked=self._walked,
+            walked=0 if self._exhausted else self._walked,
             stopped=stopped,
         )
 
@@ -351,14 +357,22 @@ class ModelChecker:
 
     def _step(self, key: int, after: int) -> bool:
         """Check a step and its second state.  Returns whether the step belongs to the model."""
-        if self._step_tests:
-            self._test(self._step_tests, key, key, after)
-        allowed = not self._action_constraints or self._within(self._action_constraints, key, key, after)
+        if self._steps_by_level:
+            with self.model.instance.at_level(self._level_of(key)):
+                allowed = self._allow_step(key, after)
+        else:
+            allowed = self._allow_step(key, after)
         if self._walk:
             return self._admit(key, after, allowed)
         if self._fingerprint is None and after in self._parents:
             return allowed
         return self._visit(key, after, allowed)
+
+    def _allow_step(self, key: int, after: int) -> bool:
+        """Evaluate the tests of a step.  Returns whether it satisfies the action constraints."""
+        if self._step_tests:
+            self._test(self._step_tests, key, key, after)
+        return not self._action_constraints or self._within(self._action_constraints, key, key, after)
 
     def _visit(self, parent: int | None, key: int, allowed: bool) -> bool:
         """Check a state, and add it to the queue if it is new.  Returns whether it belongs to the model."""
@@ -420,6 +434,10 @@ class ModelChecker:
             path.append(key)
             key = self._parents[key if self._fingerprint is None else self._fingerprint(key)]
         return path[::-1]
+
+    def _level_of(self, key: int) -> int:
+        """``TLCGet("level")`` in an explored state."""
+        return len(self._path(key))
 
     def _violation(
         self, keys: Sequence[int], goal: Term, false: StepAtom | None = None, loop: int | None = None
@@ -496,6 +514,8 @@ class ModelChecker:
 
         The walks are the same in each run.  They check everything except liveness.
         """
+        if self._steps_by_level:  # a walk may reach one state at several levels, with other steps from each
+            return
         chance, starts, end = Random(self._walked), list(self._queue), self._walked + steps
         try:
             with self._limited(steps):

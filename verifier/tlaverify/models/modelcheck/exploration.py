@@ -62,6 +62,9 @@ _PROVED_LIVENESS_STATES: Final = 100_000
 _FAIRNESS_STATES: Final = 500
 """The number of states in which to look for a fair action that Next does not allow."""
 _STATES_PER_WALK_STEP: Final = 50
+_STATES_BEFORE_EARLY_WALK: Final = 2_000
+"""A model with random steps that is no larger than this gets shortest traces."""
+_EARLY_WALK_STEPS: Final = 200
 _FAULTS: Final = (ASSERTIONS, EVALUATION)
 _RUN_DEPENDENT: Final = (("TLC", "TLCGet"), ("TLC", "JavaTime"))
 
@@ -108,6 +111,7 @@ class Exploration:
         self._undecided: tuple[str, ...] = ()
         self._hidden: dict[Check, Finding] = {}
         self._unreduced: ModelChecker | None = None
+        self._walked_early = False
         self._open(tuple(assumed))
 
     def _open(self, assumed: Sequence[Hypothesis]) -> None:
@@ -249,12 +253,25 @@ class Exploration:
         """Go on until ``limit`` states are known.  For ``sparingly`` see ``ModelChecker.explore``."""
         if self.checker is None:
             return
+        if limit > _STATES_BEFORE_EARLY_WALK and self.checker.model.instance.has_random_steps:
+            self._walk_early(self.checker)
         self.checker.explore(limit, sparingly)
         coverage = self.checker.coverage
         if coverage.complete and not coverage.states:
             self._add_problem(INITIAL, "the model has none, so it satisfies every property")
         if not self.checker.needs_states:
             self.explore_unreduced(min(limit, _UNREDUCED_STATES))
+
+    def _walk_early(self, checker: ModelChecker) -> None:
+        """Take one random walk before most of the breadth-first search.
+
+        TLC follows one outcome of each random choice, so it soon reaches depths that take very long here,
+        where all outcomes are tried.
+        """
+        if not self._walked_early:
+            self._walked_early = True
+            checker.explore(_STATES_BEFORE_EARLY_WALK)
+            checker.walk(_EARLY_WALK_STEPS)
 
     def explore_unreduced(self, limit: int) -> None:
         """Look for violations that SYMMETRY or VIEW hides, in ``limit`` states without either."""
@@ -297,6 +314,8 @@ class Exploration:
                 checker.stop_liveness(covered)
         if not sparingly:
             checker.walk(max_states // _STATES_PER_WALK_STEP)
+        elif checker.needs_states and checker.coverage.states < max_states:
+            self._note_early_end()
         self.explore_unreduced(min(max_states, _UNREDUCED_STATES))
         coverage = checker.coverage
         # Beyond a constraint or the bound, there may be fair behaviours.
@@ -309,6 +328,14 @@ class Exploration:
                 self._warn(message, "no behaviour can take that step, so a property may hold vacuously")
             else:
                 self._add_problem(FAIRNESS, f"none was found, and {message}", (FAIRNESS_HINT,))
+
+    def _note_early_end(self) -> None:
+        message = f"only {self.coverage.extent} of the model in {self.model.name} were explored"
+        notes = (
+            "its states are large or slow to compute, and no check needs more of them",
+            "an expression without a value in a later state would not be noticed",
+        )
+        self._warnings.append(Diagnostic("weak-check", message, severity="note", notes=notes))
 
     @property
     def is_violated(self) -> bool:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -281,6 +281,7 @@ class TlcModel:
             )
         self._require_no_instance_in_let([*instance.replaced, *instance.constants])
         self._require_no_qualified_use()
+        self._require_no_cyclic_replacement()
         written, new = system, instance.replaced
         levels = (max(s.level, level_of(d.body, system.definitions)) for s, d in new.items())
         if any(level >= Level.ACTION for level in levels) or self.replaces_temporal(system.specification):
@@ -325,13 +326,35 @@ class TlcModel:
         """Refuse to replace definitions that an INSTANCE in a LET has inlined.  Raises DiagnosticError."""
         defined, modules = [s for s in replaced if s.kind is Kind.DEFINED], self.program.modules
         for module in (m for m in modules.values() if defined and not m.library):
-            nested = (n for unit in module.node.units for n in nodes(unit) if n is not unit)
-            for name in (n.module for n in nested if isinstance(n, ast.InstanceDef)):
-                inner = modules.get(name)
-                copied = () if inner is None or not inner.scope.declared else inner.definitions
-                if found := next((s for s in defined if s in copied), None):
-                    message = f"{found.name} is replaced inside an INSTANCE in a LET; this is not supported"
-                    raise error_at("configuration", message, self.place)
+            for unit in module.node.units:
+                for local in _instances_in_let(unit):
+                    inlined = self._inlined(unit, local)
+                    if found := next((s for s in defined if s in inlined), None):
+                        what = f"{found.name} is replaced inside an INSTANCE in a LET"
+                        raise error_at("configuration", f"{what}; this is not supported", self.place)
+
+    def _inlined(self, unit: ast.Node, local: ast.InstanceDef) -> Container[Symbol]:
+        """The definitions that an INSTANCE in a LET may have inlined, where TLC would replace them."""
+        inner = self.program.modules.get(local.module)
+        if inner is None or not inner.scope.declared:
+            return ()
+        original = self._wrapped(unit, local)
+        return inner.definitions if original is None else symbols_under([original.body], inner.definitions)
+
+    def _wrapped(self, unit: ast.Node, local: ast.InstanceDef) -> Definition | None:
+        """The action Op if the unit replaces it by ``LET I == INSTANCE M IN ... I!Op ...``.
+
+        TLC keeps the old meaning for ``I!Op``.  None if the unit uses another member of I, too.  None also
+        if Op is no action: TLC may then fail to recognise the initial predicate.
+        """
+        inner = self.program.modules.get(local.module)
+        uses = {tuple(path[1:]) for path in _paths_in(unit) if path[0] == local.name}
+        if inner is None or not inner.scope.declared or not isinstance(unit, ast.OpDef):
+            return None
+        for name in (n for n, other in self.configuration.replaced.items() if other == unit.name):
+            if uses == {(name,)} and isinstance(entry := inner.scope.lookup(name), Defined):
+                return entry.definition if entry.info.level is Level.ACTION else None
+        return None
 
     def _require_no_qualified_use(self) -> None:
         """Refuse ``Op <- Other`` and ``Op = value`` if ``I!Op`` may be the same. Raises DiagnosticError.
@@ -348,10 +371,27 @@ class TlcModel:
                     entry = entry.members.get(inner) if isinstance(entry, InstanceEntry) else None
                 if name not in homes or (entry is not None and _home(entry) != homes[name]):
                     continue
+                if any(i.name == outer[0] and self._wrapped(unit, i) for i in _instances_in_let(unit)):
+                    continue
                 wraps = isinstance(unit, ast.OpDef) and unit.name == given.replaced.get(name)
                 if not (wraps and _symbol(entry) is not None and _symbol(entry) == _symbol(lookup(name))):
                     message = f"{self.name} replaces {name}, but TLC would not replace {outer[-1]}!{name}"
                     hint = f"write {name} <- [{homes[name]}]... to replace both"
+                    raise error_at("configuration", message, self.place, hints=(hint,))
+
+    def _require_no_cyclic_replacement(self) -> None:
+        """Refuse ``Op <- Other`` if Other mentions Op.  Raises DiagnosticError.
+
+        TLC makes that a recursion.  Here it cannot be told from ``I!Op``, which means the original.
+        """
+        units = (unit for module in self.program.modules.values() for unit in module.node.units)
+        for unit in (u for u in units if isinstance(u, ast.OpDef)):
+            for name in (n for n, other in self.configuration.replaced.items() if other == unit.name):
+                entry = self.module.scope.lookup(name)
+                mentioned = any(path[0] == name for path in _paths_in(unit))
+                if mentioned and isinstance(entry, Defined) and not entry.definition.recursive:
+                    message = f"{unit.name} replaces {name} and mentions it, so for TLC it calls itself"
+                    hint = f"to use the original, define I == INSTANCE {_home(entry)} and write I!{name}"
                     raise error_at("configuration", message, self.place, hints=(hint,))
 
     def _formulas(self, section: str, highest: Level) -> Iterator[tuple[str, Term]]:
@@ -366,8 +406,17 @@ class TlcModel:
 def _qualified_names(module: ModuleInfo) -> Iterator[tuple[ast.Node, list[str]]]:
     """The parts of each name ``I!Op`` outside the theorems, with the unit that has it."""
     for unit in (u for u in module.node.units if not isinstance(u, ast.Theorem | ast.UseHide)):
-        for call in (n for n in nodes(unit) if isinstance(n, ast.OpApp) and len(n.path) > 1):
-            yield unit, [part.name if isinstance(part, ast.Name) else "" for part in call.path]
+        yield from ((unit, path) for path in _paths_in(unit) if len(path) > 1)
+
+
+def _paths_in(unit: ast.Node) -> Iterator[list[str]]:
+    """The parts of each name that the unit uses; a part that is no name is empty."""
+    for call in (n for n in nodes(unit) if isinstance(n, ast.OpApp)):
+        yield [part.name if isinstance(part, ast.Name) else "" for part in call.path]
+
+
+def _instances_in_let(unit: ast.Node) -> Iterator[ast.InstanceDef]:
+    return (n for n in nodes(unit) if n is not unit and isinstance(n, ast.InstanceDef))
 
 
 def _symbol(entry: Entry | None) -> Symbol | None:

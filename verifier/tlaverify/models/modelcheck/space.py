@@ -24,6 +24,8 @@ from tlaverify.models.systems.unfold import components
 
 Bindings: TypeAlias = tuple[tuple[Symbol, Value], ...]
 """Values for the free variables of a term."""
+_CompiledAction: TypeAlias = tuple[int, dict[int, tuple[int, ...]], Callable[[int], tuple[int, ...]]]
+"""The mask of an action's variables, the changes known for masked keys, and the function that finds them."""
 
 BITS: Final = 26
 """The width of a variable's field in a key."""
@@ -33,10 +35,14 @@ MAX_CACHED: Final = 2048
 
 
 class StateSpace:
-    """Numbers the values of an instance's variables, and computes the successors of keys."""
+    """Numbers the values of an instance's variables, and computes the successors of keys.
 
-    def __init__(self, instance: Instance) -> None:
+    level_of  gives ``TLCGet("level")`` for a key.  Without it, an action that reads the level fails.
+    """
+
+    def __init__(self, instance: Instance, level_of: Callable[[int], int] | None = None) -> None:
         self.instance: Final = instance
+        self._level_of: Final = level_of
         variables = instance.system.variables
         self.values: Final[list[list[Value]]] = [[] for _ in variables]
         self._numbers: Final[list[dict[Value, int]]] = [{} for _ in variables]
@@ -44,7 +50,7 @@ class StateSpace:
         self.stored = 0
         """The number of elements in all stored values, as a measure of the memory that they take."""
         self._recent: dict[int, State] = {}
-        self._actions: list[tuple[int, dict[int, tuple[int, ...]], Callable[[int], tuple[int, ...]]]] = []
+        self._actions: list[_CompiledAction] = []
 
     def number(self, variable: int, value: Value) -> int:
         """The number of a value of the variable with this index."""
@@ -109,11 +115,22 @@ class StateSpace:
                 continue
         raise AssertionError("no action has this step")
 
-    def _compiled(self) -> list[tuple[int, dict[int, tuple[int, ...]], Callable[[int], tuple[int, ...]]]]:
+    def _compiled(self) -> list[_CompiledAction]:
         actions = self.instance.system.actions
         used = [set(_active(a.closed, self.instance.definitions, set())) for a in actions]
-        self._actions = [(self.mask(own), {}, self._changes(n, own)) for n, own in enumerate(used)]
+        self._actions = [self._compile_action(number, own) for number, own in enumerate(used)]
         return self._actions
+
+    def _compile_action(self, number: int, active: set[Symbol]) -> _CompiledAction:
+        instance, level_of, compute = self.instance, self._level_of, self._changes(number, active)
+        if level_of is None or not instance.reads_level(instance.system.actions[number].closed):
+            return self.mask(active), {}, compute
+
+        def compute_at_level(key: int) -> tuple[int, ...]:
+            with instance.at_level(level_of(key)):
+                return compute(key)
+
+        return self.mask(instance.system.variables), {}, compute_at_level  # the level is of the whole state
 
     def _changes(self, number: int, active: set[Symbol]) -> Callable[[int], tuple[int, ...]]:
         """A function that gives the differences between a key and its successors under one action."""
@@ -172,9 +189,13 @@ class StateSpace:
                 found = cache[both] = instance.call(function, state_of(key), state_of(following), *values)
             return found
 
-        if instance.reads_level(term) and not reads.after:  # the state does not determine its value
-            return lambda key, _: instance.call(function, state_of(key), *values)
-        return of_step if reads.after else of_state
+        evaluate = of_step if reads.after else of_state
+
+        def afresh(key: int, following: int) -> Any:
+            cache.clear()
+            return evaluate(key, following)
+
+        return afresh if instance.reads_level(term) else evaluate  # the states do not determine the level
 
 
 def _active(action: Term, definitions: Mapping[Symbol, Definition], seen: set[Symbol]) -> Iterator[Symbol]:

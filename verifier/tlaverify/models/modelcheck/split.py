@@ -4,13 +4,25 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
+from typing import Final
 
 from tlaverify.kernel.term import Term, is_builtin
 from tlaverify.models.modelcheck.fairness import looks_machine_closed
-from tlaverify.models.modelcheck.temporal import Ltl, StepAtom, is_temporal, normal_form, operands, under
+from tlaverify.models.modelcheck.temporal import (
+    Ltl,
+    StepAtom,
+    count_strong_fairness,
+    is_temporal,
+    normal_form,
+    operands,
+    under,
+)
 from tlaverify.models.states.instance import Instance
-from tlaverify.models.states.problems import CONSTANT_PROPERTY, NESTED_ACTION, NotExplored
+from tlaverify.models.states.problems import CONSTANT_PROPERTY, MUCH_FAIRNESS, NESTED_ACTION, NotExplored
 from tlaverify.models.systems.unfold import unfold_head
+
+_MAX_STRONG_FAIRNESS_IN_TLC: Final = 30
+"""Each SF doubles the cases of TLC's normal form, which it counts in a signed integer of 32 bits."""
 
 
 @dataclass(slots=True)
@@ -53,6 +65,8 @@ def split_property(instance: Instance, formula: Term) -> SplitProperty:
         instance.note_departure(NESTED_ACTION)
     if parts.rest and not instance.reads(formula).now:
         instance.note_departure(CONSTANT_PROPERTY)
+    if parts.rest and count_strong_fairness(instance, instance.system.fairness) > _MAX_STRONG_FAIRNESS_IN_TLC:
+        instance.note_departure(MUCH_FAIRNESS)
     return parts
 
 

@@ -127,6 +127,14 @@ def normal_form(instance: Instance, formula: Term) -> Ltl:
     return _Translation(instance).of(formula, ())
 
 
+def count_strong_fairness(instance: Instance, formulas: Iterable[Term]) -> int:
+    """The number of SF conditions once the quantifiers are expanded, equal ones included."""
+    translation = _Translation(instance)
+    for formula in formulas:
+        translation.of(formula, ())
+    return translation.strong_fairness
+
+
 def is_temporal(instance: Instance, formula: Term) -> bool:
     """Whether the formula has a temporal operator, after the replacements of the configuration."""
     return _Translation(instance).is_temporal(formula)
@@ -136,6 +144,8 @@ class _Translation:
     def __init__(self, instance: Instance) -> None:
         self._instance = instance
         self._temporal: dict[Term, bool] = {}
+        self.strong_fairness = 0
+        """The number of SF conditions that were translated."""
 
     def is_temporal(self, term: Term) -> bool:
         if term not in self._temporal:
@@ -168,6 +178,7 @@ class _Translation:
             taken, disabled = self.of(step, bindings), negated(self.of(builtin("ENABLED", step), bindings))
             if is_builtin(term, "WF_"):
                 return always(eventually(either([disabled, taken])))
+            self.strong_fairness += 1
             return either([eventually(always(disabled)), always(eventually(taken))])
         return self._connective(term, [self.of(a, bindings) for a in term.args])
 

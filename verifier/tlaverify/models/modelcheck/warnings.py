@@ -4,20 +4,50 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from pathlib import Path
+from typing import Final
 
-from tlaverify.kernel.diagnostic import Annotation, Diagnostic
+from tlaverify.kernel.diagnostic import Annotation, Diagnostic, DiagnosticError
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.term import Kind, Level, Symbol
+from tlaverify.language.semantics.elaborate import FormulaFact, resolve_fact
 from tlaverify.language.semantics.levels import level_of
 from tlaverify.language.semantics.naming import NamesAt
 from tlaverify.language.semantics.printing import ONE_LINE, show
 from tlaverify.language.semantics.readings import original_name
-from tlaverify.language.semantics.scope import Defined
+from tlaverify.language.semantics.scope import Defined, Scope
+from tlaverify.language.syntax import ast
+from tlaverify.language.syntax.walk import nodes
 from tlaverify.models.evaluate.show import show_value
 from tlaverify.models.modelcheck.model import TlcModel, symbols_under
 from tlaverify.models.modelcheck.results import Check, CheckKind
 from tlaverify.models.states.instance import Instance
 from tlaverify.models.systems.system import TransitionSystem
+
+_COMMUNITY_MODULES: Final = frozenset(
+    [
+        "BagsExt",
+        "Bitwise",
+        "Combinatorics",
+        "CSV",
+        "DifferentialEquations",
+        "DyadicRationals",
+        "FiniteSetsExt",
+        "Folds",
+        "Functions",
+        "Graphs",
+        "GraphViz",
+        "HTML",
+        "IOUtils",
+        "Relation",
+        "SequencesExt",
+        "ShiViz",
+        "Statistics",
+        "SVG",
+        "UndirectedGraphs",
+        "VectorClocks",
+    ]
+)
+"""The modules of the library that TLC finds only in a separate jar."""
 
 
 def question_warnings(
@@ -35,6 +65,8 @@ def question_warnings(
     if model is not None:
         yield from replaced_in_instances(model)
         yield from _old_copies(model)
+        yield from _hidden_formulas(model)
+        yield from _community_modules(model)
 
 
 def is_about_initial_states(check: Check, system: TransitionSystem) -> bool:
@@ -109,3 +141,35 @@ def _old_copies(model: TlcModel) -> Iterator[Diagnostic]:
                 severity="warning",
                 notes=("the Toolbox replaces this copy each time that it runs the model",),
             )
+
+
+def _hidden_formulas(model: TlcModel) -> Iterator[Diagnostic]:
+    """Warn of a HIDE with a formula.  It does not affect the model, but TLC's parser refuses the module."""
+    for module in (m for m in model.program.modules.values() if not m.library):
+        hides = (n for n in nodes(module.node) if isinstance(n, ast.UseHide) and n.hide)
+        for fact in (f for hide in hides for f in hide.facts if _is_formula(f, module.scope)):
+            yield Diagnostic(
+                "two-readings",
+                "HIDE takes the names of theorems, assumptions and steps, not formulas",
+                (Annotation(module.source.place(fact.span)),),
+                severity="warning",
+                notes=("TLC refuses this module; the exploration ignores proofs",),
+            )
+
+
+def _is_formula(fact: ast.Expr, scope: Scope) -> bool:
+    try:
+        return isinstance(resolve_fact(fact, scope), FormulaFact)
+    except DiagnosticError:  # it has a name that only its proof knows, such as that of a step
+        return False
+
+
+def _community_modules(model: TlcModel) -> Iterator[Diagnostic]:
+    """Note the modules that come from the library here, and that TLC alone would not find."""
+    modules = model.program.modules.values()
+    named: set[str] = set()
+    for module in (m for m in modules if not m.library):
+        named.update(module.extends, (n.module for n in nodes(module.node) if isinstance(n, ast.InstanceDef)))
+    if missing := sorted(_COMMUNITY_MODULES & named & {m.name for m in modules if m.library}):
+        message = f"TLC needs the CommunityModules on its class path to read {', '.join(missing)}"
+        yield Diagnostic("missing-module", message, severity="note")

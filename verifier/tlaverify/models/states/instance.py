@@ -98,6 +98,7 @@ class Instance:
             self.constants, definitions, lambda: self._writer.names["step"](), self.order, self.replaced
         )
         known = runtime(self.order, self.reach, self._meaning.departures, like_tlc)
+        known["at_next_level"] = self._at_next_level
         facts = TermProperties(definitions, in_order, {*self.replaced, *constants}, like_tlc)
         self._writer: TermCompiler = TermCompiler(system.variables, facts, known, self._source, self._meaning)
         self._questions: dict[Callable[..., Any], Callable[..., Any]] = {}
@@ -178,6 +179,9 @@ class Instance:
 
     def all_initial(self) -> Iterable[State]:
         """Like ``initial``, with every outcome of each random choice."""
+        if self.reads_level(self.system.init):
+            with self.at_level(0):  # as in TLC, where no state exists yet
+                return self._enumerated(lambda _: self.initial(), self.system.init)(())
         if not self._writer.facts.random(self.system.init):
             return self.initial()
         return self._enumerated(lambda _: self.initial(), self.system.init)(())
@@ -197,6 +201,11 @@ class Instance:
 
         return states
 
+    @property
+    def has_random_steps(self) -> bool:
+        """Whether TLC draws a random value when it takes a step."""
+        return self._writer.facts.random(self.system.next)
+
     def reads_level(self, term: Term) -> bool:
         """Whether the term reads ``TLCGet("level")``."""
         return self._writer.facts.by_level(term)
@@ -204,11 +213,19 @@ class Instance:
     @contextmanager
     def at_level(self, level: int) -> Iterator[None]:
         """Give ``TLCGet("level")`` a value inside the ``with``.  Outside, it has none."""
-        self._writer.names["level"] = level
+        names = self._writer.names
+        before, names["level"] = names["level"], level
         try:
             yield
         finally:
-            self._writer.names["level"] = 0
+            names["level"] = before
+
+    def _at_next_level(self, find: Callable[[], Any]) -> Any:
+        """Evaluate a primed term that reads the level."""
+        if (level := self._writer.names["level"]) is None:
+            return find()
+        with self.at_level(level + 1):
+            return find()
 
     def reads(self, term: Term) -> Reads:
         """The variables that the term reads in the current state and in the next state."""

@@ -17,8 +17,9 @@ MIXED: Final = "TLC cannot build a set of values of different kinds, such as num
 OVERFLOW: Final = "TLC cannot calculate with numbers that need more than 32 bits"
 NESTED_ACTION: Final = "TLC cannot check a liveness property with an action outside []<> and <>[]"
 CONSTANT_PROPERTY: Final = "TLC may refuse a liveness property that mentions no variable"
+MUCH_FAIRNESS: Final = "TLC cannot check liveness under more than 30 conditions of strong fairness"
 # Where TLC may have another value.
-SAMPLED: Final = "RandomSubset has too many outcomes, so only one was tried"
+SAMPLED: Final = "a random choice has too many outcomes, so only some were tried"
 COUNTED: Final = "TLC may count more witnesses of _POSSIBLE, because it generates some steps several times"
 PRINTED: Final = "ToString of a set or function may have another text in TLC, which shows how it was built"
 

@@ -416,7 +416,8 @@ class TermCompiler:
                     usual = self.truth if is_formula else self.raw
                     text = (write or usual)(body, here)
                     self.define(name, f"def {name}({', '.join([*states, *names])}):\n return {text}\n")
-                if not states and not any(v.delayed or v.raw for v in given) and _lists_subsets(body):
+                fixed = not (states or self.facts.by_level(body) or any(v.delayed or v.raw for v in given))
+                if fixed and _lists_subsets(body):
                     self.names[name] = lru_cache(_MEMO_SIZE)(self.names[name])
             except BaseException:  # no function was defined for the name, so the next call must start over
                 del self._functions[key]

@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any, Final, TypeAlias
 
 from tlaverify.kernel.term import Lambda, Str, Term, is_builtin
 from tlaverify.models.evaluate.compare import size_of
+from tlaverify.models.evaluate.lazy import Interval
 from tlaverify.models.evaluate.values import (
     Boolean,
     Function,
@@ -29,14 +30,19 @@ from tlaverify.models.evaluate.values import (
     to_text,
 )
 from tlaverify.models.states.compile import graphs
+from tlaverify.models.states.compile.draw import number_elements
+from tlaverify.models.states.compile.equality import MAX_SET_SIZE
 from tlaverify.models.states.compile.views import CodeScope, Var
 from tlaverify.models.states.problems import PRINTED, SAMPLED, AssertionFailed, NotExplored
+from tlaverify.models.systems.unfold import unfold_head
 
 if TYPE_CHECKING:
     from tlaverify.models.states.compile.expressions import TermCompiler
 
 _MAX_OUTCOMES: Final = 100_000
 """The number of combinations of random elements that are tried for one step."""
+_SAMPLES: Final = 10
+"""The number of combinations that are drawn if there are more."""
 
 Rule: TypeAlias = "Callable[[TermCompiler, tuple[Term, ...], CodeScope], str]"
 
@@ -69,6 +75,22 @@ def _cardinality(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> st
         return _calls("size")(w, args, here)
     source, target = (_cardinality(w, (part,), here) for part in args[0].args)
     return f"sized({target} ** {source})"
+
+
+def _unlisted(w: TermCompiler, term: Term, here: CodeScope) -> str:
+    """The set of a random choice.  Like TLC, do not list it, because it is often far too large."""
+    whole = unfold_head(term, w.facts.definitions)
+    if is_builtin(whole, "..") and w.facts.definition(whole) is None:
+        return f"Interval({', '.join(f'+{w.value(bound, here)}' for bound in whole.args)})"
+    return w.raw(term, here)
+
+
+def _random_element(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
+    return f"dice.roll({_unlisted(w, args[0], here)})"
+
+
+def _random_subset(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
+    return f"dice.subset({w.value(args[0], here)}, {_unlisted(w, args[1], here)})"
 
 
 def _assert(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
@@ -104,7 +126,7 @@ def _print_true(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str
 
 def _tlc_get(w: TermCompiler, args: tuple[Term, ...], here: CodeScope) -> str:
     other = _nondeterministic("TLCGet")(w, args, here)
-    return f"(level or {other})" if args == (Str("level"),) else other
+    return f"({other} if level is None else level)" if args == (Str("level"),) else other
 
 
 NATIVE: Final[dict[tuple[str, str], Rule]] = {
@@ -146,8 +168,8 @@ AS_IN_TLC: Final[dict[tuple[str, str], tuple[Rule, str]]] = {
         _calls("fold_bag"),
         "FoldBag calls its operator as TLC does, not as it is defined",
     ),
-    ("TLC", "RandomElement"): (_calls("dice.roll"), "RandomElement gives the elements that were tried"),
-    ("Randomization", "RandomSubset"): (_calls("dice.subset"), "RandomSubset gives the sets that were tried"),
+    ("TLC", "RandomElement"): (_random_element, "RandomElement gives the elements that were tried"),
+    ("Randomization", "RandomSubset"): (_random_subset, "RandomSubset gives the sets that were tried"),
     ("Randomization", "RandomSetOfSubsets"): (
         _calls("dice.subsets"),
         "RandomSetOfSubsets gives the sets that were tried",
@@ -267,9 +289,12 @@ class RandomChoices:
         self._order, self._departures = order, departures
         self._planned: list[int] | None = None
         self._sizes: list[int] = []
+        self._chance: Random | None = None
 
     def _pick(self, count: int) -> int:
         """The number of one of ``count`` outcomes."""
+        if self._chance is not None:
+            return self._chance.randrange(count)
         if self._planned is None:
             return count // 2
         self._sizes.append(count)
@@ -279,22 +304,27 @@ class RandomChoices:
 
     def roll(self, s: Any) -> Value:
         """``RandomElement(s)``."""
-        elements = self._order.sorted(_set(s))
-        if not elements:
+        whole = number_elements(s, self._order)
+        if not whole.size:
             raise NoValue("RandomElement of the empty set")
-        return elements[self._pick(len(elements))]
+        return whole.element(self._pick(whole.size))
 
     def subset(self, size: int, s: Any) -> frozenset[Value]:
         """``RandomSubset(size, s)``.  TLC gives the whole set if it is too small."""
-        elements = self._order.sorted(_set(s))
-        size = min(size, len(elements))
-        if math.comb(len(elements), size) > _MAX_OUTCOMES:
+        whole = number_elements(s, self._order)
+        size = min(size, whole.size)
+        if size > MAX_SET_SIZE:
+            raise Unlisted("RandomSubset asks for too many elements")
+        # The first test saves the second one from calculating with huge numbers.
+        if (whole.size > _MAX_OUTCOMES and 0 < size < whole.size) or (
+            math.comb(whole.size, size) > _MAX_OUTCOMES
+        ):
             self._departures[SAMPLED] = None
-            return frozenset(Random(0).sample(elements, size))
+            return whole.draw(size)
         chosen, start = [], 0
         for missing in range(size, 0, -1):
-            start += self._pick(len(elements) - start - missing + 1) + 1
-            chosen.append(elements[start - 1])
+            start += self._pick(whole.size - start - missing + 1) + 1
+            chosen.append(whole.element(start - 1))
         return frozenset(chosen)
 
     def subsets(self, most: int, average: int, s: Any) -> frozenset[Value]:
@@ -309,7 +339,7 @@ class RandomChoices:
         return frozenset(frozenset(e for e in elements if self._pick(2)) for _ in range(most))
 
     def all_outcomes(self, generator: Callable[[Any], Iterator[Any]]) -> Callable[[Any], Iterator[Any]]:
-        """A generator that runs ``generator`` once for each sequence of rolls."""
+        """A generator that runs ``generator`` once for each sequence of rolls, or for some of too many."""
 
         def outcomes(state: Any) -> Iterator[Any]:
             planned: list[int] = []
@@ -317,15 +347,20 @@ class RandomChoices:
                 for _ in range(_MAX_OUTCOMES):
                     self._planned, self._sizes = planned, []
                     yield from generator(state)
+                    if math.prod(self._sizes) > _MAX_OUTCOMES:
+                        break
                     del planned[len(self._sizes) :]
                     while planned and planned[-1] + 1 >= self._sizes[len(planned) - 1]:
                         planned.pop()
                     if not planned:
                         return
                     planned[-1] += 1
+                self._departures[SAMPLED] = None
+                self._chance = Random(0)  # a state must have the same successors each time
+                for _ in range(_SAMPLES):
+                    yield from generator(state)
             finally:
-                self._planned = None
-            raise Unlisted("a random choice has too many outcomes")
+                self._planned = self._chance = None
 
         return outcomes
 
@@ -359,9 +394,10 @@ def library(order: Order, departures: dict[str, None]) -> dict[str, Any]:
         "set_to_seqs": lambda s: frozenset(itertools.permutations(_set(s))),
         "sub_bag": _sub_bag,
         "is_bag": _is_bag,
-        "level": 0,
+        "level": None,
         "registers": registers,
         "register": register,
+        "Interval": Interval,
         "dice": RandomChoices(order, departures),
         "asserted": _asserted,
         "evaluated": _evaluate,
