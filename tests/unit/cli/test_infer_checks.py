@@ -35,6 +35,11 @@ def asked(capsys: pytest.CaptureFixture[str], *words: str) -> dict[str, Any]:
     return found
 
 
+def warnings_in(found: dict[str, Any]) -> list[dict[str, Any]]:
+    """The diagnostics, without the note that TLC needs the CommunityModules."""
+    return [d for d in found["diagnostics"] if (d["code"], d["severity"]) != ("missing-module", "note")]
+
+
 @pytest.mark.parametrize(
     ("command", "code", "violated"),
     [
@@ -59,7 +64,7 @@ def asked(capsys: pytest.CaptureFixture[str], *words: str) -> dict[str, Any]:
 )
 def test_exit_codes(capsys: pytest.CaptureFixture[str], command: str, code: int, violated: list[str]) -> None:
     found = asked(capsys, *command.split())
-    assert (found["exit"], found["diagnostics"]) == (code, [])
+    assert (found["exit"], warnings_in(found)) == (code, [])
     assert [c["name"] for c in found["checks"] if c["status"] == "violated"] == violated
 
 
@@ -71,7 +76,7 @@ def test_a_violation_in_tlcs_reading_has_a_warning(
 ) -> None:
     found = asked(capsys, f"{module}.tla")
     assert found["exit"] == 10 and found["trace"]["conditions"]
-    assert [d["message"].split()[0] for d in found["diagnostics"]] == [operator]
+    assert [d["message"].split()[0] for d in warnings_in(found)] == [operator]
 
 
 def test_verify_all_warns_of_tlcs_reading(capsys: pytest.CaptureFixture[str]) -> None:
