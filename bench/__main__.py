@@ -17,6 +17,7 @@ SCRIPTS: Final = {
         "figures": "print the CPU times in docs/figures.md",
         "exploration": "measure the exploration of models, and how soon it finds bugs",
         "inductive": "measure verify inductive after a change of one conjunct",
+        "calibration": "compare the units of the budget with CPU time",
     },
     "Success rates": {
         "corpus": "check every module with proofs below a folder",

@@ -1,6 +1,6 @@
 """Compare the units of the budget with CPU time, for each part of ``verify infer``.
 
-Usage: ``python bench/calibration.py [MODULE[:PROPERTY] ...]``; by default, specifications of this repository.
+Usage: ``python -m bench calibration [MODULE[:PROPERTY] ...]``; by default, specifications of this repository.
 
 A profiler attributes the CPU time of the main process to the parts; the workers' time belongs to the solvers.
 The script prints the CPU seconds for each nominal second.  It fails if two parts differ by more than a factor
