@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import replace
 
 from tlaverify.kernel.binders import open_bind, placeholder
 from tlaverify.kernel.mentions import mentions_next, symbols_in
@@ -18,6 +19,7 @@ from tlaverify.kernel.term import (
     Level,
     Symbol,
     Term,
+    builtin,
     free_name,
     is_builtin,
 )
@@ -54,6 +56,11 @@ def disjuncts(
         body = unfold_head(relation, definitions)
         if is_builtin(body, "\\/") or (isinstance(body, Bind) and body.binder is Binder.EXISTS):
             return tuple(splitter.split(body, (), relation.op))
+    if is_builtin(relation, "/\\"):  # [][Next /\ c]_v restricts each action of Next
+        first, *conditions = conjuncts(relation)
+        actions = tuple(splitter.split(first, (), None))
+        if len(actions) > 1 and all(mentions_next(a.formula, definitions) for a in actions):
+            return tuple(replace(a, formula=builtin("/\\", a.formula, *conditions)) for a in actions)
     return tuple(splitter.split(relation, (), None))
 
 
@@ -61,7 +68,7 @@ def above_actions(
     relation: Term, actions: Iterable[Action], definitions: Mapping[Symbol, Definition]
 ) -> list[Symbol]:
     """The definitions to unfold in order to see that the relation is the disjunction of its actions."""
-    named = {a.formula.op for a in actions if isinstance(a.formula, Apply)}
+    named = {part.op for a in actions for part in conjuncts(a.formula) if isinstance(part, Apply)}
     above = {s: d for s, d in definitions.items() if s.level is Level.ACTION and s not in named}
     return [s for s in symbols_in(relation, above) if s in above]
 

@@ -23,6 +23,8 @@ from tlaverify.solvers.schedule.workers import Workers
 
 _MICROSECONDS_PER_ATTEMPT = 10_000
 """``Result.work`` leaves out the fixed cost of an attempt: messages, and a new solver context."""
+_MAX_SECONDS = 5.0
+"""``Result.work`` overrates a query that is abandoned because its text becomes too long."""
 
 
 def run(
@@ -142,7 +144,7 @@ def results(
 
 def _microseconds(result: Result) -> int:
     """The nominal work of the encoder and the solvers."""
-    return round(1e6 * result.work) + _MICROSECONDS_PER_ATTEMPT * len(result.attempts)
+    return round(1e6 * min(result.work, _MAX_SECONDS)) + _MICROSECONDS_PER_ATTEMPT * len(result.attempts)
 
 
 def _results(

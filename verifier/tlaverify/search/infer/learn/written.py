@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from typing import Final
 
 from tlaverify.kernel.mentions import symbols_in, variables_in
@@ -51,6 +52,12 @@ def written_lemmas(
         except (NotExplored, OutOfSteps, RecursionError):
             continue  # such as ENABLED, or a quantifier over an infinite set
     return out
+
+
+def written_predicates(problem: Problem) -> list[Term]:
+    """The hints, the invariants of the model, and the module's predicates, each split into its conjuncts."""
+    nothing_known = replace(problem, goal=builtin("TRUE"), typing=problem.typing.only(()))
+    return list(dict.fromkeys(_predicates(nothing_known)))[:_MAX_PREDICATES]
 
 
 def true_definitions(instances: Instances) -> list[Apply]:

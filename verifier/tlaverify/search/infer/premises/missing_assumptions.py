@@ -7,7 +7,18 @@ from typing import Final
 
 from tlaverify.kernel.mentions import reached, symbols_in
 from tlaverify.kernel.rewrite import conjuncts, subterms
-from tlaverify.kernel.term import Apply, Bind, Kind, Num, Symbol, Term, builtin, is_builtin, ref
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Kind,
+    Num,
+    Symbol,
+    Term,
+    builtin,
+    is_builtin,
+    is_builtin_of,
+    ref,
+)
 from tlaverify.models.states.constants.sorts import sorts_of
 from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.search.infer.problem.counting import counted_sets
@@ -15,6 +26,7 @@ from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.sums import sums_in
 
 _NUMBERS: Final = (builtin("Nat"), builtin("Int"))
+_STRUCTURES: Final = ("RECSET", "\\X", "[->]", "Seq")
 IS_FINITE: Final = Symbol("IsFiniteSet", Kind.DEFINED, 1, scope="FiniteSets")
 
 
@@ -85,7 +97,7 @@ def _first_values(problem: Problem) -> Iterator[tuple[Term, Term]]:
 
 
 def _pairs(term: Term) -> Iterator[tuple[Term, Term]]:
-    r"""The elements e and declared sets S of a union ``S \cup {e}``."""
+    r"""The elements e and the declared sets or sets of structures S of a union ``S \cup {e}``."""
     if not is_builtin(term, "\\cup") or term.free:
         return
     parts = list(_joined(term))
@@ -94,6 +106,8 @@ def _pairs(term: Term) -> Iterator[tuple[Term, Term]]:
         if is_builtin(part, "{}"):
             pairs = ((element, s) for element in part.args for s in declared)
             yield from ((e, s) for e, s in pairs if s not in _NUMBERS or not _is_numeral(e))
+            constants = (e for e in part.args if isinstance(e, Apply) and e.op.kind is Kind.CONSTANT)
+            yield from ((e, s) for e in constants for s in parts if is_builtin_of(s, _STRUCTURES))
 
 
 def _is_numeral(term: Term) -> bool:

@@ -77,7 +77,7 @@ def read_typing(system: TransitionSystem, declared: Mapping[Symbol, Term] | None
         instances.append(instance)
     if not instances:
         return None
-    sets = _Sets(system, instances, whole)
+    sets = ConstantSets(system, instances, whole)
     types: dict[Symbol, Term] = {}
     starting = typing_of(system, system.init, "")
     for place, variable in enumerate(system.variables):
@@ -86,7 +86,7 @@ def read_typing(system: TransitionSystem, declared: Mapping[Symbol, Term] | None
         within = (t for t in named if _has_all(builtin("\\in", ref(variable), t), instances, states))
         try:
             seen = dict.fromkeys((i, state[place]) for i, state in states)
-            term = next(within, None) or _type(seen, sets)
+            term = next(within, None) or type_of(seen, sets)
         except RecursionError:  # values that are nested ever more deeply
             term = None
         if term is None:
@@ -110,6 +110,10 @@ def _instances(system: TransitionSystem) -> Iterator[Instance]:
         if not seen:
             either = (c for c, v in instance.constants.items() if isinstance(v, Boolean | str))
             sizes += [(size, {c: n}) for c in either for n in (1, 2)]
+            # If all constants had the same size, `1 .. Rooms` could be mistaken for `1 .. Pupils`.
+            numbers = [c for c, v in instance.constants.items() if isinstance(v, int)]
+            if len(numbers) > 1:
+                sizes.append((size, {c: 2 + i % 3 for i, c in enumerate(numbers)}))
         if not others or instance.constants not in seen:
             yield instance
         seen.append(instance.constants)
@@ -131,7 +135,7 @@ def _has_all(
         return False
 
 
-class _Sets:
+class ConstantSets:
     """The constant sets that the module mentions, with their elements in each instance.
 
     whole  whether all states of the instances were listed.
@@ -222,7 +226,7 @@ def _constant_terms(system: TransitionSystem) -> Iterator[Term]:
                     yield domain
 
 
-def _type(seen: Iterable[Seen], sets: _Sets) -> Term | None:
+def type_of(seen: Iterable[Seen], sets: ConstantSets) -> Term | None:
     """A set that contains all these values."""
     values = list(seen)
     sorts: dict[str, list[Seen]] = {}
@@ -247,7 +251,7 @@ def _kind(value: Value) -> str:
     return "set" if isinstance(value, frozenset) else "function"
 
 
-def _numbers(seen: Sequence[Seen], sets: _Sets) -> list[Term]:
+def _numbers(seen: Sequence[Seen], sets: ConstantSets) -> list[Term]:
     places = sorted({i for i, _ in seen})
     known = sets.equal((i, frozenset(v for j, v in seen if j == i)) for i in places) if sets.whole else None
     if known is not None:
@@ -259,13 +263,13 @@ def _numbers(seen: Sequence[Seen], sets: _Sets) -> list[Term]:
     return [builtin("Nat" if natural else "Int")]
 
 
-def _subsets(seen: Sequence[Seen], sets: _Sets) -> list[Term] | None:
+def _subsets(seen: Sequence[Seen], sets: ConstantSets) -> list[Term] | None:
     elements = [(i, e) for i, v in seen if isinstance(v, frozenset) for e in ORDER.sorted(v)]
-    inner = _type(dict.fromkeys(elements), sets)
+    inner = type_of(dict.fromkeys(elements), sets)
     return None if inner is None else [builtin("SUBSET", inner)]
 
 
-def _functions(seen: Sequence[Seen], sets: _Sets) -> list[Term] | None:
+def _functions(seen: Sequence[Seen], sets: ConstantSets) -> list[Term] | None:
     tables = [(i, pairs(v)) for i, v in seen if isinstance(v, FiniteFunction)]
     values = [(i, v) for i, t in tables for v in t.values()]
     domain = sets.equal((i, frozenset(t)) for i, t in tables)
@@ -273,25 +277,25 @@ def _functions(seen: Sequence[Seen], sets: _Sets) -> list[Term] | None:
     if names and (domain is None or len({_kind(v) for _, v in values}) > 1):
         return _records(tables, sets)
     if domain is not None:
-        inner = _type(dict.fromkeys(values), sets)
+        inner = type_of(dict.fromkeys(values), sets)
         return None if inner is None else [builtin("[->]", domain, inner)]
     if any(set(t) != set(range(1, len(t) + 1)) for _, t in tables):
         return _maps(tables, values, sets)
     lengths = {len(t) for _, t in tables}
     if len(lengths) == 1 and 2 <= (length := lengths.pop()) <= _KINDS:
-        factors = [_type(dict.fromkeys((i, t[n]) for i, t in tables), sets) for n in range(1, length + 1)]
+        factors = [type_of(dict.fromkeys((i, t[n]) for i, t in tables), sets) for n in range(1, length + 1)]
         known = [f for f in factors if f is not None]
         return [builtin("\\X", *known)] if len(known) == length else None
-    inner = _type(dict.fromkeys(values), sets)
+    inner = type_of(dict.fromkeys(values), sets)
     return None if inner is None else [builtin("Seq", inner)]
 
 
 def _maps(
-    tables: Sequence[tuple[int, Mapping[Value, Value]]], values: Sequence[Seen], sets: _Sets
+    tables: Sequence[tuple[int, Mapping[Value, Value]]], values: Sequence[Seen], sets: ConstantSets
 ) -> list[Term] | None:
     r"""``UNION {[D -> V] : D \in SUBSET K}``, for functions whose domain differs between states."""
-    keys = _type(dict.fromkeys((i, k) for i, t in tables for k in t), sets)
-    inner = _type(dict.fromkeys(values), sets)
+    keys = type_of(dict.fromkeys((i, k) for i, t in tables for k in t), sets)
+    inner = type_of(dict.fromkeys(values), sets)
     if keys is None or inner is None:
         return None
     domain = fresh("D")
@@ -299,7 +303,7 @@ def _maps(
     return [builtin("UNION", bind(Binder.MAP, bounds, builtin("[->]", ref(domain), inner)))]
 
 
-def _records(tables: Sequence[tuple[int, Mapping[Value, Value]]], sets: _Sets) -> list[Term] | None:
+def _records(tables: Sequence[tuple[int, Mapping[Value, Value]]], sets: ConstantSets) -> list[Term] | None:
     """A set of records for each combination of fields."""
     groups: dict[tuple[str, ...], list[tuple[int, Mapping[Value, Value]]]] = {}
     for i, table in tables:
@@ -308,7 +312,7 @@ def _records(tables: Sequence[tuple[int, Mapping[Value, Value]]], sets: _Sets) -
     for fields, members in groups.items():
         parts: list[Term] = []
         for field in fields:
-            inner = _type(dict.fromkeys((i, t[field]) for i, t in members), sets)
+            inner = type_of(dict.fromkeys((i, t[field]) for i, t in members), sets)
             if inner is None:
                 return None
             parts += [Str(field), inner]

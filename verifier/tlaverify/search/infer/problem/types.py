@@ -74,7 +74,7 @@ class Typing:
         below  whether to put Int in place of Nat, too.
         sets   whether to do the same for the elements of sets.
         """
-        return self.with_types({v: _wider(t, definitions, below, sets) for v, t in self.types.items()})
+        return self.with_types({v: widen(t, definitions, below, sets) for v, t in self.types.items()})
 
     def with_types(self, types: Mapping[Symbol, Term]) -> Typing:
         """The type invariant with other types, and with the same facts about frozen variables."""
@@ -85,7 +85,8 @@ def _of(types: Mapping[Symbol, Term]) -> Typing:
     return Typing(types, conjunction([builtin("\\in", ref(v), t) for v, t in types.items()]))
 
 
-def _wider(type_: Term, definitions: Mapping[Symbol, Definition], to_int: bool, sets: bool = False) -> Term:
+def widen(type_: Term, definitions: Mapping[Symbol, Definition], to_int: bool, sets: bool = False) -> Term:
+    """Replace intervals by Nat or Int; see ``Typing.wider``."""
     found = unfold_head(type_, definitions)
     if to_int and is_builtin(found, "Nat"):
         return builtin("Int")
@@ -93,20 +94,20 @@ def _wider(type_: Term, definitions: Mapping[Symbol, Definition], to_int: bool, 
         below = any(is_builtin_of(t, ("-", "-.")) for t in subterms(found.args[0]))
         return builtin("Int" if below or to_int else "Nat")
     if is_builtin(found, "[->]"):
-        inner: tuple[Term, ...] = (found.args[0], _wider(found.args[1], definitions, to_int, sets))
+        inner: tuple[Term, ...] = (found.args[0], widen(found.args[1], definitions, to_int, sets))
     elif is_builtin(found, "SUBSET") and sets:
         inner = (_wider_elements(found.args[0], definitions),)
     elif is_builtin_of(found, ("\\cup", "\\X", "Seq")):
-        inner = tuple(_wider(a, definitions, to_int, sets) for a in found.args)
+        inner = tuple(widen(a, definitions, to_int, sets) for a in found.args)
     elif is_builtin(found, "RECSET"):
-        inner = tuple(_wider(a, definitions, to_int, sets) if i % 2 else a for i, a in enumerate(found.args))
+        inner = tuple(widen(a, definitions, to_int, sets) if i % 2 else a for i, a in enumerate(found.args))
     else:
         return type_
     return type_ if inner == found.args else builtin(found.op.name, *inner)
 
 
 def _wider_elements(type_: Term, definitions: Mapping[Symbol, Definition]) -> Term:
-    r"""Like ``_wider``, for the elements of a set.
+    r"""Like ``widen``, for the elements of a set.
 
     ``1 .. n`` becomes ``Nat \ {0}``, so that lemmas do not confuse an index with other numbers.
     """
@@ -115,7 +116,7 @@ def _wider_elements(type_: Term, definitions: Mapping[Symbol, Definition]) -> Te
         return INDICES
     if is_builtin(found, "\\X"):
         return builtin("\\X", *(_wider_elements(a, definitions) for a in found.args))
-    return _wider(type_, definitions, False, True)
+    return widen(type_, definitions, False, True)
 
 
 def find_typing(system: TransitionSystem, name: str = "") -> Typing | None:

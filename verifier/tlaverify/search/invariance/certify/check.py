@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final
@@ -136,18 +136,24 @@ class ProofChecker:
             return first
         return replace(first, budget=self.effort * options.budget / _TYPED_SHARE, encodings=("typed-def",))
 
-    def check(self, plan: ProofPlan, extended: ProofModule | None = None) -> Checked:
+    def check(
+        self, plan: ProofPlan, extended: ProofModule | None = None, only: Container[StepKey] | None = None
+    ) -> Checked:
         """Check the proof exactly as planned, or a module that has further theorems after it.
+
+        only  the steps to check; the others are NOT_TRIED.
 
         Raises NotSearched if its text is invalid. A first pass raises KeyboardInterrupt after Ctrl-C.
         """
         proof = self._elaborate(plan, extended)
         obligations = proof.obligations
         cites_sizes = plan.restated or any(step.facts is not None for step in plan.steps.values())
-        options = self.options(bool(cites_sizes) or is_about_sizes(plan))
+        # The pass for cardinalities also instantiates the equations of helpers.
+        options = self.options(bool(cites_sizes or plan.large_helpers) or is_about_sizes(plan))
         on_result = self.on_result if self.effort == 1 else lambda _: None
-        cached = {i: r for i, o in enumerate(obligations) if (r := self.obligations.known(o, options))}
-        groups = [todo := [i for i, _ in enumerate(obligations) if i not in cached]]
+        chosen = [i for i, o in enumerate(obligations) if only is None or proof.keys.get(o.step) in only]
+        cached = {i: r for i in chosen if (r := self.obligations.known(obligations[i], options))}
+        groups = [todo := [i for i in chosen if i not in cached]]
         if plan.states:
             groups = in_batches(todo)
         elif self.brief:  # consecution fails most often

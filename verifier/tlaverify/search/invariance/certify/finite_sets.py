@@ -26,7 +26,7 @@ _OTHER_FACTS: Final = (
 
 def corollaries(taken: Container[str]) -> dict[str, tuple[str, Draft]]:
     """Corollaries of FiniteSetTheorems with their proofs, by name. Their variables avoid ``taken``."""
-    s, t, x, y = (unused_name(name, taken) for name in "STxy")
+    s, t, u, x, y = (unused_name(name, taken) for name in "STUxy")
     single, two = rf"\A {x}, {y} \in {s} : {x} = {y}", f"Cardinality({s}) = 2"
     pair, rest = rf"\E {x}, {y} \in {s} : {x} # {y} /\ {s} = {{{x}, {y}}}", rf"{s} \ {{{x}}}"
     more = [rf"{x} \in {t}", rf"{s} \subseteq {t}", rf"{t} \subseteq {s} \cup {{{x}}}"]
@@ -68,6 +68,12 @@ def corollaries(taken: Container[str]) -> dict[str, tuple[str, Draft]]:
             via(
                 rf"NEW {t}, NEW {x}, {', '.join(more)} PROVE {t} = {s} \cup {{{x}}}", itself, "FS_AddElement"
             ),
+        ),
+        "MajoritiesMeet": (
+            f"\\A {u}, {s}, {t} : IsFiniteSet({u}) /\\ {s} \\subseteq {u} /\\ {t} \\subseteq {u}\n"
+            f"  /\\ Cardinality({s}) + Cardinality({t}) > Cardinality({u})\n"
+            rf"  => \E {x} \in {s} : {x} \in {t}",
+            ByProof(("FS_MajoritiesIntersect",)),
         ),
         "TwoElements": (
             rf"\A {s} : IsFiniteSet({s}) /\ {two} => {pair}",

@@ -8,7 +8,7 @@ from functools import cached_property
 from typing import Any, Final, Literal, NamedTuple
 
 from tlaverify.check.proofs.draft import Draft
-from tlaverify.kernel.term import Term, free_name
+from tlaverify.kernel.term import Symbol, Term, free_name
 from tlaverify.search.infer.clauses.lemma import Lemma, TypeLemma
 from tlaverify.search.infer.clauses.names import name_lemmas
 from tlaverify.search.infer.clauses.statement import statement
@@ -16,6 +16,7 @@ from tlaverify.search.infer.learn.proof_graph import ProofGraph
 from tlaverify.search.infer.learn.written import definition_of, lemma_of
 from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.invariance.certify.helpers import Helpers, large_helpers
 
 STEP_KINDS: Final[tuple[Literal["initiation", "consecution"], ...]] = ("initiation", "consecution")
 THEOREMS: Final = ("IndInv", "Initially", "Inductive", "Safe")
@@ -133,6 +134,7 @@ class StepPlan:
     split        whether each action gets a step of its own.
     quorum_fact  the index of the only theorem about quorums that it cites; None for all of them.
     primed       for a step goal: whether it also assumes its lemmas in the next state.
+    helpers      how it treats helper definitions; for the step of one action, None means as its parent.
     """
 
     facts: tuple[str, ...] | None = None
@@ -140,6 +142,7 @@ class StepPlan:
     split: bool = False
     quorum_fact: int | None = None
     primed: bool = False
+    helpers: Helpers | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -189,6 +192,12 @@ class ProofPlan:
     def formulas(self) -> list[Term]:
         """The conjuncts of the invariant, and the step goals."""
         return [*(c.formula for c in self.invariant.conjuncts), *self.problem.steps]
+
+    @property
+    def large_helpers(self) -> tuple[Symbol, ...]:
+        """The definitions that steps keep as symbols.  They are the same for all invariants of a model."""
+        problem = self.problem
+        return large_helpers(problem.system, problem.related or (problem.goal,))
 
     @property
     def restated(self) -> Conjunct | None:

@@ -32,6 +32,7 @@ from tlaverify.language.semantics.printing import ONE_LINE, called, show
 from tlaverify.models.systems.actions import above_actions, is_about_one_action
 from tlaverify.search.infer.problem.fresh_names import unused_name
 from tlaverify.search.invariance.certify.finite_sets import corollaries
+from tlaverify.search.invariance.certify.helpers import Helpers, defining_equation, unexpanded
 from tlaverify.search.invariance.certify.plan import STEP_KINDS, THEOREMS, Conjunct, ProofPlan, StepKey
 from tlaverify.search.invariance.certify.selections import SELECT_SEQ, THEOREM, selection_statements
 from tlaverify.search.invariance.certify.sums import SUMS, sum_theorems
@@ -79,12 +80,20 @@ class ProofBuilder:
             for family, facts in plan.families.items()
         }
         proved = (*self._conjuncts, *self._steps)
-        steps = (plan.step(StepKey(theorem, name)) for theorem in STEP_KINDS for name in proved)
+        keys = [StepKey(theorem, name) for theorem in STEP_KINDS for name in proved]
+        cases = range(1, len(self._system.actions) + 1)
+        keys += (key._replace(case=case) for key in list(keys) if plan.step(key).split for case in cases)
+        steps = map(plan.step, keys)
         self._cited = {f for s in steps for f in s.facts or ()} | {_AT_MOST_ONE for _ in self._restated}
         self._corollaries = {n: unused_name(n, taken) for n in corollaries(taken) if n in self._cited}
         used = [*plan.formulas, self._system.init, self._system.next] if SUMS in self._cited else []
         self._sums = sum_theorems(plan.problem, used, taken)
         self._names = NamesAt(self._system.module.scope)
+        large = {symbol: name for symbol in plan.large_helpers if (name := called(symbol, self._names))}
+        self._equations = {
+            s: unused_name(f"{name.replace('!', '')}Definition", taken) for s, name in large.items()
+        }
+        self._cited_equations: set[Symbol] = set()
         self._outside = dict(self._outsiders())
         self._seq_rules = unused_name("SeqRules", taken)  # EXTENDS would also define Range
         whole = (self._system.init, self._system.next, *plan.formulas)
@@ -141,7 +150,12 @@ class ProofBuilder:
                 yield self._theorem(name, statement, ByProof((f"{self._seq_rules}!{THEOREM}",)))
         for name, fact in (pair for facts in self._quorum_facts.values() for pair in facts.items()):
             yield self._theorem(name, self._block(fact), self._by([], self.definitions([fact])))
-        yield from self._theorems()
+        last = list(self._theorems())  # this finds out which equations are cited
+        for symbol in (s for s in self._equations if s in self._cited_equations):
+            equation = defining_equation(self._system.definitions[symbol], self.taken)
+            proof = ByProof((), self.called([symbol]))
+            yield self._theorem(self._equations[symbol], self._block(equation), proof)
+        yield from last
 
     def _theorems(self) -> Iterable[ModuleUnit]:
         """The theorems about the invariant. The last one states the property."""
@@ -222,7 +236,9 @@ class ProofBuilder:
             facts, names = self._about_quorums([action, *(p.formula for p in premises)], names)
             if (only := self.plan.step(key._replace(case=i)).quorum_fact) is not None:
                 facts = facts[only : only + 1]
-            proof = self._by(facts if conjunct.by_action else [*typed, *facts], names, key)
+            case = key._replace(case=i)
+            own = key if self.plan.step(case).helpers is None else case
+            proof = self._by(facts if conjunct.by_action else [*typed, *facts], names, own)
             yield self._triple(premises, f"({self._line(action)})", conjunct), proof
 
     def _safety_theorem(self) -> ModuleUnit:
@@ -292,9 +308,21 @@ class ProofBuilder:
         assumed = (n for n in self.assumed if step.optional or self._repeated.get(n) not in optional)
         about_sets = (self._corollaries.get(f, f) for f in step.facts or () if f != SUMS)
         proof = ByProof((*facts, *assumed, *about_sets, *self._pragmas), tuple(dict.fromkeys(definitions)))
+        if key:
+            proof = self._with_symbols(proof, step.helpers or Helpers.EQUATIONS)
         if key and SUMS in (step.facts or ()):
             return self._with_sums(proof, key.theorem == "consecution")
         return proof
+
+    def _with_symbols(self, proof: ByProof, helpers: Helpers) -> ByProof:
+        """Leave helper definitions unexpanded, and cite the equations of the large ones."""
+        hidden = self.called(unexpanded(self._system, self._equations, helpers))
+        cited = [s for s in self._equations if called(s, self._names) in proof.definitions]
+        if helpers in (Helpers.HIDDEN, Helpers.EXPANDED):
+            cited = []
+        self._cited_equations.update(cited)
+        facts = (*proof.facts, *(self._equations[symbol] for symbol in cited))
+        return ByProof(facts, tuple(name for name in proof.definitions if name not in hidden))
 
     def _with_sums(self, proof: ByProof, action: bool) -> ByProof:
         """Cite the theorems about the sums that the proof unfolds, instead of their recursive definitions."""

@@ -19,6 +19,7 @@ from tlaverify.search.invariance.certify.finite_sets import (
     other_facts,
     with_first_facts,
 )
+from tlaverify.search.invariance.certify.helpers import Helpers
 from tlaverify.search.invariance.certify.of_elements import of_elements
 from tlaverify.search.invariance.certify.plan import Invariant, ProofPlan, StepKey
 
@@ -175,8 +176,19 @@ def _other_facts(checked: Checked, checker: ProofChecker) -> Checked:
     return checked
 
 
+def _expand_helpers(checked: Checked, checker: ProofChecker) -> Checked:
+    """Let the failed steps expand the large helper definitions, instead of citing their equations."""
+    if not checked.plan.large_helpers:
+        return checked
+    again = checker.check(checked.plan.with_steps(checked.steps(checked.failed), helpers=Helpers.EXPANDED))
+    if again.interrupted:
+        return replace(checked, interrupted=True)
+    return again if len(again.unproved) < len(checked.unproved) else checked
+
+
 STEP_REPAIRS: Final[tuple[StepRepair, ...]] = (
     _split_by_action,
+    _expand_helpers,
     _assume_whole_invariant,
     _assume_next_state,
     _other_facts,

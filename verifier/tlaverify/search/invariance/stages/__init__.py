@@ -32,11 +32,17 @@ from tlaverify.search.infer.samples.instances import Violated
 from tlaverify.search.invariance.apart import apart_from_reachable
 from tlaverify.search.invariance.certify.check import ProofChecker
 from tlaverify.search.invariance.outcome import Falsified, Inconclusive, Inference, Synthesised
+from tlaverify.search.invariance.stages.mined import (
+    with_larger_constants,
+    with_mined_lemmas,
+    with_mined_lemmas_first,
+)
 from tlaverify.search.invariance.stages.state import InferenceRun, SharedState
 from tlaverify.search.invariance.stages.step_goals import with_proved_lemmas, without_types
 from tlaverify.search.invariance.stages.with_lemmas import refuted_steps, take_turn
 from tlaverify.search.invariance.stages.without_search import (
     by_enumeration,
+    with_fewer_types,
     with_hints,
     with_other_types,
     with_own_predicates,
@@ -60,10 +66,14 @@ _LONG_SEARCHES: Final = (
 )
 STAGES: Final[tuple[Stage, ...]] = (
     without_lemmas,
+    with_mined_lemmas_first,
+    with_fewer_types,
     by_enumeration,
     _begin_quorums,
     with_own_predicates,
     _begin_general,
+    with_mined_lemmas,
+    with_larger_constants,
     with_hints,
     with_other_types,
     without_circuit,
@@ -71,6 +81,7 @@ STAGES: Final[tuple[Stage, ...]] = (
 )
 _STAGES_FOR_STEPS: Final[tuple[Stage, ...]] = (
     without_lemmas,
+    with_fewer_types,
     without_types,
     _begin_quorums,
     with_own_predicates,

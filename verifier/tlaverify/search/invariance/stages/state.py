@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
+from typing import Final
 
 from tlaverify.kernel.diagnostic import DiagnosticError
 from tlaverify.kernel.mentions import variables_in
@@ -16,12 +17,16 @@ from tlaverify.search.infer.learn.proof_graph import ProofGraph
 from tlaverify.search.infer.learn.space import SynthesisSpace
 from tlaverify.search.infer.learn.strategy import STRATEGIES, InferenceStrategy
 from tlaverify.search.infer.learn.synthesis import Synthesis
+from tlaverify.search.infer.mining.walks import Walks
 from tlaverify.search.infer.premises.types_from_states import read_typing
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import Typing
 from tlaverify.search.invariance.certify.check import ProofChecker
 from tlaverify.search.invariance.certify.plan import ProofPlan, ProvedConjuncts, invariant_of
+from tlaverify.search.invariance.certify.shapes import Shapes
 from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
+
+_FIRST_MINED: Final = 1_000_000
 
 
 @dataclass
@@ -31,12 +36,17 @@ class SharedState:
     open_types  the type invariants that the prover did not find inductive.
     failed      whether a proof without lemmas has failed.
     typing      a proved type invariant for all variables.
+    shapes      the mined facts about the shapes of values, once a goal has needed them.
+    larger      likewise, the walks with larger constants.
     """
 
     proved: ProvedConjuncts = field(default_factory=ProvedConjuncts)
     open_types: set[Term] = field(default_factory=set)
     typing: Typing | None = None
     failed: bool = False
+    shapes: Shapes | None = None
+    larger: list[Walks] | None = None
+    _numbers: dict[Term, int] = field(default_factory=dict)
     _spaces: dict[Hashable, SynthesisSpace] = field(default_factory=dict)
     _cones: dict[Hashable, tuple[TransitionSystem, Typing]] = field(default_factory=dict)
 
@@ -47,6 +57,10 @@ class SharedState:
         typing = plan.problem.typing
         if len(typing.types) == len(plan.problem.system.variables) and self.proved.find(typing.formula):
             self.typing = self.typing or typing
+
+    def number(self, formula: Term) -> int:
+        """The identity of a mined lemma.  It differs from those of the atoms and of the proved conjuncts."""
+        return self._numbers.setdefault(formula, _FIRST_MINED + len(self._numbers))
 
     def space(self, problem: Problem, strategy: InferenceStrategy) -> SynthesisSpace:
         """The instances, circuits and atoms for the problem's variables and types."""
@@ -103,6 +117,7 @@ class InferenceRun:
     small: Problem | None
     shared: SharedState
     widened: bool = False
+    has_mined: bool = False
     syntheses: dict[tuple[str, int], Synthesis | None] = field(default_factory=dict)
     closed: set[int] = field(default_factory=set)
     best: Synthesised | Inconclusive | None = None

@@ -75,6 +75,15 @@ def without_lemmas(run: InferenceRun) -> Synthesised | None:
             return Synthesised(drop_unused_assumptions(checked, run.checker))
         if checked.loses_types:
             shared.open_types.add(types)
+    return None
+
+
+def with_fewer_types(run: InferenceRun) -> Synthesised | None:
+    """Prove the property without the types that are not inductive, and prepare the types for the learner."""
+    problem, shared = run.problem, run.shared
+    types = problem.typing.formula
+    if (implied := _from_earlier_proofs(run)) is not None:
+        return implied
     is_open_type = types in shared.open_types and not shared.proved.find(types)
     if is_open_type and (own := _with_own_types(run)) is not None:
         return own

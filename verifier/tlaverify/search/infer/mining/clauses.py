@@ -1,0 +1,266 @@
+"""Find a short clause that is true in the walks and false in most of some given states.
+
+The search works with the negation of the clause: a *cube* of up to three literals that hold together in no
+reachable row.  Many true clauses exclude one counterexample to induction by chance.  The clause that is the
+reason for it excludes all counterexamples of the same action, so the search maximises their number.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import reduce
+from itertools import accumulate, islice
+from operator import and_, or_
+from random import Random
+from typing import Final
+
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.meter import Step, charge
+from tlaverify.kernel.term import Str, Symbol, Term, builtin, conjunction
+from tlaverify.models.states.explore import State
+from tlaverify.search.infer.mining.literals import (
+    Column,
+    Comparison,
+    Row,
+    Scope,
+    Vocabulary,
+    column_of,
+    rows_of,
+)
+from tlaverify.search.infer.mining.paths import close
+from tlaverify.search.infer.mining.walks import Walks
+
+_ROWS: Final = 1_200
+_ROWS_PER_STATE: Final = 3
+"""The reachable rows with which a scope begins.  Rows that refute a candidate are added later."""
+_MAX_LITERALS: Final = 3
+_MAX_NODES: Final = 60_000
+"""The largest number of cubes that one search in one scope visits."""
+_LEAST_SHARE: Final = 0.25
+"""A cube must hold in this share of the given states."""
+_ENOUGH: Final = 0.9
+"""If a clause excludes this share of them, no longer clause is sought."""
+_MAX_REFUTED: Final = 12
+_MAX_RESULTS: Final = 6
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class _Literal:
+    """A comparison or its negation.
+
+    possible  the reachable rows in which it is not false.
+    true      the rows of the given states in which it is true.
+    partial   whether it lacks a value in some reachable row.
+    """
+
+    comparison: Comparison
+    positive: bool
+    possible: int
+    true: int
+    partial: bool
+
+
+@dataclass(frozen=True, slots=True)
+class _Cube:
+    table: _Table
+    literals: tuple[_Literal, ...]
+    excluded: int
+
+
+class _Table:
+    """The comparisons of one scope in reachable rows."""
+
+    def __init__(self, scope: Scope, vocabulary: Vocabulary, evidence: Sequence[Walks]) -> None:
+        self.scope: Final = scope
+        chance, rows = Random(1), list[Row]()
+        states = [(walks, state) for walks in evidence for state in walks.states]
+        chance.shuffle(states)
+        for walks, state in states[:_ROWS]:
+            own = rows_of(walks, state, scope)
+            rows += chance.sample(own, min(len(own), _ROWS_PER_STATE))
+            if len(rows) >= _ROWS:
+                break
+        self._size = len(rows)
+        columns = {term: column_of(term, scope, rows) for term in vocabulary.terms(scope)}
+        comparisons = list(vocabulary.comparisons(columns))
+        self._bits = dict(zip(comparisons, self._evaluate(comparisons, rows, columns), strict=True))
+        definitions = evidence[0].instance.system.definitions
+        self._reads = {c: {*variables_in(c.formula(True), definitions)} for c in comparisons}
+
+    def _evaluate(
+        self, comparisons: Sequence[Comparison], rows: Sequence[Row], columns: dict[Term, Column]
+    ) -> Iterator[tuple[int, int]]:
+        charge(Step.LEARNER_NODE, len(comparisons))
+        for comparison in comparisons:
+            for term in (comparison.left, comparison.right):
+                if term not in columns:
+                    columns[term] = column_of(term, self.scope, rows)
+            yield comparison.bits(columns[comparison.left], columns[comparison.right])
+
+    def add(self, walks: Walks, state: State) -> None:
+        """Add all rows of a reachable state."""
+        rows, comparisons = rows_of(walks, state, self.scope), list(self._bits)
+        for comparison, (true, false) in zip(comparisons, self._evaluate(comparisons, rows, {}), strict=True):
+            old_true, old_false = self._bits[comparison]
+            self._bits[comparison] = old_true | true << self._size, old_false | false << self._size
+        self._size += len(rows)
+
+    def search(self, states: Sequence[tuple[Walks, State]], variables: set[Symbol]) -> _Search:
+        """Prepare the search for clauses about these variables that exclude the states."""
+        groups = [rows_of(walks, state, self.scope) for walks, state in states]
+        ends = list(accumulate(map(len, groups)))
+        masks = [(1 << end) - (1 << end - len(group)) for group, end in zip(groups, ends, strict=True)]
+        comparisons = [c for c, reads in self._reads.items() if reads <= variables]
+        given = self._evaluate(comparisons, [row for group in groups for row in group], {})
+        everything, literals = (1 << self._size) - 1, []
+        for comparison, (is_true, is_false) in zip(comparisons, given, strict=True):
+            true, false = self._bits[comparison]
+            partial = true | false != everything
+            literals.append(_Literal(comparison, True, everything & ~false, is_true, partial))
+            literals.append(_Literal(comparison, False, everything & ~true, is_false, partial))
+        return _Search(self, literals, masks)
+
+
+class _Search:
+    """The search for cubes in one scope.  ``masks`` has the rows of each given state."""
+
+    def __init__(self, table: _Table, literals: Sequence[_Literal], masks: Sequence[int]) -> None:
+        self._table, self._masks = table, masks
+        self._least = max(1, int(_LEAST_SHARE * len(masks)))
+        self._labels = [x for x in literals if x.positive and isinstance(x.comparison.right, Str)]
+        # Of literals with the same values, the first is the simplest.
+        distinct = {(x.possible, x.true): x for x in reversed(literals)}
+        useful = (
+            x for x in reversed(distinct.values()) if x in self._labels or self._count(x.true) >= self._least
+        )
+        self._literals = [x for x in useful if x.true]
+        self._left = 0
+
+    def _count(self, rows: int) -> int:
+        return sum(1 for mask in self._masks if rows & mask)
+
+    def cubes(self, size: int) -> Iterator[_Cube]:
+        """The minimal cubes of this size that use all variables of the scope."""
+        self._left = _MAX_NODES
+        for literals in self._extend((), -1, -1, self._literals, size):
+            if not self._uses_scope(literals) or any(map(_never_holds, _smaller(literals))):
+                continue
+            literals = self._with_more_labels(literals)
+            excluded = self._count(reduce(and_, (x.true for x in literals)))
+            if excluded >= self._least:
+                yield _Cube(self._table, literals, excluded)
+        charge(Step.LEARNER_NODE, (_MAX_NODES - self._left) // 50)
+
+    def _extend(
+        self, chosen: tuple[_Literal, ...], possible: int, true: int, left: Sequence[_Literal], size: int
+    ) -> Iterator[tuple[_Literal, ...]]:
+        self._left -= len(left)
+        if size == 1:
+            yield from ((*chosen, x) for x in left if not possible & x.possible and true & x.true)
+            return
+        left = [x for x in left if true & x.true and 0 != possible & x.possible != possible]
+        for number, literal in enumerate(left):
+            if self._left < 0:
+                return
+            rest = left[number + 1 :]
+            yield from self._extend(
+                (*chosen, literal), possible & literal.possible, true & literal.true, rest, size - 1
+            )
+
+    def _uses_scope(self, literals: Sequence[_Literal]) -> bool:
+        """Otherwise a smaller scope has the same cube, or a variable's domain acts as a hidden literal."""
+        used = {s for x in literals for s in x.comparison.left.free | x.comparison.right.free}
+        for bound in reversed(self._table.scope):
+            if bound.symbol not in used:
+                return False
+            used |= bound.domain.free if bound.domain is not None else set()
+        return True
+
+    def _with_more_labels(self, literals: tuple[_Literal, ...]) -> tuple[_Literal, ...]:
+        r"""Widen each literal ``pc[p] = "a"`` to ``pc[p] \in {"a", "b"}``, as far as the cube never holds."""
+        for place, literal in enumerate(literals):
+            if literal not in self._labels or len(literals) == 1:
+                continue
+            others, term = literals[:place] + literals[place + 1 :], literal.comparison.left
+            labels = [x for x in self._labels if x.comparison.left == term and _never_holds((*others, x))]
+            if len(labels) > 1:
+                comparison = Comparison("\\in", term, builtin("{}", *(x.comparison.right for x in labels)))
+                possible, true = (
+                    reduce(or_, (x.possible for x in labels)),
+                    reduce(or_, (x.true for x in labels)),
+                )
+                wider = replace(literal, comparison=comparison, possible=possible, true=true)
+                literals = (*literals[:place], wider, *literals[place + 1 :])
+        return literals
+
+
+def _never_holds(literals: Sequence[_Literal]) -> bool:
+    return bool(literals) and not reduce(and_, (x.possible for x in literals))
+
+
+def _smaller(literals: tuple[_Literal, ...]) -> Iterator[tuple[_Literal, ...]]:
+    return (literals[:place] + literals[place + 1 :] for place in range(len(literals)))
+
+
+def _clause(cube: _Cube) -> Term:
+    r"""``A /\ B => C``.  A literal that may lack a value comes after the others, which guard it."""
+
+    def order(literal: _Literal) -> tuple[bool, bool, bool]:
+        relation = literal.comparison.relation
+        return literal.partial, relation == "<=", not literal.positive
+
+    *given, last = sorted(cube.literals, key=order)
+    shown = last.comparison.formula(not last.positive)
+    premises = [literal.comparison.formula(literal.positive) for literal in given]
+    return close(cube.table.scope, builtin("=>", conjunction(premises), shown) if premises else shown)
+
+
+class ClauseMiner:
+    """Finds clauses that are true in all states of the evidence."""
+
+    def __init__(self, vocabulary: Vocabulary, evidence: Sequence[Walks]) -> None:
+        self._vocabulary, self._evidence = vocabulary, evidence
+        self._tables: dict[Scope, _Table] = {}
+
+    def excluding(
+        self, states: Sequence[tuple[Walks, State]], variables: set[Symbol], banned: Container[Term]
+    ) -> list[Term]:
+        """Clauses about these variables that exclude as many of the states as possible, the best first."""
+        searches = {scope: self._table(scope).search(states, variables) for scope in self._vocabulary.scopes}
+        found: dict[Term, int] = {}
+        for size in range(1, _MAX_LITERALS + 1):
+            for _ in range(_MAX_REFUTED):
+                cubes = [cube for search in searches.values() for cube in search.cubes(size)]
+                cubes.sort(key=lambda cube: (-cube.excluded, len(cube.table.scope)))
+                refuted = self._confirm(cubes, banned, found)
+                if not refuted:
+                    break
+                for table in refuted:
+                    searches[table.scope] = table.search(states, variables)
+            if max(found.values(), default=0) >= _ENOUGH * len(states):
+                break
+        return sorted(found, key=lambda clause: -found[clause])
+
+    def _confirm(
+        self, cubes: Sequence[_Cube], banned: Container[Term], found: dict[Term, int]
+    ) -> list[_Table]:
+        """Add the first clauses that all states satisfy to ``found``.
+
+        Returns the tables that got new rows.
+        """
+        refuted: dict[_Table, None] = {}
+        clauses = ((cube, clause) for cube in cubes if (clause := _clause(cube)) not in banned)
+        for cube, clause in islice(clauses, _MAX_RESULTS):
+            against = ((w, s) for w in self._evidence if (s := w.counterexample(clause)) is not None)
+            if (row := next(against, None)) is None:
+                found.setdefault(clause, cube.excluded)
+            else:
+                cube.table.add(*row)
+                refuted[cube.table] = None
+        return list(refuted)
+
+    def _table(self, scope: Scope) -> _Table:
+        if scope not in self._tables:
+            self._tables[scope] = _Table(scope, self._vocabulary, self._evidence)
+        return self._tables[scope]

@@ -1,0 +1,183 @@
+"""Comparisons between the parts of a state, evaluated in many states at once.
+
+A *scope* is a list of bound variables, and a *row* is a state with values for them.  The truth values of a
+literal in all rows are the bits of one integer.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from itertools import combinations, islice, permutations, product
+from typing import Final, TypeAlias
+
+from tlaverify.kernel.mentions import symbols_in, variables_in
+from tlaverify.kernel.meter import Step, charge
+from tlaverify.kernel.rewrite import substitute
+from tlaverify.kernel.term import Apply, Bound, Level, Num, Str, Symbol, Term, builtin, conjunction, ref
+from tlaverify.models.evaluate.values import Boolean, Value
+from tlaverify.models.states.explore import State
+from tlaverify.search.infer.mining.paths import Paths
+from tlaverify.search.infer.mining.walks import Walks
+
+Scope: TypeAlias = tuple[Bound, ...]
+Row: TypeAlias = tuple[Walks, State, tuple[Value, ...]]
+Column: TypeAlias = dict[Value, int]
+"""For each value of a term, the bits of the rows in which it has this value."""
+
+_MAX_VARIABLES: Final = 4
+_MAX_HELPERS: Final = 12
+_MAX_LABELS: Final = 30
+
+
+@dataclass(frozen=True, slots=True)
+class Comparison:
+    """``left relation right``, where the relation is ``=``, ``<=`` or membership."""
+
+    relation: str
+    left: Term
+    right: Term
+
+    def formula(self, positive: bool) -> Term:
+        if self.relation == "<=" and not positive:
+            return builtin("<", self.right, self.left)
+        is_flag = self.right == builtin("TRUE")
+        formula = self.left if is_flag else builtin(self.relation, self.left, self.right)
+        return formula if positive else builtin("~", formula)
+
+    def bits(self, left: Column, right: Column) -> tuple[int, int]:
+        """The rows in which the comparison is true, and those in which it is false."""
+        true = 0
+        if self.relation == "=":
+            for value in left.keys() & right.keys():
+                true |= left[value] & right[value]
+            return true, _rows_of(left, object) & _rows_of(right, object) & ~true
+        if self.relation == "<=":
+            below = 0
+            for number in sorted(n for n in {*left, *right} if isinstance(n, int)):
+                below |= left.get(number, 0)
+                true |= below & right.get(number, 0)
+            return true, _rows_of(left, int) & _rows_of(right, int) & ~true
+        for whole, rows in right.items():
+            for element in whole if isinstance(whole, frozenset) else ():
+                true |= rows & left.get(element, 0)
+        return true, _rows_of(left, object) & _rows_of(right, frozenset) & ~true
+
+
+def _rows_of(column: Column, kind: type) -> int:
+    return sum(rows for value, rows in column.items() if isinstance(value, kind))
+
+
+class Vocabulary:
+    """The scopes of a system, and the terms in each.
+
+    extra  further terms without bound variables.
+    """
+
+    def __init__(
+        self, paths: Paths, evidence: Sequence[Walks], goals: Sequence[Term], extra: Iterable[Term]
+    ) -> None:
+        self._paths, self._system = paths, evidence[0].instance.system
+        self._terms: dict[Term, None] = dict.fromkeys(extra)
+        self._sets: list[Term] = []
+        self._copies: dict[Symbol, Bound] = {}
+        own: dict[Scope, None] = {(): None}
+        for path in (p for root in paths.roots.values() for p in root.descendants()):
+            own[path.scope] = None
+            self._terms[path.term] = None
+            if all(isinstance(value, frozenset) for _, value in path.values):
+                self._sets.append(path.term)
+            if path.shape is None or any(isinstance(v, tuple) for _, v in path.values):
+                sequences = all(isinstance(value, tuple) for _, value in path.values)
+                if path.parts and not isinstance(path.values[0][1], frozenset):
+                    self._terms[builtin("Len" if sequences else "DOMAIN", path.term)] = None
+        numbers = (c for c, value in evidence[0].instance.constants.items() if isinstance(value, int))
+        self._terms.update(dict.fromkeys((*map(ref, numbers), Num(0))))
+        joined = (tuple(dict.fromkeys((*one, *two))) for one, two in combinations(own, 2))
+        doubled = (self._doubled(scope, bound) for scope in own for bound in scope)
+        scopes = {frozenset(s): s for s in (*joined, *doubled, *own) if len(s) <= _MAX_VARIABLES}
+        self.scopes: Final = sorted(scopes.values(), key=len)
+        used = symbols_in(conjunction([self._system.next, *goals]), self._system.definitions)
+        helpers = (
+            d for s, d in self._system.own.items() if s in used and not d.recursive and s.level <= Level.STATE
+        )
+        simple = (d.symbol for d in helpers if 0 < len(d.params) <= 2 and not any(p.arity for p in d.params))
+        self._helpers = list(islice(simple, _MAX_HELPERS))
+
+    def _doubled(self, scope: Scope, bound: Bound) -> Scope:
+        """The scope with a second copy of one variable, for lemmas about pairs of elements."""
+        assert bound.domain is not None
+        if bound.symbol not in self._copies:
+            self._copies[bound.symbol] = self._paths.variable(f"{bound.symbol.name}2", bound.domain)
+        return (*scope, self._copies[bound.symbol])
+
+    def terms(self, scope: Scope) -> list[Term]:
+        """The paths of the scope, its variables, and the module's helper operators applied to these."""
+        symbols = {bound.symbol for bound in scope}
+        found = [*(ref(bound.symbol) for bound in scope), *(t for t in self._terms if t.free <= symbols)]
+        for original, copy in self._copies.items():
+            if copy.symbol in symbols:
+                found += [substitute(t, {original: ref(copy.symbol)}) for t in found if original in t.free]
+        sets = [term for term in self._sets if term.free <= symbols]
+        for helper in self._helpers:
+            if helper.arity == 1 and helper.level is Level.CONSTANT:  # such as IsMajority(votes[n])
+                found += (Apply(helper, (term,)) for term in sets)
+            found += (
+                Apply(helper, row) for row in permutations([ref(b.symbol) for b in scope], helper.arity)
+            )
+        return list(dict.fromkeys(found))
+
+    def comparisons(self, columns: dict[Term, Column]) -> Iterator[Comparison]:
+        """The comparisons between terms that have similar values."""
+        values = {term: set(column) for term, column in columns.items()}
+        numbers = [t for t, own in values.items() if any(isinstance(v, int) for v in own)]
+        members = {t: {e for v in own if isinstance(v, frozenset) for e in v} for t, own in values.items()}
+        for term, own in values.items():
+            if own and all(isinstance(value, Boolean) for value in own):
+                yield Comparison("=", term, builtin("TRUE"))
+            yield from (Comparison("=", term, name) for name in self._names_of(term, own))
+        for left, right in combinations(values, 2):
+            shared = values[left] & values[right]
+            # Sets are compared through their elements.  Labels and empty values are equal by chance.
+            if any(not isinstance(v, Boolean | str | frozenset) and v != () for v in shared):
+                yield Comparison("=", left, right)
+        for left, right in permutations(numbers, 2):
+            yield Comparison("<=", left, right)
+        for left, right in product(values, repeat=2):
+            if not values[left].isdisjoint(members[right]):
+                yield Comparison("\\in", left, right)
+
+    def _names_of(self, term: Term, values: set[Value]) -> Iterator[Term]:
+        """The constants that the term may equal: labels, None, and the empty set."""
+        named = [name for name, own in self._paths.sets.single if not values.isdisjoint(own)]
+        yield from named
+        labels = sorted(value for value in values if isinstance(value, str))
+        if variables_in(term, self._system.definitions) and not named and len(labels) <= _MAX_LABELS:
+            yield from map(Str, labels)
+        if frozenset() in values:
+            yield builtin("{}")
+
+
+def rows_of(walks: Walks, state: State, scope: Scope) -> list[Row]:
+    """All values of the scope's variables in one state."""
+    rows: list[tuple[Value, ...]] = [()]
+    for number, bound in enumerate(scope):
+        assert bound.domain is not None
+        elements = walks.members(bound.domain, tuple(b.symbol for b in scope[:number]))
+        rows = [(*row, element) for row in rows for element in elements(state, *row)]
+    charge(Step.LEARNER_NODE, 1 + len(rows) // 20)
+    return [(walks, state, row) for row in rows]
+
+
+def column_of(term: Term, scope: Scope, rows: Sequence[Row]) -> Column:
+    """Evaluate a term in the rows.  Rows in which it has no value are in no entry."""
+    places = [i for i, bound in enumerate(scope) if bound.symbol in term.free]
+    parameters = tuple(scope[i].symbol for i in places)
+    evaluators = {walks: walks.evaluator(term, parameters) for walks in dict.fromkeys(row[0] for row in rows)}
+    column: Column = {}
+    for number, (walks, state, values) in enumerate(rows):
+        value = evaluators[walks](state, *[values[i] for i in places])
+        if value is not None:
+            column[value] = column.get(value, 0) | 1 << number
+    charge(Step.LEARNER_NODE, len(rows) // 20)
+    return column

@@ -1,0 +1,194 @@
+r"""The parts of a state, such as ``queue[g][i].no``, and the shapes of their values.
+
+A proof seldom needs a whole type.  ``DOMAIN node = Node`` may suffice where the type of ``node`` is too hard
+to prove.  So each path has a list of ever weaker facts, which ends with the facts about its parts.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Final
+
+from tlaverify.kernel.binders import bind, forall, fresh
+from tlaverify.kernel.rewrite import subterms
+from tlaverify.kernel.term import (
+    Apply,
+    Binder,
+    Bound,
+    Num,
+    Str,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    ref,
+)
+from tlaverify.models.evaluate.values import ORDER, FiniteFunction, Model, Value, pairs
+from tlaverify.search.infer.mining.walks import Walks
+from tlaverify.search.infer.premises.types_from_states import ConstantSets, Seen, type_of
+from tlaverify.search.infer.problem.fresh_names import unused_name
+from tlaverify.search.infer.problem.types import widen
+
+_MAX_DEPTH: Final = 5
+_MAX_VALUES: Final = 600
+"""The number of values from which the shape of one path is read."""
+_MAX_TUPLE: Final = 4
+
+
+@dataclass(eq=False)
+class Path:
+    """A part of the state.
+
+    scope   the bound variables of ``term`` and of their domains, outermost first.
+    guards  the conditions under which it has a value.
+    values  its values in the walks.
+    shape   what kind of value it has, whatever the values of its parts are.
+    """
+
+    term: Term
+    scope: tuple[Bound, ...]
+    guards: tuple[Term, ...]
+    values: list[Seen]
+    types: tuple[Term, ...] = ()
+    shape: Term | None = None
+    parts: list[Path] = field(default_factory=list)
+
+    def closed(self, formula: Term, *guards: Term) -> Term:
+        """The claim that the formula holds wherever the path has a value."""
+        conditions = (*self.guards, *guards)
+        return close(self.scope, builtin("=>", conjunction(conditions), formula) if conditions else formula)
+
+    def type_facts(self) -> list[Term]:
+        r"""``term \in T`` for ever larger types T."""
+        return [self.closed(builtin("\\in", self.term, type_)) for type_ in self.types]
+
+    def descendants(self) -> Iterator[Path]:
+        yield self
+        for part in self.parts:
+            yield from part.descendants()
+
+
+def close(scope: Sequence[Bound], formula: Term) -> Term:
+    """Quantify over the scope.  A variable whose domain depends on others gets a quantifier of its own."""
+    group: list[Bound] = []
+    for bound in reversed(scope):
+        if any(other.domain is not None and bound.symbol in other.domain.free for other in group):
+            formula, group = forall(group, formula), []
+        group.insert(0, bound)
+    return forall(group, formula)
+
+
+class Paths:
+    """The paths of all variables.  Two paths that range over the same constant set use the same variable."""
+
+    def __init__(self, evidence: Sequence[Walks]) -> None:
+        self._system = system = evidence[0].instance.system
+        self.sets: Final = ConstantSets(system, [walks.instance for walks in evidence], whole=False)
+        self._names: Final = set(system.module.scope.names)
+        self._keys: Final[dict[tuple[Term, int], Bound]] = {}
+        self.roots: Final[dict[Symbol, Path]] = {}
+        for place, variable in enumerate(system.variables):
+            values = ((n, state[place]) for n, walks in enumerate(evidence) for state in walks.states)
+            self.roots[variable] = self._path(ref(variable), (), (), values, 0)
+
+    def key(self, sort: Term, scope: Sequence[Bound] = ()) -> Bound:
+        """The first variable over a constant set that is not in the scope."""
+        number = sum(bound.domain == sort for bound in scope)
+        if (sort, number) not in self._keys:
+            word = sort.op.name.lower() if isinstance(sort, Apply) and sort.op.name[0].isalpha() else "k"
+            self._names.update(bound.symbol.name for bound in self._keys.values())
+            name = next((word[:n] for n in (1, 2, 3) if word[:n] not in self._names), word[0])
+            self._keys[sort, number] = self.variable(name, sort)
+        return self._keys[sort, number]
+
+    def variable(self, name: str, domain: Term) -> Bound:
+        """A new bound variable whose name hides none of the module's."""
+        return Bound(fresh(unused_name(name, self._names)), domain)
+
+    def _path(
+        self,
+        term: Term,
+        scope: tuple[Bound, ...],
+        guards: tuple[Term, ...],
+        values: Iterable[Seen],
+        depth: int,
+    ) -> Path:
+        distinct = list(dict.fromkeys(values))
+        path = Path(term, scope, guards, distinct[:: len(distinct) // _MAX_VALUES + 1])
+        if depth > _MAX_DEPTH or not distinct:
+            return path
+        type_ = type_of(distinct, self.sets)
+        # Solvers seldom prove a type of partial functions, which is a UNION of function sets.
+        if type_ is not None and not any(is_builtin(t, "UNION") for t in subterms(type_)):
+            wider = widen(type_, self._system.definitions, to_int=True)
+            path.types = tuple(dict.fromkeys((type_, wider)))
+        tables = [(n, pairs(value)) for n, value in distinct if isinstance(value, FiniteFunction)]
+        sets = [(n, value) for n, value in distinct if isinstance(value, frozenset)]
+        others = [(n, value) for n, value in distinct if not isinstance(value, FiniteFunction | frozenset)]
+        if (tables and sets) or not (tables or sets) or (absent := self._absent(term, others)) is None:
+            return path
+        inner = Path(term, scope, (*guards, *absent), [])
+        if sets:
+            element = self.variable("e", term)
+            elements = ((n, e) for n, whole in sets for e in ORDER.sorted(whole))
+            path.parts = [
+                self._path(ref(element.symbol), (*scope, element), inner.guards, elements, depth + 1)
+            ]
+        else:
+            shape, path.parts = self._function_parts(inner, tables, depth + 1)
+            path.shape = None if shape is None else inner.closed(shape)
+        return path
+
+    def _absent(self, term: Term, others: Sequence[Seen]) -> list[Term] | None:
+        """``term # None`` for each value that stands for "no value"; None if one has no name."""
+        guards: dict[Term, None] = {}
+        for number, value in others:
+            names = (name for name, values in self.sets.single if values[number] == value)
+            name = next(names, Str(value) if isinstance(value, str) else None)
+            if name is None or not isinstance(value, Model | str):
+                return None
+            guards[builtin("~", builtin("=", term, name))] = None
+        return list(guards)
+
+    def _function_parts(
+        self, path: Path, tables: Sequence[tuple[int, Mapping[Value, Value]]], depth: int
+    ) -> tuple[Term | None, list[Path]]:
+        """The shape and the parts of a function, a record, a tuple, a sequence or a partial function."""
+        term, domain = path.term, builtin("DOMAIN", path.term)
+
+        def at(argument: Term, values: Iterable[Seen], *bounds: Bound) -> Path:
+            return self._path(
+                builtin("APPLY", term, argument), (*path.scope, *bounds), path.guards, values, depth
+            )
+
+        def fixed(key: str | int, *guards: Term) -> Path:
+            argument = Str(key) if isinstance(key, str) else Num(key)
+            values = ((n, table[key]) for n, table in tables if key in table)
+            return self._path(
+                builtin("APPLY", term, argument), path.scope, (*path.guards, *guards), values, depth
+            )
+
+        values = [(n, value) for n, table in tables for value in table.values()]
+        domains = dict.fromkeys((n, frozenset(table)) for n, table in tables)
+        same = len({keys for _, keys in domains}) == 1
+        if (sort := self.sets.equal(domains)) is not None and values:
+            key = self.key(sort, path.scope)
+            return builtin("=", domain, sort), [at(ref(key.symbol), values, key)]
+        if all(table and all(isinstance(k, str) for k in table) for _, table in tables):
+            fields = sorted({str(name) for _, table in tables for name in table})
+            if same:
+                return builtin("=", domain, builtin("{}", *map(Str, fields))), [fixed(f) for f in fields]
+            return None, [fixed(name, builtin("\\in", Str(name), domain)) for name in fields]
+        if all(set(table) == set(range(1, len(table) + 1)) for _, table in tables):
+            if same and 2 <= (length := len(tables[0][1])) <= _MAX_TUPLE:
+                indices = builtin("..", Num(1), Num(length))
+                return builtin("=", domain, indices), [fixed(i + 1) for i in range(length)]
+            index = self.variable("i", domain)
+            elements = bind(Binder.MAP, (index,), builtin("APPLY", term, ref(index.symbol)))
+            return builtin("\\in", term, builtin("Seq", elements)), [at(ref(index.symbol), values, index)]
+        key = self.variable("k", domain)
+        keys = ((n, k) for n, table in tables for k in ORDER.sorted(frozenset(table)))
+        own = self._path(ref(key.symbol), (*path.scope, key), path.guards, keys, depth)
+        return None, [own, at(ref(key.symbol), values, key)]

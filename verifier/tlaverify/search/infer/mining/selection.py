@@ -1,0 +1,191 @@
+"""Add lemmas to an invariant until no spliced state is a counterexample to induction."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cached_property
+from typing import Final
+
+from tlaverify.kernel.mentions import variables_in
+from tlaverify.kernel.meter import checkpoint
+from tlaverify.kernel.term import Symbol, Term
+from tlaverify.search.infer.mining.clauses import ClauseMiner
+from tlaverify.search.infer.mining.counters import counter_equations, sums_of_counters
+from tlaverify.search.infer.mining.literals import Vocabulary
+from tlaverify.search.infer.mining.paths import Paths
+from tlaverify.search.infer.mining.splicing import Spliced, Splicer
+from tlaverify.search.infer.mining.walks import Walks
+
+TRIES: Final = 600
+"""The states that are spliced for each new conjunct."""
+_MAX_LEMMAS: Final = 16
+_MAX_ROUNDS: Final = 40
+_GROUP: Final = 20
+"""The number of counterexamples against which candidates are compared."""
+_CLOSE_SECOND: Final = 0.9
+"""A candidate that excludes this share of what the best one excludes is as good."""
+
+
+class Mine:
+    """What the searches for all goals of a system share.
+
+    goals    the properties of the model.
+    written  candidates from the user: hints, the other invariants, and the module's predicates.
+    """
+
+    def __init__(self, evidence: Sequence[Walks], goals: Sequence[Term], written: Sequence[Term]) -> None:
+        self.evidence: Final = evidence
+        self.system: Final = evidence[0].instance.system
+        self.paths: Final = Paths(evidence)
+        self.splicer: Final = Splicer(evidence)
+        self._goals, self._written = goals, written
+
+    def is_true(self, formula: Term) -> bool:
+        """Whether the formula is true in all known reachable states."""
+        return all(walks.counterexample(formula) is None for walks in self.evidence)
+
+    @cached_property
+    def written(self) -> list[Term]:
+        return list(filter(self.is_true, self._written))
+
+    @cached_property
+    def equations(self) -> list[Term]:
+        return list(filter(self.is_true, counter_equations(self.paths, self.evidence)))
+
+    @cached_property
+    def clauses(self) -> ClauseMiner:
+        vocabulary = Vocabulary(self.paths, self.evidence, self._goals, sums_of_counters(self.paths))
+        return ClauseMiner(vocabulary, self.evidence)
+
+
+class Selection:
+    """The lemmas for one goal.
+
+    known    formulas that are proved, and that each step may assume.
+    proved   further proved formulas; the search prefers them as lemmas.
+    types    for some variables, a type that is needed with each conjunct that reads them.
+    support  for the goal and each lemma, the lemmas that were added for its sake.
+    banned   formulas that must not become lemmas.
+    """
+
+    def __init__(self, mine: Mine, goal: Term, known: Sequence[Term], types: Mapping[Symbol, Term]) -> None:
+        self._mine, self._goal, self._known, self._types = mine, goal, known, types
+        self.proved: Sequence[Term] = ()
+        self.support: Final[dict[Term, list[Term]]] = {goal: []}
+        self.banned: Final = {goal}
+        self._spliced: set[Term] = set()
+        self._rounds = 0
+        self._required: set[Term] = set()
+        """The lemmas that were added after a failure of the prover."""
+
+    @property
+    def lemmas(self) -> list[Term]:
+        """The lemmas on which the goal depends, the nearest first."""
+        found = [self._goal]
+        for target in found:  # grows during the iteration
+            variables = variables_in(target, self._mine.system.definitions)
+            needed = [*self.support.get(target, ()), *(self._types[v] for v in variables if v in self._types)]
+            found += (x for x in dict.fromkeys(needed) if x not in found and x not in self.banned)
+        return found[1:]
+
+    @property
+    def _invariant(self) -> list[Term]:
+        return [self._goal, *self.lemmas, *self._known]
+
+    def complete(self) -> bool:
+        """Add and drop lemmas until no counterexample is left.  Returns False if the goal keeps one."""
+        while (failure := next(self._failures(), None)) is not None:
+            checkpoint()
+            self._rounds += 1
+            if self._rounds > _MAX_ROUNDS or len(self.lemmas) > _MAX_LEMMAS:
+                return False
+            if not self._exclude(*failure) and not self.drop(failure[0]):
+                return False
+        self._prune()
+        return True
+
+    def drop(self, lemma: Term) -> bool:
+        """Ban a lemma.  Returns False if it is the goal."""
+        self.banned.add(lemma)
+        return lemma != self._goal
+
+    def strengthen(self, target: Term, action: int | None) -> bool:
+        """Look harder for a missing lemma, because the prover has failed for this target and action."""
+        splicer = self._mine.splicer
+        for number in splicer.actions_on(target) if action is None else [action]:
+            splicer.splice(self._invariant, splicer.causes(target, [number]), 4 * TRIES)
+            states = splicer.satisfying(self._invariant)
+            for undefined in (False, True):
+                found = splicer.counterexamples(target, states, number, undefined)
+                if found and self._exclude(target, number, found):
+                    self._required.add(self.support[target][-1])
+                    return True
+        return False
+
+    def is_consequence(self) -> bool:
+        """Whether the lemmas seem to imply the goal in each single state."""
+        others, splicer = self._invariant[1:], self._mine.splicer
+        splicer.splice(others, set(variables_in(self._goal, self._mine.system.definitions)), TRIES)
+        return all(spliced.satisfies([self._goal]) for spliced in splicer.satisfying(others))
+
+    def _failures(self) -> Iterator[tuple[Term, int, list[Spliced]]]:
+        """Triples of a conjunct, an action, and the counterexamples to its consecution."""
+        splicer, invariant = self._mine.splicer, self._invariant
+        states = splicer.satisfying(invariant)
+        # The newest lemma comes first: if it is hopeless, the search should not build on it.
+        for target in (x for x in reversed((self._goal, *self.lemmas)) if x not in self.proved):
+            actions = splicer.actions_on(target)
+            if target not in self._spliced:
+                self._spliced.add(target)
+                splicer.splice(invariant, splicer.causes(target, actions), TRIES)
+                states = splicer.satisfying(invariant)
+            for action in actions:
+                if found := splicer.counterexamples(target, states, action):
+                    yield target, action, found
+
+    def _exclude(self, target: Term, action: int, found: list[Spliced]) -> bool:
+        """Add the lemma that excludes most of the counterexamples.  Returns False if none excludes any."""
+        mine = self._mine
+        causes = mine.splicer.causes(target, [action])
+        if len(found) < _GROUP:
+            mine.splicer.splice(self._invariant, causes, 2 * TRIES)
+            more = mine.splicer.counterexamples(target, mine.splicer.satisfying(self._invariant), action)
+            found = list(dict.fromkeys((*found, *more)))
+        group = found[:: len(found) // _GROUP or 1][:_GROUP]
+
+        def count(candidates: Sequence[Term]) -> dict[Term, int]:
+            allowed = (c for c in candidates if c not in self.banned)
+            return {c: sum(not spliced.satisfies([c]) for spliced in group) for c in allowed}
+
+        counts = count([*self.proved, *mine.written])
+        states = [(spliced.walks, spliced.state) for spliced in group]
+        for variables in (causes, set(mine.system.variables)):
+            if max(counts.values(), default=0) < (len(group) if variables is causes else 1):
+                counts |= count([*mine.clauses.excluding(states, variables, self.banned), *mine.equations])
+        if not (most := max(counts.values(), default=0)):
+            return False
+        best = [c for c, excluded in counts.items() if excluded >= _CLOSE_SECOND * most]
+        self.support.setdefault(target, []).append(next(filter(self._is_inductive, best), best[0]))
+        return True
+
+    def _is_inductive(self, lemma: Term) -> bool:
+        """Whether the lemma would need no further lemma, as far as the pool shows."""
+        if lemma in self.proved:
+            return True
+        splicer = self._mine.splicer
+        states = splicer.satisfying([lemma, *self._invariant])
+        return not any(splicer.counterexamples(lemma, states, n) for n in splicer.actions_on(lemma))
+
+    def _prune(self) -> None:
+        """Drop the lemmas that later ones have made unnecessary."""
+        for lemma in self.lemmas:
+            users = [own for own in self.support.values() if lemma in own]
+            if lemma in self._required or not users:
+                continue
+            before = {target: list(own) for target, own in self.support.items()}
+            # The lemmas that it needed may still serve others.
+            for own in users:
+                own.remove(lemma)
+                own += (x for x in before.get(lemma, ()) if x not in own)
+            if next(self._failures(), None) is not None:
+                self.support.update(before)

@@ -1,0 +1,203 @@
+"""Random walks in instances whose constants differ from each other, and from those of the user's model."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from itertools import cycle, islice
+from random import Random
+from typing import Any, Final
+
+from tlaverify.kernel.meter import METER, SECOND
+from tlaverify.kernel.term import Symbol, Term
+from tlaverify.models.evaluate.reach import Reach
+from tlaverify.models.evaluate.values import ORDER, Boolean, LazySet, Value
+from tlaverify.models.states.constants import small_instances
+from tlaverify.models.states.explore import State, is_huge
+from tlaverify.models.states.instance import Instance
+from tlaverify.models.states.problems import NotExplored, OutOfSteps
+from tlaverify.models.traces.trace import search_instance
+from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.infer.samples.columns import UNDEFINED
+from tlaverify.search.infer.samples.instances import Violated
+
+FAILURES: Final = (*UNDEFINED, NotExplored, OutOfSteps, RecursionError)
+"""What generated code may raise in a state that is not reachable."""
+
+_STATES: Final = 700
+_SECONDS: Final = 0.6
+"""The walks in one instance end at this number of states or of nominal seconds."""
+_WALK_STEPS: Final = 80
+_MAX_INITIAL: Final = 200
+_ITERATIONS: Final = 20_000
+_ANSWERS: Final = 20
+"""The limits for one evaluation: iterations of generated code, and questions to the slow evaluator."""
+_REACH: Final = 5
+"""A quantifier over Nat tries this many numbers."""
+_SIZES: Final = (((3, 2, 4), (3, 2, 4)), ((2, 3, 3), (4, 5, 3)), ((4, 3, 2), (2, 3, 5)))
+"""For each instance, the sizes that its sets get in turn, and the values that its numbers get in turn."""
+_LARGER: Final = ((2, 7), (5, 3), (11, 2))
+"""Pairs (elements of each set, value of each number) with which bugs are sought that small models miss."""
+
+
+class Walks:
+    """Reachable states of one instance, and the evaluation of terms in any of its states."""
+
+    def __init__(self, instance: Instance, known: Sequence[State] = ()) -> None:
+        self.instance: Final = instance
+        self.states: Final = list(known)
+        self._known: Final = set(known)
+        self._actions: Final = [instance.action(n) for n in range(len(instance.system.actions))]
+        self._tests: Final[dict[Term, Callable[[State], bool]]] = {}
+        self._members: Final[dict[tuple[Term, tuple[Symbol, ...]], Callable[..., Sequence[Value]]]] = {}
+        self._chance: Final = Random(1)
+
+    def walk(self, states: int = _STATES, seconds: float = _SECONDS) -> None:
+        """Add up to ``states`` new states.  Raises one of FAILURES if the initial states cannot be listed."""
+        self.instance.allow(_ITERATIONS * _MAX_INITIAL)
+        initial = list(islice(self.instance.initial(), _MAX_INITIAL))
+        goal, end = len(self.states) + states, METER.spent + seconds * SECOND
+        # A small instance has few states, so the number of walks is limited too.
+        for _ in range(states // 4 if initial else 0):
+            if len(self.states) >= goal or METER.spent >= end:
+                break
+            self._walk_from(self._chance.choice(initial), end)
+
+    def _walk_from(self, state: State, end: float) -> None:
+        # Each walk has its own favourite actions, so that some get deep into each part of the specification
+        # (Groce et al., "Swarm testing", 2012).
+        weights = [self._chance.choice((1, 1, 8)) for _ in self._actions]
+        for _ in range(_WALK_STEPS):
+            if state not in self._known:
+                self._known.add(state)
+                self.states.append(state)
+            order = sorted(range(len(weights)), key=lambda n: self._chance.expovariate(weights[n]))
+            steps = ([s for s in self.successors(state, n) or () if s != state] for n in order)
+            following = next(filter(None, steps), None)
+            if following is None or is_huge(state) or METER.spent >= end:
+                return
+            state = self._chance.choice(following)
+
+    def successors(self, state: State, action: int) -> list[State] | None:
+        """The successors under one action; None if it cannot be evaluated in this state."""
+        self.instance.allow(_ITERATIONS, _ANSWERS)
+        try:
+            return self._actions[action](state)
+        except FAILURES:
+            return None
+
+    def evaluator(self, term: Term, parameters: Sequence[Symbol]) -> Callable[..., Value | None]:
+        """A function of a state and the parameters.  It returns None if the term has no explicit value."""
+        instance = self.instance
+        try:
+            function = instance.function(term, parameters)
+        except FAILURES:
+            return lambda *_: None
+
+        def evaluate(*arguments: Any) -> Value | None:
+            instance.count_calls(function)
+            try:
+                value = function(*arguments)
+            except FAILURES:
+                instance.allow(_ITERATIONS, _ANSWERS)
+                return None
+            return None if isinstance(value, LazySet) else value
+
+        return evaluate
+
+    def members(self, domain: Term, parameters: tuple[Symbol, ...]) -> Callable[..., Sequence[Value]]:
+        """Like ``evaluator``, for the elements of a set in order.  A set without a value has none."""
+        if (domain, parameters) not in self._members:
+            evaluate = self.evaluator(domain, parameters)
+
+            def elements(*arguments: Any) -> Sequence[Value]:
+                value = evaluate(*arguments)
+                return ORDER.sorted(value) if isinstance(value, frozenset) else ()
+
+            self._members[domain, parameters] = elements
+        return self._members[domain, parameters]
+
+    def test(self, formula: Term) -> Callable[[State], bool]:
+        """A function that tells whether the formula is true; without a value it is not."""
+        if formula not in self._tests:
+            evaluate, read = self.evaluator(formula, ()), self.instance.reads(formula).now
+            places = [i for i, variable in enumerate(self.instance.system.variables) if variable in read]
+            known: dict[tuple[Value, ...], bool] = {}
+
+            def holds(state: State) -> bool:
+                values = tuple([state[i] for i in places])
+                if values not in known:
+                    self.instance.allow(_ITERATIONS, _ANSWERS)
+                    value = evaluate(state)
+                    known[values] = isinstance(value, Boolean) and value.value
+                return known[values]
+
+            self._tests[formula] = holds
+        return self._tests[formula]
+
+    def counterexample(self, formula: Term) -> State | None:
+        """The first reachable state in which the formula is not true."""
+        holds = self.test(formula)
+        return next((state for state in self.states if not holds(state)), None)
+
+    def check(self, goal: Term) -> None:
+        """Raise Violated if a walk reaches a state that violates the goal."""
+        if self.counterexample(goal) is not None:
+            # An ordinary search through the known states confirms the violation, and finds a short trace.
+            known = self._known
+            trace = search_instance(goal, self.instance, len(known) + 1, known.__contains__).trace
+            if trace is not None:
+                raise Violated(trace)
+
+
+def evidence(problem: Problem) -> list[Walks]:
+    """Walks in the user's model and in two or three other instances, as far as they can be explored."""
+    system, found = problem.system, []
+    if (model := problem.model) is not None:
+        with suppress(*FAILURES):
+            known = [tuple(state[v] for v in system.variables) for state in model.states]
+            found.append(Walks(_instance(problem, model.constants), known[:: len(known) // _STATES + 1]))
+            found[-1].walk()
+    for switch, (sets, numbers) in enumerate(_SIZES, 1):
+        if switch > 2 and sum(len(walks.states) for walks in found) > 2 * _STATES:
+            break
+        with suppress(*FAILURES):
+            instance = _resized(problem, cycle(sets), cycle(numbers), switch)
+            if all(instance.constants != other.instance.constants for other in found):
+                found.append(Walks(instance))
+                found[-1].walk()
+    return [walks for walks in found if walks.states]
+
+
+def larger_instances(problem: Problem) -> Iterator[Walks]:
+    """Walks with constants that are larger than those of most models."""
+    with suppress(*FAILURES):
+        constants = small_instances(problem.system, 2)[0].constants.values()
+        has_families = any(isinstance(c, frozenset) and not _is_flat(c) for c in constants)
+        # A set of eleven elements has too many quorums.
+        for sets, numbers in _LARGER[:-1] if has_families else _LARGER:
+            with suppress(*FAILURES):
+                walks = Walks(_resized(problem, cycle([sets]), cycle([numbers]), 0))
+                walks.walk(4 * _STATES, 2 * _SECONDS)
+                yield walks
+
+
+def _resized(problem: Problem, sets: Iterator[int], numbers: Iterator[int], switch: int) -> Instance:
+    """An instance with these sizes for its sets and numbers.  ``switch`` selects Booleans and strings."""
+    sizes = {}
+    for constant, value in small_instances(problem.system, 2)[0].constants.items():
+        if isinstance(value, Boolean | str):
+            sizes[constant] = switch
+        elif isinstance(value, int):
+            sizes[constant] = next(numbers)
+        elif isinstance(value, frozenset) and _is_flat(value):
+            sizes[constant] = next(sets)
+    return _instance(problem, small_instances(problem.system, 2, sizes=sizes)[0].constants)
+
+
+def _instance(problem: Problem, constants: Mapping[Symbol, Value]) -> Instance:
+    return Instance(problem.system, constants, reach=Reach(range(_REACH), 2), in_order=True)
+
+
+def _is_flat(elements: frozenset[Value]) -> bool:
+    return not any(isinstance(element, frozenset) for element in elements)

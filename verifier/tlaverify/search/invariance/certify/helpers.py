@@ -1,0 +1,145 @@
+r"""Keep large helper definitions as symbols, so that the queries stay small.
+
+The encoder writes out a definition at each use.  ``Rank(e) == CASE ...`` in a few nested LETs can make one
+query a hundred times larger.  Instead of ``DEF Rank``, a step can cite the defining equation:
+
+    THEOREM RankDefinition == \A e : Rank(e) = CASE ...   BY DEF Rank
+
+This is an ordinary theorem, so the trusted part is not involved.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterable, Mapping
+from enum import Enum, auto
+from functools import lru_cache
+from typing import Final
+
+from tlaverify.kernel.binders import forall, fresh
+from tlaverify.kernel.mentions import symbols_in
+from tlaverify.kernel.operators import is_formula
+from tlaverify.kernel.rewrite import children, expand_call
+from tlaverify.kernel.sequent import Definition
+from tlaverify.kernel.term import (
+    Apply,
+    Bind,
+    Binder,
+    Bound,
+    Let,
+    Level,
+    Symbol,
+    Term,
+    builtin,
+    conjunction,
+    is_builtin,
+    ref,
+)
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.models.systems.unfold import unfold_head
+from tlaverify.search.infer.problem.fresh_names import unused_name
+
+_MAX_NODES: Final = 700
+"""An action or an invariant that has more nodes when it is written out is slow to encode and to solve."""
+_MAX_REMAINDER: Final = 0.9
+"""A helper becomes a symbol only if that shrinks a large formula to this share of its size."""
+
+
+class Helpers(Enum):
+    """How a step treats the helper definitions that it uses."""
+
+    EQUATIONS = auto()
+    """It cites the equations of the large ones, and expands the others."""
+    SETS_HIDDEN = auto()
+    """The same, but computed constant sets are arbitrary sets."""
+    HIDDEN = auto()
+    """It knows nothing about the large ones, the computed sets and the constant operators."""
+    EXPANDED = auto()
+
+
+@lru_cache(maxsize=16)
+def large_helpers(system: TransitionSystem, invariants: tuple[Term, ...]) -> tuple[Symbol, ...]:
+    """The definitions that make an action or an invariant large."""
+    primed = symbols_in(conjunction(invariants), system.definitions)
+    found: dict[Symbol, None] = {}
+    for formula in (*(action.closed for action in system.actions), *invariants):
+        size = written_size(formula, system.own, ())
+        for symbol in symbols_in(formula, system.definitions) if size > _MAX_NODES else ():
+            # The equation of a state function says nothing about its value in the next state.
+            has_equation = symbol.level is Level.CONSTANT or symbol not in primed
+            if not has_equation or not _is_helper(symbol, system):
+                continue
+            if written_size(formula, system.own, [symbol]) <= _MAX_REMAINDER * size:
+                found[symbol] = None
+    return tuple(found)
+
+
+def _is_helper(symbol: Symbol, system: TransitionSystem) -> bool:
+    """Whether the symbol is a table, a choice, or a value that other helpers compute with.
+
+    Solvers instantiate an equation for the calls that they see.  If the outermost helper were a symbol too,
+    they would not see the calls inside it.
+    """
+    definition = system.own.get(symbol)
+    if definition is None or definition.recursive or not symbol.arity or symbol.level > Level.STATE:
+        return False
+    body = unfold_head(definition.body, system.definitions)
+    if any(parameter.arity for parameter in definition.params) or is_formula(body):
+        return False
+    if isinstance(body, Bind):
+        return body.binder is Binder.CHOOSE
+    callers = (d for s, d in system.own.items() if s.arity and s.level <= Level.STATE)
+    return is_builtin(body, "CASE") or any(symbol in symbols_in(caller.body) for caller in callers)
+
+
+def written_size(term: Term, definitions: Mapping[Symbol, Definition], symbols: Container[Symbol]) -> int:
+    """The number of nodes of the term if LETs and all definitions except ``symbols`` are written out."""
+    known: dict[tuple[Symbol, tuple[int, ...]], int] = {}
+
+    def size(term: Term, sizes: Mapping[Symbol, int]) -> int:
+        """``sizes`` has the size of the value of each parameter and LET definition."""
+        if isinstance(term, Let):
+            for local in term.defs:
+                sizes = {**sizes, local.symbol: size(local.body, sizes)}
+            return size(term.body, sizes)
+        parts = tuple(size(child, sizes) for child in children(term))
+        if not isinstance(term, Apply):
+            return 1 + sum(parts)
+        definition = definitions.get(term.op)
+        if definition is None or definition.recursive or term.op in symbols:
+            # The encoding of CASE repeats its tests, because TLA+ does not order the arms.
+            return sizes.get(term.op, 1) + sum(parts) * (2 if term.op.name == "CASE" else 1)
+        if (term.op, parts) not in known:
+            known[term.op, parts] = size(definition.body, dict(zip(definition.params, parts, strict=True)))
+        return known[term.op, parts]
+
+    return size(term, {})
+
+
+def unexpanded(system: TransitionSystem, large: Iterable[Symbol], helpers: Helpers) -> list[Symbol]:
+    """The definitions that a step does not expand."""
+    if helpers is Helpers.EXPANDED:
+        return []
+    constant = [d for s, d in system.own.items() if s.level is Level.CONSTANT]
+    sets = [d.symbol for d in constant if not d.params and _is_computed(d.body, system)]
+    operators = [d.symbol for d in constant if d.params and not _builds_function(d.body, system)]
+    more = {Helpers.EQUATIONS: [], Helpers.SETS_HIDDEN: sets, Helpers.HIDDEN: sets + operators}
+    return [*large, *more[helpers]]
+
+
+def _is_computed(term: Term, system: TransitionSystem) -> bool:
+    head = unfold_head(term, system.own)
+    return isinstance(head, Bind) and head.binder in (Binder.MAP, Binder.FILTER)
+
+
+def _builds_function(term: Term, system: TransitionSystem) -> bool:
+    """Whether the term makes a function.  Such a helper usually computes a part of the next state."""
+    head = unfold_head(term, system.own)
+    return isinstance(head, Bind) and head.binder is Binder.FUNCTION
+
+
+def defining_equation(definition: Definition, taken: Container[str]) -> Term:
+    r"""``\A x : Op(x) = body``, with variables whose names are not in ``taken``."""
+    variables = [fresh(unused_name(parameter.name, taken)) for parameter in definition.params]
+    arguments = tuple(map(ref, variables))
+    equation = builtin("=", Apply(definition.symbol, arguments), expand_call(definition, arguments))
+    return forall([Bound(variable, None) for variable in variables], equation)

@@ -1,0 +1,134 @@
+"""The plain proof: each conjunct assumes the whole invariant, with one step for each action if necessary.
+
+A step that fails tries other citations, one *variant* at a time.  The check ends at the first step for which
+no variant works, because the caller will then change the invariant.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from typing import Final
+
+from tlaverify.search.invariance.certify.check import Checked, ProofChecker, is_cut_short
+from tlaverify.search.invariance.certify.finite_sets import with_first_facts
+from tlaverify.search.invariance.certify.helpers import Helpers, unexpanded
+from tlaverify.search.invariance.certify.library_facts import triggered_facts
+from tlaverify.search.invariance.certify.plan import Conjunct, ProofPlan, StepKey, StepPlan
+from tlaverify.solvers.schedule.result import Result
+
+_WHOLE_EFFORT: Final = 0.15
+_ACTION_EFFORT: Final = 0.3
+_ALL_PASSES_EFFORT: Final = 0.6
+"""Shares of the prover's budget: for all actions at once, for one action, and for a last attempt."""
+
+
+@dataclass(frozen=True, slots=True)
+class FailedStep:
+    """A step for which no variant works.  ``is_hard`` says that the solvers ran out of resources."""
+
+    key: StepKey
+    is_hard: bool
+
+
+class PlainProver:
+    """Checks plain proofs about one system, and remembers how it has treated the helper definitions."""
+
+    def __init__(self, checker: ProofChecker) -> None:
+        self._checker: Final = checker
+        self.is_thorough = True
+        """Whether a step that fails with all variants gets the other passes of the portfolio."""
+        self._helpers = Helpers.EQUATIONS
+        """The treatment that has last saved a step from running out of resources."""
+
+    def check(self, plan: ProofPlan) -> Checked | FailedStep:
+        """The complete proof with the citations that it needs, or else its first failure."""
+        plan = with_first_facts(plan)
+        invariant = plan.invariant
+        # The goal fails most often, and then the work on its lemmas would be wasted.
+        for conjunct in dict.fromkeys((invariant.goal, *invariant.lemmas, invariant.types)):
+            is_done = conjunct.earlier or plan.step(StepKey("initiation", conjunct.name)).helpers
+            found = plan if is_done else self.prove_conjunct(plan, conjunct)
+            if isinstance(found, FailedStep):
+                return found
+            plan = found
+        checked = self._checker.check(plan)
+        if checked.interrupted:
+            raise KeyboardInterrupt
+        return checked
+
+    def prove_conjunct(self, plan: ProofPlan, conjunct: Conjunct) -> ProofPlan | FailedStep:
+        """Choose the steps for the initiation and the consecution of one conjunct."""
+        found = self._prove_steps(plan, [StepKey("initiation", conjunct.name)])
+        if isinstance(found, FailedStep):
+            return found
+        whole, actions = StepKey("consecution", conjunct.name), len(plan.problem.system.actions)
+        if actions < 2 or (plan.implied and conjunct.name == plan.invariant.goal.name):
+            return self._prove_steps(found, [whole])
+        plan = found.with_steps([whole], helpers=self._helpers)
+        if not self._failures(plan, [whole], _WHOLE_EFFORT):
+            return plan
+        cases = [whole._replace(case=number) for number in range(1, actions + 1)]
+        plan = plan.with_steps([whole], split=True).with_steps(cases, facts=plan.step(whole).facts)
+        return self._prove_steps(plan, cases)
+
+    def failure(self, plan: ProofPlan, key: StepKey) -> FailedStep | None:
+        """Check a single step briefly, without variants."""
+        plan = plan.with_steps([key.whole], split=key.case is not None).with_steps(
+            [key], helpers=self._helpers
+        )
+        result = self._failures(plan, [key], _ACTION_EFFORT).get(key)
+        return None if result is None else FailedStep(key, is_cut_short(result))
+
+    def _prove_steps(self, plan: ProofPlan, keys: list[StepKey]) -> ProofPlan | FailedStep:
+        while keys:
+            plan = plan.with_steps(keys, helpers=self._helpers)
+            failures = self._failures(plan, keys, _ACTION_EFFORT)
+            if not failures:
+                break
+            key, result = next(iter(failures.items()))
+            step = self._working_variant(plan, key, result)
+            if step is None:
+                return FailedStep(key, is_cut_short(result))
+            if is_cut_short(result) and step.helpers is Helpers.SETS_HIDDEN:
+                self._helpers = step.helpers
+            plan = replace(plan, steps={**plan.steps, key: step})
+            keys = keys[keys.index(key) + 1 :]
+        return plan
+
+    def _working_variant(self, plan: ProofPlan, key: StepKey, result: Result) -> StepPlan | None:
+        own = plan.step(key)
+        variants = [step for step in dict.fromkeys(self._variants(plan, key, result)) if step != own]
+        trials = [(step, _ACTION_EFFORT, True) for step in variants]
+        if self.is_thorough:
+            trials.append((own, _ALL_PASSES_EFFORT, False))
+        for step, effort, first_pass in trials:
+            if not self._failures(replace(plan, steps={**plan.steps, key: step}), [key], effort, first_pass):
+                return step
+        return None
+
+    def _variants(self, plan: ProofPlan, key: StepKey, result: Result) -> Iterator[StepPlan]:
+        """Fewer definitions help a solver that has run out of resources; more help one that lacks a fact."""
+        own, system = plan.step(key), plan.problem.system
+        fewer = [Helpers.SETS_HIDDEN, Helpers.HIDDEN] if is_cut_short(result) else []
+        seen = [set(unexpanded(system, plan.large_helpers, own.helpers or Helpers.EQUATIONS))]
+        for helpers in (*fewer, Helpers.EQUATIONS, Helpers.EXPANDED):
+            hidden = set(unexpanded(system, plan.large_helpers, helpers))
+            if hidden not in seen or (helpers is Helpers.HIDDEN and plan.large_helpers):
+                seen.append(hidden)
+                yield replace(own, helpers=helpers)
+        step = system.init if key.theorem == "initiation" else system.next
+        step = system.actions[key.case - 1].closed if key.case else step
+        for facts in (*triggered_facts([step, *plan.formulas], system), ()):
+            if facts != (own.facts or ()):
+                yield replace(own, facts=facts)
+
+    def _failures(
+        self, plan: ProofPlan, keys: list[StepKey], effort: float, first_pass: bool = True
+    ) -> dict[StepKey, Result]:
+        """Check the steps in order until one fails."""
+        checker = replace(self._checker, effort=effort, first_pass=first_pass, brief=True)
+        checked = checker.check(plan, only=keys)
+        if checked.interrupted:
+            raise KeyboardInterrupt
+        return {checked.keys[result.step]: result for result in checked.failed}
