@@ -361,8 +361,8 @@ class Instance:
         key = term, tuple(params), write.__name__
         if key not in self._functions:
             self._functions[key] = self._compiling(text)
-            self._sizes[self._functions[key]] = size = self._size(term)
-            charge(Step.COMPILED_NODE, _COMPILATION_CALLS * size)
+            self._sizes[self._functions[key]] = self._size(term)
+            charge(Step.COMPILED_NODE, _COMPILATION_CALLS * sum(1 for _ in subterms(term)))
         return self._functions[key]
 
     def _size(self, term: Term) -> int:

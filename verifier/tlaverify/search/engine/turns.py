@@ -77,6 +77,7 @@ class _Coroutine(greenlet):
     expected  the cost that it has announced last.
     queued    orders the jobs of equal rank.
     blocking  whether it is paused between checkpoints, which keeps the jobs that share its objects waiting.
+    atomic    whether it is inside ``without_checkpoints``.
     deadline  the value of ``spent`` from which it gets BudgetSpent at a checkpoint.
     """
 
@@ -88,6 +89,7 @@ class _Coroutine(greenlet):
         self.spent = 0
         self.expected = Cost.PLAIN
         self.blocking = False
+        self.atomic = False
         self.deadline = inf
 
 
@@ -173,6 +175,7 @@ class Scheduler:
 
     def _on_alarm(self, at_checkpoint: bool) -> None:
         """The turn is over.  Between checkpoints it goes on a little, in the hope of reaching one."""
+        at_checkpoint = at_checkpoint and not cast(_Coroutine, getcurrent()).atomic
         grace = _TURN if self._unblocking else _GRACE
         if at_checkpoint or METER.spent >= METER.alarm + grace:
             self.pause(at_checkpoint)
@@ -214,6 +217,23 @@ def at_most(seconds: float) -> Iterator[None]:
         yield
     finally:
         coroutine.deadline = before
+
+
+@contextmanager
+def without_checkpoints() -> Iterator[None]:
+    """Inside the ``with``, no job runs that shares objects with this one.
+
+    The code must not call ``pause``.
+    """
+    coroutine = getcurrent()
+    if not isinstance(coroutine, _Coroutine):
+        yield
+        return
+    before, coroutine.atomic = coroutine.atomic, True
+    try:
+        yield
+    finally:
+        coroutine.atomic = before
 
 
 def share_left() -> float:

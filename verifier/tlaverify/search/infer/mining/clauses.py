@@ -34,6 +34,7 @@ from tlaverify.search.infer.mining.walks import Walks
 _ROWS: Final = 1_200
 _ROWS_PER_STATE: Final = 3
 """The reachable rows with which a scope begins.  Rows that refute a candidate are added later."""
+_FIRST_ROWS: Final = 60
 _MAX_LITERALS: Final = 3
 _MAX_NODES: Final = 60_000
 """The largest number of cubes that one search in one scope visits."""
@@ -82,7 +83,9 @@ class _Table:
             if len(rows) >= _ROWS:
                 break
         self._size = len(rows)
-        columns = {term: column_of(term, scope, rows) for term in vocabulary.terms(scope)}
+        # Most helpers have no value for most arguments, which a few rows show.
+        terms = (term for term in vocabulary.terms(scope) if column_of(term, scope, rows[:_FIRST_ROWS]))
+        columns = {term: column_of(term, scope, rows) for term in terms}
         comparisons = list(vocabulary.comparisons(columns))
         self._bits = dict(zip(comparisons, self._evaluate(comparisons, rows, columns), strict=True))
         definitions = evidence[0].instance.system.definitions

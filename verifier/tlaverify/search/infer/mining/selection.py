@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
+from itertools import islice
 from typing import Final
 
 from tlaverify.kernel.mentions import variables_in
@@ -15,6 +16,7 @@ from tlaverify.search.infer.mining.literals import Vocabulary
 from tlaverify.search.infer.mining.paths import Paths
 from tlaverify.search.infer.mining.splicing import Spliced, Splicer
 from tlaverify.search.infer.mining.walks import Walks
+from tlaverify.search.infer.problem.dependencies import dependencies_of
 
 TRIES: Final = 600
 """The states that are spliced for each new conjunct."""
@@ -63,12 +65,15 @@ class Selection:
 
     known    formulas that are proved, and that each step may assume.
     proved   further proved formulas; the search prefers them as lemmas.
-    types    for some variables, a type that is needed with each conjunct that reads them.
+    types    for some variables, ever weaker types.  A conjunct needs one for each variable that it depends
+             on.
     support  for the goal and each lemma, the lemmas that were added for its sake.
     banned   formulas that must not become lemmas.
     """
 
-    def __init__(self, mine: Mine, goal: Term, known: Sequence[Term], types: Mapping[Symbol, Term]) -> None:
+    def __init__(
+        self, mine: Mine, goal: Term, known: Sequence[Term], types: Mapping[Symbol, Sequence[Term]]
+    ) -> None:
         self._mine, self._goal, self._known, self._types = mine, goal, known, types
         self.proved: Sequence[Term] = ()
         self.support: Final[dict[Term, list[Term]]] = {goal: []}
@@ -83,10 +88,28 @@ class Selection:
         """The lemmas on which the goal depends, the nearest first."""
         found = [self._goal]
         for target in found:  # grows during the iteration
-            variables = variables_in(target, self._mine.system.definitions)
-            needed = [*self.support.get(target, ()), *(self._types[v] for v in variables if v in self._types)]
+            needed = [*self.support.get(target, ()), *self._types_for(target)]
             found += (x for x in dict.fromkeys(needed) if x not in found and x not in self.banned)
         return found[1:]
+
+    def _types_for(self, target: Term) -> Iterator[Term]:
+        system = self._mine.system
+        needed = dependencies_of(system).closure(variables_in(target, system.definitions))
+        for variable, types in self._types.items():
+            if variable in needed:
+                yield from islice((type_ for type_ in types if type_ not in self.banned), 1)
+
+    def unused_proved(self, target: Term) -> list[Term]:
+        """The proved formulas that the invariant lacks, and that share a variable with the target."""
+        definitions, lemmas = self._mine.system.definitions, self.lemmas
+        own = set(variables_in(target, definitions))
+        unused = (x for x in self.proved if x not in lemmas and x not in self.banned)
+        return [x for x in unused if not own.isdisjoint(variables_in(x, definitions))]
+
+    def require(self, target: Term, lemmas: Sequence[Term]) -> None:
+        """Add lemmas that the prover may need, although no counterexample calls for them."""
+        self.support.setdefault(target, []).extend(lemmas)
+        self._required.update(lemmas)
 
     @property
     def _invariant(self) -> list[Term]:

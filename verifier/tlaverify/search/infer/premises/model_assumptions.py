@@ -6,7 +6,7 @@ likely assumes ``Leader # Follower`` and ``Leader \notin Node`` for all models.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from itertools import combinations, islice, permutations, product
 
 from tlaverify.kernel.binders import bind, forall, fresh
@@ -51,6 +51,7 @@ def model_assumptions(system: SystemWithExamples, goal: Term) -> list[Term]:
     examples = {c: v for c, v in system.examples.items() if c in used}
     stated = {part for s in system.assumed for part in subterms(s)}
     found = [*_types(system, examples), *_operators(system, goal), *_relations(system, examples)]
+    found += _tables(system, used, examples)
     found += [f for f in instantiated(system.module) if holds_in_model(system, f)]
     predicates = (ref(s) for s in system.own if not s.arity)  # they may become lemmas
     terms = [t for whole in reached([system.init, system.next, goal], system.own) for t in subterms(whole)]
@@ -203,6 +204,30 @@ def _operators(system: SystemWithExamples, goal: Term) -> Iterator[Term]:
             value = Apply(call.op, tuple(ref(b.symbol) for b in bounds))
             typed = (forall(bounds, builtin("\\in", value, kind)) for kind in kinds)
             yield from islice((f for f in typed if not f.free and holds_in_model(system, f)), 1)
+
+
+def _tables(
+    system: SystemWithExamples, used: Iterable[Symbol], examples: dict[Symbol, Value]
+) -> Iterator[Term]:
+    r"""For ``Owner(k) == CASE k = "k1" -> ...``: the set into which it maps its keys, and that it is injective.
+
+    Such a table is written for the model's constants.  Its OTHER arm would give all further keys the same
+    value.
+    """
+    sets = {ref(c): v for c, v in examples.items() if isinstance(v, frozenset) and v}
+    for symbol in used:
+        table = system.own.get(symbol)
+        if table is None or symbol.arity != 1 or variables_in(table.body, system.own):
+            continue
+        written = {term.value for term in subterms(table.body) if isinstance(term, Str)}
+        for keys in (
+            s for s, elements in sets.items() if is_builtin(table.body, "CASE") and elements <= written
+        ):
+            x, y = (Bound(fresh(unused_name(name, system.module.scope.names)), keys) for name in "xy")
+            one, other = (Apply(symbol, (ref(bound.symbol),)) for bound in (x, y))
+            same = builtin("=>", builtin("=", one, other), builtin("=", ref(x.symbol), ref(y.symbol)))
+            facts = [*(forall([x], builtin("\\in", one, values)) for values in sets), forall([x, y], same)]
+            yield from (fact for fact in facts if holds_in_model(system, fact))
 
 
 def _family(

@@ -7,7 +7,7 @@ no variant works, because the caller will then change the invariant.
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Final
 
 from tlaverify.search.invariance.certify.check import Checked, ProofChecker, is_cut_short
@@ -23,33 +23,34 @@ _ALL_PASSES_EFFORT: Final = 0.6
 """Shares of the prover's budget: for all actions at once, for one action, and for a last attempt."""
 
 
-@dataclass(frozen=True, slots=True)
-class FailedStep:
-    """A step for which no variant works.  ``is_hard`` says that the solvers ran out of resources."""
-
-    key: StepKey
-    is_hard: bool
-
-
 class PlainProver:
     """Checks plain proofs about one system, and remembers how it has treated the helper definitions."""
 
     def __init__(self, checker: ProofChecker) -> None:
         self._checker: Final = checker
-        self.is_thorough = True
-        """Whether a step that fails with all variants gets the other passes of the portfolio."""
+        self._is_thorough = False
         self._helpers = Helpers.EQUATIONS
         """The treatment that has last saved a step from running out of resources."""
 
-    def check(self, plan: ProofPlan) -> Checked | FailedStep:
-        """The complete proof with the citations that it needs, or else its first failure."""
+    def check(self, plan: ProofPlan, thoroughly: bool) -> Checked | StepKey:
+        """The complete proof with the citations that it needs, or else the step for which no variant works.
+
+        thoroughly  whether a step also gets the attempts that take seconds if they fail.
+        """
+        self._is_thorough = thoroughly
+        try:
+            return self._check(plan)
+        finally:
+            self._is_thorough = False
+
+    def _check(self, plan: ProofPlan) -> Checked | StepKey:
         plan = with_first_facts(plan)
         invariant = plan.invariant
         # The goal fails most often, and then the work on its lemmas would be wasted.
         for conjunct in dict.fromkeys((invariant.goal, *invariant.lemmas, invariant.types)):
             is_done = conjunct.earlier or plan.step(StepKey("initiation", conjunct.name)).helpers
             found = plan if is_done else self.prove_conjunct(plan, conjunct)
-            if isinstance(found, FailedStep):
+            if isinstance(found, StepKey):
                 return found
             plan = found
         checked = self._checker.check(plan)
@@ -57,10 +58,10 @@ class PlainProver:
             raise KeyboardInterrupt
         return checked
 
-    def prove_conjunct(self, plan: ProofPlan, conjunct: Conjunct) -> ProofPlan | FailedStep:
+    def prove_conjunct(self, plan: ProofPlan, conjunct: Conjunct) -> ProofPlan | StepKey:
         """Choose the steps for the initiation and the consecution of one conjunct."""
         found = self._prove_steps(plan, [StepKey("initiation", conjunct.name)])
-        if isinstance(found, FailedStep):
+        if isinstance(found, StepKey):
             return found
         whole, actions = StepKey("consecution", conjunct.name), len(plan.problem.system.actions)
         if actions < 2 or (plan.implied and conjunct.name == plan.invariant.goal.name):
@@ -72,15 +73,12 @@ class PlainProver:
         plan = plan.with_steps([whole], split=True).with_steps(cases, facts=plan.step(whole).facts)
         return self._prove_steps(plan, cases)
 
-    def failure(self, plan: ProofPlan, key: StepKey) -> FailedStep | None:
-        """Check a single step briefly, without variants."""
-        plan = plan.with_steps([key.whole], split=key.case is not None).with_steps(
-            [key], helpers=self._helpers
-        )
-        result = self._failures(plan, [key], _ACTION_EFFORT).get(key)
-        return None if result is None else FailedStep(key, is_cut_short(result))
+    def proves_briefly(self, plan: ProofPlan, key: StepKey) -> bool:
+        """Check a single step, without variants."""
+        plan = plan.with_steps([key.whole], split=key.case is not None)
+        return not self._failures(plan.with_steps([key], helpers=self._helpers), [key], _ACTION_EFFORT)
 
-    def _prove_steps(self, plan: ProofPlan, keys: list[StepKey]) -> ProofPlan | FailedStep:
+    def _prove_steps(self, plan: ProofPlan, keys: list[StepKey]) -> ProofPlan | StepKey:
         while keys:
             plan = plan.with_steps(keys, helpers=self._helpers)
             failures = self._failures(plan, keys, _ACTION_EFFORT)
@@ -89,7 +87,7 @@ class PlainProver:
             key, result = next(iter(failures.items()))
             step = self._working_variant(plan, key, result)
             if step is None:
-                return FailedStep(key, is_cut_short(result))
+                return key
             if is_cut_short(result) and step.helpers is Helpers.SETS_HIDDEN:
                 self._helpers = step.helpers
             plan = replace(plan, steps={**plan.steps, key: step})
@@ -100,7 +98,8 @@ class PlainProver:
         own = plan.step(key)
         variants = [step for step in dict.fromkeys(self._variants(plan, key, result)) if step != own]
         trials = [(step, _ACTION_EFFORT, True) for step in variants]
-        if self.is_thorough:
+        is_consequence = plan.implied and key == StepKey("consecution", plan.invariant.goal.name)
+        if self._is_thorough and not is_consequence:  # if a consequence fails, induction is tried next
             trials.append((own, _ALL_PASSES_EFFORT, False))
         for step, effort, first_pass in trials:
             if not self._failures(replace(plan, steps={**plan.steps, key: step}), [key], effort, first_pass):
@@ -112,7 +111,8 @@ class PlainProver:
         own, system = plan.step(key), plan.problem.system
         fewer = [Helpers.SETS_HIDDEN, Helpers.HIDDEN] if is_cut_short(result) else []
         seen = [set(unexpanded(system, plan.large_helpers, own.helpers or Helpers.EQUATIONS))]
-        for helpers in (*fewer, Helpers.EQUATIONS, Helpers.EXPANDED):
+        more = [Helpers.EXPANDED] if self._is_thorough else []
+        for helpers in (*fewer, Helpers.EQUATIONS, *more):
             hidden = set(unexpanded(system, plan.large_helpers, helpers))
             if hidden not in seen or (helpers is Helpers.HIDDEN and plan.large_helpers):
                 seen.append(hidden)

@@ -17,7 +17,6 @@ from tlaverify.search.infer.mining.selection import TRIES, Mine
 from tlaverify.search.infer.problem.dependencies import dependencies_of
 from tlaverify.search.infer.problem.problem import Problem
 from tlaverify.search.infer.problem.types import Typing, typing_of
-from tlaverify.search.invariance.certify.check import ProofChecker
 from tlaverify.search.invariance.certify.plain import PlainProver
 from tlaverify.search.invariance.certify.plan import Conjunct, Invariant, ProofPlan, StepKey, StepPlan
 
@@ -34,6 +33,7 @@ class _Candidate:
                  long.
     """
 
+    path: Path
     formula: Term
     if_false: tuple[_Candidate, ...] = ()
     if_unproved: tuple[_Candidate, ...] = ()
@@ -43,7 +43,7 @@ def _candidates(path: Path) -> tuple[_Candidate, ...]:
     """The whole type of the path, or else its shape and the candidates of its parts."""
     found = (*_shape(path), *(candidate for part in path.parts for candidate in _candidates(part)))
     for formula in reversed(path.type_facts()):
-        found = (_Candidate(formula, found, _without_type(path)),)
+        found = (_Candidate(path, formula, found, _without_type(path)),)
     return found
 
 
@@ -55,46 +55,51 @@ def _without_type(path: Path) -> tuple[_Candidate, ...]:
 
 
 def _shape(path: Path) -> tuple[_Candidate, ...]:
-    return () if path.shape is None else (_Candidate(path.shape),)
+    return () if path.shape is None else (_Candidate(path, path.shape),)
 
 
 class Shapes:
-    """Finds the shapes once for all goals of a system.
+    """The shapes of some variables, which all goals about these variables share.
 
     facts    the proved facts.
-    demoted  for each variable that keeps no whole type, one that may be provable with lemmas.
+    demoted  for each variable whose type is not among them, ever weaker facts that lemmas may make provable.
+    unproved  the facts for which the prover has failed, here or for other variables of the same system.
     """
 
-    def __init__(self, mine: Mine, problem: Problem, checker: ProofChecker) -> None:
+    def __init__(
+        self, mine: Mine, problem: Problem, read: set[Symbol], prover: PlainProver, unproved: set[Term]
+    ) -> None:
         self.mine: Final = mine
-        self.prover: Final = PlainProver(checker)
+        self.prover: Final = prover
+        self.read: Final = read
         self.facts: list[Term] = []
-        self.demoted: Final[dict[Symbol, Term]] = {}
+        self.demoted: Final[dict[Symbol, list[Term]]] = {}
+        self.unproved: Final = unproved
         self._problem: Final = replace(problem, plain=None, steps=())
         self._steps: dict[StepKey, StepPlan] = {}
-        dependencies = dependencies_of(problem.system)
-        goals = conjunction([problem.searched, *problem.related])
-        # Lemmas are mostly about the goals' variables, and about the guards of the actions that change them.
-        read = dependencies.closure(mine.splicer.causes(goals, mine.splicer.actions_on(goals)))
         paths = [path for variable, path in mine.paths.roots.items() if variable in read]
         candidates = [candidate for path in paths for candidate in _candidates(path)]
         mine.splicer.splice([], read, 2 * TRIES)
-        too_hard: set[Term] = set()
         while candidates:
             if false := self._refuted(candidates):
                 candidates = [x for c in candidates for x in (c.if_false if c in false else (c,))]
                 continue
-            if not (failed := self._unproved(candidates)):
+            failed = [c for c in candidates if c.formula in unproved] or self._unproved(candidates)
+            if not failed:
                 break
-            self.prover.is_thorough = False  # each further failure would take seconds
-            too_hard.update(c.formula for c, is_hard in failed.items() if is_hard)
+            self.unproved.update(candidate.formula for candidate in failed)
+            # Without its shape, nothing can be proved about the parts of a value.
+            lost = {part for c in failed if c.formula == c.path.shape for part in c.path.descendants()}
             candidates = [x for c in candidates for x in (c.if_unproved if c in failed else (c,))]
-        self.prover.is_thorough = True
+            candidates = [candidate for candidate in candidates if candidate.path not in lost]
         self.facts = [candidate.formula for candidate in candidates]
         for variable, path in mine.paths.roots.items():
-            types = path.type_facts()
-            if path in paths and types and not {*types} & {*self.facts, *too_hard}:
-                self.demoted[variable] = types[-1]
+            if path not in paths:
+                self.demoted[variable] = [*path.type_facts(), *filter(None, [path.shape])]
+            elif (types := path.type_facts()) and set(types).isdisjoint(self.facts):
+                self.demoted[variable] = types[-1:]
+                if not self.unproved.isdisjoint(types):
+                    self.unproved.update(types)
 
     def typing(self) -> Typing:
         """The proved facts as a type invariant."""
@@ -119,24 +124,24 @@ class Shapes:
             if any(splicer.counterexamples(c.formula, states, n) for n in splicer.actions_on(c.formula))
         ]
 
-    def _unproved(self, candidates: list[_Candidate]) -> dict[_Candidate, bool]:
-        """The candidates that fail in the first step that fails for all together, and whether it is hard."""
+    def _unproved(self, candidates: list[_Candidate]) -> list[_Candidate]:
+        """The candidates that fail in the first step that fails for all together."""
         whole = Conjunct(_NAME, conjunction([c.formula for c in candidates]))
         found = self.prover.prove_conjunct(ProofPlan(self._problem, Invariant(whole, whole)), whole)
         if isinstance(found, ProofPlan):
             self._steps = dict(found.steps)
-            return {}
-        system, failed = self._problem.system, {}
+            return []
+        system = self._problem.system
         assigned = set(system.variables)
-        if found.key.case:
-            assigned = dependencies_of(system).assigned[system.actions[found.key.case - 1].closed]
-        for candidate in candidates:
-            if assigned.isdisjoint(variables_in(candidate.formula, system.definitions)):
-                continue
-            one = Conjunct(f"{_NAME}1", candidate.formula)
-            if failure := self.prover.failure(
-                ProofPlan(self._problem, Invariant(whole, one)), found.key._replace(conjunct=one.name)
-            ):
-                failed[candidate] = failure.is_hard
-        # If each is provable alone, the conjunction is too large: the last fact is the most detailed.
-        return failed or {candidates[-1]: True}
+        if found.case:
+            assigned = dependencies_of(system).assigned[system.actions[found.case - 1].closed]
+
+        def fails_alone(candidate: _Candidate) -> bool:
+            one = Conjunct(f"{_NAME}1", candidate.formula, needs=(whole.name,))
+            plan = ProofPlan(self._problem, Invariant(one, whole))
+            return not self.prover.proves_briefly(plan, found._replace(conjunct=one.name))
+
+        likely = [c for c in candidates if assigned & {*variables_in(c.formula, system.definitions)}]
+        failed = [*filter(fails_alone, likely)] or [*filter(fails_alone, candidates)]
+        # If each is provable alone, the conjunction is too large.
+        return failed or (likely or candidates)[-1:]

@@ -77,6 +77,7 @@ STAGES: Final[tuple[Stage, ...]] = (
     with_hints,
     with_other_types,
     without_circuit,
+    with_mined_lemmas,
     *_LONG_SEARCHES,
 )
 _STAGES_FOR_STEPS: Final[tuple[Stage, ...]] = (

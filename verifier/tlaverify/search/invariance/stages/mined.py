@@ -5,23 +5,25 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Final
 
+from tlaverify.kernel.mentions import variables_in
 from tlaverify.kernel.term import Term
-from tlaverify.search.engine.turns import Cost, pause
+from tlaverify.models.systems.unfold import all_conjuncts
+from tlaverify.search.engine.turns import Cost, pause, without_checkpoints
 from tlaverify.search.infer.clauses.statement import statement
 from tlaverify.search.infer.learn.proof_graph import ProofGraph
 from tlaverify.search.infer.learn.written import lemma_of, written_predicates
 from tlaverify.search.infer.mining.selection import Mine, Selection
 from tlaverify.search.infer.mining.walks import evidence, larger_instances
-from tlaverify.search.infer.problem.problem import Problem
+from tlaverify.search.infer.problem.dependencies import dependencies_of
 from tlaverify.search.invariance.certify.check import Checked
-from tlaverify.search.invariance.certify.plain import FailedStep
+from tlaverify.search.invariance.certify.plain import PlainProver
 from tlaverify.search.invariance.certify.plan import StepKey
 from tlaverify.search.invariance.certify.shapes import Shapes
 from tlaverify.search.invariance.certify.unused_assumptions import drop_unused_assumptions
 from tlaverify.search.invariance.outcome import Synthesised
 from tlaverify.search.invariance.stages.state import InferenceRun
 
-_MAX_PROOFS: Final = 6
+_MAX_PROOFS: Final = 10
 """How often the prover may reject an invariant before the stage gives up."""
 
 
@@ -39,62 +41,124 @@ def with_mined_lemmas_first(run: InferenceRun) -> Synthesised | None:
 
 def with_mined_lemmas(run: InferenceRun) -> Synthesised | None:
     """Select lemmas against spliced counterexamples, and let the prover check them.  Raises Violated."""
-    if run.has_mined:
+    if run.mined_with == len(run.shared.proved.lemmas):  # a second attempt needs new lemmas from other goals
         return None
-    run.has_mined = True
     pause(Cost.WRITTEN)
     run.on_status("mining facts from random walks")
-    problem, shared = run.problem, run.shared
-    if shared.shapes is None:
-        if not (walks := evidence(problem)):
-            return None
-        mine = Mine(walks, problem.related or (problem.searched,), written_predicates(problem))
-        shared.shapes = Shapes(mine, problem, run.checker)
-    shapes = shared.shapes
-    for walks_ in shapes.mine.evidence:
-        walks_.check(problem.goal)
-    if not shapes.mine.is_true(problem.searched):  # it has no value in some state
+    run.mined_with = len(run.shared.proved.lemmas)
+    if (shapes := _shapes(run)) is None:
         return None
-    problem = replace(problem, typing=shapes.typing())
-    selection = Selection(shapes.mine, problem.searched, shapes.facts, shapes.demoted)
-    for _ in range(_MAX_PROOFS):
-        selection.proved = [statement(lemma) for lemma in shared.proved.lemmas]
-        if not selection.complete():
-            break
-        found = _prove(run, problem, selection, shapes)
-        if isinstance(found, Synthesised):
-            return found
-        target, failed = found
-        action = failed.key.case - 1 if failed.key.case else None
-        is_step = failed.key.theorem == "consecution"
-        if not (is_step and selection.strengthen(target, action)) and not selection.drop(target):
-            break
+    for walks in shapes.mine.evidence:
+        walks.check(run.problem.goal)
+    if not shapes.mine.is_true(run.problem.searched):  # it has no value in some state
+        return None
+    found = _Miner(run, shapes).prove()
+    if found is None:
         with_larger_constants(run)
-    with_larger_constants(run)
-    return None
+    return found
 
 
-def _prove(
-    run: InferenceRun, problem: Problem, selection: Selection, shapes: Shapes
-) -> Synthesised | tuple[Term, FailedStep]:
-    """The proof of the selected invariant, or else the conjunct that has a failing step."""
-    lemmas = {lemma_of(formula, run.shared.number(formula)): formula for formula in selection.lemmas}
-    plan = run.plan(problem, ProofGraph(tuple(lemmas), {}))
-    invariant = plan.invariant
-    names = [conjunct.name for conjunct in (invariant.goal, *invariant.lemmas)]
-    plan = shapes.with_steps(replace(plan, invariant=invariant.with_all_premises(names)))
-    found: Checked | FailedStep | None = None
-    if lemmas and selection.is_consequence():
-        found = shapes.prover.check(replace(plan, implied=True))
-    if found is None or (isinstance(found, FailedStep) and found.key.conjunct == invariant.goal.name):
-        found = shapes.prover.check(plan)
-    if isinstance(found, FailedStep):
-        formulas = dict(zip(names, (problem.searched, *lemmas.values()), strict=True))
-        return formulas.get(found.key.conjunct, problem.searched), found
-    if found.unproved:
-        return problem.searched, FailedStep(StepKey("initiation", invariant.goal.name), is_hard=True)
-    checked = drop_unused_assumptions(found, run.checker)
-    return Synthesised(checked, dict(zip(lemmas, checked.plan.invariant.lemmas, strict=True)))
+def _shapes(run: InferenceRun) -> Shapes | None:
+    """The shapes of the variables from which the goal's are computed; None if no instance can be explored."""
+    problem, shared = run.problem, run.shared
+    read = dependencies_of(problem.system).closure(variables_in(problem.searched, problem.system.definitions))
+    with without_checkpoints():
+        if known := next((shapes for shapes in shared.shapes if read <= shapes.read), None):
+            return known
+        if shared.shapes:
+            mine, prover, unproved = shared.shapes[0].mine, shared.shapes[0].prover, shared.shapes[0].unproved
+        elif walks := evidence(problem):
+            mine = Mine(walks, problem.related or (problem.searched,), written_predicates(problem))
+            prover, unproved = PlainProver(run.checker), set()
+        else:
+            return None
+        shared.shapes.append(Shapes(mine, problem, read, prover, unproved))
+    return shared.shapes[-1]
+
+
+class _Miner:
+    """Lets the selection of lemmas and the prover take turns."""
+
+    def __init__(self, run: InferenceRun, shapes: Shapes) -> None:
+        self._run, self._shapes = run, shapes
+        self._problem = replace(run.problem, typing=shapes.typing())
+        self._selection = Selection(shapes.mine, run.problem.searched, shapes.facts, shapes.demoted)
+        self._postponed = set(shapes.unproved)
+        """The types that the prover has rejected without lemmas.  They are tried only if a step fails."""
+        self._selection.banned.update(self._postponed)
+        self._thoroughly = False
+
+    def prove(self) -> Synthesised | None:
+        selection = self._selection
+        for _ in range(_MAX_PROOFS):
+            selection.proved = [statement(lemma) for lemma in self._run.shared.proved.lemmas]
+            if not selection.complete():
+                return None
+            with without_checkpoints():  # or another proof may take the names of its lemmas
+                found = self._check()
+            if isinstance(found, Synthesised):
+                return found
+            if not self._react(*found):
+                return None
+            pause(Cost.WRITTEN)
+        return None
+
+    def _react(self, target: Term, step: StepKey) -> bool:
+        """Change the invariant after a step for the target has failed.  Returns False if nothing helps."""
+        selection = self._selection
+        if step.theorem == "consecution" and self._add_lemmas(target, step):
+            return True
+        parts = list(all_conjuncts(target, self._problem.system.definitions))
+        if (
+            len(parts) > 1
+            and target == self._problem.searched
+            and not {*parts} <= {*selection.lemmas, *selection.banned}
+        ):
+            selection.require(
+                target, parts
+            )  # each part gets smaller steps, and the goal is their consequence
+            return True
+        if not self._thoroughly:
+            self._thoroughly = True
+            return True
+        with_larger_constants(
+            self._run
+        )  # the step may be false, because a lemma holds only in small instances
+        return selection.drop(target)
+
+    def _add_lemmas(self, target: Term, step: StepKey) -> bool:
+        """Add proved lemmas, or a new one against rarer counterexamples, or else the postponed types."""
+        selection = self._selection
+        if proved := selection.unused_proved(target):
+            selection.require(target, proved)
+            return True
+        if selection.strengthen(target, step.case - 1 if step.case else None):
+            return True
+        before = selection.lemmas
+        selection.banned.difference_update(self._postponed)
+        self._postponed = set()
+        return selection.lemmas != before
+
+    def _check(self) -> Synthesised | tuple[Term, StepKey]:
+        """The proof of the selected invariant, or else a conjunct and its failing step."""
+        run, selection, prover, goal = self._run, self._selection, self._shapes.prover, self._problem.searched
+        lemmas = {lemma_of(formula, run.shared.number(formula)): formula for formula in selection.lemmas}
+        plan = run.plan(self._problem, ProofGraph(tuple(lemmas), {}))
+        invariant = plan.invariant
+        names = [conjunct.name for conjunct in (invariant.goal, *invariant.lemmas)]
+        plan = self._shapes.with_steps(replace(plan, invariant=invariant.with_all_premises(names)))
+        found: Checked | StepKey | None = None
+        if lemmas and selection.is_consequence():
+            found = prover.check(replace(plan, implied=True), self._thoroughly)
+        if found is None or (isinstance(found, StepKey) and found.conjunct == invariant.goal.name):
+            found = prover.check(plan, self._thoroughly)
+        if isinstance(found, StepKey):
+            formulas = dict(zip(names, (goal, *lemmas.values()), strict=True))
+            return formulas.get(found.conjunct, goal), found
+        if found.unproved:  # a QED step or an auxiliary theorem, which no lemma can help
+            return goal, StepKey("initiation", invariant.goal.name)
+        checked = drop_unused_assumptions(found, run.checker)
+        return Synthesised(checked, dict(zip(lemmas, checked.plan.invariant.lemmas, strict=True)))
 
 
 def with_larger_constants(run: InferenceRun) -> None:

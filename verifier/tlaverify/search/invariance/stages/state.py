@@ -36,15 +36,15 @@ class SharedState:
     open_types  the type invariants that the prover did not find inductive.
     failed      whether a proof without lemmas has failed.
     typing      a proved type invariant for all variables.
-    shapes      the mined facts about the shapes of values, once a goal has needed them.
-    larger      likewise, the walks with larger constants.
+    shapes      the mined facts about the shapes of values, for each set of variables that a goal has needed.
+    larger      the walks with larger constants, once a goal has needed them.
     """
 
     proved: ProvedConjuncts = field(default_factory=ProvedConjuncts)
     open_types: set[Term] = field(default_factory=set)
     typing: Typing | None = None
     failed: bool = False
-    shapes: Shapes | None = None
+    shapes: list[Shapes] = field(default_factory=list)
     larger: list[Walks] | None = None
     _numbers: dict[Term, int] = field(default_factory=dict)
     _spaces: dict[Hashable, SynthesisSpace] = field(default_factory=dict)
@@ -98,6 +98,7 @@ class InferenceRun:
     """One inference; ``stages.infer`` explains the first fields. Stages may replace the types of ``problem``.
 
     widened    whether the types had to be widened, because steps may leave their intervals.
+    mined_with  the number of proved lemmas when mining was last tried; None if it was not.
     given_types  the original types, if the stage ``with_other_types`` has yet to try to repair them.
     unsearched  a problem without a circuit, and the module's predicates that may be its lemmas.
     syntheses  the searches that have started, by strategy and index in ``variants``; None if one has ended.
@@ -117,7 +118,7 @@ class InferenceRun:
     small: Problem | None
     shared: SharedState
     widened: bool = False
-    has_mined: bool = False
+    mined_with: int | None = None
     syntheses: dict[tuple[str, int], Synthesis | None] = field(default_factory=dict)
     closed: set[int] = field(default_factory=set)
     best: Synthesised | Inconclusive | None = None

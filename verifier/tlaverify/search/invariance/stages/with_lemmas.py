@@ -304,7 +304,12 @@ def _prove(
             first = first if again.unproved else again
     if first is not None and not first.unproved:
         checked = checker.check(first.plan)
-    elif synthesis.strategy.reported and plan.problem.model and not (run.has_mined or plan.problem.steps):
+    elif (
+        synthesis.strategy.reported
+        and plan.problem.model
+        and run.mined_with is None
+        and not plan.problem.steps
+    ):
         return None  # a failure with the full budget takes longer than mining; a later turn comes back here
     else:  # the steps that the first pass proved stay as they are
         pause(Cost.FULL_PROOF)
