@@ -80,13 +80,13 @@ def evaluate(term: Term, interpretation: Interpretation) -> Value | Undefined:
     frame = Frame(dict(interpretation.state), following)
     machine = Machine(interpretation.constants, interpretation.definitions, interpretation.descending, work)
     try:
-        return machine.value(term, dict(interpretation.bound), frame)
+        value = machine.value(term, dict(interpretation.bound), frame)
     except OutOfFuel:
-        return OUT_OF_STEPS
+        value = OUT_OF_STEPS
     except RecursionError:
-        return Undefined("nested too deeply to be evaluated")
-    finally:
-        charge(Step.EVALUATION, interpretation.steps - max(work.steps, 0) + len(values))
+        value = Undefined("nested too deeply to be evaluated")
+    charge(Step.EVALUATION, interpretation.steps - max(work.steps, 0) + len(values))
+    return value
 
 
 def truth(term: Term, interpretation: Interpretation) -> bool | Undefined:

@@ -11,6 +11,7 @@ proof, so nothing in this package is trusted. Each subpackage imports only those
     cti       counterexamples to induction, from a SAT solver
     learn     the synthesis loop and its learners
     premises  type invariants and assumptions about the constants
+    mining    lemmas from random walks, without circuits (ADR 055)
 
 ``strategies.toml`` configures the search.
 

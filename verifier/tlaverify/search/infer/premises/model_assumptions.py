@@ -209,7 +209,7 @@ def _operators(system: SystemWithExamples, goal: Term) -> Iterator[Term]:
 def _tables(
     system: SystemWithExamples, used: Iterable[Symbol], examples: dict[Symbol, Value]
 ) -> Iterator[Term]:
-    r"""For ``Owner(k) == CASE k = "k1" -> ...``: the set into which it maps its keys, and that it is injective.
+    r"""For ``Owner(k) == CASE k = "k1" -> ...``: a set that has its values, and that it is injective.
 
     Such a table is written for the model's constants.  Its OTHER arm would give all further keys the same
     value.
@@ -219,10 +219,11 @@ def _tables(
         table = system.own.get(symbol)
         if table is None or symbol.arity != 1 or variables_in(table.body, system.own):
             continue
-        written = {term.value for term in subterms(table.body) if isinstance(term, Str)}
-        for keys in (
-            s for s, elements in sets.items() if is_builtin(table.body, "CASE") and elements <= written
-        ):
+        if not is_builtin(table.body, "CASE"):
+            continue
+        tests = table.body.args[:-1:2]
+        written = {term.value for test in tests for term in subterms(test) if isinstance(term, Str)}
+        for keys in (s for s, elements in sets.items() if elements <= written):
             x, y = (Bound(fresh(unused_name(name, system.module.scope.names)), keys) for name in "xy")
             one, other = (Apply(symbol, (ref(bound.symbol),)) for bound in (x, y))
             same = builtin("=>", builtin("=", one, other), builtin("=", ref(x.symbol), ref(y.symbol)))

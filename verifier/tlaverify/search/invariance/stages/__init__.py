@@ -1,6 +1,8 @@
 """Prove a property in stages, the cheapest first. If a stage fails, the next one follows.
 
-    without_lemmas        the property with its types, with fewer types, or with other invariants' lemmas
+    without_lemmas        the property with its types, or with other invariants' lemmas
+    with_mined_lemmas     shapes and lemmas from random walks; early or late, depending on the types (ADR 055)
+    with_fewer_types      the property without the types that are not inductive
     by_enumeration        the disjunction of all states, if there are few
     quorum-sequences      clauses from unsat cores, about indices and quorums; skipped if either is absent
     with_own_predicates   the module's predicates, selected by SAT

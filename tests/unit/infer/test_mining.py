@@ -1,0 +1,140 @@
+"""Lemmas from random walks and the plain proof, through ``infer``.  Each model has a false twin."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from tlaverify import api
+from tlaverify.models.modelcheck.results import Status
+from tlaverify.search.answers.answer import CheckAnswer
+
+# The lemmas compare numbers inside sequences of records and inside sets.
+STAMPS = r"""
+EXTENDS Naturals, Sequences
+CONSTANTS Shop, Most
+VARIABLES next, open, paid
+Init == next = 1 /\ open = [s \in Shop |-> <<>>] /\ paid = {}
+Order(s) == /\ Len(open[s]) < Most /\ next < 5 + Most /\ next' = next + 1
+            /\ open' = [open EXCEPT ![s] = Append(@, [id |-> next, late |-> FALSE])] /\ UNCHANGED paid
+Pay(s) == /\ open[s] # <<>> /\ paid' = paid \cup {Head(open[s]).id}
+          /\ open' = [open EXCEPT ![s] = Tail(@)] /\ UNCHANGED next
+Next == \E s \in Shop : Order(s) \/ Pay(s)
+Spec == Init /\ [][Next]_<<next, open, paid>>
+Inv == next \notin paid
+"""
+# No type describes `peers` well, but the shapes of its values are enough.
+PEERS = r"""
+EXTENDS Naturals, TLC
+CONSTANT Host
+VARIABLES host, tick
+Init == tick = 0 /\ host = [h \in Host |-> [peers |-> <<>>, at |-> 0]]
+Meet(a, b) == /\ a # b /\ UNCHANGED tick
+              /\ host' = [host EXCEPT ![a].peers = (b :> tick) @@ @]
+Note(a) == host' = [host EXCEPT ![a].at = tick] /\ UNCHANGED tick
+Next == (tick' = tick + 1 /\ UNCHANGED host) \/ \E a, b \in Host : Meet(a, b) \/ Note(a)
+Spec == Init /\ [][Next /\ tick' < 2]_<<host, tick>>
+Inv == \A h \in Host : h \notin DOMAIN host[h].peers
+"""
+# Written out at each use, the tables make the query too large.
+TABLES = r"""
+EXTENDS Naturals
+CONSTANTS Clerk, Form, Tray, None
+VARIABLES read, first
+TrayOf(f) == CASE f \in {"p", "q"} -> "in" [] f \in {"r", "s"} -> "out"
+              [] f \in {"t", "u"} -> "hold" [] OTHER -> "in"
+Urgency(f) == CASE f = "p" -> 3 [] f = "q" -> 6 [] f = "r" -> 1
+               [] f = "s" -> 5 [] f = "t" -> 2 [] f = "u" -> 4 [] OTHER -> 0
+Init == read = [c \in Clerk |-> {}] /\ first = [c \in Clerk |-> [t \in Tray |-> None]]
+Read(c, f) == LET old == first[c][TrayOf(f)]
+                  new == IF old = None \/ Urgency(f) > Urgency(old) THEN f ELSE old
+              IN read' = [read EXCEPT ![c] = @ \cup {f}] /\ first' = [first EXCEPT ![c][TrayOf(f)] = new]
+Spec == Init /\ [][\E c \in Clerk, f \in Form : Read(c, f)]_<<read, first>>
+Inv == \A c \in Clerk : \A f \in read[c] :
+          TrayOf(f) \in Tray => first[c][TrayOf(f)] # None /\ Urgency(f) <= Urgency(first[c][TrayOf(f)])
+"""
+# The proof must cite that two majorities meet.
+VOTES = r"""
+EXTENDS Naturals, FiniteSets
+CONSTANT Voter
+VARIABLES yes, no, passed, failed
+Init == yes = {} /\ no = {} /\ passed = FALSE /\ failed = FALSE
+Wins(S) == 2 * Cardinality(S) > Cardinality(Voter)
+For(v) == v \notin no /\ yes' = yes \cup {v} /\ UNCHANGED <<no, passed, failed>>
+Against(v) == v \notin yes /\ no' = no \cup {v} /\ UNCHANGED <<yes, passed, failed>>
+Count == passed' = Wins(yes) /\ failed' = Wins(no) /\ UNCHANGED <<yes, no>>
+Spec == Init /\ [][Count \/ \E v \in Voter : For(v) \/ Against(v)]_<<yes, no, passed, failed>>
+Inv == ~(passed /\ failed)
+"""
+# True with few resets.  The tag repeats after six of them.
+EPOCHS = r"""
+EXTENDS Naturals
+CONSTANT Resets
+VARIABLES epoch, sent, stale
+Init == epoch = 0 /\ sent = {} /\ stale = FALSE
+Reset == epoch < Resets /\ epoch' = epoch + 1 /\ UNCHANGED <<sent, stale>>
+Send == sent' = sent \cup {epoch} /\ UNCHANGED <<epoch, stale>>
+Accept == \E e \in sent : e % 6 = epoch % 6 /\ stale' = (e # epoch) /\ UNCHANGED <<epoch, sent>>
+Spec == Init /\ [][Reset \/ Send \/ Accept]_<<epoch, sent, stale>>
+Inv == ~stale
+"""
+MODELS = {
+    "stamps": (
+        STAMPS,
+        "Shop = {s1} Most = 1",
+        ("next' = next + 1", "next' = IF Most > 2 THEN next ELSE next + 1"),
+    ),
+    "peers": (PEERS, "Host = {h1, h2}", ("a # b", r"(a # b \/ \E c, d \in Host \ {a} : c # d)")),
+    "tables": (
+        TABLES,
+        'Clerk = {c1} Form = {"p", "q"} Tray = {"in"} None = None',
+        ("Urgency(f) > Urgency(old)", r'Urgency(f) > Urgency(old) \/ f = "t"'),
+    ),
+    "votes": (VOTES, "Voter = {v1, v2, v3}", ("> Cardinality(Voter)", ">= Cardinality(Voter)")),
+}
+"""Each model with its constants, and an edit that makes it false, but only for other constants."""
+
+
+def answer(folder: Path, text: str, constants: str, budget: float = 1.0, jobs: int = 1) -> CheckAnswer:
+    (folder / "Model.tla").write_text(f"---- MODULE Model ----{text}====\n", encoding="utf-8")
+    configuration = f"SPECIFICATION Spec CONSTANTS {constants} INVARIANT Inv CHECK_DEADLOCK FALSE"
+    (folder / "Model.cfg").write_text(configuration, encoding="utf-8")
+    job = api.Job(options=api.Options(jobs=jobs, budget=budget))
+    return api.infer(folder / "Model.tla", job=job).answers["Inv"]
+
+
+@pytest.mark.parametrize("name", MODELS)
+def test_the_invariant_is_proved_for_every_size(name: str, tmp_path: Path) -> None:
+    text, constants, _ = MODELS[name]
+    found = answer(tmp_path, text, constants)
+    assert found.status is Status.PROVED
+    assert found.attempt is not None and found.attempt.proof is not None
+    if name == "tables":
+        assert "THEOREM UrgencyDefinition" in found.attempt.proof
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", MODELS)
+def test_a_twin_that_is_false_for_other_constants_is_never_proved_for_them(name: str, tmp_path: Path) -> None:
+    text, constants, (old, new) = MODELS[name]
+    assert text.count(old) == 1
+    found = answer(tmp_path, text.replace(old, new), constants, budget=0.1)
+    assert found.finding.status is Status.TRUE_IN_ALL
+    assert found.attempt is not None and not found.attempt.proved
+
+
+def test_a_violation_with_larger_constants_is_reported_with_them(tmp_path: Path) -> None:
+    found = answer(tmp_path, EPOCHS, "Resets = 2")
+    assert found.finding.status is Status.TRUE_IN_ALL
+    assert found.violation is not None and found.violation.certain
+    (resets,) = found.violation.trace.instance.constants.values()
+    assert isinstance(resets, int) and resets >= 6
+
+
+@pytest.mark.slow
+def test_the_proof_does_not_depend_on_the_number_of_jobs(tmp_path: Path) -> None:
+    text, constants, _ = MODELS["votes"]
+    one, two = (answer(tmp_path, text, constants, jobs=jobs).attempt for jobs in (1, 2))
+    assert one is not None and two is not None and one.proof is not None
+    assert one.proof == two.proof
