@@ -65,8 +65,8 @@ Each step ends with a liveness check.
 _EAGER_SECONDS: Final = 10.0
 """For so long, the exploration gets as much time as all searches together, because most bugs are shallow."""
 _LATE_WEIGHT: Final = 3
-"""After that, it gets a third of the time of one search."""
-_PROPERTY_DELAY: Final = 10.0
+"""After that, it gets a third of the time of an invariant's search.  So does a temporal property."""
+_PROPERTY_DELAY: Final = 20.0
 """A temporal property waits until each invariant has had this many nominal seconds.  It often needs them."""
 _STATES_AFTER_PROOFS: Final = 120_000
 """The states to explore at any cost.  If all checks are proved, further states are explored only if cheap."""
@@ -345,8 +345,10 @@ class _Session:
                 with suppress(_Refuted):
                     return self._record(check, self._attempt(check, progress))
 
-        delay = _PROPERTY_DELAY if check.kind is CheckKind.PROPERTY else 0
-        return Job(run, shares="lemmas", rank=lambda seconds: delay + seconds, on_resume=restart_if_refuted)
+        def rank(seconds: float) -> float:
+            return _PROPERTY_DELAY + _LATE_WEIGHT * seconds if check.kind is CheckKind.PROPERTY else seconds
+
+        return Job(run, shares="lemmas", rank=rank, on_resume=restart_if_refuted)
 
     def _attempt(self, check: Check, progress: Callable[[str], None]) -> ProofAttempt:
         """Search for a proof; after a lasso, only for the missing fairness."""

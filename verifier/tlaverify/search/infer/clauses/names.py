@@ -6,9 +6,11 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
 from tlaverify.kernel.mentions import variables_in
-from tlaverify.kernel.term import Apply, Bind, Kind, Term, is_builtin_of
-from tlaverify.search.infer.clauses.lemma import Lemma
+from tlaverify.kernel.rewrite import conjuncts
+from tlaverify.kernel.term import Apply, Bind, Binder, Kind, Term, is_builtin, is_builtin_of, negation, ref
+from tlaverify.search.infer.clauses.lemma import Lemma, Literal
 from tlaverify.search.infer.clauses.nouns import camel, first_words, noun
+from tlaverify.search.infer.problem.atoms import Atom
 from tlaverify.search.infer.problem.fresh_names import unused_name
 
 _MAX_NAME_LENGTH: Final = 28
@@ -20,7 +22,9 @@ def name_lemmas(lemmas: Sequence[Lemma], taken: Iterable[str]) -> dict[Lemma, st
     used = set(taken)
     out = {}
     for lemma in lemmas:
-        found = (n.replace("-", "Minus") for n in _names(lemma))  # a noun may be a negative number
+        found = (
+            n.replace("-", "Minus") for n in _names(_as_clause(lemma))
+        )  # a noun may be a negative number
         names = list(dict.fromkeys(n for n in (*found, *_after_variables(lemma)) if n[0].isalpha()))
         names = [n for n in names if len(n) <= _MAX_NAME_LENGTH]
         first = names[0] if names else "Lemma"
@@ -28,6 +32,22 @@ def name_lemmas(lemmas: Sequence[Lemma], taken: Iterable[str]) -> dict[Lemma, st
         used.add(name)
         out[lemma] = name
     return out
+
+
+def _as_clause(lemma: Lemma) -> Lemma:
+    r"""Read a lemma that is one formula ``\A ... : A /\ B => C`` as its literals, which give better names."""
+    if len(lemma.literals) != 1 or lemma.sorts or lemma.literals[0].positive:
+        return lemma
+    body = lemma.literals[0].atom.term
+    while isinstance(body, Bind) and body.binder is Binder.FORALL:
+        body = body.body
+    given, shown = (list(conjuncts(body.args[0])), body.args[1]) if is_builtin(body, "=>") else ([], body)
+    literals = []
+    for number, term in enumerate((*given, negation(shown))):
+        positive = not is_builtin(term, "~")
+        atom = Atom(number, term if positive else negation(term), (), (), 0)
+        literals.append(Literal(atom, (), positive))
+    return Lemma((), (), literals)
 
 
 def _after_variables(lemma: Lemma) -> Iterator[str]:
@@ -41,6 +61,10 @@ def _names(lemma: Lemma) -> Iterator[str]:
     literals = sorted(lemma.literals, key=lambda x: (x.atom.index, x.variables))
     given = [x.atom.term for x in literals if x.positive]
     shown = [x.atom.term for x in literals if not x.positive]
+    if not given and len(shown) == 1 and is_builtin(shown[0], "\\in") and not shown[0].free:
+        variables = variables_in(shown[0], {})
+        if len(variables) == 1 and shown[0].args[0] == ref(variables[0]):
+            yield f"{camel(variables[0].name)}Type"
     if _unique(lemma):
         what = noun(given[0]) or "State"
         yield f"One{what}"

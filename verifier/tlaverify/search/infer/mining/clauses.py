@@ -31,17 +31,18 @@ from tlaverify.search.infer.mining.literals import (
 from tlaverify.search.infer.mining.paths import close
 from tlaverify.search.infer.mining.walks import Walks
 
-_ROWS: Final = 1_200
+_ROWS: Final = 700
 _ROWS_PER_STATE: Final = 3
 """The reachable rows with which a scope begins.  Rows that refute a candidate are added later."""
 _FIRST_ROWS: Final = 60
-_MAX_LITERALS: Final = 3
 _MAX_NODES: Final = 60_000
 """The largest number of cubes that one search in one scope visits."""
 _LEAST_SHARE: Final = 0.25
 """A cube must hold in this share of the given states."""
 _ENOUGH: Final = 0.9
 """If a clause excludes this share of them, no longer clause is sought."""
+_MANY_STATES: Final = 8
+"""A clause may exclude fewer states by chance, so then all short clauses are compared."""
 _MAX_REFUTED: Final = 12
 _MAX_RESULTS: Final = 6
 
@@ -139,12 +140,18 @@ class _Search:
         )
         self._literals = [x for x in useful if x.true]
         self._left = 0
+        self._cubes: dict[int, list[_Cube]] = {}
 
     def _count(self, rows: int) -> int:
         return sum(1 for mask in self._masks if rows & mask)
 
-    def cubes(self, size: int) -> Iterator[_Cube]:
+    def cubes(self, size: int) -> list[_Cube]:
         """The minimal cubes of this size that use all variables of the scope."""
+        if size not in self._cubes:
+            self._cubes[size] = list(self._find_cubes(size))
+        return self._cubes[size]
+
+    def _find_cubes(self, size: int) -> Iterator[_Cube]:
         self._left = _MAX_NODES
         for literals in self._extend((), -1, -1, self._literals, size):
             if not self._uses_scope(literals) or any(map(_never_holds, _smaller(literals))):
@@ -230,20 +237,42 @@ class ClauseMiner:
         self, states: Sequence[tuple[Walks, State]], variables: set[Symbol], banned: Container[Term]
     ) -> list[Term]:
         """Clauses about these variables that exclude as many of the states as possible, the best first."""
-        searches = {scope: self._table(scope).search(states, variables) for scope in self._vocabulary.scopes}
+        searches: dict[Scope, _Search] = {}
         found: dict[Term, int] = {}
-        for size in range(1, _MAX_LITERALS + 1):
+        levels = self._levels(variables)
+        for size, scopes in levels:
+            for scope in scopes:
+                if scope not in searches:
+                    searches[scope] = self._table(scope).search(states, variables)
             for _ in range(_MAX_REFUTED):
-                cubes = [cube for search in searches.values() for cube in search.cubes(size)]
+                cubes = [cube for scope in scopes for cube in searches[scope].cubes(size)]
                 cubes.sort(key=lambda cube: (-cube.excluded, len(cube.table.scope)))
                 refuted = self._confirm(cubes, banned, found)
                 if not refuted:
                     break
                 for table in refuted:
                     searches[table.scope] = table.search(states, variables)
-            if max(found.values(), default=0) >= _ENOUGH * len(states):
+            is_clear = len(states) >= _MANY_STATES or (size > 1 and scopes is not levels[0][1])
+            if is_clear and max(found.values(), default=0) >= _ENOUGH * len(states):
                 break
-        return sorted(found, key=lambda clause: -found[clause])
+        definitions = self._evidence[0].instance.system.definitions
+        return sorted(found, key=lambda clause: (-found[clause], len(variables_in(clause, definitions))))
+
+    def _levels(self, variables: set[Symbol]) -> list[tuple[int, list[Scope]]]:
+        """Pairs of a number of literals and of scopes, in the order in which they are searched.
+
+        Most lemmas are short, and have the scope of a single path.  The tables of the others take seconds.
+        """
+        definitions = self._evidence[0].instance.system.definitions
+
+        def is_relevant(scope: Scope) -> bool:
+            domains = conjunction([bound.domain for bound in scope if bound.domain is not None])
+            return variables.issuperset(variables_in(domains, definitions))
+
+        scopes = list(filter(is_relevant, self._vocabulary.scopes))
+        simple = [scope for scope in scopes if len(scope) <= 2 or scope in self._vocabulary.path_scopes]
+        others = [scope for scope in scopes if scope not in simple]
+        return [(1, simple), (2, simple), (1, others), (2, others), (3, simple), (3, others)]
 
     def _confirm(
         self, cubes: Sequence[_Cube], banned: Container[Term], found: dict[Term, int]

@@ -96,6 +96,7 @@ class Vocabulary:
         joined = (tuple(dict.fromkeys((*one, *two))) for one, two in combinations(own, 2))
         doubled = (self._doubled(scope, bound) for scope in own for bound in scope)
         scopes = {frozenset(s): s for s in (*joined, *doubled, *own) if len(s) <= _MAX_VARIABLES}
+        self.path_scopes: Final = list(own)
         self.scopes: Final = sorted(scopes.values(), key=len)
         used = symbols_in(conjunction([self._system.next, *goals]), self._system.definitions)
         helpers = (

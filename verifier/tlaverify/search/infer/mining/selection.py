@@ -21,9 +21,13 @@ from tlaverify.search.infer.problem.dependencies import dependencies_of
 TRIES: Final = 600
 """The states that are spliced for each new conjunct."""
 _MAX_LEMMAS: Final = 16
-_MAX_ROUNDS: Final = 40
+_MAX_ROUNDS: Final = 30
+_MAX_DROPPED: Final = 5
+"""After so many lemmas have turned out hopeless, the goal probably needs one that is no short clause."""
 _GROUP: Final = 20
 """The number of counterexamples against which candidates are compared."""
+_GENERATIONS: Final = 4
+"""How often each of them is changed before that."""
 _CLOSE_SECOND: Final = 0.9
 """A candidate that excludes this share of what the best one excludes is as good."""
 
@@ -79,7 +83,7 @@ class Selection:
         self.support: Final[dict[Term, list[Term]]] = {goal: []}
         self.banned: Final = {goal}
         self._spliced: set[Term] = set()
-        self._rounds = 0
+        self._rounds = self._dropped = 0
         self._required: set[Term] = set()
         """The lemmas that were added after a failure of the prover."""
 
@@ -120,7 +124,7 @@ class Selection:
         while (failure := next(self._failures(), None)) is not None:
             checkpoint()
             self._rounds += 1
-            if self._rounds > _MAX_ROUNDS or len(self.lemmas) > _MAX_LEMMAS:
+            if self._rounds > _MAX_ROUNDS or len(self.lemmas) > _MAX_LEMMAS or self._dropped > _MAX_DROPPED:
                 return False
             if not self._exclude(*failure) and not self.drop(failure[0]):
                 return False
@@ -130,13 +134,14 @@ class Selection:
     def drop(self, lemma: Term) -> bool:
         """Ban a lemma.  Returns False if it is the goal."""
         self.banned.add(lemma)
+        self._dropped += 1
         return lemma != self._goal
 
     def strengthen(self, target: Term, action: int | None) -> bool:
         """Look harder for a missing lemma, because the prover has failed for this target and action."""
         splicer = self._mine.splicer
         for number in splicer.actions_on(target) if action is None else [action]:
-            splicer.splice(self._invariant, splicer.causes(target, [number]), 4 * TRIES)
+            splicer.splice(self._invariant, splicer.causes(target, [number]), 5 * TRIES)
             states = splicer.satisfying(self._invariant)
             for undefined in (False, True):
                 found = splicer.counterexamples(target, states, number, undefined)
@@ -149,7 +154,8 @@ class Selection:
         """Whether the lemmas seem to imply the goal in each single state."""
         others, splicer = self._invariant[1:], self._mine.splicer
         splicer.splice(others, set(variables_in(self._goal, self._mine.system.definitions)), TRIES)
-        return all(spliced.satisfies([self._goal]) for spliced in splicer.satisfying(others))
+        states = splicer.satisfying(others)
+        return splicer.satisfying([self._goal], states) == states
 
     def _failures(self) -> Iterator[tuple[Term, int, list[Spliced]]]:
         """Triples of a conjunct, an action, and the counterexamples to its consecution."""
@@ -170,15 +176,11 @@ class Selection:
         """Add the lemma that excludes most of the counterexamples.  Returns False if none excludes any."""
         mine = self._mine
         causes = mine.splicer.causes(target, [action])
-        if len(found) < _GROUP:
-            mine.splicer.splice(self._invariant, causes, 2 * TRIES)
-            more = mine.splicer.counterexamples(target, mine.splicer.satisfying(self._invariant), action)
-            found = list(dict.fromkeys((*found, *more)))
-        group = found[:: len(found) // _GROUP or 1][:_GROUP]
+        group = self._varied(target, action, found)
 
         def count(candidates: Sequence[Term]) -> dict[Term, int]:
             allowed = (c for c in candidates if c not in self.banned)
-            return {c: sum(not spliced.satisfies([c]) for spliced in group) for c in allowed}
+            return {c: len(group) - len(mine.splicer.satisfying([c], group)) for c in allowed}
 
         counts = count([*self.proved, *mine.written])
         states = [(spliced.walks, spliced.state) for spliced in group]
@@ -190,6 +192,19 @@ class Selection:
         best = [c for c, excluded in counts.items() if excluded >= _CLOSE_SECOND * most]
         self.support.setdefault(target, []).append(next(filter(self._is_inductive, best), best[0]))
         return True
+
+    def _varied(self, target: Term, action: int, found: list[Spliced]) -> list[Spliced]:
+        """Counterexamples that differ in all that does not matter.
+
+        A lemma excludes them only for a reason.
+        """
+        splicer, invariant = self._mine.splicer, self._invariant
+        causes, group = splicer.causes(target, [action]), _spread(found)
+        for _ in range(_GENERATIONS):
+            changed = splicer.splice(invariant, causes, TRIES // 4, around=group)
+            children = splicer.counterexamples(target, changed, action)
+            group = _spread(children if len(children) >= _GROUP else [*group, *children])
+        return group
 
     def _is_inductive(self, lemma: Term) -> bool:
         """Whether the lemma would need no further lemma, as far as the pool shows."""
@@ -212,3 +227,8 @@ class Selection:
                 own += (x for x in before.get(lemma, ()) if x not in own)
             if next(self._failures(), None) is not None:
                 self.support.update(before)
+
+
+def _spread(states: list[Spliced]) -> list[Spliced]:
+    """At most _GROUP of the states, evenly spaced."""
+    return states[:: len(states) // _GROUP or 1][:_GROUP]

@@ -6,7 +6,7 @@ counterexamples: it can precede the prover, and never replaces it.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from random import Random
 from typing import Final
@@ -21,20 +21,25 @@ from tlaverify.search.infer.problem.dependencies import dependencies_of
 
 _SECONDS_PER_TRY: Final = 0.001
 """Splicing ends early if the states are slower than this on average."""
+_MAX_POOL: Final = 2_500
+"""Older states leave the pool, because each new lemma is evaluated in all of it."""
 _MAX_SUCCESSORS: Final = 25
 """The number of successors of one action that are kept."""
 
 
 @dataclass(eq=False)
 class Spliced:
-    """A state that may be unreachable.  ``successors`` is None for an action that cannot be evaluated."""
+    """A state that may be unreachable, with what is known of it.  Formulas are identified by their numbers.
+
+    successors  by action; None if the action cannot be evaluated.
+    breaks      for a formula and an action, whether a step falsifies the formula.
+    """
 
     walks: Walks
     state: State
     successors: dict[int, list[State] | None] = field(default_factory=dict)
-
-    def satisfies(self, formulas: Sequence[Term]) -> bool:
-        return all(self.walks.test(formula)(self.state) for formula in formulas)
+    truth: dict[int, bool] = field(default_factory=dict)
+    breaks: dict[tuple[int, int], bool] = field(default_factory=dict)
 
 
 class Splicer:
@@ -45,8 +50,8 @@ class Splicer:
         self._system = evidence[0].instance.system
         self._dependencies = dependencies_of(self._system)
         self._chance = Random(1)
-        self.pool: Final[list[Spliced]] = []
-        self._seen: set[tuple[Walks, State]] = set()
+        self._pool: list[Spliced] = []
+        self._numbers: dict[Term, int] = {}
 
     def actions_on(self, formula: Term) -> list[int]:
         """The actions that may change a variable of the formula."""
@@ -59,32 +64,50 @@ class Splicer:
         guards = (self._dependencies.guards[self._system.actions[n].closed] for n in actions)
         return set(own).union(*map(self._dependencies.sources, own), *guards)
 
-    def splice(self, invariant: Sequence[Term], variables: set[Symbol], tries: int) -> None:
-        """Add states that satisfy the invariant, and that differ from known states in these variables."""
+    def splice(
+        self, invariant: Sequence[Term], variables: set[Symbol], tries: int, around: Sequence[Spliced] = ()
+    ) -> list[Spliced]:
+        """Add and return states that satisfy the invariant, and differ from known ones in these variables.
+
+        around  the states to change, instead of reachable ones.
+        """
         places = [i for i, variable in enumerate(self._system.variables) if variable in variables]
-        chance, new = self._chance, list[Spliced]()
-        end = METER.spent + tries * _SECONDS_PER_TRY * SECOND
+        chance, new, seen = self._chance, list[Spliced](), set[State]()
+        satisfies, end = self._test(invariant), METER.spent + tries * _SECONDS_PER_TRY * SECOND
         for _ in range(tries if places else 0):
             if METER.spent > end:
                 break
-            charge(Step.LEARNER_NODE, 2)
-            if new and chance.random() < 0.4:  # some counterexamples need several changes, or a few steps
+            charge(Step.LEARNER_NODE, 3)
+            if around:
+                base = chance.choice(around)
+                walks, state = base.walks, base.state
+            elif new and chance.random() < 0.4:  # some counterexamples need several changes, or a few steps
                 walks, state = self._near(chance.choice(new))
             else:
                 walks = chance.choice(self._evidence)
                 state = chance.choice(walks.states)
-            place = chance.choice(places)
-            value = self._mix(state[place], chance.choice(walks.states)[place])
-            spliced = Spliced(walks, (*state[:place], value, *state[place + 1 :]))
-            if (walks, spliced.state) not in self._seen and spliced.satisfies(invariant):
-                self._seen.add((walks, spliced.state))
+            spliced = Spliced(walks, self._mix_states(state, chance.choice(walks.states), places))
+            if spliced.state != state and spliced.state not in seen and satisfies(spliced):
+                seen.add(spliced.state)
                 new.append(spliced)
-        self.pool.extend(new)
+        self._pool = [*self._pool, *new][-_MAX_POOL:]
+        return new
 
     def _near(self, spliced: Spliced) -> tuple[Walks, State]:
         """The state itself, or one of its successors."""
         following = self._successors(spliced, self._chance.randrange(len(self._system.actions)))
         return spliced.walks, self._chance.choice(following or [spliced.state])
+
+    def _mix_states(self, state: State, donor: State, places: Sequence[int]) -> State:
+        """Change one variable, or copy several from the donor, which keeps the relations between them."""
+        chance, values = self._chance, list(state)
+        if chance.random() < 0.7:
+            place = chance.choice(places)
+            values[place] = self._mix(state[place], donor[place])
+        else:
+            for place in places:
+                values[place] = chance.choice((state, donor))[place]
+        return tuple(values)
 
     def _mix(self, value: Value, donor: Value) -> Value:
         """Replace a random part of the value by a corresponding part of the donor."""
@@ -129,15 +152,34 @@ class Splicer:
 
         undefined  whether a state counts in which the action cannot be evaluated.
         """
-        found = []
-        charge(Step.LEARNER_NODE, len(states) // 10)
+        key, found = (self._number(target), action), []
         for spliced in states:
-            following, holds = self._successors(spliced, action), spliced.walks.test(target)
-            if undefined if following is None else not all(map(holds, following)):
+            following = self._successors(spliced, action)
+            if following is not None and key not in spliced.breaks:
+                charge(Step.LEARNER_NODE, 1 + len(following) // 4)
+                spliced.breaks[key] = not all(map(spliced.walks.test(target), following))
+            if undefined if following is None else spliced.breaks[key]:
                 found.append(spliced)
         return found
 
-    def satisfying(self, invariant: Sequence[Term]) -> list[Spliced]:
-        """The states of the pool that satisfy the invariant."""
-        charge(Step.LEARNER_NODE, len(self.pool) * len(invariant) // 30)
-        return [spliced for spliced in self.pool if spliced.satisfies(invariant)]
+    def satisfying(self, invariant: Sequence[Term], states: Sequence[Spliced] | None = None) -> list[Spliced]:
+        """Those of the states that satisfy the invariant; by default, of the whole pool."""
+        states = self._pool if states is None else states
+        charge(Step.LEARNER_NODE, len(states) // 8)
+        return list(filter(self._test(invariant), states))
+
+    def _test(self, formulas: Sequence[Term]) -> Callable[[Spliced], bool]:
+        numbered = [(self._number(formula), formula) for formula in formulas]
+
+        def satisfies(spliced: Spliced) -> bool:
+            for number, formula in numbered:
+                if number not in spliced.truth:
+                    spliced.truth[number] = spliced.walks.test(formula)(spliced.state)
+                if not spliced.truth[number]:
+                    return False
+            return True
+
+        return satisfies
+
+    def _number(self, formula: Term) -> int:
+        return self._numbers.setdefault(formula, len(self._numbers))

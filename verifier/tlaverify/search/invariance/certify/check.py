@@ -107,6 +107,7 @@ class ProofChecker:
     on_result   is called with each result of a check at full effort.
     effort      the share of the prover's budget to use.
     brief       whether to stop at the first failed step that is not about types. The rest is NOT_TRIED.
+    encodings   the only encodings to use, unless ``first_pass`` is set; None for all.
     first_pass  whether to run only the portfolio's first passes, which prove most steps and fail quickly.
     """
 
@@ -118,6 +119,7 @@ class ProofChecker:
     effort: float = 1.0
     brief: bool = False
     first_pass: bool = False
+    encodings: tuple[str, ...] | None = None
 
     @property
     def prover(self) -> Prover:
@@ -130,6 +132,8 @@ class ProofChecker:
             return options
         options = replace(options, refuter="")
         if not self.first_pass or "z3" not in options.solvers or options.encodings is not None:
+            if self.encodings and "z3" in options.solvers and options.encodings is None:
+                options = replace(options, encodings=self.encodings, solvers=("z3",))
             return replace(options, budget=self.effort * options.budget)
         first = replace(options, portfolio="first")
         if sizes:  # the pass for cardinalities needs its whole budget, which is small

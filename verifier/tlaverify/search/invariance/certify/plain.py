@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
+from tlaverify.kernel.term import Term
 from tlaverify.search.invariance.certify.check import Checked, ProofChecker, is_cut_short
 from tlaverify.search.invariance.certify.finite_sets import with_first_facts
 from tlaverify.search.invariance.certify.helpers import Helpers, unexpanded
@@ -19,8 +20,9 @@ from tlaverify.solvers.schedule.result import Result
 
 _WHOLE_EFFORT: Final = 0.15
 _ACTION_EFFORT: Final = 0.3
+_UNTYPED_EFFORT: Final = 0.1
 _ALL_PASSES_EFFORT: Final = 0.6
-"""Shares of the prover's budget: for all actions at once, for one action, and for a last attempt."""
+"""Shares of the prover's budget: for all actions at once, for one action, and for the untyped encoding, and for all passes."""
 
 
 class PlainProver:
@@ -28,6 +30,13 @@ class PlainProver:
 
     def __init__(self, checker: ProofChecker) -> None:
         self._checker: Final = checker
+        brief = replace(checker, brief=True)
+        self._whole: Final = replace(brief, effort=_WHOLE_EFFORT, first_pass=True)
+        self._quick: Final = replace(brief, effort=_ACTION_EFFORT, first_pass=True)
+        self._untyped: Final = replace(brief, effort=_UNTYPED_EFFORT, encodings=("untyped",))
+        self._thorough: Final = replace(brief, effort=_ALL_PASSES_EFFORT)
+        self._failed: Final[dict[Term, int | None]] = {}
+        """For each conjunct that has failed, the number of the action.  It is checked first the next time."""
         self._is_thorough = False
         self._helpers = Helpers.EQUATIONS
         """The treatment that has last saved a step from running out of resources."""
@@ -47,10 +56,12 @@ class PlainProver:
         plan = with_first_facts(plan)
         invariant = plan.invariant
         # The goal fails most often, and then the work on its lemmas would be wasted.
-        for conjunct in dict.fromkeys((invariant.goal, *invariant.lemmas, invariant.types)):
+        conjuncts = dict.fromkeys((invariant.goal, *invariant.lemmas, invariant.types))
+        for conjunct in sorted(conjuncts, key=lambda c: c.formula not in self._failed):
             is_done = conjunct.earlier or plan.step(StepKey("initiation", conjunct.name)).helpers
             found = plan if is_done else self.prove_conjunct(plan, conjunct)
             if isinstance(found, StepKey):
+                self._failed[conjunct.formula] = found.case
                 return found
             plan = found
         checked = self._checker.check(plan)
@@ -67,21 +78,27 @@ class PlainProver:
         if actions < 2 or (plan.implied and conjunct.name == plan.invariant.goal.name):
             return self._prove_steps(found, [whole])
         plan = found.with_steps([whole], helpers=self._helpers)
-        if not self._failures(plan, [whole], _WHOLE_EFFORT):
+        suspect = self._failed.pop(conjunct.formula, None)
+        if suspect is None and not self._failures(plan, [whole], self._whole):
             return plan
         cases = [whole._replace(case=number) for number in range(1, actions + 1)]
         plan = plan.with_steps([whole], split=True).with_steps(cases, facts=plan.step(whole).facts)
+        if suspect is not None:
+            found = self._prove_steps(plan, [cases.pop(suspect - 1)])
+            if isinstance(found, StepKey):
+                return found
+            plan = found
         return self._prove_steps(plan, cases)
 
     def proves_briefly(self, plan: ProofPlan, key: StepKey) -> bool:
         """Check a single step, without variants."""
         plan = plan.with_steps([key.whole], split=key.case is not None)
-        return not self._failures(plan.with_steps([key], helpers=self._helpers), [key], _ACTION_EFFORT)
+        return not self._failures(plan.with_steps([key], helpers=self._helpers), [key], self._quick)
 
     def _prove_steps(self, plan: ProofPlan, keys: list[StepKey]) -> ProofPlan | StepKey:
         while keys:
             plan = plan.with_steps(keys, helpers=self._helpers)
-            failures = self._failures(plan, keys, _ACTION_EFFORT)
+            failures = self._failures(plan, keys, self._quick)
             if not failures:
                 break
             key, result = next(iter(failures.items()))
@@ -97,12 +114,14 @@ class PlainProver:
     def _working_variant(self, plan: ProofPlan, key: StepKey, result: Result) -> StepPlan | None:
         own = plan.step(key)
         variants = [step for step in dict.fromkeys(self._variants(plan, key, result)) if step != own]
-        trials = [(step, _ACTION_EFFORT, True) for step in variants]
+        trials = [(step, self._quick) for step in variants]
+        if not is_cut_short(result):  # the untyped encoding will be quick, too
+            trials.insert(0, (own, self._untyped))
         is_consequence = plan.implied and key == StepKey("consecution", plan.invariant.goal.name)
         if self._is_thorough and not is_consequence:  # if a consequence fails, induction is tried next
-            trials.append((own, _ALL_PASSES_EFFORT, False))
-        for step, effort, first_pass in trials:
-            if not self._failures(replace(plan, steps={**plan.steps, key: step}), [key], effort, first_pass):
+            trials.append((own, self._thorough))
+        for step, checker in trials:
+            if not self._failures(replace(plan, steps={**plan.steps, key: step}), [key], checker):
                 return step
         return None
 
@@ -123,11 +142,8 @@ class PlainProver:
             if facts != (own.facts or ()):
                 yield replace(own, facts=facts)
 
-    def _failures(
-        self, plan: ProofPlan, keys: list[StepKey], effort: float, first_pass: bool = True
-    ) -> dict[StepKey, Result]:
+    def _failures(self, plan: ProofPlan, keys: list[StepKey], checker: ProofChecker) -> dict[StepKey, Result]:
         """Check the steps in order until one fails."""
-        checker = replace(self._checker, effort=effort, first_pass=first_pass, brief=True)
         checked = checker.check(plan, only=keys)
         if checked.interrupted:
             raise KeyboardInterrupt

@@ -83,6 +83,8 @@ class Shapes:
         while candidates:
             if false := self._refuted(candidates):
                 candidates = [x for c in candidates for x in (c.if_false if c in false else (c,))]
+                copies = self._copies_of(false, candidates)
+                candidates = [x for c in candidates for x in (c.if_unproved if c in copies else (c,))]
                 continue
             failed = [c for c in candidates if c.formula in unproved] or self._unproved(candidates)
             if not failed:
@@ -123,6 +125,14 @@ class Shapes:
             for c in candidates
             if any(splicer.counterexamples(c.formula, states, n) for n in splicer.actions_on(c.formula))
         ]
+
+    def _copies_of(self, false: list[_Candidate], candidates: list[_Candidate]) -> list[_Candidate]:
+        """The types of the variables that get their values from one that has just lost its last type."""
+        roots = {path: variable for variable, path in self.mine.paths.roots.items()}
+        typed = [c for c in candidates if c.path in roots and c.formula != c.path.shape]
+        lost = {roots[c.path] for c in false if c.path in roots} - {roots[c.path] for c in typed}
+        dependencies = dependencies_of(self._problem.system)
+        return [c for c in typed if lost & dependencies.closure([roots[c.path]])]
 
     def _unproved(self, candidates: list[_Candidate]) -> list[_Candidate]:
         """The candidates that fail in the first step that fails for all together."""

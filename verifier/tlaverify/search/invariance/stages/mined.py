@@ -127,17 +127,17 @@ class _Miner:
         return selection.drop(target)
 
     def _add_lemmas(self, target: Term, step: StepKey) -> bool:
-        """Add proved lemmas, or a new one against rarer counterexamples, or else the postponed types."""
+        """Add proved lemmas, or the postponed types, or else a new lemma against rarer counterexamples."""
         selection = self._selection
         if proved := selection.unused_proved(target):
             selection.require(target, proved)
             return True
-        if selection.strengthen(target, step.case - 1 if step.case else None):
-            return True
         before = selection.lemmas
         selection.banned.difference_update(self._postponed)
         self._postponed = set()
-        return selection.lemmas != before
+        return selection.lemmas != before or selection.strengthen(
+            target, step.case - 1 if step.case else None
+        )
 
     def _check(self) -> Synthesised | tuple[Term, StepKey]:
         """The proof of the selected invariant, or else a conjunct and its failing step."""
