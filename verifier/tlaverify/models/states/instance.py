@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from functools import cached_property
+from math import isqrt
 from typing import Any, Final
 
 from tlaverify.kernel.mentions import reached
@@ -57,6 +58,7 @@ FAILURES = (
 _TLC_ERRORS = (NoValue, KeyError)
 """The failures that also stop TLC."""
 
+_TYPICAL_NODES: Final = 50
 _NODES_PER_CHARGE: Final = 20_000
 """A charge costs as much as a small evaluation, so the work of many is charged at once."""
 _COMPILATION_CALLS: Final = 200
@@ -111,7 +113,7 @@ class Instance:
         self._questions: dict[Callable[..., Any], Callable[..., Any]] = {}
         self._functions: dict[tuple[Term, tuple[Symbol, ...], str], Any] = {}
         self._sizes: dict[object, int] = {}
-        """For each compiled function, the number of nodes of its term."""
+        """For each compiled function, the estimate of ``_size``."""
         self._uncharged = 0
         self._initial: Callable[[None], Iterator[State]] | None = None
         self._actions: list[Callable[[State], Iterator[State]]] = []
@@ -366,8 +368,12 @@ class Instance:
         return self._functions[key]
 
     def _size(self, term: Term) -> int:
-        """The nodes of the term and of the definitions that it uses."""
-        return sum(1 for part in reached([term], self.own_definitions) for _ in subterms(part))
+        """Estimate the nodes that one call evaluates.
+
+        Small terms have overhead, large ones are cut short.
+        """
+        nodes = sum(1 for part in reached([term], self.own_definitions) for _ in subterms(part))
+        return isqrt(_TYPICAL_NODES * nodes)
 
     def count_calls(self, function: object, calls: int = 1) -> None:
         """Charge the meter for calls of a function that this instance has made."""

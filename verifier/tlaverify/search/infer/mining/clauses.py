@@ -54,6 +54,7 @@ class _Literal:
     possible  the reachable rows in which it is not false.
     true      the rows of the given states in which it is true.
     partial   whether it lacks a value in some reachable row.
+    reads     the state variables in it.
     """
 
     comparison: Comparison
@@ -61,6 +62,7 @@ class _Literal:
     possible: int
     true: int
     partial: bool
+    reads: set[Symbol]
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,6 +70,11 @@ class _Cube:
     table: _Table
     literals: tuple[_Literal, ...]
     excluded: int
+
+    @property
+    def variables(self) -> int:
+        """The number of state variables that it reads."""
+        return len({v for literal in self.literals for v in literal.reads})
 
 
 class _Table:
@@ -120,9 +127,9 @@ class _Table:
         everything, literals = (1 << self._size) - 1, []
         for comparison, (is_true, is_false) in zip(comparisons, given, strict=True):
             true, false = self._bits[comparison]
-            partial = true | false != everything
-            literals.append(_Literal(comparison, True, everything & ~false, is_true, partial))
-            literals.append(_Literal(comparison, False, everything & ~true, is_false, partial))
+            partial, reads = true | false != everything, self._reads[comparison]
+            literals.append(_Literal(comparison, True, everything & ~false, is_true, partial, reads))
+            literals.append(_Literal(comparison, False, everything & ~true, is_false, partial, reads))
         return _Search(self, literals, masks)
 
 
@@ -246,7 +253,7 @@ class ClauseMiner:
                     searches[scope] = self._table(scope).search(states, variables)
             for _ in range(_MAX_REFUTED):
                 cubes = [cube for scope in scopes for cube in searches[scope].cubes(size)]
-                cubes.sort(key=lambda cube: (-cube.excluded, len(cube.table.scope)))
+                cubes.sort(key=lambda cube: (-cube.excluded, cube.variables, len(cube.table.scope)))
                 refuted = self._confirm(cubes, banned, found)
                 if not refuted:
                     break
@@ -270,7 +277,7 @@ class ClauseMiner:
             return variables.issuperset(variables_in(domains, definitions))
 
         scopes = list(filter(is_relevant, self._vocabulary.scopes))
-        simple = [scope for scope in scopes if len(scope) <= 2 or scope in self._vocabulary.path_scopes]
+        simple = [scope for scope in scopes if len(scope) <= 2 or scope in self._vocabulary.simple_scopes]
         others = [scope for scope in scopes if scope not in simple]
         return [(1, simple), (2, simple), (1, others), (2, others), (3, simple), (3, others)]
 

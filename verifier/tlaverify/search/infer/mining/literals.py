@@ -13,6 +13,7 @@ from typing import Final, TypeAlias
 
 from tlaverify.kernel.mentions import symbols_in, variables_in
 from tlaverify.kernel.meter import Step, charge
+from tlaverify.kernel.operators import is_formula
 from tlaverify.kernel.rewrite import substitute
 from tlaverify.kernel.term import Apply, Bound, Level, Num, Str, Symbol, Term, builtin, conjunction, ref
 from tlaverify.models.evaluate.values import Boolean, Value
@@ -96,14 +97,22 @@ class Vocabulary:
         joined = (tuple(dict.fromkeys((*one, *two))) for one, two in combinations(own, 2))
         doubled = (self._doubled(scope, bound) for scope in own for bound in scope)
         scopes = {frozenset(s): s for s in (*joined, *doubled, *own) if len(s) <= _MAX_VARIABLES}
-        self.path_scopes: Final = list(own)
+        self.simple_scopes: Final = [*own, *(self._doubled(scope, scope[-1]) for scope in own if scope)]
+        """Those of single paths, and of pairs of their elements."""
         self.scopes: Final = sorted(scopes.values(), key=len)
         used = symbols_in(conjunction([self._system.next, *goals]), self._system.definitions)
         helpers = (
             d for s, d in self._system.own.items() if s in used and not d.recursive and s.level <= Level.STATE
         )
         simple = (d.symbol for d in helpers if 0 < len(d.params) <= 2 and not any(p.arity for p in d.params))
-        self._helpers = list(islice(simple, _MAX_HELPERS))
+        # A state function that only the actions use is slow to evaluate, and compares with others by chance.
+        in_goals = symbols_in(conjunction(goals), self._system.definitions)
+        useful = (
+            s
+            for s in simple
+            if s.level is Level.CONSTANT or s in in_goals or is_formula(self._system.own[s].body)
+        )
+        self._helpers = list(islice(useful, _MAX_HELPERS))
 
     def _doubled(self, scope: Scope, bound: Bound) -> Scope:
         """The scope with a second copy of one variable, for lemmas about pairs of elements."""
@@ -131,6 +140,7 @@ class Vocabulary:
     def comparisons(self, columns: dict[Term, Column]) -> Iterator[Comparison]:
         """The comparisons between terms that have similar values."""
         values = {term: set(column) for term, column in columns.items()}
+        fixed = {t for t in values if not t.free and not variables_in(t, self._system.definitions)}
         numbers = [t for t, own in values.items() if any(isinstance(v, int) for v in own)]
         members = {t: {e for v in own if isinstance(v, frozenset) for e in v} for t, own in values.items()}
         for term, own in values.items():
@@ -140,10 +150,14 @@ class Vocabulary:
         for left, right in combinations(values, 2):
             shared = values[left] & values[right]
             # Sets are compared through their elements.  Labels and empty values are equal by chance.
-            if any(not isinstance(v, Boolean | str | frozenset) and v != () for v in shared):
+            if (
+                any(not isinstance(v, Boolean | str | frozenset) and v != () for v in shared)
+                and not {left, right} <= fixed
+            ):
                 yield Comparison("=", left, right)
         for left, right in permutations(numbers, 2):
-            yield Comparison("<=", left, right)
+            if not {left, right} <= fixed:
+                yield Comparison("<=", left, right)
         for left, right in product(values, repeat=2):
             if not values[left].isdisjoint(members[right]):
                 yield Comparison("\\in", left, right)

@@ -82,6 +82,8 @@ class Selection:
         self.proved: Sequence[Term] = ()
         self.support: Final[dict[Term, list[Term]]] = {goal: []}
         self.banned: Final = {goal}
+        self._witnesses: list[Spliced] = []
+        """The counterexamples for which lemmas were added.  The pool may have forgotten them."""
         self._spliced: set[Term] = set()
         self._rounds = self._dropped = 0
         self._required: set[Term] = set()
@@ -160,14 +162,15 @@ class Selection:
     def _failures(self) -> Iterator[tuple[Term, int, list[Spliced]]]:
         """Triples of a conjunct, an action, and the counterexamples to its consecution."""
         splicer, invariant = self._mine.splicer, self._invariant
-        states = splicer.satisfying(invariant)
+        witnesses = splicer.satisfying(invariant, self._witnesses)
+        states = witnesses + splicer.satisfying(invariant)
         # The newest lemma comes first: if it is hopeless, the search should not build on it.
         for target in (x for x in reversed((self._goal, *self.lemmas)) if x not in self.proved):
             actions = splicer.actions_on(target)
             if target not in self._spliced:
                 self._spliced.add(target)
                 splicer.splice(invariant, splicer.causes(target, actions), TRIES)
-                states = splicer.satisfying(invariant)
+                states = witnesses + splicer.satisfying(invariant)
             for action in actions:
                 if found := splicer.counterexamples(target, states, action):
                     yield target, action, found
@@ -177,6 +180,7 @@ class Selection:
         mine = self._mine
         causes = mine.splicer.causes(target, [action])
         group = self._varied(target, action, found)
+        self._witnesses += group
 
         def count(candidates: Sequence[Term]) -> dict[Term, int]:
             allowed = (c for c in candidates if c not in self.banned)
@@ -184,9 +188,10 @@ class Selection:
 
         counts = count([*self.proved, *mine.written])
         states = [(spliced.walks, spliced.state) for spliced in group]
-        for variables in (causes, set(mine.system.variables)):
-            if max(counts.values(), default=0) < (len(group) if variables is causes else 1):
-                counts |= count([*mine.clauses.excluding(states, variables, self.banned), *mine.equations])
+        if not any(excluded == len(group) and self._is_inductive(c) for c, excluded in counts.items()):
+            counts |= count([*mine.clauses.excluding(states, causes, self.banned), *mine.equations])
+        if not any(counts.values()):
+            counts |= count(mine.clauses.excluding(states, set(mine.system.variables), self.banned))
         if not (most := max(counts.values(), default=0)):
             return False
         best = [c for c, excluded in counts.items() if excluded >= _CLOSE_SECOND * most]

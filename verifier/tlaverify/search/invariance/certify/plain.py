@@ -22,7 +22,7 @@ _WHOLE_EFFORT: Final = 0.15
 _ACTION_EFFORT: Final = 0.3
 _UNTYPED_EFFORT: Final = 0.1
 _ALL_PASSES_EFFORT: Final = 0.6
-"""Shares of the prover's budget: for all actions at once, for one action, and for the untyped encoding, and for all passes."""
+"""Shares of the prover's budget: for all actions at once, one action, the untyped encoding and all passes."""
 
 
 class PlainProver:
