@@ -173,7 +173,8 @@ class Model:
             (last - first, stop - start) for kind, first, last, start, stop in hunks if kind != "equal"
         ]
         confirmed = code == 0 and (
-            after == before or run([str(VERIFY), "all", "--no-cache", "-q"], self.work)[0] == 0
+            after == before
+            or run([str(VERIFY), "all", "--only", "proofs", "--no-cache", "-q"], self.work)[0] == 0
         )
         kept = set(ModuleEditor(before).comments) <= set(ModuleEditor(after).comments)
         return {

@@ -107,7 +107,7 @@ def cold_and_warm(flags: argparse.Namespace) -> dict[str, Any]:
     """A cold run, and the command over what nothing has changed of."""
     figures = measured(flags.paths, flags.jobs)
     with tempfile.TemporaryDirectory() as folder:
-        command = [*VERIFY, "all", "-q", "--cache-dir", folder, *flags.paths]
+        command = [*VERIFY, "all", "--only", "proofs", "-q", "--cache-dir", folder, *flags.paths]
         subprocess.run(command, stdout=subprocess.DEVNULL, check=False)
         walls, cpus = [], []
         for _ in range(5):

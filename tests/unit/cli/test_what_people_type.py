@@ -12,11 +12,9 @@ from tlaverify.frontends.cli.start import run
 @pytest.mark.parametrize(
     ("typed", "meant"),
     [
-        ("Counter.tla", "verify all Counter.tla"),
-        ("Counter.tla --strict", "verify all Counter.tla --strict"),
         ("--threads 4 Counter.tla", "verify all Counter.tla --jobs 4"),
         ("all Counter.tla --threads=4", "verify all Counter.tla --jobs 4"),
-        ("Counter.tla --stretch 2 --cleanfp", "verify all Counter.tla --budget 2 --no-cache"),
+        ("Counter.tla --stretch 2 --cleanfp", "verify check Counter.tla --budget 2 --no-cache"),
         ("Counter.tla --line 12 -I lib", "verify check Counter.tla:12 -I lib"),
         ("--toolbox 12 14 Counter.tla --nofp", "verify check Counter.tla:12 --no-cache"),
         ("--method zenon --summary Counter.tla", "verify list Counter.tla"),

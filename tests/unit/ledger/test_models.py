@@ -65,7 +65,8 @@ def test_conjuncts_of_a_theorem_cover_checks_and_the_rest_is_tested(project):
     verdicts = {"Bounded": "proved", "Small": "proved", "no deadlock": "tested"}
     assert gate(project) == gate(project, SPEC) == (0, "passed", verdicts)
     for _ in ("cold", "from the cache"):
-        assert "tests: specs/Counter.cfg: no deadlock\n" in project.verify("all").stdout
+        said = project.verify("all").stdout
+        assert "Small        proved by CounterProof!Safe;" in said and "no deadlock  true in all 4" in said
 
 
 UNCOVERED = {

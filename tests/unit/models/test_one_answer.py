@@ -44,6 +44,7 @@ def test_infer_and_the_gate_agree(folder: Folder, kind: str, module: str, code: 
     assert text in folder.output
     assert folder.gate() == code
     assert text in folder.output.replace("is now false", "is false")
+    assert folder.verify(f"check {module}.tla") == code
 
 
 @pytest.mark.parametrize(

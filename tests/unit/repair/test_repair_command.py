@@ -97,7 +97,7 @@ def test_a_generated_proof_of_liveness_is_found_anew(verify: Verify, tmp_path: P
     done = verify("repair", "--write")
     assert done.returncode == 0 and "EndsHolds: new generated proof" in done.stdout, done.stdout
     assert own in (tmp_path / "PhasesProof.tla").read_text()
-    assert "no theorem covers" not in (checked := verify("all")).stdout and checked.returncode == 0
+    assert "proved by" in (checked := verify("all")).stdout and checked.returncode == 0
 
 
 @pytest.mark.drill
@@ -123,7 +123,7 @@ def test_a_generated_module_follows_its_model_and_keeps_a_comment(verify: Verify
         edit(configuration, *checks)
         done = verify("repair", "--write")
         assert done.returncode == 0 and said in done.stdout, done.stdout
-        assert "no theorem covers" not in (checked := verify("all")).stdout and checked.returncode == 0
+        assert "proved by" in (checked := verify("all")).stdout and checked.returncode == 0
     edit(spec, ("Leave", "Exit"), ("====", "Known == DOMAIN pc = Proc\n===="))
     edit(configuration, ("Plain", "Plain Known"))
     assert verify("infer", "Lock.tla", "--write", "LockProof.tla").returncode == 0

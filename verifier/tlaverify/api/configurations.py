@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import os
 from collections.abc import Sequence
+from glob import glob
 from pathlib import Path
 
 from tlaverify.check.session.folders import Folders, is_inside
+from tlaverify.check.session.selectors import IdSelector, PathSelector, parse_selector
 
 
 def configurations(texts: Sequence[str], folders: Folders, skipped: Sequence[Path]) -> dict[Path, Path]:
@@ -27,6 +29,36 @@ def configurations(texts: Sequence[str], folders: Folders, skipped: Sequence[Pat
             own = [path] if path.suffix == ".cfg" else list(configurations_of(path))
         found.update((c.resolve(), c) for c in own if is_model(c) and not is_inside(c, skipped))
     return found
+
+
+def selected_models(texts: Sequence[str], folders: Folders, skipped: Sequence[Path]) -> dict[str, list[Path]]:
+    """For each selector of ``verify check``, its TLC configurations.  Without selectors, the key is "".
+
+    A configuration that is named is selected even if it is skipped or missing, so that it cannot pass
+    unread.  A theorem or step selects no model, and neither does a file in which its id is looked up.
+    """
+    if not texts:
+        return {"": [*configurations((), folders, skipped).values()]}
+    has_ids = any(isinstance(parse_selector(t), IdSelector) and not is_configuration(t) for t in texts)
+    found: dict[str, list[Path]] = {}
+    for text in texts:
+        paths = _expand(text)
+        if is_configuration(text):
+            found[text] = [Path(path) for path in paths or [text]]
+        elif isinstance(parse_selector(text), PathSelector) and not (has_ids and Path(text).is_file()):
+            found[text] = [*configurations(paths, folders, skipped).values()] if paths else []
+        else:
+            found[text] = []
+    return found
+
+
+def is_configuration(selector: str) -> bool:
+    return selector.endswith(".cfg") and not Path(selector).is_dir()
+
+
+def _expand(text: str) -> list[str]:
+    """The path itself if it exists, or else the paths that match it as a pattern."""
+    return [text] if Path(text).exists() else sorted(glob(text, recursive=True))  # noqa: PTH207 -- may be absolute
 
 
 def _may_have_configuration(path: Path) -> bool:

@@ -126,12 +126,23 @@ class CircumstancesJson:
 
 
 @dataclass(frozen=True, slots=True)
+class ModelCheckJson:
+    model: str
+    check: str
+    status: str
+    effect: str
+    summary: str
+    trace: str
+
+
+@dataclass(frozen=True, slots=True)
 class RunJson:
     selected: str
     run: CircumstancesJson
     summary: SummaryJson
     open_steps: Sequence[OpenStepJson]
     modules: Sequence[ModuleJson]
+    model_checks: Sequence[ModelCheckJson] | None = field(metadata=OPTIONAL)
 
 
 def run_document(run: Transcript, sequents: Sequents = dict, with_proved: bool = True) -> Document:
@@ -147,6 +158,7 @@ def run_document(run: Transcript, sequents: Sequents = dict, with_proved: bool =
         summary=_describe_summary(run),
         open_steps=_describe_open_steps(run, sequents),
         modules=[_describe_module(module, with_proved) for module in run.modules],
+        model_checks=_describe_model_checks(run) if run.models else None,
     )
     hints = [hint for d in failures(run) for hint in d.hints if not run.interrupted]
     omitted = (find_proof(step.step) for step in body.open_steps if step.verdict == "omitted")
@@ -163,6 +175,8 @@ def run_document(run: Transcript, sequents: Sequents = dict, with_proved: bool =
 
 def _not_checked(run: Transcript) -> Iterator[tuple[str, str]]:
     yield from run.unread
+    for table in run.models:
+        yield from ((f"{table.title}:{row.name}", row.summary) for row in table.rows if row.effect == "open")
     yield from ((o.id, _UNANSWERED[o.reason]) for o in run.obligations if o.reason in _UNANSWERED)
     yield from ((o.id, o.reason) for o in run.obligations if o.verdict == "error")
     for fact in (fact for theorem in run.theorems for fact in theorem.open):
@@ -170,6 +184,21 @@ def _not_checked(run: Transcript) -> Iterator[tuple[str, str]]:
             yield fact.id, "a selected theorem cites it, but it was not selected"
         elif fact.state == "unknown" and run.interrupted:
             yield fact.id, INTERRUPTED
+
+
+def _describe_model_checks(run: Transcript) -> list[ModelCheckJson]:
+    return [
+        ModelCheckJson(
+            model=table.title,
+            check=row.name,
+            status=row.status,
+            effect=row.effect,
+            summary=row.summary,
+            trace=row.trace,
+        )
+        for table in run.models
+        for row in table.rows
+    ]
 
 
 def _describe_summary(run: Transcript) -> SummaryJson:

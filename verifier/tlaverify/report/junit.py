@@ -11,7 +11,13 @@ from xml.etree import ElementTree as ET
 
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.results import rank
-from tlaverify.check.session.transcript import CheckedModule, CheckedObligation, CheckedTheorem, Transcript
+from tlaverify.check.session.transcript import (
+    CheckedModule,
+    CheckedObligation,
+    CheckedTheorem,
+    CheckTable,
+    Transcript,
+)
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.sequent import Place
 from tlaverify.report.diagnostics import render_diagnostic
@@ -32,9 +38,13 @@ def to_junit(run: Transcript) -> str:
         if any(o.verdict in FAILED for o in t.obligations)
     }
     root = ET.Element("testsuites", name="verify", time=f"{run.summary.wall_s:.3f}")
+    # The suite of a model has its violations, so they are not listed a second time.
+    diagnostics = [d for d in run.diagnostics if not (run.models and d.code == "violated")]
     for module in run.modules:
-        _suite(root, run, module, [d for d in run.diagnostics if _belongs_to(d, module)], failed)
-    elsewhere = [d for d in run.diagnostics if not any(_belongs_to(d, m) for m in run.modules)]
+        _suite(root, run, module, [d for d in diagnostics if _belongs_to(d, module)], failed)
+    for table in run.models:
+        _model_suite(root, table)
+    elsewhere = [d for d in diagnostics if not any(_belongs_to(d, m) for m in run.modules)]
     if elsewhere:
         suite = _begin(root, run, "verify")
         _errors(suite, "verify", elsewhere)
@@ -187,3 +197,30 @@ def _times(cases: Iterable[ET.Element]) -> Iterable[float]:
 def xml_text(text: str) -> str:
     """Replace the characters that XML 1.0 does not allow by U+FFFD."""
     return re.sub("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]", "\ufffd", text)
+
+
+def checks_junit(tables: Sequence[CheckTable]) -> str:
+    """A test suite for each model of ``verify infer``."""
+    root = ET.Element("testsuites", name="verify infer")
+    for table in tables:
+        _model_suite(root, table)
+    ET.indent(root)
+    return '<?xml version="1.0" encoding="utf-8"?>\n' + ET.tostring(root, encoding="unicode")
+
+
+def _model_suite(root: ET.Element, table: CheckTable) -> None:
+    """A violation is a failure, and an open check is skipped."""
+    title = xml_text(table.title)
+    suite = ET.SubElement(root, "testsuite", name=title)
+    for error in (d for d in table.diagnostics if d.severity == "error"):
+        case = ET.SubElement(suite, "testcase", classname=title, name=xml_text(error.message))
+        ET.SubElement(case, "error", type=error.code).text = xml_text(render_diagnostic(error))
+    for row in table.rows:
+        case = ET.SubElement(suite, "testcase", classname=title, name=xml_text(row.name))
+        if row.effect == "violated":
+            ET.SubElement(case, "failure", message=xml_text(row.summary)).text = xml_text(row.trace)
+        elif row.effect != "holds":
+            ET.SubElement(case, "skipped", message=xml_text(row.summary))
+    suite.set("tests", str(len(suite)))
+    for name, tag in (("failures", "failure"), ("errors", "error"), ("skipped", "skipped")):
+        suite.set(name, str(len(suite.findall(f"testcase/{tag}"))))

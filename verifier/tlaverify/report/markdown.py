@@ -9,9 +9,10 @@ from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.transcript import CheckedModule, CheckedTheorem, Transcript
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.words import plural
+from tlaverify.report.checks import checks_markdown
 from tlaverify.report.failures import failures
 from tlaverify.report.not_proved import omitted_at
-from tlaverify.report.tree import rests_on, should_fold, summary_line
+from tlaverify.report.tree import rests_on, result_lines, should_fold
 
 
 def to_markdown(run: Transcript) -> str:
@@ -20,7 +21,7 @@ def to_markdown(run: Transcript) -> str:
 
 
 def _lines(run: Transcript) -> Iterator[str]:
-    yield f"**{summary_line(run.summary, run.modules)}**"
+    yield f"**{'; '.join(result_lines(run))}**"
     yield ""
     failed = [_item(d) for d in failures(run) if d.code != "omitted"]
     omitted = [f"- **omitted** at {_code(place)}" for m in run.modules if (place := omitted_at(m))]
@@ -31,6 +32,7 @@ def _lines(run: Transcript) -> Iterator[str]:
             yield ""
             yield from items
             yield ""
+    yield from checks_markdown(run.models)
     if run.theorems:
         yield "| module | theorem | verdict | obligations | rests on |"
         yield "|---|---|---|---|---|"

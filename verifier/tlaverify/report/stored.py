@@ -12,7 +12,7 @@ from typing import Any, Final, Literal, Union, get_args, get_origin, get_type_hi
 from tlaverify.check.session.transcript import Transcript
 from tlaverify.kernel.sequent import Place
 
-FORMAT: Final = 6
+FORMAT: Final = 7
 """The format's number.  It changes with the fields of a transcript; other formats are not read."""
 
 

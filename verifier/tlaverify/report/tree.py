@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
@@ -10,7 +11,7 @@ from tlaverify.check.audit.dependencies import OpenFact
 from tlaverify.check.session.files import shown_path
 from tlaverify.check.session.results import ModuleRun, Run, StepFigures, Summary, TheoremRun
 from tlaverify.check.session.transcribe import step_title
-from tlaverify.check.session.transcript import CheckedModule
+from tlaverify.check.session.transcript import CheckedModule, CheckTable, Transcript
 from tlaverify.kernel.dataclass import dataclass
 from tlaverify.kernel.words import plural
 from tlaverify.obligations.step_outline import StepOutline
@@ -165,3 +166,20 @@ def rests_on(trusted: Iterable[str], open_facts: Iterable[OpenFact]) -> tuple[st
     states = {fact.name: fact.state for fact in open_facts}
     named = (f"{name} ({state})" for name, state in states.items())
     return (*named, *(fact for fact in trusted if fact not in states))
+
+
+def models_line(tables: Sequence[CheckTable]) -> str:
+    """The result of the TLC models in one line."""
+    counts = Counter[str](row.effect for table in tables for row in table.rows)
+    words = {"holds": "passed", "violated": "violated", "open": "unfinished"}
+    parts = [f"{counts[effect]} {word}" for effect, word in words.items() if counts[effect]]
+    line = f"{plural(len(tables), 'model')}, {plural(counts.total(), 'check')}"
+    line += f": {', '.join(parts)}" if parts else ""
+    unread = sum(not table.rows for table in tables)
+    return f"{line}; {plural(unread, 'model')} not checked" if unread else line
+
+
+def result_lines(run: Transcript) -> list[str]:
+    """One line about the proofs and one about the models, as far as the run has them."""
+    proofs = [summary_line(run.summary, run.modules)] if run.obligations or not run.models else []
+    return [*proofs, models_line(run.models)] if run.models else proofs

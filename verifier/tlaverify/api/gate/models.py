@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
@@ -10,9 +9,10 @@ from pathlib import Path
 from typing import Final
 
 from tlaverify.api.configurations import configurations
+from tlaverify.api.exploring import read_model
 from tlaverify.api.gate.settings import Gate, GateObserver
 from tlaverify.check.ledger.compare import ACCEPT, Change
-from tlaverify.check.ledger.coverage import CheckOutcome, ConfiguredModel, theorems_of
+from tlaverify.check.ledger.coverage import CheckOutcome, models_exit, theorems_of
 from tlaverify.check.ledger.files import LedgerProblem, model_ledger_files, read_model_ledger
 from tlaverify.check.ledger.model import ModelLedger
 from tlaverify.check.ledger.models import RecordedModel, compare_models, record_model
@@ -62,9 +62,7 @@ class ModelSelection:
     @property
     def exit_code(self) -> Exit:
         """The exit code for the checks.  No ledger excuses a violation or an unfinished test."""
-        if violated := [o for _, outcomes in self.with_verdict("violated") for o in outcomes]:
-            return Exit.INTERNAL if any(o.decision.contradictory for o in violated) else Exit.FAILED
-        return Exit.INCOMPLETE if any(self.with_verdict("unfinished")) else Exit.PROVED
+        return models_exit([o for model in self.recorded.values() for o in model.outcomes])
 
     def with_verdict(self, verdict: str) -> Iterator[tuple[RecordedModel, list[CheckOutcome]]]:
         for model in self.recorded.values():
@@ -141,13 +139,9 @@ def check_models(
 ) -> None:
     """Cover and test each check of each model.  Raises KeyboardInterrupt."""
     theorems = theorems_of(project, run) if selection.files else []
-    known = {os.path.realpath(m.path): m for m in project.modules}
     for real, file in selection.files.items():
-        beside = (m for path, m in known.items() if Path(path).parent == real.parent)
         try:
-            model = ConfiguredModel(
-                project.workspace(), file, next((m.roots for m in beside), gate.folders.roots)
-            )
+            model = read_model(file, project, gate.folders.roots)
         except DiagnosticError as error:
             selection.unreadable[real] = error.diagnostics[0]
             continue
@@ -155,21 +149,3 @@ def check_models(
             outcomes = model.outcomes(theorems, gate.max_states, progress)
         observer.warn(model.warnings)
         selection.recorded[real] = record_model(model, outcomes, gate.ledger_folder)
-
-
-def uncovered_checks(
-    files: Sequence[Path], project: Project, run: Run, roots: Sequence[Path]
-) -> dict[Path, list[str] | None]:
-    """For each configuration, the checks that no theorem covers; None if it cannot be read.
-
-    Nothing is explored.
-    """
-    theorems = theorems_of(project, run)
-    uncovered: dict[Path, list[str] | None] = {}
-    for file in files:
-        try:
-            model = ConfiguredModel(project.workspace(), file, roots)
-            uncovered[file] = [check.name for check in model.uncovered(theorems)]
-        except DiagnosticError:
-            uncovered[file] = None
-    return uncovered

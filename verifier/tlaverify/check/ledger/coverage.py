@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property, lru_cache
 from pathlib import Path
 from typing import Final
 
 from tlaverify.check.session.certificate import Conjecture, mismatch
+from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.find_model import find_model
 from tlaverify.check.session.project import Project
 from tlaverify.check.session.results import Run, TheoremRun
@@ -22,7 +23,15 @@ from tlaverify.language.semantics.program import ModuleInfo, TheoremUnit
 from tlaverify.models.modelcheck.decision import Decision, Proof, decide
 from tlaverify.models.modelcheck.exploration import MAX_STATES, Exploration, ExplorationListener
 from tlaverify.models.modelcheck.model import TlcModel
-from tlaverify.models.modelcheck.results import ASSUMPTIONS, DEADLOCK, Check, CheckKind, Finding, Status
+from tlaverify.models.modelcheck.results import (
+    ASSUMPTIONS,
+    DEADLOCK,
+    EVALUATION,
+    Check,
+    CheckKind,
+    Finding,
+    Status,
+)
 from tlaverify.models.modelcheck.warnings import question_warnings
 from tlaverify.models.states.tlc.find import module_for
 from tlaverify.models.systems.read import implication, read_claim, read_system
@@ -112,7 +121,8 @@ class ConfiguredModel:
         self.model: Final[TlcModel] = model
         self.system: Final = model.system()
         checks = model.checks(self.system)
-        self.checks: Final = checks if self.system.variables else (*checks, ASSUMPTIONS)
+        # Without any check, nothing would say whether the exploration has finished.
+        self.checks: Final = (checks or (EVALUATION,)) if self.system.variables else (*checks, ASSUMPTIONS)
 
     @cached_property
     def _exploration(self) -> Exploration:
@@ -154,11 +164,6 @@ class ConfiguredModel:
         if not self.model.configuration.named("specification") and read_claim(module, theorem):
             subscript = self._translate_term(read_system(module, theorem.id).subscript, module)
             yield replace(self.system, subscript=subscript).formula
-
-    def uncovered(self, theorems: Iterable[SpecTheorem]) -> list[Check]:
-        """The checks that none of the theorems covers.  Nothing is explored."""
-        proofs = self._proofs(theorems)
-        return [check for check in self.checks if check not in proofs or proofs[check][1].gap]
 
     def _proofs(self, theorems: Iterable[SpecTheorem]) -> dict[Check, tuple[SpecTheorem, Proof]]:
         """For each check that proved theorems state, the first that covers the model, or else the first."""
@@ -208,6 +213,14 @@ class ConfiguredModel:
         exploration, proofs = self._exploration, self._proofs(theorems)
         exploration.listener = ExplorationListener(status=status)
         exploration.finish(max_states, {c: proof for c, (_, proof) in proofs.items()}, until_violated=True)
+        return self._outcomes(proofs)
+
+    def outcomes_so_far(self) -> list[CheckOutcome]:
+        """What the states have shown before an interruption."""
+        return self._outcomes({})
+
+    def _outcomes(self, proofs: Mapping[Check, tuple[SpecTheorem, Proof]]) -> list[CheckOutcome]:
+        exploration = self._exploration
         checks = dict.fromkeys((*self.checks, *exploration.problems()))
         findings = {check: exploration.finding(check) for check in checks} | exploration.problems()
         return [CheckOutcome(check, findings[check], *proofs.get(check, ())) for check in checks]
@@ -236,3 +249,10 @@ def _conjuncts_at_all_depths(formula: Term, module: ModuleInfo) -> Iterator[Term
     if is_builtin(inner := unfold_head(formula, module.definitions), "/\\"):
         for part in inner.args:
             yield from _conjuncts_at_all_depths(part, module)
+
+
+def models_exit(outcomes: Collection[CheckOutcome]) -> Exit:
+    """The exit code for the checks of models.  It is 0 only if each one has passed."""
+    if violated := [o for o in outcomes if o.verdict == "violated"]:
+        return Exit.INTERNAL if any(o.decision.contradictory for o in violated) else Exit.FAILED
+    return Exit.INCOMPLETE if any(o.verdict == "unfinished" for o in outcomes) else Exit.PROVED

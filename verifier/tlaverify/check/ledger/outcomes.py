@@ -126,7 +126,7 @@ def unfinished_diagnostic(name: str, outcomes: Sequence[CheckOutcome], place: An
     hints = list(dict.fromkeys(hint for outcome in outcomes for hint in outcome.finding.hints))
     if any(o.finding.status is Status.TRUE_SO_FAR and not o.finding.failed for o in outcomes):
         hints.append(
-            "prove them (verify infer --write), make the model smaller, or raise the setting max_states"
+            "raise --max-states, make the model smaller, or prove the checks with `verify infer --write`"
         )
     uncovered = [
         o.check.name

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Callable, Iterator, Mapping
-from typing import TypeAlias
+from typing import Literal, TypeAlias
 
 from tlaverify.check.audit.dependencies import OpenFact
 from tlaverify.check.session.results import Summary
@@ -134,6 +134,32 @@ class CheckedModule:
 
 
 @dataclass(frozen=True, slots=True)
+class CheckRow:
+    """A row of the table of checks.
+
+    status   as in JSON; ``summary`` is the text of the row.
+    effect   its effect on the exit code; "holds" and "skipped" have none.
+    trace    the violating behaviour as text; empty if there is none.
+    """
+
+    name: str
+    status: str
+    summary: str
+    effect: Literal["holds", "violated", "open", "skipped"]
+    place: Place
+    trace: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class CheckTable:
+    """The checks of one model, and the errors and warnings about it."""
+
+    title: str
+    rows: tuple[CheckRow, ...] = ()
+    diagnostics: tuple[Diagnostic, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
 class SourceDigest:
     """A module file that was read, with the SHA-256 of its text."""
 
@@ -168,6 +194,7 @@ class Transcript:
     advice   the hints that were computed after the proofs.
     unread   the selected things that have no obligations, each with the reason.
     tested   the ids of the proved theorems that could be tested; None if no test was requested.
+    models   the checks of each selected TLC model.
     """
 
     modules: tuple[CheckedModule, ...]
@@ -181,6 +208,7 @@ class Transcript:
     advice: tuple[str, ...] = ()
     unread: tuple[tuple[str, str], ...] = ()
     tested: tuple[str, ...] | None = None
+    models: tuple[CheckTable, ...] = ()
 
     @property
     def theorems(self) -> tuple[CheckedTheorem, ...]:

@@ -42,8 +42,8 @@ class Settings:
     recheck        the share (0 to 1) of the cached results that are computed again.
     cluster        the address of a Dask scheduler whose workers prove; empty for local workers.
     ledgers        the folder of the committed ledgers; None for ``ledgers`` in ``base``.
-    max_states     the number of states that the gate and a repair explore in a TLC model.
-    skip_models    TLC configurations, or folders with them, that the gate ignores.
+    max_states     the number of states that a check, the gate and a repair explore in a TLC model.
+    skip_models    TLC configurations, or folders with them, that are checked only if they are named.
     strict         whether an unconfirmed proof fails the run; for the gate, also any unproved theorem.
     confirm        whether to prove each obligation a second time, with another solver and another encoding.
     """

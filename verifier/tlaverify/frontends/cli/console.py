@@ -9,13 +9,15 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from functools import cache
-from typing import TYPE_CHECKING, TextIO
+from typing import TYPE_CHECKING, Final, TextIO
 
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.report.diagnostics import Lines, render_diagnostic, source_lines
 
 if TYPE_CHECKING:
     from tlaverify.frontends.cli.waiting import Waiting
+
+_TEXT_WIDTH: Final = 96
 
 
 @dataclass
@@ -43,6 +45,11 @@ class Console:
     def live(self) -> bool:
         """Whether text goes to a terminal that can redraw itself."""
         return self.width is not None and os.environ.get("TERM", "") != "dumb" and not self.quiet
+
+    @property
+    def text_width(self) -> int:
+        """The width at which tables and traces are wrapped."""
+        return min(self.width or _TEXT_WIDTH, _TEXT_WIDTH)
 
     def text(self, line: str = "") -> None:
         self._write(self.text_stream, line)

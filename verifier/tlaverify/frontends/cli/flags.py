@@ -138,6 +138,16 @@ class RunFlags(ConfirmFlags):
         bool | None,
         typer.Option("--strict", help="With --confirm: exit with 11 if a proof is not confirmed."),
     ] = None
+    only: Annotated[
+        str | None,
+        typer.Option("--only", metavar="proofs|models", help="Check only proofs, or only TLC models."),
+    ] = None
+    max_states: Annotated[
+        int | None,
+        typer.Option(
+            "--max-states", metavar="N", help="Explore at most N states of a model (default 1000000)."
+        ),
+    ] = None
 
 
 def with_flags(

@@ -2,7 +2,7 @@
 
 Before and after::
 
-    verify Paxos.tla                          verify all Paxos.tla
+    verify --threads 4 Paxos.tla              verify all Paxos.tla --jobs 4
     verify Paxos.tla --threads 4 --line 120   verify check Paxos.tla:120 --jobs 4
 """
 

@@ -17,6 +17,7 @@ from tlaverify.api.documents.infer import (
 from tlaverify.api.inferring import infer_question
 from tlaverify.check.session.exits import Exit, first_of, refusal_exit
 from tlaverify.check.session.prove import Prover
+from tlaverify.check.session.transcript import CheckRow, CheckTable
 from tlaverify.check.session.workspace import Workspace
 from tlaverify.explain.render.trace_text import trace_lines
 from tlaverify.frontends.cli.config import Settings, UsageProblem
@@ -30,7 +31,6 @@ from tlaverify.kernel.term import Apply, Term
 from tlaverify.models.modelcheck.results import CheckKind, Status
 from tlaverify.report.answers.answer_text import attempt_lines, violation_lines
 from tlaverify.report.answers.table import summary, table_lines, title
-from tlaverify.report.checks import CheckRow, CheckTable
 from tlaverify.report.document import Document
 from tlaverify.search.answers.answer import CheckAnswer, InferReport
 from tlaverify.search.answers.run import InferOptions, Listener
@@ -38,8 +38,6 @@ from tlaverify.search.answers.subject import Question
 
 if TYPE_CHECKING:
     from tlaverify.frontends.cli.infer_flags import InferFlags
-
-_WIDTH: Final = 96
 
 
 @dataclass(frozen=True, slots=True)
@@ -158,7 +156,7 @@ class _Printer:
 
     def __init__(self, question: Question, verbose: bool, console: Console) -> None:
         self._question, self._console = question, console
-        self.width: Final = min(console.width or _WIDTH, _WIDTH)
+        self.width: Final = console.text_width
         self._lemmas: set[Term] | None = None if verbose else set()
         self._printed = False
 

@@ -10,6 +10,7 @@ from tlaverify.check.audit.dependencies import DependencyGraph
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.results import ModuleRun, Run, TheoremRun
 from tlaverify.check.session.transcribe import transcribe
+from tlaverify.check.session.transcript import CheckTable
 from tlaverify.explain.render.picture import picture_of
 from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.console import Console
@@ -22,14 +23,9 @@ from tlaverify.models.systems.unfold import unfold_head
 from tlaverify.models.traces.trace import Trace
 from tlaverify.report.answers.text import goal_name
 from tlaverify.report.behaviour import behaviour_transcript
-from tlaverify.report.checks import (
-    CheckTable,
-    all_diagnostics,
-    checks_json_lines,
-    checks_junit,
-    checks_markdown,
-)
+from tlaverify.report.checks import all_diagnostics, checks_json_lines, checks_markdown
 from tlaverify.report.formats import document
+from tlaverify.report.junit import checks_junit
 from tlaverify.report.proof_graph import GraphNode, LemmaDiagram, Need
 from tlaverify.search.answers.answer import InferReport
 from tlaverify.search.infer.clauses.sentence import sentence

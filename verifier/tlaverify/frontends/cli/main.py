@@ -65,7 +65,7 @@ app.command("check")(
         RunFlags,
         verify_check,
         "SELECTOR",
-        "MODULE!THEOREM, MODULE!THEOREM!<1>2, FILE:LINE, FILE, or a pattern with *.",
+        "A module, a .cfg file, a folder, MODULE!THEOREM[!<1>2], FILE:LINE, or a pattern with *.",
     )
 )
 app.command("list")(list.command)

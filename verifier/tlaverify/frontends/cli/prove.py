@@ -1,29 +1,29 @@
-"""``verify all`` and ``verify check``: prove the selected steps, print the results, and choose the exit
-code."""
+"""``verify all`` and ``verify check``: check proofs and models, and report the results."""
 
 from __future__ import annotations
 
+import os
 import time
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import fields, replace
 from pathlib import Path
 from typing import Any
 
 from tlaverify.api.checking import cached_workers, check_project, load_caches
-from tlaverify.api.configurations import configurations
+from tlaverify.api.configurations import is_configuration, selected_models
 from tlaverify.api.documents.project import goals, selected_ids
 from tlaverify.api.suggest_infer import without_theorems
 from tlaverify.check.audit.dependencies import DependencyGraph
 from tlaverify.check.session import run as session
 from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.cited import Verdicts, add_cited
-from tlaverify.check.session.exits import exit_code
-from tlaverify.check.session.files import shown_path
+from tlaverify.check.session.exits import Exit, exit_code, first_of
 from tlaverify.check.session.project import Find, Project, SelectedModule, open_project
 from tlaverify.check.session.results import ModuleRun, Run, TheoremRun
 from tlaverify.check.session.transcribe import checked, checked_theorem
 from tlaverify.check.session.transcript import Transcript
 from tlaverify.frontends.cli.advice import Advice
+from tlaverify.frontends.cli.check_models import CheckedModels, check_models
 from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.console import Console, make_console
 from tlaverify.frontends.cli.flags import Flags
@@ -37,7 +37,7 @@ from tlaverify.report.failures import failure
 from tlaverify.report.formats import document
 from tlaverify.report.not_proved import not_proved
 from tlaverify.report.progress import LiveProgress, PlainProgress, Plan, Progress, View
-from tlaverify.report.tree import rests_on_lines, should_fold, summary_line
+from tlaverify.report.tree import rests_on_lines, result_lines, should_fold
 from tlaverify.solvers.schedule.options import REFUTER, Options
 from tlaverify.solvers.schedule.record import ModuleRecord
 from tlaverify.solvers.schedule.result import Result
@@ -50,42 +50,54 @@ def prove(
     settings: Settings,
     reports: Sequence[Path] = (),
     with_cited: bool = False,
+    *,
+    only: str | None = None,
 ) -> int:
-    """Verify the selected steps and report the results; returns the exit code.
+    """Check the selected steps and TLC models, and report the results; returns the exit code.
 
     texts       the selectors; if empty, everything in the configured paths, or else in the working directory.
     reports     the report files; their extensions determine the formats.
     with_cited  whether to prove also the cited theorems of other modules.  If not, their cached results are
                 used.
+    only        "proofs" or "models"; None for both.
     """
     started = time.perf_counter()
     wanted = formats_of(reports)
     console = make_console(settings.output_format not in ("text", "github"), settings.quiet, settings.color)
     options = options_of(settings, parts=True)
     caches = caches_of(settings, options, console)
+    proofs, files, unmatched = _select(texts, flags, settings, only)
     with cached_workers(options, caches) as pool:
         known = None if with_cited and flags.keywords is None else _verdicts(caches)
 
         def opened(find: Find) -> Project:
-            return add_cited(open_project(texts, settings.folders, flags.keywords, find=find), find, known)
+            if proofs is None:
+                return Project((), partial=True)
+            return add_cited(open_project(proofs, settings.folders, flags.keywords, find=find), find, known)
 
-        advice = Advice(caches, (str(Path.cwd()), str(with_cited), flags.keywords or "", *texts))
+        advice = Advice(caches, (str(Path.cwd()), str(with_cited), flags.keywords or "", *(proofs or ())))
         readers = settings.output_format in ("text", "json")
         plain = readers and known is None and not (settings.confirm or settings.fail_fast)
-        unchanged = advice.unchanged(opened) if plain else None
+        unchanged = advice.unchanged(opened) if plain and proofs is not None else None
         project = unchanged or opened(_make_finder(None if settings.confirm else caches, pool))
-        project = replace(project, diagnostics=(*project.diagnostics, *_nothing(project, flags.keywords)))
+        project = _with_selection_errors(project, flags.keywords, only, files, unmatched)
         console.diagnostics(project.diagnostics)
         run = run_project(project, settings, console, started, caches, pool=pool)
         project = replace(project, diagnostics=run.diagnostics)
-        code = exit_code(run, project, settings.strict)
-        transcript = transcript_of(run, project, settings, code)
-        hints = advice.lines(run, project, options, pool) if readers else []
-        if readers and not (run.interrupted or project.unreadable or project.unmatched):
+        hints = advice.lines(run, project, options, pool) if readers and proofs is not None else []
+        if readers and not (
+            run.interrupted or project.unreadable or project.unmatched or files or only == "models"
+        ):
             hints += [f"hint: {command}" for command in without_theorems(project.modules)]
-            if known is None and run.results and not project.partial:
-                hints += _report_uncovered_checks(texts, project, run, settings, caches)
-    transcript = replace(transcript, advice=tuple(hints))
+    models = check_models([] if run.stopped else files, texts, project, run, settings, console=console)
+    run = replace(run, interrupted=run.interrupted or models.interrupted)
+    code = _exit_code(run, project, models, settings.strict)
+    transcript = replace(
+        transcript_of(run, project, settings, code),
+        diagnostics=(*run.diagnostics, *models.diagnostics),
+        advice=tuple(hints),
+        models=tuple(models.tables),
+    )
     if settings.output_format == "json":
         from tlaverify.report.json_report import run_document
 
@@ -97,40 +109,31 @@ def prove(
     return code
 
 
-def _report_uncovered_checks(
-    texts: Sequence[str], project: Project, run: Run, settings: Settings, caches: Caches | None
-) -> list[str]:
-    """The line about the checks of TLC models that no theorem covers.  It is cached, like the results."""
-    if not (files := configurations(texts, settings.folders, settings.skip_models)):
-        return []
-    from tlaverify.language.semantics.files import state_of
-
-    verdicts = (t.outline.id + t.verdict for t in run.theorems)
-    question = ("uncovered", str(Path.cwd()), *map(str, files), *verdicts)
-    beside = (m for file in files for m in file.parent.glob("*.tla"))
-    paths = [*files, *beside, *(Path(f) for m in project.modules for f in m.files)]
-    state = "" if caches is None else " ".join(state_of(path) for path in dict.fromkeys(paths))
-    if caches is not None and (kept := caches.modules.advice(question)) is not None and kept[0] == state:
-        return kept[1]
-    from tlaverify.api.gate.models import uncovered_checks
-
-    lines = _uncovered_lines(uncovered_checks(list(files.values()), project, run, settings.roots))
-    if caches is not None:
-        caches.modules.keep_advice(question, state, lines)
-    return lines
+def _select(
+    texts: Sequence[str], flags: Flags, settings: Settings, only: str | None
+) -> tuple[list[str] | None, list[Path], tuple[str, ...]]:
+    """The selectors of proofs (None for no proofs), the configurations, and the selectors of nothing."""
+    modules = [text for text in texts if not is_configuration(text)]
+    proofs = None if only == "models" or (texts and not modules) else modules
+    if only == "proofs":
+        return proofs, [], tuple(filter(is_configuration, texts))
+    asked = texts if flags.keywords is None else [*filter(is_configuration, texts)]
+    found = (
+        selected_models(asked, settings.folders, settings.skip_models)
+        if asked or flags.keywords is None
+        else {}
+    )
+    files = {os.path.realpath(file): file for own in found.values() for file in own}
+    unmatched = tuple(text for text in texts if proofs is None and not found.get(text))
+    return proofs, [*files.values()], unmatched
 
 
-def _uncovered_lines(uncovered: Mapping[Path, list[str] | None]) -> list[str]:
-    """One line for the result of ``uncovered_checks``; none if theorems cover all checks."""
-    parts = []
-    for file, names in uncovered.items():
-        if names is None:
-            parts.append(f"{shown_path(str(file))}: all, because it cannot be read")
-        elif names:
-            parts.append(f"{shown_path(str(file))}: {', '.join(names)}")
-    if not parts:
-        return []
-    return [f"no theorem covers these checks, which verify ledger check tests: {'; '.join(parts)}"]
+def _exit_code(run: Run, project: Project, models: CheckedModels, strict: bool) -> Exit:
+    """The exit code for the proofs and the models.  It is never 0 if neither was checked."""
+    proofs = exit_code(run, project, strict)
+    if proofs is Exit.NOTHING and models.tables and all(d.severity != "error" for d in run.diagnostics):
+        proofs = Exit.PROVED
+    return first_of([proofs, *models.codes])
 
 
 def _make_finder(caches: Caches | None, pool: WorkerPool) -> Find:
@@ -152,12 +155,22 @@ def _verdicts(caches: Caches | None) -> Verdicts:
     return (lambda path, obligations: {}) if caches is None else caches.modules.verdicts
 
 
-def _nothing(project: Project, keywords: str | None) -> Iterator[Diagnostic]:
-    """An error if there is nothing to prove, so that such a report does not look like a success."""
+def _with_selection_errors(
+    project: Project, keywords: str | None, only: str | None, files: Sequence[Path], unmatched: Sequence[str]
+) -> Project:
+    """Add an error if there is nothing to check, so that such a report does not look like a success."""
+    kind = "no proof" if only == "proofs" else "no TLC model"
+    messages = [f"{text!r} selects {kind}" for text in unmatched]
     has_errors = any(d.severity == "error" for d in project.diagnostics)
-    if not has_errors and not any(theorem.ids for module in project.modules for theorem in module.theorems):
-        what = f"no theorem or step fits -k {keywords!r}" if keywords else "there is nothing to prove here"
-        yield Diagnostic("nothing-selected", what)
+    has_proofs = any(theorem.ids for module in project.modules for theorem in module.theorems)
+    unmatched = (*project.unmatched, *unmatched)
+    if not (messages or has_errors or has_proofs):
+        if keywords:
+            messages = [f"no theorem or step matches -k {keywords!r}"]
+        elif not files:
+            messages = [f"no {only or 'proofs or TLC models'} were found"]
+    errors = (Diagnostic("nothing-selected", message) for message in messages)
+    return replace(project, diagnostics=(*project.diagnostics, *errors), unmatched=unmatched)
 
 
 def run_project(
@@ -291,11 +304,12 @@ def _conclude(
         console.document(summary_json_line(transcript))
     elif settings.output_format not in ("text", "json"):
         console.document(document(settings.output_format, transcript))
-    if not run.results:
+    if not run.results and not transcript.models:
         console.text("nothing was checked")
         console.lines(hints)
         return
     if not settings.quiet:
+        console.lines([""] if transcript.models else [])
         console.lines(rests_on_lines(run, should_fold(run.modules)))
     if run.interrupted:
         console.text("interrupted: what was not finished counts as unknown")
@@ -306,4 +320,4 @@ def _conclude(
     console.lines(tested_lines(transcript))
     for failed in not_proved(transcript):
         console.text(failed.text(console.width, console.colour))
-    console.text(summary_line(transcript.summary, transcript.modules))
+    console.lines(result_lines(transcript))

@@ -25,6 +25,7 @@ def main() -> None:
 
 def run(arguments: Sequence[str]) -> int:
     """Run a command and return its exit code.  It prints errors instead of raising them."""
+    arguments = _with_default_command(arguments)
     return run_guarded(lambda: _dispatch(arguments), lambda: _wanted_schema(arguments))
 
 
@@ -36,6 +37,17 @@ def _dispatch(arguments: Sequence[str]) -> int:
     from tlaverify.frontends.cli.main import dispatch
 
     return dispatch(arguments)
+
+
+def _with_default_command(arguments: Sequence[str]) -> Sequence[str]:
+    """``verify Spec.tla`` means ``verify check Spec.tla``.
+
+    No command has a dot, a slash or a ``!`` in its name.  A bare word stays a command, even if a folder has
+    that name.
+    """
+    first = arguments[0] if arguments else ""
+    is_selector = not first.startswith("-") and any(c in first for c in "./\\!")
+    return ["check", *arguments] if is_selector else arguments
 
 
 def _with_default_file(arguments: Sequence[str]) -> Sequence[str]:

@@ -4,24 +4,33 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.flags import RunFlags
 
 
 def verify_all(selectors: Sequence[str], flags: RunFlags) -> int:
-    """Verify every theorem of every module found."""
-    from tlaverify.frontends.cli.config import read_settings
-    from tlaverify.frontends.cli.prove import prove
-
-    return prove(selectors, flags, read_settings(flags.settings()), flags.reports or (), with_cited=True)
+    """Check all proofs and TLC models of the project."""
+    return _check(selectors, flags, with_cited=True)
 
 
 def verify_check(selectors: Sequence[str], flags: RunFlags) -> int:
-    """Verify the theorems and steps that are selected."""
-    from tlaverify.frontends.cli.config import UsageProblem, read_settings
+    """Check the proofs and TLC models of files, or single lemmas.
+
+    No proofs are searched for. The exit code is 0 only if every proof passes, and every check of every model
+    holds in all states or is covered by a theorem. `verify Spec.tla` means `verify check Spec.tla`.
+    """
+    if not selectors and flags.keywords is None:
+        raise UsageProblem("nothing is selected", "name a file, a folder or a theorem, or run `verify all`")
+    return _check(selectors, flags, with_cited=False)
+
+
+def _check(selectors: Sequence[str], flags: RunFlags, with_cited: bool) -> int:
+    from tlaverify.frontends.cli.config import read_settings
     from tlaverify.frontends.cli.prove import prove
 
-    if not selectors and flags.keywords is None:
-        raise UsageProblem(
-            "nothing is selected", "name a theorem, a step or a file, or use -k; or: verify all"
-        )
-    return prove(selectors, flags, read_settings(flags.settings()), flags.reports or ())
+    if flags.only not in (None, "proofs", "models"):
+        raise UsageProblem(f"--only takes proofs or models, not {flags.only!r}")
+    if flags.only == "models" and flags.keywords is not None:
+        raise UsageProblem("-k selects proof steps, so it cannot be combined with --only models")
+    settings = read_settings(flags.settings())
+    return prove(selectors, flags, settings, flags.reports or (), with_cited, only=flags.only)

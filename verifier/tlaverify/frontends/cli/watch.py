@@ -35,7 +35,7 @@ def verify_watch(selectors: Sequence[str], flags: ProofFlags) -> int:
     try:
         while True:
             console.text(f"{due}:")
-            code = prove([str(due)], flags, settings)
+            code = prove([str(due)], flags, settings, only="proofs")
             if code == Exit.INTERRUPTED:
                 return code
             print_reply(code)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import textwrap
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Final
 
 from tlaverify.explain.render.trace_text import loop_phrase
@@ -25,31 +25,43 @@ def title(report: InferReport) -> str:
 def table_lines(report: InferReport, width: int) -> Iterator[str]:
     """The title, a row for each check, and hints."""
     yield title(report) + (" (interrupted)" if report.interrupted else "")
-    column = min(max((len(a.check.name) for a in report.answers), default=0), _MAX_NAME_WIDTH)
-    for answer in report.answers:
-        head = f"  {answer.check.name:{column}}  "
-        yield from textwrap.wrap(
-            summary(answer),
-            width,
-            initial_indent=head,
-            subsequent_indent=" " * (column + 4),
-            break_long_words=False,
-            break_on_hyphens=False,
-        )
+    yield from row_lines([(a.check.name, summary(a)) for a in report.answers], width)
     yield from dict.fromkeys(
         f"hint: {hint}" for a in report.answers if not a.holds for hint in a.finding.hints
     )
 
 
+def row_lines(rows: Sequence[tuple[str, str]], width: int) -> Iterator[str]:
+    """The names of checks in one column, and their answers in another."""
+    column = min(max((len(name) for name, _ in rows), default=0), _MAX_NAME_WIDTH)
+    for name, text in rows:
+        yield from textwrap.wrap(
+            text,
+            width,
+            initial_indent=f"  {name:{column}}  ",
+            subsequent_indent=" " * (column + 4),
+            break_long_words=False,
+            break_on_hyphens=False,
+        )
+
+
 def summary(answer: CheckAnswer) -> str:
     """The answer in a few words, with the assumptions and conditions on which it rests."""
-    text = _summary(answer)
+    return _with_scope(answer, _summary(answer, _no_proof(answer)))
+
+
+def explored_summary(answer: CheckAnswer) -> str:
+    """Like ``summary``, for a check whose proof was not searched for."""
+    return _with_scope(answer, _summary(answer, ""))
+
+
+def _with_scope(answer: CheckAnswer, text: str) -> str:
     if answer.initial_only and answer.status is not Status.VIOLATED:
         return f"initial states only: {text}"
     return text
 
 
-def _summary(answer: CheckAnswer) -> str:
+def _summary(answer: CheckAnswer, no_proof: str) -> str:
     finding, attempt, coverage = answer.finding, answer.attempt, answer.finding.coverage
     where = "" if finding.place is None else f" ({finding.place.path}:{finding.place.line})"
     match answer.status:
@@ -71,18 +83,18 @@ def _summary(answer: CheckAnswer) -> str:
         case Status.NOT_CHECKED if answer.violation is not None:
             return f"not checked: violated if {' and '.join(answer.violation.trace.given)}"
         case Status.NOT_CHECKED:
-            return f"not checked: {finding.reason}{where}{_no_proof(answer)}"
+            return f"not checked: {finding.reason}{where}{no_proof}"
         case Status.WITHIN_CONSTRAINT:
             return (
                 f"no violation within the constraint {' and '.join(coverage.constraints)} ({coverage.count})"
-                + _no_proof(answer)
+                + no_proof
             )
     if answer.check == ASSUMPTIONS:
         return "true for the constants of the model"
     text = f"true in {coverage.extent}{_limits(coverage)}"
     text += f"; {coverage.stopped}{where}" if coverage.stopped else ""
     text += f"; the TLC model was not explored: {finding.model_refused}" if finding.model_refused else ""
-    return text + _no_proof(answer)
+    return text + no_proof
 
 
 def _summarise_violation(answer: CheckAnswer) -> str:

@@ -11,6 +11,7 @@ from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.kernel.words import plural
 from tlaverify.report.diagnostics import Lines, render_diagnostic
 from tlaverify.report.failures import FAILED, conditional_diagnostic
+from tlaverify.report.html.checks import checks_section
 from tlaverify.report.html.frame import footer, resource, whole_page
 from tlaverify.report.html.listing import listing
 from tlaverify.report.html.markup import Html, tag
@@ -20,7 +21,7 @@ from tlaverify.report.html.tree import anchors_of, proof_tree
 from tlaverify.report.html.words import badge, duration
 from tlaverify.report.not_proved import omitted_at
 from tlaverify.report.proof_graph import LemmaDiagram
-from tlaverify.report.tree import summary_line
+from tlaverify.report.tree import result_lines
 
 
 def to_html(
@@ -56,6 +57,7 @@ def to_html(
         _header(run, headline),
         tag(
             "main",
+            checks_section(run.models),
             _problems(run, failing),
             graph_section(graph) if graph is not None else None,
             _overview(run),
@@ -70,19 +72,30 @@ def to_html(
 def _headline(run: Transcript) -> str:
     if run.interrupted:
         return "Interrupted"
-    if not run.obligations:
+    if not run.obligations and not run.models:
         return "Nothing was checked"
     if any(d.severity == "error" for d in run.diagnostics):
         return "There are errors"
+    if _has_open_check(run):
+        return "Not all is proved"
     if all(o.verdict == "proved" for o in run.obligations) and not any(t.open for t in run.theorems):
+        if any(row.status != "proved" for table in run.models for row in table.rows):
+            return "All checks pass"
         return "All that was selected is proved" if run.partial else "All proved"
     return "Not all is proved"
+
+
+def _has_open_check(run: Transcript) -> bool:
+    return any(row.effect in ("open", "violated") for table in run.models for row in table.rows)
 
 
 def _header(run: Transcript, headline: str) -> Html:
     worst = max((o.verdict for o in run.obligations), key=rank, default="")
     if worst == "proved" and any(t.open for t in run.theorems):
         worst = "conditional"
+    word = ""
+    if run.models and worst in ("", "proved"):
+        worst, word = ("unknown", "open") if _has_open_check(run) else ("proved", "passed")
     errors = run.interrupted or any(d.severity == "error" for d in run.diagnostics)
     counts = run.summary.verdicts
     total = max(1, run.summary.obligations)
@@ -104,8 +117,8 @@ def _header(run: Transcript, headline: str) -> Html:
     return tag(
         "header",
         tag("p", tag("code", run.made.command), class_="eyebrow"),
-        tag("h1", badge("error" if errors else worst), headline),
-        tag("p", summary_line(run.summary, run.modules), class_="lead"),
+        tag("h1", badge("error") if errors else badge(worst, word), headline),
+        tag("p", "; ".join(result_lines(run)), class_="lead"),
         tag("div", *parts, class_="meter", aria_hidden="true"),
         tag("ul", *legend, class_="legend", aria_label="Obligations by verdict"),
         class_="top",

@@ -17,9 +17,9 @@ def sign(verdict: str) -> str:
     return _SIGNS.get(verdict, "·")
 
 
-def badge(verdict: str) -> Html:
-    """The verdict as a coloured sign and a word; empty if there was nothing to check."""
-    word = verdict or "nothing to check"
+def badge(verdict: str, word: str = "") -> Html:
+    """The verdict as a coloured sign and a word, which is by default the verdict itself."""
+    word = word or verdict or "nothing to check"
     return tag(
         "span",
         tag("span", sign(verdict), class_="sign", aria_hidden="true"),

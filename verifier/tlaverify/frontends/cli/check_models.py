@@ -1,0 +1,83 @@
+"""The TLC models of ``verify check`` and ``verify all``: explore them, and print a table for each."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from tlaverify.check.session.exits import Exit
+from tlaverify.check.session.project import Project
+from tlaverify.check.session.results import Run
+from tlaverify.check.session.transcript import CheckTable
+from tlaverify.frontends.cli.config import Settings
+from tlaverify.frontends.cli.console import Console
+from tlaverify.kernel.diagnostic import Diagnostic
+
+if TYPE_CHECKING:
+    from tlaverify.api.exploring import ExploredModel
+
+
+@dataclass
+class CheckedModels:
+    """The results of the models.  ``codes`` are the exit codes of what is known, even after Ctrl-C."""
+
+    tables: list[CheckTable] = field(default_factory=list)
+    diagnostics: list[Diagnostic] = field(default_factory=list)
+    codes: list[Exit] = field(default_factory=list)
+    interrupted: bool = False
+
+
+def check_models(
+    files: Sequence[Path],
+    texts: Sequence[str],
+    project: Project,
+    run: Run,
+    settings: Settings,
+    *,
+    console: Console,
+) -> CheckedModels:
+    """Explore the models in ``files``, which the selectors ``texts`` have selected."""
+    checked = CheckedModels()
+    if not files:
+        return checked  # the next imports are slow
+    from tlaverify.api.exploring import explore_models
+    from tlaverify.report.answers.explored import explored_table
+
+    folders = (path for path in ([*map(Path, texts)] or settings.paths or [Path()]) if path.is_dir())
+    roots = (*settings.roots, *folders)
+    with console.during(""):
+        for result in explore_models(files, project, run, roots, settings.max_states, console.status):
+            console.status()
+            table, problems = CheckTable(result.name), result.problems
+            if result.model is not None:
+                table = explored_table(result.name, result.model.system, result.outcomes, console.text_width)
+                problems = result.model.warnings
+            # Several models, and the proofs, may have the same module.
+            new = [d for d in problems if d not in run.diagnostics and d not in checked.diagnostics]
+            failures = result.failures
+            console.diagnostics([*new, *(d for d in failures if d.code == "internal")])
+            if result.exit_code is not Exit.PROVED or not settings.quiet:
+                console.lines([""] if checked.tables or run.results else [])
+                console.lines(_model_lines(result, table, console.text_width))
+            checked.tables.append(table)
+            checked.diagnostics += (*new, *failures)
+            checked.codes.append(result.exit_code)
+            checked.interrupted |= result.interrupted
+    return checked
+
+
+def _model_lines(result: ExploredModel, table: CheckTable, width: int) -> Iterator[str]:
+    """The traces, the table, and what to do about unfinished checks."""
+    from tlaverify.report.answers.table import row_lines
+
+    for row in table.rows:
+        yield from (row.trace, "") if row.trace else ()
+    if result.model is None:
+        yield f"{table.title}: not checked" + ("" if result.interrupted else ", because it cannot be read")
+        return
+    yield table.title + (" (interrupted)" if result.interrupted else "")
+    yield from row_lines([(row.name, row.summary) for row in table.rows], width)
+    if not result.interrupted:
+        yield from (f"hint: {hint}" for d in result.failures if d.code == "unfinished" for hint in d.hints)

@@ -1,0 +1,47 @@
+"""The table of a TLC model that was explored without a search for proofs."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final, Literal
+
+from tlaverify.check.ledger.coverage import CheckOutcome
+from tlaverify.check.session.transcript import CheckRow, CheckTable
+from tlaverify.models.modelcheck.results import Status
+from tlaverify.models.modelcheck.warnings import is_about_initial_states
+from tlaverify.models.systems.system import TransitionSystem
+from tlaverify.report.answers.answer_text import violation_lines
+from tlaverify.report.answers.table import explored_summary
+from tlaverify.search.answers.answer import CheckAnswer
+
+_EFFECTS: Final[dict[str, Literal["holds", "violated", "open"]]] = {
+    "proved": "holds",
+    "tested": "holds",
+    "violated": "violated",
+    "unfinished": "open",
+}
+
+
+def explored_table(
+    title: str, system: TransitionSystem, outcomes: Sequence[CheckOutcome], width: int
+) -> CheckTable:
+    """A row for each check.  ``width`` is that of the traces."""
+    return CheckTable(title, tuple(_row(system, outcome, width) for outcome in outcomes))
+
+
+def _row(system: TransitionSystem, outcome: CheckOutcome, width: int) -> CheckRow:
+    check, finding = outcome.check, outcome.finding
+    answer = CheckAnswer(check, finding, initial_only=is_about_initial_states(check, system))
+    status, text = finding.status, explored_summary(answer)
+    if outcome.theorem is not None:
+        status, text = Status.PROVED, f"proved by {outcome.theorem.id}; {text}"
+    elif outcome.obstacle and outcome.verdict != "tested":
+        text += f"; {outcome.obstacle}"
+    return CheckRow(
+        check.name,
+        status=status.value,
+        summary=text,
+        effect=_EFFECTS[outcome.verdict],
+        place=finding.place or system.place,
+        trace="" if finding.violation is None else "\n".join(violation_lines(answer, width)),
+    )

@@ -1,0 +1,35 @@
+"""The table of checks with which a page begins."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final
+
+from tlaverify.check.session.transcript import CheckRow, CheckTable
+from tlaverify.report.html.markup import Html, join, tag
+from tlaverify.report.html.words import badge
+
+_BADGES: Final = {
+    "holds": ("proved", "passed"),
+    "violated": ("refuted", "violated"),
+    "open": ("unknown", "open"),
+    "skipped": ("omitted", "skipped"),
+}
+"""For each effect, the verdict whose colour it has, and its word."""
+
+
+def checks_section(tables: Sequence[CheckTable]) -> Html | None:
+    """A table for each model; None without models."""
+    return tag("section", *map(_table, tables), id="checks") if tables else None
+
+
+def _table(table: CheckTable) -> Html:
+    head = tag("thead", tag("tr", *(tag("th", word, scope="col") for word in ("check", "result", "details"))))
+    body = tag("tbody", *map(_row, table.rows))
+    return join([tag("h2", table.title), tag("div", tag("table", head, body), class_="wide")])
+
+
+def _row(row: CheckRow) -> Html:
+    trace = tag("details", tag("summary", "trace"), tag("pre", row.trace)) if row.trace else None
+    cells = tag("td", badge(*_BADGES[row.effect])), tag("td", row.summary, trace)
+    return tag("tr", tag("th", row.name, scope="row"), *cells)
