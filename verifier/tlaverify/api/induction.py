@@ -14,7 +14,7 @@ from tlaverify.check.session.exits import Exit, refusal_exit
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.search.answers.subject import Question
 from tlaverify.search.inductive.run import InductiveOptions, check_candidate
-from tlaverify.search.inductive.table import InductionTable, Inductiveness
+from tlaverify.search.inductive.table import CellStatus, InductionTable, Inductiveness
 
 _EXITS: Final = {
     Inductiveness.INDUCTIVE: Exit.PROVED,
@@ -40,6 +40,16 @@ class InductiveResult:
     def holds(self) -> bool:
         """Whether every cell is proved, and the certificate confirms that the candidate is an invariant."""
         return self.table is not None and self.table.conclusion is Inductiveness.INDUCTIVE
+
+    @property
+    def has_counterexample(self) -> bool:
+        """Whether a cell or the TLC model has a counterexample, even if the call was interrupted."""
+        table = self.table
+        if table is None:
+            return False
+        return bool(
+            table.false_names or table.in_model.violated or any(table.cells(CellStatus.COUNTEREXAMPLE))
+        )
 
     @property
     def exit_code(self) -> Exit:

@@ -49,6 +49,7 @@ class Document:
     body         the command's own keys: a dataclass or a dict for ``serialise``.
     next         what to do next, the most useful suggestion first.
     not_checked  each thing that was asked for and has no answer, with the reason.
+    timed_out    whether a time limit has interrupted the command.  ``exit`` is then that of what is known.
     """
 
     schema: str
@@ -57,6 +58,7 @@ class Document:
     diagnostics: tuple[Diagnostic, ...] = ()
     next: tuple[Suggestion, ...] = ()
     not_checked: tuple[tuple[str, str], ...] = ()
+    timed_out: bool = False
 
     def as_object(self) -> JsonObject:
         """The JSON object.  Errors in the input come first among the next steps."""
@@ -64,11 +66,13 @@ class Document:
         steps = [*dict.fromkeys((*next_steps(mend), *self.next))][:_MAX_NEXT]
         if not steps and self.exit in _FALLBACKS:
             steps = [Suggestion(_FALLBACKS[self.exit])]
+        if not steps and self.timed_out:
+            steps = [Suggestion(_FALLBACKS[Exit.INTERRUPTED])]
         envelope = _Envelope(
             format=FORMAT,
             schema=self.schema,
             exit=int(self.exit),
-            interrupted=self.exit is Exit.INTERRUPTED,
+            interrupted=self.exit is Exit.INTERRUPTED or self.timed_out,
             diagnostics=self.diagnostics,
             next=steps,
             not_checked=[_NotChecked(name, why) for name, why in dict.fromkeys(self.not_checked)],
@@ -116,7 +120,8 @@ def unanswered_document(
     from tlaverify.report.schemas import empty_body
 
     problems = tuple(diagnostics)
-    why = INTERRUPTED if code is Exit.INTERRUPTED else next((d.message for d in problems), "an error")
+    interrupted = code is Exit.INTERRUPTED or any(d.code == "interrupted" for d in problems)
+    why = INTERRUPTED if interrupted else next((d.message for d in problems), "an error")
     return Document(
         schema,
         exit=code,

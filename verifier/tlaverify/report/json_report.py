@@ -170,6 +170,7 @@ def run_document(run: Transcript, sequents: Sequents = dict, with_proved: bool =
         diagnostics=run.diagnostics,
         next=next_steps((*run.advice, *hints, *omitted, *gaps)),
         not_checked=tuple(_not_checked(run)),
+        timed_out=run.interrupted and made.exit != Exit.INTERRUPTED,
     )
 
 

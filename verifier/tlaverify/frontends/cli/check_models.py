@@ -13,6 +13,7 @@ from tlaverify.check.session.results import Run
 from tlaverify.check.session.transcript import CheckTable
 from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.console import Console
+from tlaverify.frontends.cli.signals import reporting
 from tlaverify.kernel.diagnostic import Diagnostic
 
 if TYPE_CHECKING:
@@ -43,29 +44,35 @@ def check_models(
     if not files:
         return checked  # the next imports are slow
     from tlaverify.api.exploring import explore_models
-    from tlaverify.report.answers.explored import explored_table
 
     folders = (path for path in ([*map(Path, texts)] or settings.paths or [Path()]) if path.is_dir())
     roots = (*settings.roots, *folders)
     with console.during(""):
-        for result in explore_models(files, project, run, roots, settings.max_states, console.status):
-            console.status()
-            table, problems = CheckTable(result.name), result.problems
-            if result.model is not None:
-                table = explored_table(result.name, result.model.system, result.outcomes, console.text_width)
-                problems = result.model.warnings
-            # Several models, and the proofs, may have the same module.
-            new = [d for d in problems if d not in run.diagnostics and d not in checked.diagnostics]
-            failures = result.failures
-            console.diagnostics([*new, *(d for d in failures if d.code == "internal")])
-            if result.exit_code is not Exit.PROVED or not settings.quiet:
-                console.lines([""] if checked.tables or run.results else [])
-                console.lines(_model_lines(result, table, console.text_width))
-            checked.tables.append(table)
-            checked.diagnostics += (*new, *failures)
-            checked.codes.append(result.exit_code)
-            checked.interrupted |= result.interrupted
+        for result in explore_models(files, project, run, roots, settings.max_states, console.activity):
+            with reporting():
+                _add_model(checked, result, run, console)
     return checked
+
+
+def _add_model(checked: CheckedModels, result: ExploredModel, run: Run, console: Console) -> None:
+    """Print the result of a model, and add it to the others."""
+    from tlaverify.report.answers.explored import explored_table
+
+    console.status()
+    table, problems, failures = CheckTable(result.name), result.problems, result.failures
+    if result.model is not None:
+        table = explored_table(result.name, result.model.system, result.outcomes, console.text_width)
+        problems = result.model.warnings
+    # Several models, and the proofs, may have the same module.
+    new = [d for d in problems if d not in run.diagnostics and d not in checked.diagnostics]
+    console.diagnostics([*new, *(d for d in failures if d.code == "internal")])
+    if result.exit_code is not Exit.PROVED or not console.quiet:
+        console.lines([""] if checked.tables or run.results else [])
+        console.lines(_model_lines(result, table, console.text_width))
+    checked.tables.append(table)
+    checked.diagnostics += (*new, *failures)
+    checked.codes.append(result.exit_code)
+    checked.interrupted |= result.interrupted
 
 
 def _model_lines(result: ExploredModel, table: CheckTable, width: int) -> Iterator[str]:

@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 from functools import cache
 from typing import TYPE_CHECKING, Final, TextIO
 
+from tlaverify.frontends.cli.signals import check_stop
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.report.diagnostics import Lines, render_diagnostic, source_lines
 
@@ -80,6 +81,11 @@ class Console:
 
                 self._waiting = Waiting()
             self._waiting.show(line)
+
+    def activity(self, line: str) -> None:
+        """Like ``status``, for work that can be stopped here.  Raises KeyboardInterrupt if it should be."""
+        check_stop()
+        self.status(line)
 
     @contextmanager
     def during(self, what: str) -> Iterator[None]:

@@ -10,7 +10,9 @@ from typing import TYPE_CHECKING, Annotated, Final
 
 import typer
 
+from tlaverify.check.session.exits import Exit
 from tlaverify.frontends.cli.flags import ProofFlags, with_flags
+from tlaverify.frontends.cli.signals import final_exit
 from tlaverify.frontends.cli.traces import check_module_file, write_file, write_module, write_trace
 
 if TYPE_CHECKING:
@@ -71,7 +73,8 @@ def verify_explain(selectors: Sequence[str], flags: ExplainFlags) -> int:
         console.text("interrupted: nothing is said about the other steps")
     elif any(e.claim and e.claim.trace for e in explained) or not any(e.reading for e in explained):
         _write_files(flags, explained, console)
-    return explain_exit(found)
+    refuted = any(e.counterexample is not None for e in explained)
+    return final_exit(explain_exit(found), [Exit.FAILED] if refuted else [])
 
 
 command = with_flags(

@@ -9,7 +9,9 @@ from dataclasses import dataclass, fields
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 
+from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.reply import asked_for
+from tlaverify.frontends.cli.signals import listen
 
 if TYPE_CHECKING:  # ``with_flags`` evaluates the annotations with typer, ``quick`` without it
     import typer
@@ -35,7 +37,7 @@ class Flags:
 
     def settings(self) -> dict[str, Any]:
         """The given flags, by the names of the settings that they override.  Raises UsageProblem."""
-        from tlaverify.frontends.cli.config import Settings, UsageProblem
+        from tlaverify.frontends.cli.config import Settings
 
         known = {f.name for f in fields(Settings)}
         said = {f.name: getattr(self, f.name) for f in fields(self) if f.name in known}
@@ -63,6 +65,9 @@ class ProofFlags(Flags):
             metavar="FACTOR",
             help="Multiply every budget of solver resources, which are counts and not seconds (default 1).",
         ),
+    ] = None
+    time_limit: Annotated[
+        float | None, typer.Option(metavar="SECONDS", help="Stop after this time, and report what is known.")
     ] = None
     timeout: Annotated[
         float | None,
@@ -150,6 +155,16 @@ class RunFlags(ConfirmFlags):
     ] = None
 
 
+def run_command(command: Callable[[Sequence[str], Any], int], selectors: Sequence[str], flags: Flags) -> int:
+    """Run a command whose flags have been parsed.  Raises UsageProblem."""
+    asked_for(selectors)
+    limit = flags.time_limit if isinstance(flags, ProofFlags) else None
+    if limit is not None and not limit > 0:
+        raise UsageProblem(f"--time-limit: must be positive, not {limit:g}")
+    listen(limit)
+    return command(tuple(selectors), flags)
+
+
 def with_flags(
     kind: type[Flags], command: Callable[[Sequence[str], Any], int], metavar: str, help: str
 ) -> Callable[..., int]:
@@ -159,8 +174,7 @@ def with_flags(
 
     def call(**given: Any) -> int:
         words = given.pop("selectors", None) or ()
-        asked_for(words)
-        return command(tuple(words), kind(**given))
+        return run_command(command, words, kind(**given))
 
     selectors = Annotated[list[str] | None, typer.Argument(metavar=metavar, help=help, show_default=False)]
     hints = typing.get_type_hints(kind, localns={"typer": typer}, include_extras=True)

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from tlaverify.check.session.exits import Exit
 from tlaverify.frontends.cli.reply import has_reply, take_reply
+from tlaverify.frontends.cli.signals import final_exit, one_command, reporting, timed_out
 
 if TYPE_CHECKING:
     from tlaverify.kernel.diagnostic import Diagnostic
@@ -20,6 +21,11 @@ def run_guarded(command: Callable[[], int], schema: Callable[[], str | None]) ->
 
     schema  returns the name of the schema if standard output must contain a document even after an error.
     """
+    with one_command():
+        return _run(command, schema)
+
+
+def _run(command: Callable[[], int], schema: Callable[[], str | None]) -> int:
     from tlaverify.check.session.usage import UsageProblem
     from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 
@@ -27,7 +33,10 @@ def run_guarded(command: Callable[[], int], schema: Callable[[], str | None]) ->
         code = command()
         if code == Exit.INTERRUPTED and not has_reply() and schema() is not None:
             raise KeyboardInterrupt  # typer turns Ctrl-C into this code
-        print_reply(code)
+        with reporting():
+            code = final_exit(code)
+            _mention_time_limit()
+            print_reply(code)
         return code
     except DiagnosticError as problem:
         found = problem.diagnostics
@@ -43,9 +52,16 @@ def run_guarded(command: Callable[[], int], schema: Callable[[], str | None]) ->
         else:
             found, ended = (internal_error(error, "while running verify"),), Exit.INTERNAL
     try:
-        return _report_failure(found, ended, schema())
+        with reporting():
+            _mention_time_limit()
+            return _report_failure(found, final_exit(ended), schema())
     except OSError:  # the output cannot be written, as on a full disk
         return Exit.INTERNAL
+
+
+def _mention_time_limit() -> None:
+    if timed_out():
+        print("stopped by --time-limit", file=sys.stderr)
 
 
 def print_reply(code: int) -> None:
@@ -70,7 +86,7 @@ def _report_failure(diagnostics: Sequence[Diagnostic], code: Exit, schema: str |
     elif schema is not None:
         from tlaverify.report.document import unanswered_document
 
-        if not asked and code is Exit.INTERRUPTED:
+        if not asked and (code is Exit.INTERRUPTED or timed_out()):
             asked = (".",)
         _print(unanswered_document(schema, code, diagnostics, asked))
     return code
@@ -80,4 +96,6 @@ def _print(document: Document) -> None:
     from tlaverify.frontends.cli.console import make_console
     from tlaverify.report.document import to_json
 
-    make_console(machine=True).document(to_json(document.as_object()))
+    make_console(machine=True).document(
+        to_json(replace(document, timed_out=document.timed_out or timed_out()).as_object())
+    )

@@ -20,7 +20,7 @@ from tlaverify.frontends.cli.console import Console, make_console
 from tlaverify.frontends.cli.prove import options_of
 from tlaverify.frontends.cli.reply import reply
 from tlaverify.frontends.cli.reports import write_text
-from tlaverify.frontends.cli.signals import stopped_by_limits
+from tlaverify.frontends.cli.signals import final_exit, reporting, stopped_by_limits
 from tlaverify.frontends.cli.traces import check_module_file
 from tlaverify.report.document import Document, to_json
 from tlaverify.report.inductive.text import next_step_lines, table_text
@@ -55,15 +55,16 @@ def run_inductive(selectors: Sequence[str], flags: InductiveFlags) -> int:
             )
     finally:
         console.status()
-    console.diagnostics(result.diagnostics)
-    asked = [*(flags.invariant or ()), *(flags.lemma or ())] or configured_checks(file, flags.config)
-    if console.machine:
-        reply(inductive_document(result, asked))  # it stays, even if a file cannot be written
-    document = inductive_document(result, asked, _print_and_write(result, target, flags, console))
-    if console.machine:
-        reply(document)
-    _write_reports(flags.reports or (), result, document)
-    return result.exit_code
+    with reporting():
+        console.diagnostics(result.diagnostics)
+        asked = [*(flags.invariant or ()), *(flags.lemma or ())] or configured_checks(file, flags.config)
+        if console.machine:
+            reply(inductive_document(result, asked))  # it stays, even if a file cannot be written
+        document = inductive_document(result, asked, _print_and_write(result, target, flags, console))
+        if console.machine:
+            reply(document)
+        _write_reports(flags.reports or (), result, document)
+    return final_exit(result.exit_code, [Exit.FAILED] if result.has_counterexample else [])
 
 
 def _checked_files(

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from tlaverify.frontends.cli.infer_flags import InferFlags
-from tlaverify.frontends.cli.signals import stopped_by_limits
+from tlaverify.frontends.cli.signals import reporting, stopped_by_limits
 from tlaverify.frontends.cli.traces import check_module_file
 
 
@@ -47,4 +47,5 @@ def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
             results = answer_models(paths, flags, settings, console)
         else:
             results = [answer_model(paths[0], flags, settings, console)]
-    return print_document(results, several, settings, console)
+    with reporting():
+        return print_document(results, several, settings, console)

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Final, Literal
@@ -25,6 +26,7 @@ from tlaverify.frontends.cli.console import Console
 from tlaverify.frontends.cli.infer_write import proof_file, proofs_of, write_partial_proofs, write_proofs
 from tlaverify.frontends.cli.prove import options_of
 from tlaverify.frontends.cli.reply import reply
+from tlaverify.frontends.cli.signals import final_exit, reporting
 from tlaverify.frontends.cli.traces import write_trace
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
 from tlaverify.kernel.term import Apply, Term
@@ -70,11 +72,12 @@ def answer_model(file: Path, flags: InferFlags, settings: Settings, console: Con
     printer, workspace = _Printer(question, flags.verbose, console), Workspace()
     target, report = proof_file(file, flags), None
     try:
-        with Prover(options_of(settings)) as prover:
+        with Prover(options_of(settings)) as prover, ExitStack() as after_search:
             options = InferOptions(
                 settings.folders.roots, settings.budget, flags.max_states, target, partial=flags.partial
             )
             result = infer_question(question, prover, options, printer.listener(), workspace)
+            after_search.enter_context(reporting())
             if (report := result.report) is None:
                 raise DiagnosticError(result.diagnostics)
             printer.section(table_lines(report, printer.width))
@@ -99,24 +102,31 @@ def answer_model(file: Path, flags: InferFlags, settings: Settings, console: Con
         return failed_model(file, flags, code, tuple(error.diagnostics))
     finally:
         console.status()
-    code = infer_exit(result)
+    code, table = infer_exit(result), check_table(report)
     if target is not None and written is None and code is Exit.PROVED and proofs_of(report):
         code = Exit.INCOMPLETE
     if flags.reports:
         from tlaverify.frontends.cli.infer_report import write_reports
 
-        write_reports(
-            flags.reports,
-            report=report,
-            table=check_table(report),
-            settings=settings,
-            code=code,
-            console=console,
-            command=printer.command(),
-        )
+        with reporting():
+            write_reports(
+                flags.reports,
+                report=report,
+                table=table,
+                settings=settings,
+                code=final_exit(code, _known_exits(table)),
+                console=console,
+                command=printer.command(),
+            )
     if settings.output_format != "json":
-        return ModelResult(code, check_table(report))
-    return ModelResult(code, check_table(report), replace(infer_document(result, written), exit=code))
+        return ModelResult(code, table)
+    return ModelResult(code, table, replace(infer_document(result, written), exit=code))
+
+
+def _known_exits(table: CheckTable) -> Iterator[Exit]:
+    """The exit codes of the failures that were found, even if the run was interrupted."""
+    yield from (Exit.FAILED for row in table.rows if row.effect == "violated")
+    yield from (Exit.INTERNAL for d in table.diagnostics if d.code == "internal" and d.severity == "error")
 
 
 def failed_model(file: Path, flags: InferFlags, code: Exit, problems: tuple[Diagnostic, ...]) -> ModelResult:
@@ -164,7 +174,7 @@ class _Printer:
         console = self._console
         return Listener(
             console.progress,
-            console.status,
+            console.activity,
             lambda warning: console.diagnostics([warning]),
             lambda answer: self.section(violation_lines(answer, self.width)),
             self._attempt,
@@ -206,7 +216,8 @@ def print_document(
 
     several  whether the command was about a folder or several files; JSON then has a list of models.
     """
-    code = first_of(r.code for r in results) if results else Exit.NOTHING
+    known = [code for r in results for code in (r.code, *_known_exits(r.table))]
+    code = final_exit(first_of(r.code for r in results) if results else Exit.NOTHING, known)
     if settings.output_format == "text":
         return code
     if settings.output_format != "json":
@@ -215,4 +226,4 @@ def print_document(
         console.document(checks_document(settings.output_format, [r.table for r in results], settings, code))
         return code
     documents = [result.document for result in results if result.document is not None]
-    return reply(models_document(documents) if several else documents[0])
+    return reply(replace(models_document(documents) if several else documents[0], exit=code))

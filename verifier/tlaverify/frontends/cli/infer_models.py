@@ -25,7 +25,7 @@ from tlaverify.frontends.cli.config import Settings, UsageProblem
 from tlaverify.frontends.cli.console import Console
 from tlaverify.frontends.cli.infer_flags import InferFlags
 from tlaverify.frontends.cli.infer_model import ModelResult, answer_model, failed_model
-from tlaverify.frontends.cli.signals import stopped_by_limits
+from tlaverify.frontends.cli.signals import listen, one_command, reporting, stopped_by_limits
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.models.states.tlc.find import configurations_in, configurations_of, module_for, module_of
 
@@ -79,7 +79,8 @@ def answer_models(
                 console.lines([f"== {task.title}", text.rstrip("\n")])
                 results.append(result)
     results += (_failure(task, Exit.INTERRUPTED, "interrupted") for task in tasks[len(results) :])
-    console.lines(_summary(tasks, results))
+    with reporting():
+        console.lines(_summary(tasks, results))
     return results
 
 
@@ -222,6 +223,7 @@ def serve() -> None:
         for context in (
             redirect_stdout(text),
             redirect_stderr(text),
+            one_command(),
             stopped_by_limits(),
             rarely_collected(),
         ):
@@ -229,6 +231,7 @@ def serve() -> None:
         if task.files is not None:
             task = _unpack_task(task, Path(stack.enter_context(tempfile.TemporaryDirectory())))
         stack.enter_context(chdir(task.folder))
+        listen()
         running.set()
         threading.Thread(target=watch, daemon=True).start()
         result = _answer(task, Console(quiet=task.settings.quiet))

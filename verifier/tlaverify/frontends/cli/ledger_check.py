@@ -8,6 +8,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.frontends.cli.ledger_flags import CheckFlags, LedgerFlags, gate_settings, refuse_keywords
+from tlaverify.frontends.cli.signals import final_exit
 
 if TYPE_CHECKING:
     from tlaverify.api.gate.compare import Comparison
@@ -41,6 +42,7 @@ def print_comparison(selectors: Sequence[str], flags: LedgerFlags, all_changes: 
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)
     work = run_gate(selectors, gate_of(settings), BriefGateObserver(console))
     comparison = compare_with_ledgers(work, settings.strict)
+    comparison = replace(comparison, exit=final_exit(comparison.exit, [work.models.exit_code]))
     failures = comparison.failures
     transcript = transcript_of(work.run, work.project, settings, comparison.exit)
     keep_record(replace(transcript, diagnostics=(*transcript.diagnostics, *failures)), settings, console)
@@ -77,7 +79,8 @@ def _verdict_lines(comparison: Comparison) -> Iterator[str]:
 
     work, found, outcome = comparison.work, comparison.changes, comparison.outcome
     if outcome is GateOutcome.INTERRUPTED:
-        yield "interrupted: nothing is said about what was not finished"
+        yield from work.models.summary()
+        yield "interrupted: the results were not compared with the ledgers"
         return
     if comparison.exit is Exit.INTERNAL:
         yield "an internal error occurred: do not rely on these results"

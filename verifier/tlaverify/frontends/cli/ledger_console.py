@@ -50,7 +50,7 @@ class BriefGateObserver(GateObserver):
     @contextmanager
     def watch_model(self, configuration: Path) -> Iterator[Callable[[str], None]]:
         with self._console.during(f"testing {configuration}"):
-            yield self._console.status
+            yield self._console.activity
 
 
 class FullGateObserver(BriefGateObserver):

@@ -17,7 +17,7 @@ from tlaverify.check.audit.dependencies import DependencyGraph
 from tlaverify.check.session import run as session
 from tlaverify.check.session.caching import Caches
 from tlaverify.check.session.cited import Verdicts, add_cited
-from tlaverify.check.session.exits import Exit, exit_code, first_of
+from tlaverify.check.session.exits import Exit, exit_code, exit_for, first_of
 from tlaverify.check.session.project import Find, Project, SelectedModule, open_project
 from tlaverify.check.session.results import ModuleRun, Run, TheoremRun
 from tlaverify.check.session.transcribe import checked, checked_theorem
@@ -30,6 +30,7 @@ from tlaverify.frontends.cli.flags import Flags
 from tlaverify.frontends.cli.last_run import keep_record, transcript_of
 from tlaverify.frontends.cli.reply import asked_for, reply
 from tlaverify.frontends.cli.reports import formats_of, sequents_of, write_report
+from tlaverify.frontends.cli.signals import final_exit, reporting, stop_requested
 from tlaverify.kernel.diagnostic import Diagnostic
 from tlaverify.report.confirmed import confirmation_lines, tested_lines
 from tlaverify.report.diagnostics import Lines, source_lines
@@ -90,22 +91,23 @@ def prove(
         ):
             hints += [f"hint: {command}" for command in without_theorems(project.modules)]
     models = check_models([] if run.stopped else files, texts, project, run, settings, console=console)
-    run = replace(run, interrupted=run.interrupted or models.interrupted)
-    code = _exit_code(run, project, models, settings.strict)
-    transcript = replace(
-        transcript_of(run, project, settings, code),
-        diagnostics=(*run.diagnostics, *models.diagnostics),
-        advice=tuple(hints),
-        models=tuple(models.tables),
-    )
-    if settings.output_format == "json":
-        from tlaverify.report.json_report import run_document
+    with reporting():
+        run = replace(run, interrupted=run.interrupted or models.interrupted or stop_requested())
+        code = _exit_code(run, project, models, settings.strict)
+        transcript = replace(
+            transcript_of(run, project, settings, code),
+            diagnostics=(*run.diagnostics, *models.diagnostics),
+            advice=tuple(hints),
+            models=tuple(models.tables),
+        )
+        if settings.output_format == "json":
+            from tlaverify.report.json_report import run_document
 
-        reply(run_document(transcript, lambda: sequents_of(project, settings)))
-    _conclude(run, transcript, settings, console, hints)
-    keep_record(transcript, settings, console)
-    for name, file in wanted:
-        write_report(name, file, transcript, lambda: sequents_of(project, settings), console.document)
+            reply(run_document(transcript, lambda: sequents_of(project, settings)))
+        _conclude(run, transcript, settings, console, hints)
+        keep_record(transcript, settings, console)
+        for name, file in wanted:
+            write_report(name, file, transcript, lambda: sequents_of(project, settings), console.document)
     return code
 
 
@@ -133,7 +135,11 @@ def _exit_code(run: Run, project: Project, models: CheckedModels, strict: bool) 
     proofs = exit_code(run, project, strict)
     if proofs is Exit.NOTHING and models.tables and all(d.severity != "error" for d in run.diagnostics):
         proofs = Exit.PROVED
-    return first_of([proofs, *models.codes])
+    counts = run.summary().verdicts
+    # A step that the time limit has cut off counts as unknown, which is no reason to say that it failed.
+    failed = run.contradictory or counts["refuted"] + counts["error"] > 0
+    known = exit_for(project, nothing=False, failed=failed)
+    return final_exit(first_of([proofs, *models.codes]), [known, *models.codes])
 
 
 def _make_finder(caches: Caches | None, pool: WorkerPool) -> Find:
@@ -312,7 +318,7 @@ def _conclude(
         console.lines([""] if transcript.models else [])
         console.lines(rests_on_lines(run, should_fold(run.modules)))
     if run.interrupted:
-        console.text("interrupted: what was not finished counts as unknown")
+        console.text("interrupted: the results are incomplete")
     elif run.stopped:
         console.text("stopped at the first obligation that is not proved (--fail-fast)")
     console.lines(hints)

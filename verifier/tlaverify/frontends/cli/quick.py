@@ -13,8 +13,7 @@ from importlib import import_module
 from types import NoneType, SimpleNamespace
 from typing import Any, Final, TypeVar
 
-from tlaverify.frontends.cli.flags import Flags
-from tlaverify.frontends.cli.reply import asked_for
+from tlaverify.frontends.cli.flags import Flags, run_command
 
 
 class _Declared:
@@ -47,8 +46,7 @@ def run_quickly(arguments: Sequence[str]) -> int | None:
             parsed = read_flags(arguments[len(words) :], typing.get_type_hints(command)["flags"])
             if parsed is None:
                 return None
-            asked_for(parsed[0])
-            return command(*parsed)
+            return run_command(command, *parsed)
     return None
 
 

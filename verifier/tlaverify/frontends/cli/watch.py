@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from tlaverify.frontends.cli.flags import ProofFlags, with_flags
+from tlaverify.frontends.cli.signals import forget_stop, stop_requested
 
 if TYPE_CHECKING:
     from tlaverify.frontends.cli.config import Settings
@@ -31,14 +32,16 @@ def verify_watch(selectors: Sequence[str], flags: ProofFlags) -> int:
         raise UsageProblem("there is no module to watch", "name a module or a folder")
     console = make_console(settings.output_format not in ("text", "github"))
     due = max(saved, key=lambda path: saved[path])
-    code = int(Exit.NOTHING)
+    code, checking = int(Exit.NOTHING), True
     try:
         while True:
+            checking = True
             console.text(f"{due}:")
             code = prove([str(due)], flags, settings, only="proofs")
-            if code == Exit.INTERRUPTED:
+            if code == Exit.INTERRUPTED or stop_requested():
                 return code
             print_reply(code)
+            checking = False
             console.text("waiting for a module to be saved (Ctrl-C ends this)")
             while (now := _read_modification_times(selectors, settings)) == saved:
                 time.sleep(_POLL_SECONDS)
@@ -46,6 +49,8 @@ def verify_watch(selectors: Sequence[str], flags: ProofFlags) -> int:
             due = max(changed, key=lambda path: now[path]) if changed else due
             saved = now
     except KeyboardInterrupt:
+        if not checking:
+            forget_stop()
         return code
 
 
