@@ -103,12 +103,12 @@ def violation_text(reading: Reading) -> str:
     return f"{step} breaks {reading.layout().formula(named[-1])}"
 
 
-def action_text(action: ActionTaken) -> str:
-    """The action with its arguments, such as ``Phase2b(a2)``; long arguments are omitted."""
+def action_text(action: ActionTaken, whole: bool = False) -> str:
+    """The action with its arguments, such as ``Phase2b(a2)``; long ones are omitted unless ``whole``."""
     if action.name == STUTTERING or not action.arguments:
         return action.name
     text = f"{action.name}({', '.join('...' if v is None else to_text(v) for v in action.arguments)})"
-    return text if len(text) <= _MAX_NAME_CHARS else f"{action.name}(...)"
+    return text if whole or len(text) <= _MAX_NAME_CHARS else f"{action.name}(...)"
 
 
 def _join_names(names: Sequence[str]) -> str:

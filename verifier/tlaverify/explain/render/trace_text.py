@@ -60,7 +60,11 @@ def path_lines(trace: Trace, first: str, width: int = WIDTH) -> list[str]:
     out += section(layout, first, named(trace.states[0]))
     pairs = zip(trace.actions, trace.states, trace.states[1:], strict=False)
     for number, (action, before, after) in enumerate(pairs, 1):
-        out += ["", f"  {number}. {action_text(action)}", *changes(layout, named(before), named(after))]
+        step = f"  {number}. {action_text(action, whole=True)}"
+        heading = textwrap.wrap(
+            step, width, subsequent_indent=" " * 8, break_long_words=False, break_on_hyphens=False
+        )
+        out += ["", *heading, *changes(layout, named(before), named(after))]
     if trace.loop is not None:
         out += ["", f"  the behaviour {loop_phrase(trace)}"]
     return out

@@ -77,7 +77,7 @@ def _add_model(checked: CheckedModels, result: ExploredModel, run: Run, console:
 
 def _model_lines(result: ExploredModel, table: CheckTable, width: int) -> Iterator[str]:
     """The traces, the table, and what to do about unfinished checks."""
-    from tlaverify.report.answers.table import row_lines
+    from tlaverify.report.answers.table import model_rows
 
     for row in table.rows:
         yield from (row.trace, "") if row.trace else ()
@@ -85,6 +85,7 @@ def _model_lines(result: ExploredModel, table: CheckTable, width: int) -> Iterat
         yield f"{table.title}: not checked" + ("" if result.interrupted else ", because it cannot be read")
         return
     yield table.title + (" (interrupted)" if result.interrupted else "")
-    yield from row_lines([(row.name, row.summary) for row in table.rows], width)
+    rows, findings = [(row.name, row.summary) for row in table.rows], [o.finding for o in result.outcomes]
+    yield from model_rows(rows, findings, result.model.model.module, width)
     if not result.interrupted:
         yield from (f"hint: {hint}" for d in result.failures if d.code == "unfinished" for hint in d.hints)

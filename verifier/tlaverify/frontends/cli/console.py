@@ -5,7 +5,8 @@ from __future__ import annotations
 import os
 import shutil
 import sys
-from collections.abc import Iterable, Iterator
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from functools import cache
@@ -13,12 +14,15 @@ from typing import TYPE_CHECKING, Final, TextIO
 
 from tlaverify.frontends.cli.signals import check_stop
 from tlaverify.kernel.diagnostic import Diagnostic
+from tlaverify.kernel.words import plural
 from tlaverify.report.diagnostics import Lines, render_diagnostic, source_lines
 
 if TYPE_CHECKING:
     from tlaverify.frontends.cli.waiting import Waiting
 
 _TEXT_WIDTH: Final = 96
+MAX_REMARKS: Final = 2
+"""The number of warnings, and of notes, that a command prints if ``--verbose`` can show the others."""
 
 
 @dataclass
@@ -37,6 +41,8 @@ class Console:
     width: int | None = None
     _closed: set[int] = field(default_factory=set)
     _waiting: Waiting | None = None
+    _max_remarks: int | None = None
+    _remarks: Counter[str] = field(default_factory=Counter)
 
     @property
     def text_stream(self) -> TextIO:
@@ -66,8 +72,10 @@ class Console:
         elif not self.quiet:
             self._write(sys.stderr, line)
 
-    def status(self, line: str = "") -> None:
+    def status(self, line: str = "", above: Iterable[str] = ()) -> None:
         """Show on a terminal what a search does now, and for how long; an empty line ends that.
+
+        above  lines to show above it.  They are not computed off a terminal.
 
         The cursor is hidden until then, also after an error.
         """
@@ -80,12 +88,12 @@ class Console:
                 from tlaverify.frontends.cli.waiting import Waiting
 
                 self._waiting = Waiting()
-            self._waiting.show(line)
+            self._waiting.show(line, [*above])
 
-    def activity(self, line: str) -> None:
+    def activity(self, line: str, above: Iterable[str] = ()) -> None:
         """Like ``status``, for work that can be stopped here.  Raises KeyboardInterrupt if it should be."""
         check_stop()
-        self.status(line)
+        self.status(line, above)
 
     @contextmanager
     def during(self, what: str) -> Iterator[None]:
@@ -102,8 +110,36 @@ class Console:
 
     def diagnostics(self, diagnostics: Iterable[Diagnostic]) -> None:
         """Print diagnostics on standard error, each followed by an empty line."""
-        for text in self.rendered(diagnostics, sys.stderr):
+        for text in self.rendered(filter(self._admit, diagnostics), sys.stderr):
             self._write(sys.stderr, text)
+
+    def limit_remarks(self, count: int | None = None) -> None:
+        """Print at most ``count`` warnings and as many notes from now on, and none in quiet mode.
+
+        The command must then end with ``conclude``, which mentions those that were left out.
+        """
+        self._max_remarks = 0 if self.quiet else count
+
+    def _admit(self, diagnostic: Diagnostic) -> bool:
+        if diagnostic.severity == "error" or self._max_remarks is None:
+            return True
+        self._remarks[diagnostic.severity] += 1
+        return self._remarks[diagnostic.severity] <= self._max_remarks
+
+    def conclude(self, lines: Sequence[str], remedy: str = "") -> None:
+        """Print the last lines of a result, and count the warnings and notes that were left out.
+
+        remedy  what shows them, such as ``--verbose``.  Quiet mode counts only warnings, in the last line.
+        """
+        hidden = {kind: n - (self._max_remarks or 0) for kind, n in self._remarks.items()}
+        self._remarks.clear()
+        if not self.quiet:
+            counts = " and ".join(plural(n, f"more {kind}") for kind, n in hidden.items() if n > 0)
+            lines = [f"{counts}: see {remedy}", *lines] if counts else lines
+        elif hidden.get("warning"):
+            mention = f"({plural(hidden['warning'], 'warning')} hidden by --quiet)"
+            lines = [*lines[:-1], " ".join([*lines[-1:], mention])]
+        self.lines(lines)
 
     def rendered(
         self, diagnostics: Iterable[Diagnostic], stream: TextIO | None = None, source: Lines = source_lines

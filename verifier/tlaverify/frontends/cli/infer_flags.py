@@ -78,7 +78,7 @@ class InferFlags(ProofFlags):
         typer.Option("--tla", metavar="FILE", help="Write this behaviour as a module and .cfg for TLC."),
     ] = None
     verbose: Annotated[
-        bool, typer.Option("--verbose", "-v", help="Print all lemmas of each proof, also those shown before.")
+        bool, typer.Option("--verbose", "-v", help="Print the lemmas, and the states that block a proof.")
     ] = False
     max_states: Annotated[
         int,

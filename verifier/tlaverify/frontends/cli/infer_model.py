@@ -2,19 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Final, Literal
+from typing import TYPE_CHECKING, Literal
 
-from tlaverify.api.documents.infer import (
-    infer_command,
-    infer_document,
-    infer_exit,
-    models_document,
-    unanswered_model,
-)
+from tlaverify.api.documents.infer import infer_document, infer_exit, models_document, unanswered_model
 from tlaverify.api.inferring import infer_question
 from tlaverify.check.session.exits import Exit, first_of, refusal_exit
 from tlaverify.check.session.prove import Prover
@@ -23,19 +17,19 @@ from tlaverify.check.session.workspace import Workspace
 from tlaverify.explain.render.trace_text import trace_lines
 from tlaverify.frontends.cli.config import Settings, UsageProblem
 from tlaverify.frontends.cli.console import Console
+from tlaverify.frontends.cli.infer_printer import Printer
 from tlaverify.frontends.cli.infer_write import proof_file, proofs_of, write_partial_proofs, write_proofs
 from tlaverify.frontends.cli.prove import options_of
 from tlaverify.frontends.cli.reply import reply
 from tlaverify.frontends.cli.signals import final_exit, reporting
 from tlaverify.frontends.cli.traces import write_trace
 from tlaverify.kernel.diagnostic import Diagnostic, DiagnosticError
-from tlaverify.kernel.term import Apply, Term
-from tlaverify.models.modelcheck.results import CheckKind, Status
-from tlaverify.report.answers.answer_text import attempt_lines, violation_lines
-from tlaverify.report.answers.table import summary, table_lines, title
+from tlaverify.kernel.term import Apply
+from tlaverify.models.modelcheck.results import Status
+from tlaverify.report.answers.table import summary, title
 from tlaverify.report.document import Document
 from tlaverify.search.answers.answer import CheckAnswer, InferReport
-from tlaverify.search.answers.run import InferOptions, Listener
+from tlaverify.search.answers.run import InferOptions
 from tlaverify.search.answers.subject import Question
 
 if TYPE_CHECKING:
@@ -66,10 +60,15 @@ def question_of(file: Path, flags: InferFlags) -> Question:
     )
 
 
-def answer_model(file: Path, flags: InferFlags, settings: Settings, console: Console) -> ModelResult:
-    """Answer the question that the flags ask about ``file``.  Raises UsageProblem."""
+def answer_model(
+    file: Path, flags: InferFlags, settings: Settings, console: Console, alone: bool = True
+) -> ModelResult:
+    """Answer the question that the flags ask about ``file``.  Raises UsageProblem.
+
+    alone  whether it is the command's only model.
+    """
     question = question_of(file, flags)
-    printer, workspace = _Printer(question, flags.verbose, console), Workspace()
+    printer, workspace = Printer(question, flags.verbose, console), Workspace()
     target, report = proof_file(file, flags), None
     try:
         with Prover(options_of(settings)) as prover, ExitStack() as after_search:
@@ -80,7 +79,7 @@ def answer_model(file: Path, flags: InferFlags, settings: Settings, console: Con
             after_search.enter_context(reporting())
             if (report := result.report) is None:
                 raise DiagnosticError(result.diagnostics)
-            printer.section(table_lines(report, printer.width))
+            printer.conclude(report, alone)
             if settings.output_format == "json":
                 reply(infer_document(result))  # it stays, even if a file cannot be written
             _write_trace(report, flags, console)
@@ -159,43 +158,6 @@ def check_table(report: InferReport) -> CheckTable:
         )
 
     return CheckTable(title(report), tuple(map(row, report.answers)), report.warnings)
-
-
-class _Printer:
-    """Prints violations and proofs as they are found."""
-
-    def __init__(self, question: Question, verbose: bool, console: Console) -> None:
-        self._question, self._console = question, console
-        self.width: Final = console.text_width
-        self._lemmas: set[Term] | None = None if verbose else set()
-        self._printed = False
-
-    def listener(self) -> Listener:
-        console = self._console
-        return Listener(
-            console.progress,
-            console.activity,
-            lambda warning: console.diagnostics([warning]),
-            lambda answer: self.section(violation_lines(answer, self.width)),
-            self._attempt,
-        )
-
-    def _attempt(self, answer: CheckAnswer) -> None:
-        if answer.check.kind in (CheckKind.INVARIANT, CheckKind.PROPERTY):
-            command = self.command(answer.check.name)
-            self.section(attempt_lines(answer, command, self.width, self._console.quiet, self._lemmas))
-
-    def section(self, lines: Iterable[str]) -> None:
-        """Print lines, after an empty one if they are not the first."""
-        text = list(lines)
-        self._console.status()
-        needs_blank_line = self._printed and text and text[0]
-        self._console.lines(["", *text] if needs_blank_line else text)
-        self._printed = self._printed or bool(text)
-
-    def command(self, name: str = "") -> str:
-        """The command line that repeats the question, for the property ``name`` if it was one of several."""
-        return infer_command(self._question, name)
 
 
 def _write_trace(report: InferReport, flags: InferFlags, console: Console) -> None:

@@ -66,22 +66,24 @@ def answer_models(
     with suppress(KeyboardInterrupt):
         if jobs <= 1 and not settings.cluster:
             for task in tasks:
-                if results:
-                    console.lines([""])
-                console.lines([f"== {task.title}"])
+                console.lines(_heading(task, not results))
                 results.append(_answer(replace(task, settings=settings), console))
                 if results[-1].code is Exit.INTERRUPTED:
                     break
         else:
             for task, (result, text) in zip(tasks, _in_parallel(tasks, jobs, settings.cluster), strict=False):
-                if results:
-                    console.lines([""])
-                console.lines([f"== {task.title}", text.rstrip("\n")])
+                console.lines([*_heading(task, not results), *text.rstrip("\n").splitlines()])
                 results.append(result)
     results += (_failure(task, Exit.INTERRUPTED, "interrupted") for task in tasks[len(results) :])
     with reporting():
         console.lines(_summary(tasks, results))
     return results
+
+
+def _heading(task: _Task, first: bool) -> list[str]:
+    if task.settings.quiet:  # a model that holds prints nothing, and the others have a table with a title
+        return []
+    return [f"== {task.title}"] if first else ["", f"== {task.title}"]
 
 
 def _models(path: Path) -> Iterator[tuple[Path, Path | None]]:
@@ -107,11 +109,14 @@ def _summary(tasks: Sequence[_Task], results: Sequence[ModelResult]) -> Iterator
         Exit.INCOMPLETE: "open",
         Exit.INTERRUPTED: "interrupted",
     }
-    yield from ("", f"{sum(r.code is Exit.PROVED for r in results)} of {len(results)} models hold")
+    quiet = tasks[0].settings.quiet
+    yield from () if quiet else ("",)
+    yield f"{sum(r.code is Exit.PROVED for r in results)} of {len(results)} models hold"
     for task, result in zip(tasks, results, strict=True):
         word = words.get(result.code, "error")
         names = ", ".join(row.name for row in result.table.rows if row.effect == word)
-        yield f"  {word:12}{task.title}" + (f": {names}" if names and word != "holds" else "")
+        if not (quiet and word == "holds"):
+            yield f"  {word:12}{task.title}" + (f": {names}" if names and word != "holds" else "")
 
 
 def _failure(task: _Task, code: Exit, message: str) -> ModelResult:
@@ -122,7 +127,7 @@ def _failure(task: _Task, code: Exit, message: str) -> ModelResult:
 def _answer(task: _Task, console: Console) -> ModelResult:
     """The result of one model.  A defect that it meets does not keep the others from their answers."""
     try:
-        return answer_model(task.file, task.flags, task.settings, console)
+        return answer_model(task.file, task.flags, task.settings, console, alone=False)
     except KeyboardInterrupt:
         return _failure(task, Exit.INTERRUPTED, "interrupted")
     except UsageProblem as problem:

@@ -10,7 +10,7 @@ from tlaverify.check.audit.dependencies import DependencyGraph
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.results import ModuleRun, Run, TheoremRun
 from tlaverify.check.session.transcribe import transcribe
-from tlaverify.check.session.transcript import CheckTable
+from tlaverify.check.session.transcript import CheckTable, Transcript
 from tlaverify.explain.render.picture import picture_of
 from tlaverify.frontends.cli.config import Settings
 from tlaverify.frontends.cli.console import Console
@@ -65,18 +65,37 @@ def write_reports(
             code=code,
             console=console,
             command=command,
+            table=table,
         )
     elif wanted and proofs:
         problem, found = proofs[0]
         write_infer_reports(
-            wanted, problem, found, report.seconds, settings, code=code, console=console, odd=problems
+            wanted,
+            problem,
+            found,
+            report.seconds,
+            settings,
+            code=code,
+            console=console,
+            odd=problems,
+            table=table,
         )
         if len(proofs) > 1:
             console.text(
                 f"the reports show the proof of {goal_name(proofs[0][0])}; --property selects another"
             )
+    elif wanted:
+        made = circumstances(report.seconds, settings, code)
+        transcript = transcribe(Run((), tuple(problems), interrupted=report.interrupted), made)
+        for name, file in wanted:
+            write_report(name, file, replace(transcript, models=(table,)), dict, console.document)
     else:
-        console.text("there is no proof to report" if wanted else "there is no behaviour to draw")
+        console.text("there is no behaviour to draw")
+
+
+def _with_table(transcript: Transcript, name: str, table: CheckTable | None) -> Transcript:
+    """The HTML page begins with the table of all checks."""
+    return replace(transcript, models=(table,)) if name == "html" and table is not None else transcript
 
 
 def checks_document(name: str, tables: Sequence[CheckTable], settings: Settings, code: Exit) -> str:
@@ -101,12 +120,14 @@ def write_infer_reports(
     code: Exit,
     console: Console,
     odd: Sequence[Diagnostic] = (),
+    table: CheckTable | None = None,
 ) -> None:
     """Write the reports.
 
     wanted   the formats and files.
     seconds  the duration of the search.
     odd      additional diagnostics.
+    table    the answers to all checks.
 
     Raises UsageProblem if a file cannot be written.
     """
@@ -127,7 +148,7 @@ def write_infer_reports(
         write_report(
             name,
             file,
-            run=transcript,
+            run=_with_table(transcript, name, table),
             sequents=lambda: obligations,
             write=console.document,
             graph=graph_of(problem, found),
@@ -142,6 +163,7 @@ def write_behaviour_reports(
     code: Exit,
     console: Console,
     command: str,
+    table: CheckTable | None = None,
 ) -> None:
     """Write reports of a behaviour that violates the property; ``command`` is the command that finds it.
 
@@ -150,7 +172,9 @@ def write_behaviour_reports(
     picture, made = picture_of(trace), replace(circumstances(seconds, settings, code), command=command)
     transcript = behaviour_transcript(trace, picture, made, seconds)
     for name, file in wanted:
-        write_report(name, file, transcript, dict, console.document, picture=picture)
+        write_report(
+            name, file, _with_table(transcript, name, table), dict, console.document, picture=picture
+        )
 
 
 def graph_of(problem: Problem, found: Synthesised) -> LemmaDiagram:

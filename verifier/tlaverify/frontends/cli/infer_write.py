@@ -132,7 +132,8 @@ def _update(
         file, read_source(file).text, roots
     )
     console.status()
-    console.lines([f"note: {note}" for note in result.notes])
+    # The repair explores no states, because this run has just done that.
+    console.lines([f"note: {note}" for note in result.notes if "no state was explored" not in note])
     if not result.proved:
         console.text(f"{file} is not written, because its other theorems stay unproved: verify repair {file}")
         return None

@@ -12,6 +12,13 @@ from tlaverify.frontends.cli.signals import final_exit
 
 if TYPE_CHECKING:
     from tlaverify.api.gate.compare import Comparison
+    from tlaverify.kernel.diagnostic import Diagnostic
+
+_MAX_NAMED: Final = 5
+_MAX_FAILURE_LINES: Final = 10
+"""With the five lines of the summary, a harmless edit then gives at most 15 lines."""
+_MAX_HEADLINES: Final = 4
+_MAX_NOTES: Final = 4
 
 
 def ledger_check(selectors: Sequence[str], flags: CheckFlags) -> int:
@@ -20,17 +27,20 @@ def ledger_check(selectors: Sequence[str], flags: CheckFlags) -> int:
     The exit code is 13 if a result is worse than in the ledgers, or if a meaning has changed.
     The TLC models are tested: a violation fails, and so does an unfinished test that no theorem covers.
     """
-    return print_comparison(selectors, flags, all_changes=False)
+    return print_comparison(selectors, flags, all_changes=False, brief=not flags.verbose)
 
 
-def print_comparison(selectors: Sequence[str], flags: LedgerFlags, all_changes: bool) -> int:
+def print_comparison(
+    selectors: Sequence[str], flags: LedgerFlags, all_changes: bool, brief: bool = False
+) -> int:
     """Print how the modules differ from their ledgers; returns the exit code.
 
     all_changes  whether to print also the changes that are no regressions.
+    brief        whether to shorten the report of an edit that has violated nothing.
     """
     from tlaverify.api.gate.compare import compare_with_ledgers
     from tlaverify.api.gate.run import run_gate
-    from tlaverify.frontends.cli.console import make_console
+    from tlaverify.frontends.cli.console import MAX_REMARKS, make_console
     from tlaverify.frontends.cli.last_run import keep_record, transcript_of
     from tlaverify.frontends.cli.ledger_console import BriefGateObserver, gate_of
     from tlaverify.kernel.words import plural
@@ -40,7 +50,9 @@ def print_comparison(selectors: Sequence[str], flags: LedgerFlags, all_changes: 
     settings = gate_settings(flags)
     refuse_keywords(flags, ("text", "json", "github"), settings.output_format)
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)
-    work = run_gate(selectors, gate_of(settings), BriefGateObserver(console))
+    console.limit_remarks(MAX_REMARKS if brief else None)
+    observer = BriefGateObserver(console, postpone=not console.machine)
+    work = run_gate(selectors, gate_of(settings), observer)
     comparison = compare_with_ledgers(work, settings.strict)
     comparison = replace(comparison, exit=final_exit(comparison.exit, [work.models.exit_code]))
     failures = comparison.failures
@@ -55,7 +67,12 @@ def print_comparison(selectors: Sequence[str], flags: LedgerFlags, all_changes: 
         from tlaverify.report.github import workflow_commands
 
         console.document(workflow_commands(failures))
-    console.lines(console.rendered(failures))
+    length = sum(text.count("\n") + 1 for text in console.rendered([*observer.unknown_names, *failures]))
+    if brief and length > _MAX_FAILURE_LINES and _is_harmless(comparison):
+        console.lines(_brief_lines(observer.unknown_names, failures))
+    else:
+        console.diagnostics(observer.unknown_names)
+        console.lines(console.rendered(failures))
     harmless = [c.message for c in comparison.changes if not c.fails]
     if all_changes:
         console.lines(harmless)
@@ -65,9 +82,36 @@ def print_comparison(selectors: Sequence[str], flags: LedgerFlags, all_changes: 
         )
     if work.run.results:
         console.text(summary_line(transcript.summary, transcript.modules))
-        console.lines(tested_lines(transcript))
-    console.lines(_verdict_lines(comparison))
+        console.lines(() if settings.quiet else tested_lines(transcript))
+    console.conclude([*_verdict_lines(comparison)], "--verbose")
     return comparison.exit
+
+
+def _is_harmless(comparison: Comparison) -> bool:
+    """Whether ``verify repair`` and ``verify ledger update`` may be all that is needed."""
+    from tlaverify.api.gate.compare import GateOutcome
+    from tlaverify.check.ledger.outcomes import NEEDS_REPAIR
+
+    if comparison.outcome is GateOutcome.NEEDS_REPAIR:
+        return all(NEEDS_REPAIR in " ".join([d.message, *d.hints]) for d in comparison.failures)
+    return comparison.outcome is GateOutcome.RESTATED
+
+
+def _brief_lines(unknown_names: Sequence[Diagnostic], failures: Sequence[Diagnostic]) -> Iterator[str]:
+    """One line for each of the first failures, and the beginning of the first one's explanation."""
+    from tlaverify.check.session.files import shown_path
+
+    def headline(problem: Diagnostic) -> str:
+        places = (f"{shown_path(a.place.path)}:{a.place.line}: " for a in problem.annotations)
+        return next(places, "") + problem.message
+
+    yield from map(headline, unknown_names[:1])
+    for number, failure in enumerate(failures[:_MAX_HEADLINES]):
+        yield headline(failure)
+        notes = () if number else failure.notes[:_MAX_NOTES]
+        yield from (f"  {line}" for note in notes for line in note.splitlines()[:1])
+    more = len(failures) - _MAX_HEADLINES
+    yield (f"and {more} more; " if more > 0 else "") + "--verbose shows the details"
 
 
 def _verdict_lines(comparison: Comparison) -> Iterator[str]:
@@ -104,6 +148,3 @@ def _verdict_lines(comparison: Comparison) -> Iterator[str]:
         yield f"{'a meaning has changed' if unproved else RESTATED}: verify ledger update accepts that"
     elif not found:
         yield f"nothing differs from {against}"
-
-
-_MAX_NAMED: Final = 5

@@ -33,13 +33,20 @@ def gate_of(settings: Settings) -> Gate:
 
 
 class BriefGateObserver(GateObserver):
-    """Shows the first errors of each file, and nothing of single steps."""
+    """Shows the first errors of each file, and nothing of single steps.
 
-    def __init__(self, console: Console) -> None:
-        self._console = console
+    postpone  whether the errors about unknown names are collected in ``unknown_names`` instead.  After a
+              renaming they are part of the gate's verdict.
+    """
+
+    def __init__(self, console: Console, postpone: bool = False) -> None:
+        self._console, self._postpone = console, postpone
+        self.unknown_names: list[Diagnostic] = []
 
     def on_read(self, project: Project) -> None:
-        self.warn(_first_errors(project.diagnostics))
+        errors = [*_first_errors(project.diagnostics)]
+        self.unknown_names = [d for d in errors if self._postpone and d.code == "unknown-identifier"]
+        self.warn(d for d in errors if d not in self.unknown_names)
 
     def on_proving(self, project: Project) -> None:
         asked_for(selected_ids(project))

@@ -51,6 +51,10 @@ class CheckFlags(LedgerFlags):
         typer.Option("--strict", help="Fail if anything is unproved, even if the ledgers allow it."),
     ] = None
 
+    verbose: Annotated[
+        bool, typer.Option("--verbose", "-v", help="Print each broken proof and each change in full.")
+    ] = False
+
     def settings(self) -> dict[str, Any]:
         given = LedgerFlags.settings(self) | {"strict": self.strict}
         return given if self.trust_cache else given | {"cache": False}

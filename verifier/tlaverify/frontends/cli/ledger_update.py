@@ -43,6 +43,7 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
     settings = gate_settings(flags)
     refuse_keywords(flags, ("text", "json"), settings.output_format)
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)
+    console.limit_remarks()
     observer = FullGateObserver(settings, console)
     work = run_gate(selectors, gate_of(settings), observer, thorough=flags.accept_regressions)
     transcript = transcript_of(work.run, work.project, settings, run_exit(work))
@@ -56,7 +57,7 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
             reply(update_document(work, transcript, files, refusals))
 
     update_reply()  # the document has the results of the run even if an error follows
-    console.lines(_summary_lines(work, transcript))
+    console.conclude([*_summary_lines(work, transcript, settings.quiet)])
     plan = plan_update(work, flags.accept_regressions)
     console.lines(console.rendered([*plan.violations, *plan.unfinished, *plan.losses]))
     if plan.refusal is Refusal.UNRELIABLE:
@@ -74,22 +75,24 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
         console.text("interrupted: no ledger was written")
         return Exit.INTERRUPTED
     try:
-        for file in write_ledgers(plan, hints):
-            files.append(file)
-            console.text(_FILE_LINES[file.action].format(path=shown_path(str(file.path)), note=file.note))
+        files.extend(write_ledgers(plan, hints))
     finally:
+        lines = [_FILE_LINES[f.action].format(path=shown_path(str(f.path)), note=f.note) for f in files]
+        brief = settings.quiet and len(lines) > 1 and plan.exit is Exit.PROVED
+        console.lines([f"updated {shown_path(str(work.folder))}"] if brief else lines)
         update_reply()
     return plan.exit
 
 
-def _summary_lines(work: GateRun, transcript: Transcript) -> Iterator[str]:
+def _summary_lines(work: GateRun, transcript: Transcript, quiet: bool) -> Iterator[str]:
     from tlaverify.api.suggest_infer import without_theorems
     from tlaverify.report.confirmed import tested_lines
     from tlaverify.report.tree import summary_line
 
     proofs = [summary_line(work.run.summary(), work.run.modules)] if work.run.results else []
-    yield from [*proofs, *tested_lines(transcript), *work.models.summary()] or ["nothing was checked"]
-    if not work.project.unreadable:
+    tested = () if quiet else tested_lines(transcript)
+    yield from [*proofs, *tested, *work.models.summary()] or ["nothing was checked"]
+    if not (work.project.unreadable or (quiet and work.models.recorded)):
         yield from (f"hint: {command}" for command in without_theorems(work.project.modules))
 
 

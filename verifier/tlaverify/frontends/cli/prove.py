@@ -53,6 +53,7 @@ def prove(
     with_cited: bool = False,
     *,
     only: str | None = None,
+    with_remarks: bool = False,
 ) -> int:
     """Check the selected steps and TLC models, and report the results; returns the exit code.
 
@@ -61,10 +62,13 @@ def prove(
     with_cited  whether to prove also the cited theorems of other modules.  If not, their cached results are
                 used.
     only        "proofs" or "models"; None for both.
+    with_remarks  whether warnings and notes are printed even in quiet mode.
     """
     started = time.perf_counter()
     wanted = formats_of(reports)
     console = make_console(settings.output_format not in ("text", "github"), settings.quiet, settings.color)
+    if not with_remarks:
+        console.limit_remarks()
     options = options_of(settings, parts=True)
     caches = caches_of(settings, options, console)
     proofs, files, unmatched = _select(texts, flags, settings, only)
@@ -311,7 +315,7 @@ def _conclude(
     elif settings.output_format not in ("text", "json"):
         console.document(document(settings.output_format, transcript))
     if not run.results and not transcript.models:
-        console.text("nothing was checked")
+        console.conclude(["nothing was checked"])
         console.lines(hints)
         return
     if not settings.quiet:
@@ -323,7 +327,7 @@ def _conclude(
         console.text("stopped at the first obligation that is not proved (--fail-fast)")
     console.lines(hints)
     console.lines(confirmation_lines(transcript.obligations))
-    console.lines(tested_lines(transcript))
+    console.lines(() if settings.quiet else tested_lines(transcript))
     for failed in not_proved(transcript):
         console.text(failed.text(console.width, console.colour))
-    console.lines(result_lines(transcript))
+    console.conclude(result_lines(transcript))

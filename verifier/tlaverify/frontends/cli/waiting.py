@@ -2,15 +2,26 @@
 
 from __future__ import annotations
 
-from rich.console import Console
+from collections.abc import Iterator, Sequence
+
+from rich.console import Console, RenderableType
 from rich.progress import Progress, SpinnerColumn, TextColumn, TimeElapsedColumn
+from rich.text import Text
+
+
+class _ProgressBelowLines(Progress):
+    lines: Sequence[str] = ()
+
+    def get_renderables(self) -> Iterator[RenderableType]:
+        yield from (Text(line, no_wrap=True, overflow="ellipsis") for line in self.lines)
+        yield from super().get_renderables()
 
 
 class Waiting:
     """Shows one line on standard error until ``end`` is called; the time begins with the first text."""
 
     def __init__(self) -> None:
-        self._progress = Progress(
+        self._progress = _ProgressBelowLines(
             SpinnerColumn(),
             TextColumn("{task.description}", markup=False),
             TimeElapsedColumn(),
@@ -22,8 +33,9 @@ class Waiting:
         self._task = self._progress.add_task("", total=None)
         self._progress.start()
 
-    def show(self, text: str) -> None:
-        """Replace the text."""
+    def show(self, text: str, above: Sequence[str] = ()) -> None:
+        """Replace the text, and the lines above it."""
+        self._progress.lines = above
         self._progress.update(self._task, description=text)
 
     def print(self, line: str) -> None:

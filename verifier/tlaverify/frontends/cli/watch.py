@@ -37,7 +37,7 @@ def verify_watch(selectors: Sequence[str], flags: ProofFlags) -> int:
         while True:
             checking = True
             console.text(f"{due}:")
-            code = prove([str(due)], flags, settings, only="proofs")
+            code = prove([str(due)], flags, settings, only="proofs", with_remarks=True)
             if code == Exit.INTERRUPTED or stop_requested():
                 return code
             print_reply(code)

@@ -11,7 +11,7 @@ from tlaverify.kernel.term import Apply, Term, conjunction, is_builtin, negation
 from tlaverify.kernel.verdict import Refuted, Unknown
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.printing import ONE_LINE, show
-from tlaverify.report.answers.text import lemma_lines, outcome_lines
+from tlaverify.report.answers.text import lemma_lines, outcome_lines, proved_sentence
 from tlaverify.search.answers.answer import ProofAttempt
 from tlaverify.search.invariance.certify.check import Checked
 from tlaverify.search.invariance.outcome import Synthesised
@@ -44,7 +44,7 @@ def property_lines(
         yield f"{name} is not proved: {temporal.missing}; the open part is"
         yield f"  {show(part, width, 2)}"
     elif attempt.proved and temporal.checked is not None and outcome is None:
-        yield from _verdict(name, attempt, temporal.checked, "by the strategies of verify prove", width)
+        yield from _verdict(name, attempt, temporal.checked, width)
     elif problem is None or outcome is None:
         yield f"{name} is not proved: the premises of each ranking that was tried are false in some instance"
     else:
@@ -57,9 +57,7 @@ def property_lines(
             yield from ("", f"{lemma.name}, as above") if known else lemma_lines(problem, lemma, width)
             if shown is not None:
                 shown.add(lemma.formula)
-        count = len(outcome.lemmas)
-        how = f"with {plural(count, 'lemma')}" if count else "without lemmas"
-        yield from _verdict(name, attempt, temporal.checked, how, width)
+        yield from _verdict(name, attempt, temporal.checked, width)
     yield from missing_lines(name, attempt, width)
 
 
@@ -161,7 +159,20 @@ def _role(component: Component) -> str:
             return f"decreases: the position in {_flat(component.queue)} of {which}"
 
 
-def _verdict(name: str, attempt: ProofAttempt, checked: Checked, how: str, width: int) -> Iterator[str]:
+def proved_line(name: str, attempt: ProofAttempt) -> str:
+    """The verdict for a proved invariant or temporal property."""
+    outcome, checked = attempt.outcome, attempt.temporal.checked if attempt.temporal else None
+    if isinstance(outcome, Synthesised):
+        if checked is None:
+            return proved_sentence(name, outcome)
+        how = f"with {plural(len(outcome.lemmas), 'lemma')}" if outcome.lemmas else "without lemmas"
+    else:
+        how = "by the strategies of verify prove"
+    count = "" if checked is None else f" ({len(checked.results)} obligations)"
+    return f"{name} is proved for constants of every size, {how}{count}"
+
+
+def _verdict(name: str, attempt: ProofAttempt, checked: Checked, width: int) -> Iterator[str]:
     if attempt.assumptions:
         yield from ("", "assumed:")
         yield from (
@@ -169,8 +180,7 @@ def _verdict(name: str, attempt: ProofAttempt, checked: Checked, how: str, width
         )
     yield ""
     if attempt.proved:
-        said = f"{name} is proved for constants of every size, {how} ({len(checked.results)} obligations)"
-        yield from textwrap.wrap(said, width)
+        yield from textwrap.wrap(proved_line(name, attempt), width)
         return
     yield f"{name} is not proved: {len(checked.unproved)} of {len(checked.results)} obligations are open"
     for result in checked.unproved:

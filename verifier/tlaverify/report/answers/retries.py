@@ -33,7 +33,7 @@ class Retry:
         return f"{original} {self.options}"
 
 
-_NAME_PREDICATE: Final = Retry(
+NAME_PREDICATE: Final = Retry(
     "name a predicate that holds in all reachable states and not in this one", "--hint 'PREDICATE'"
 )
 _BUDGET_FACTOR: Final = 4
@@ -87,11 +87,11 @@ def _retries_without_invariant(outcome: Inconclusive) -> list[Retry]:
     if outcome.open is None:
         return []
     if not outcome.spent:
-        return [] if outcome.interrupted else [_NAME_PREDICATE]
+        return [] if outcome.interrupted else [NAME_PREDICATE]
     longer = Retry("let it search for longer", f"--budget {_BUDGET_FACTOR * outcome.spent:g}")
     if outcome.interrupted:
         return [longer]
-    return [longer, replace(_NAME_PREDICATE, advice=f"or {_NAME_PREDICATE.advice}")]
+    return [longer, replace(NAME_PREDICATE, advice=f"or {NAME_PREDICATE.advice}")]
 
 
 def _retries_of_open_proof(problem: Problem, found: Synthesised) -> list[Retry]:
@@ -104,7 +104,7 @@ def _retries_of_open_proof(problem: Problem, found: Synthesised) -> list[Retry]:
     refutations = [c for c in counterexamples if isinstance(c, Refutation)]
     if any(refutation.reading.stepwise for refutation in refutations):
         alternative = "or, if there are no such constants, say so with --assume 'FORMULA'"
-        return [replace(_NAME_PREDICATE, alternative=alternative)]
+        return [replace(NAME_PREDICATE, alternative=alternative)]
     if refutations:  # no step of the system is involved, so no lemma can help
         return [Retry("if there are no such constants, say so", "--assume 'FORMULA'")]
     if any(a.cause is Cause.BUDGET for v in verdicts if isinstance(v, Unknown) for a in v.attempts):

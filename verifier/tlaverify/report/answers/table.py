@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import textwrap
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
 from tlaverify.explain.render.trace_text import loop_phrase
+from tlaverify.kernel.term import Term
 from tlaverify.kernel.words import plural
 from tlaverify.language.semantics.printing import ONE_LINE, show
-from tlaverify.models.modelcheck.results import ASSUMPTIONS, CheckKind, Coverage, Status
+from tlaverify.language.semantics.program import ModuleInfo
+from tlaverify.models.modelcheck.results import ASSUMPTIONS, CheckKind, Coverage, Finding, Status
+from tlaverify.report.answers.toolbox import spell_out
 from tlaverify.search.answers.answer import CheckAnswer, InferReport
 
 _MAX_NAME_WIDTH: Final = 32
@@ -23,12 +26,45 @@ def title(report: InferReport) -> str:
 
 
 def table_lines(report: InferReport, width: int) -> Iterator[str]:
-    """The title, a row for each check, and hints."""
+    """The title, a row for each check, the assumptions of the proofs, and hints."""
     yield title(report) + (" (interrupted)" if report.interrupted else "")
-    yield from row_lines([(a.check.name, summary(a)) for a in report.answers], width)
+    origins = _assumptions(report)
+    numbers = {formula: number for number, formula in enumerate(origins, 1)}
+    rows = [(a.check.name, summary(a, numbers)) for a in report.answers]
+    yield from model_rows(rows, [a.finding for a in report.answers], report.subject.system.module, width)
+    for formula, origin in origins.items():
+        yield f"  ({numbers[formula]}) {show(formula, ONE_LINE)}" + (f"  [{origin}]" if origin else "")
     yield from dict.fromkeys(
         f"hint: {hint}" for a in report.answers if not a.holds for hint in a.finding.hints
     )
+
+
+def success_line(report: InferReport) -> str:
+    """The table in one line, for a report whose selected checks all hold."""
+    selected = [a for a in report.answers if a.selected]
+    proved = sum(a.status is Status.PROVED for a in selected)
+    text = f"{title(report)}: {plural(len(selected), 'check')} passed, {proved} proved for every size"
+    assumed = _assumptions(report)
+    return f"{text}, under {plural(len(assumed), 'assumption')}" if assumed else text
+
+
+def _assumptions(report: InferReport) -> dict[Term, str]:
+    """What the proofs assume, each with its name or with where it comes from."""
+    attempts = (a.attempt for a in report.answers if a.attempt and a.status is Status.PROVED)
+    return {formula: origin for attempt in attempts for origin, formula in attempt.assumptions}
+
+
+def model_rows(
+    rows: Sequence[tuple[str, str]], findings: Sequence[Finding], module: ModuleInfo, width: int
+) -> Iterator[str]:
+    """The rows of a model.  If several have the same limits of the exploration, these are stated once."""
+    limits = [_limits(f.coverage) for f in findings]
+    repeated = [text for (_, row), text in zip(rows, limits, strict=True) if text and text in row]
+    if len(repeated) > 1 and len(set(repeated)) == 1:
+        shared = repeated[0]
+        rows = [(name, row.replace(shared, "", 1)) for name, row in rows]
+        rows.append(("(limits)", shared.lstrip(" ,;").removeprefix("and ").replace("of a small", "a small")))
+    yield from row_lines([(spell_out(name, module), spell_out(row, module)) for name, row in rows], width)
 
 
 def row_lines(rows: Sequence[tuple[str, str]], width: int) -> Iterator[str]:
@@ -45,8 +81,13 @@ def row_lines(rows: Sequence[tuple[str, str]], width: int) -> Iterator[str]:
         )
 
 
-def summary(answer: CheckAnswer) -> str:
-    """The answer in a few words, with the assumptions and conditions on which it rests."""
+def summary(answer: CheckAnswer, numbers: Mapping[Term, int] | None = None) -> str:
+    """The answer in a few words, with the assumptions and conditions on which it rests.
+
+    numbers  if given, the assumptions are listed elsewhere, and these numbers refer to them.
+    """
+    if answer.status is Status.PROVED:
+        return _with_scope(answer, _summarise_proof(answer, numbers))
     return _with_scope(answer, _summary(answer, _no_proof(answer)))
 
 
@@ -62,22 +103,13 @@ def _with_scope(answer: CheckAnswer, text: str) -> str:
 
 
 def _summary(answer: CheckAnswer, no_proof: str) -> str:
-    finding, attempt, coverage = answer.finding, answer.attempt, answer.finding.coverage
+    finding, coverage = answer.finding, answer.finding.coverage
     where = "" if finding.place is None else f" ({finding.place.path}:{finding.place.line})"
     match answer.status:
         case Status.VIOLATED if answer.violation is None:
             return f"violated: {finding.reason}{where}"
         case Status.VIOLATED:
             return _summarise_violation(answer) + _missing(answer, ";")
-        case Status.PROVED:
-            assert attempt is not None
-            assumed = ", ".join(show(formula, ONE_LINE) for _, formula in attempt.assumptions)
-            text = "proved for every size" + (f", assuming {assumed}" if assumed else "")
-            if answer.proof is not None and answer.proof.gap:
-                return f"{text}; {answer.proof.gap}"
-            return text + (
-                f"; the model replaces {', '.join(coverage.replaced)}" if coverage.replaced else ""
-            )
         case Status.WITNESSED:
             return "witnessed in the model"
         case Status.NOT_CHECKED if answer.violation is not None:
@@ -95,6 +127,19 @@ def _summary(answer: CheckAnswer, no_proof: str) -> str:
     text += f"; {coverage.stopped}{where}" if coverage.stopped else ""
     text += f"; the TLC model was not explored: {finding.model_refused}" if finding.model_refused else ""
     return text + no_proof
+
+
+def _summarise_proof(answer: CheckAnswer, numbers: Mapping[Term, int] | None) -> str:
+    assert answer.attempt is not None
+    formulas = [formula for _, formula in answer.attempt.assumptions]
+    names = [show(f, ONE_LINE) for f in formulas]
+    if numbers is not None:
+        names = [f"({number})" for number in sorted({numbers[f] for f in formulas})]
+    text = "proved for every size" + (f", assuming {', '.join(names)}" if formulas else "")
+    if answer.proof is not None and answer.proof.gap:
+        return f"{text}; {answer.proof.gap}"
+    replaced = answer.finding.coverage.replaced
+    return text + (f"; the model replaces {', '.join(replaced)}" if replaced else "")
 
 
 def _summarise_violation(answer: CheckAnswer) -> str:

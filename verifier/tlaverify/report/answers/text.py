@@ -129,15 +129,7 @@ def _proof_lines(
     yield from _assumption_lines(problem, found, width)
     steps, left = len(found.checked.results), found.checked.unproved
     if not left:
-        count = len(found.lemmas)
-        lemmas = "by itself" if not count else f"with {count} lemma{'s' if count > 1 else ''}"
-        lemmas = f"for each of its {found.states} states" if found.states else lemmas
-        said = f"{names[None]} is proved for constants of every size, {lemmas} ({steps} obligations)"
-        if found.unmet:
-            holds = "holds" if len(found.unmet) == 1 else "hold"
-            unmet = " and ".join(map(fact_label, found.unmet))
-            said += f", if there are any for which {unmet} {holds}: none were found"
-        yield from textwrap.wrap(said, width)
+        yield from textwrap.wrap(proved_sentence(names[None], found), width)
         return
     if found.checked.interrupted:
         yield f"interrupted: {len(left)} of {steps} obligations of the proof were not checked to the end"
@@ -162,6 +154,18 @@ def _proof_lines(
     yield ""
     if found.apart is not None:
         yield from textwrap.wrap(f"the first of these states: {found.apart.words()}", width)
+
+
+def proved_sentence(name: str, found: Synthesised) -> str:
+    """The verdict for a complete proof."""
+    how = f"with {plural(len(found.lemmas), 'lemma')}" if found.lemmas else "without lemmas"
+    how = f"for each of its {found.states} states" if found.states else how
+    said = f"{name} is proved for constants of every size, {how} ({len(found.checked.results)} obligations)"
+    if not found.unmet:
+        return said
+    holds = "holds" if len(found.unmet) == 1 else "hold"
+    unmet = " and ".join(map(fact_label, found.unmet))
+    return f"{said}, if there are any for which {unmet} {holds}: none were found"
 
 
 def _assumption_lines(problem: Problem, found: Synthesised, width: int) -> Iterator[str]:

@@ -12,6 +12,7 @@ from typing import Final
 
 from tlaverify.check.session.transcript import Transcript
 from tlaverify.explain.render.picture import Message, Picture, Row
+from tlaverify.report.html.checks import checks_section
 from tlaverify.report.html.frame import footer, resource, whole_page
 from tlaverify.report.html.markup import Html, tag
 from tlaverify.report.html.words import badge
@@ -58,6 +59,7 @@ def behaviour_page(run: Transcript, picture: Picture) -> str:
         ),
         tag(
             "main",
+            checks_section(run.models),
             tag("div", behaviour_picture(picture), class_="wide", tabindex=0),
             tag(
                 "div",

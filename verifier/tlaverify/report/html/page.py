@@ -50,7 +50,10 @@ def to_html(
         _module(module, number, names, sequents or {}, many=len(run.modules) > 1)
         for number, (module, names) in enumerate(zip(run.modules, anchors, strict=True))
     ]
-    headline = _headline(run) if graph is None else f"{graph.parts[0].name}: {_headline(run).lower()}"
+    several = sum(len(table.rows) for table in run.models) > 1
+    headline = (
+        _headline(run) if graph is None or several else f"{graph.parts[0].name}: {_headline(run).lower()}"
+    )
     return whole_page(
         f"{headline} – verify",
         tag("a", "Skip to the proofs", href="#proofs", class_="skip"),

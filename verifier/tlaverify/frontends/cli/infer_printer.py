@@ -1,0 +1,108 @@
+"""What ``verify infer`` prints about one model: each verdict as it is found, and the table at the end."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from functools import cached_property
+from typing import Final
+
+from tlaverify.api.documents.infer import infer_command
+from tlaverify.api.documents.models import configured_checks
+from tlaverify.frontends.cli.console import MAX_REMARKS, Console
+from tlaverify.kernel.term import Term
+from tlaverify.models.modelcheck.results import CheckKind
+from tlaverify.report.answers.answer_text import attempt_lines, violation_lines
+from tlaverify.report.answers.table import row_lines, success_line, summary, table_lines
+from tlaverify.search.answers.answer import CheckAnswer, Conclusion, InferReport
+from tlaverify.search.answers.run import Listener
+from tlaverify.search.answers.subject import Question
+from tlaverify.search.engine.turns import share_left
+
+_NO_WRAPPING: Final = 1_000
+
+
+class Printer:
+    """Prints violations and proofs as they are found.  On a terminal, a live table stands below them.
+
+    verbose  whether to print the stages of the searches, the lemmas, and the states that block a proof.
+    """
+
+    def __init__(self, question: Question, verbose: bool, console: Console) -> None:
+        self._question, self._verbose, self._console = question, verbose, console
+        self._lemmas: set[Term] = set()
+        self._activities: dict[str, str] = {}
+        self._printed = self._after_verdict = False
+        console.limit_remarks(None if verbose else MAX_REMARKS)
+
+    def listener(self) -> Listener:
+        return Listener(
+            progress=self._on_progress,
+            status=lambda line: self._console.activity(line, self._live_table()),
+            warned=lambda warning: self._console.diagnostics([warning]),
+            violated=self._on_violation,
+            answered=self._on_answer,
+        )
+
+    def command(self, name: str = "") -> str:
+        """The command line that repeats the question, for the property ``name`` if it was one of several."""
+        return infer_command(self._question, name)
+
+    def conclude(self, report: InferReport, alone: bool = True) -> None:
+        """Print the table, and what to do about the open checks.  ``alone``: there is no other model."""
+        console = self._console
+        console.status()
+        if console.quiet and report.conclusion is Conclusion.HOLDS:
+            if alone or any(warning.severity == "warning" for warning in report.warnings):
+                console.conclude([success_line(report)])
+            return
+        self._section(table_lines(report, console.text_width))
+        if not self._verbose and any(a.attempt and not a.attempt.proved for a in report.answers):
+            from tlaverify.report.answers.open_checks import open_lines
+
+            self._section(open_lines(report, self.command))
+        console.conclude([], "--verbose")
+
+    def _on_progress(self, message: str) -> None:
+        name, _, activity = message.partition(": ")
+        self._activities[name] = activity
+        if self._verbose:
+            self._console.progress(message)
+
+    def _on_violation(self, answer: CheckAnswer) -> None:
+        self._activities[answer.check.name] = summary(answer)
+        self._section(violation_lines(answer, self._console.text_width))
+
+    def _on_answer(self, answer: CheckAnswer) -> None:
+        name, attempt, console = answer.check.name, answer.attempt, self._console
+        self._activities[name] = answer.status.value
+        if attempt is None or answer.check.kind not in (CheckKind.INVARIANT, CheckKind.PROPERTY):
+            return
+        if self._verbose or (answer.violation is not None and not attempt.proved):
+            width = console.text_width
+            self._section(attempt_lines(answer, self.command(name), width, console.quiet, self._lemmas))
+        elif attempt.proved and not console.quiet:
+            from tlaverify.report.answers.property_text import proved_line
+
+            but = "" if answer.finding.violation is None else f", but it is {answer.finding.phrase}"
+            self._section([proved_line(name, attempt) + but], is_verdict=True)
+
+    def _section(self, lines: Iterable[str], is_verdict: bool = False) -> None:
+        """Print lines, after an empty one unless they are the first, or one verdict follows another."""
+        if not (text := list(lines)):
+            return
+        self._console.status()
+        needs_blank_line = self._printed and text[0] and not (is_verdict and self._after_verdict)
+        self._console.lines(["", *text] if needs_blank_line else text)
+        self._printed, self._after_verdict = True, is_verdict
+
+    @cached_property
+    def _names(self) -> list[str]:
+        question = self._question
+        return [*question.properties] or configured_checks(
+            question.file, question.configuration, "properties"
+        )
+
+    def _live_table(self) -> Iterator[str]:
+        yield from row_lines([(n, self._activities.get(n) or "open") for n in self._names], _NO_WRAPPING)
+        if (left := share_left()) < 1:
+            yield f"  {1 - left:.0%} of the budget used since the last verdict"

@@ -1,0 +1,70 @@
+"""One reason and one next step for each check that has no proof."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from typing import Final
+
+from tlaverify.language.semantics.printing import ONE_LINE, show
+from tlaverify.report.answers.retries import NAME_PREDICATE, suggest_retries
+from tlaverify.search.answers.answer import CheckAnswer, InferReport, ProofAttempt
+from tlaverify.search.invariance.outcome import Inconclusive, Synthesised
+
+_MAX_OPEN: Final = 8
+"""The number of open checks that are described.  More would push the table off the screen."""
+
+
+def open_lines(report: InferReport, command: Callable[[str], str]) -> Iterator[str]:
+    """Two lines for each open check.  ``command`` gives the command line that repeats its search."""
+    unsettled = [(a, a.attempt) for a in report.answers if a.attempt is not None and is_open(a)]
+    for answer, attempt in unsettled[:_MAX_OPEN]:
+        name = answer.check.name
+        yield f"{name} is not proved: {_reason(name, attempt)}"
+        yield f"  next: {_next_step(answer, attempt, command(name))}"
+    if others := [answer.check.name for answer, _ in unsettled[_MAX_OPEN:]]:
+        yield f"also not proved: {', '.join(others)}; select one with --property"
+
+
+def is_open(answer: CheckAnswer) -> bool:
+    """Whether a search has ended by itself, with neither a proof nor a violation."""
+    attempt = answer.attempt
+    return attempt is not None and not (attempt.proved or attempt.interrupted) and answer.violation is None
+
+
+def _reason(name: str, attempt: ProofAttempt) -> str:
+    temporal, outcome = attempt.temporal, attempt.outcome
+    if attempt.objection:
+        return attempt.objection
+    if attempt.refused:
+        refusal = attempt.refused[0]
+        places = (f" ({a.place.path}:{a.place.line})" for a in refusal.annotations)
+        return refusal.message + next(places, "")
+    if temporal is not None and temporal.missing:
+        return f"it {temporal.missing}" if temporal.fairness or temporal.finite else temporal.missing
+    if isinstance(outcome, Inconclusive):
+        why = "the budget ran out" if outcome.spent else "no inductive invariant was found"
+        if (step := outcome.open) is None:
+            return why
+        if not step.way.actions:
+            return f"{why}; {step.action} or {step.broken or name} evaluates an expression without a value"
+        broken = "it" if step.broken in ("", name) else "one of its lemmas"
+        return f"{why}; {step.action} is not known to preserve {broken}"
+    checked = temporal.checked if temporal is not None else None
+    if checked is None and isinstance(outcome, Synthesised):
+        checked = outcome.checked
+    if checked is not None and checked.unproved:
+        return f"{len(checked.unproved)} of {len(checked.results)} obligations of its proof are open"
+    return "no proof was found"
+
+
+def _next_step(answer: CheckAnswer, attempt: ProofAttempt, command: str) -> str:
+    if attempt.temporal is not None and attempt.temporal.fairness:
+        conditions = " and ".join(show(fair.source, ONE_LINE) for fair in attempt.temporal.fairness)
+        return f"add {conditions} to the specification, which fixes this in small models"
+    if hints := [hint for refusal in attempt.refused for hint in refusal.hints]:
+        return hints[0]
+    retry = next(iter(suggest_retries(answer)), None)
+    # A predicate can only be chosen with the state at hand, which --verbose shows.
+    if retry is None or retry.options == NAME_PREDICATE.options:
+        return f"see where the search is stuck: {command} --verbose"
+    return f"{retry.advice}: {retry.command(command)}"
