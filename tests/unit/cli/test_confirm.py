@@ -46,16 +46,18 @@ def test_figures_and_what_is_missing(loaded: str, project: Path) -> None:
 
 
 def test_what_is_not_confirmed_is_reported_and_is_incomplete_with_strict(loaded: str, project: Path) -> None:
-    said = verify(loaded, project, "all", "--solver", "z3", "--confirm", "--strict", "-q", "--no-cache")
+    said = verify(
+        loaded, project, "all", "--solver", "z3", "--confirm", "--require-confirmed", "-q", "--no-cache"
+    )
     assert said.returncode == 11
     assert "Twice!Always/goal is not confirmed by another solver" in said.stdout
-    chosen = verify(loaded, project, "check", "Twice!Step", "--confirm", "--strict", "--no-cache")
+    chosen = verify(loaded, project, "check", "Twice!Step", "--confirm", "--require-confirmed", "--no-cache")
     assert chosen.returncode == 0
     assert "of 1 proofs, 1 (cvc5 1) are confirmed by another solver" in chosen.stdout
 
 
 def test_one_solver_alone_confirms_nothing(loaded: str, project: Path) -> None:
-    words = ("check", "Twice!Step", "--solver", "z3", "--confirm", "--strict", "--no-cache")
+    words = ("check", "Twice!Step", "--solver", "z3", "--confirm", "--require-confirmed", "--no-cache")
     said = verify(loaded, project, *words)
     assert said.returncode == 11
     assert "Twice!Step/goal is not confirmed by another solver: no pass" in said.stdout

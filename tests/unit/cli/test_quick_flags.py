@@ -20,10 +20,11 @@ from tlaverify.frontends.cli.quick import read_flags
 VALUES = st.sampled_from(["4", "0.5", "5%", "a and b", "DIR", "z3,cvc5", "json", "x.html", "-3", "", "a=b"])
 PLAIN = st.sampled_from([
     "A.tla", "M!T!<1>2", "--json", "-q", "--quiet", "--no-color", "-x", "--fail-fast", "--no-cache",
-    "--strict",
+    "--require-confirmed",
 ])  # fmt: skip
 WITH_VALUE = st.sampled_from([
-    "-k", "-I", "-j", "--jobs", "--budget", "--timeout", "--memory", "--seed", "--solver", "--encoding",
+    "-k", "-I", "-j", "--jobs", "--budget", "--query-timeout", "--memory", "--seed", "--solver",
+    "--encoding",
     "--cache-dir", "--recheck", "--cluster", "--output-format", "--report",
 ])  # fmt: skip
 ODD = st.sampled_from(["--", "-qx", "-j4", "--job", "--help", "--nope", "-"])

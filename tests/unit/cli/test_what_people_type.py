@@ -5,7 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+import typer
 
+from tlaverify.frontends.cli.help import COMMANDS
+from tlaverify.frontends.cli.main import app
 from tlaverify.frontends.cli.start import run
 
 
@@ -61,3 +64,26 @@ def test_versions_name_the_solvers(capsys: pytest.CaptureFixture[str]) -> None:
 def test_short_help_everywhere(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["all", "-h"]) == 0
     assert "Usage: verify all" in capsys.readouterr().out
+
+
+def test_the_help_lists_every_command_once_and_in_full(capsys: pytest.CaptureFixture[str]) -> None:
+    commands = typer.main.get_command(app).commands  # type: ignore[attr-defined]
+    assert sorted(name for group in COMMANDS.values() for name in group) == sorted(commands)
+    assert len(COMMANDS["Everyday commands"]) <= 8
+    assert run(["--help"]) == 0
+    assert "..." not in capsys.readouterr().out.partition("\n")[2]
+
+
+def test_the_help_begins_with_the_flags_of_the_command(capsys: pytest.CaptureFixture[str]) -> None:
+    assert run(["infer", "--help"]) == 0
+    said = capsys.readouterr().out
+    assert said.index("--property") < said.index("--budget") < said.index("Solver options:")
+    assert "-k EXPR" not in said and "list[str]" not in said
+
+
+@pytest.mark.parametrize("old", ["--timeout=5", "--no-hints", "--strict"])
+def test_an_old_spelling_works_with_a_notice(
+    old: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert run(["check", str(tmp_path), old]) == 12
+    assert f"note: {old.partition('=')[0]} is now called --" in capsys.readouterr().err

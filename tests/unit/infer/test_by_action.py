@@ -50,7 +50,7 @@ def test_a_step_for_each_action(
     text = module.text()
     assert "<2>2. Types /\\ (\\E d \\in Desk : \\E n \\in {1, 2} : Serve(d, n)) => Types'" in text
     Path("Proof.tla").write_text(text, encoding="utf-8")
-    run(["all", "Proof.tla", "--json", "--jobs", "1", "--no-cache", "--no-hints"])
+    run(["all", "Proof.tla", "--json", "--jobs", "1", "--no-cache", "--no-proof-hints"])
     found = json.loads(capsys.readouterr().out)
     steps = [s for t in found["modules"][0]["theorems"] for s in t["steps"] if "!<2>" in s["id"]]
     assert len(steps) == 8

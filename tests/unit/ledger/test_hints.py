@@ -31,7 +31,7 @@ def outcomes(workspace, *words: str) -> tuple[int, dict[str, str], dict[str, str
 @pytest.mark.parametrize("words", [["ledger", "check"], ["check", "Lock", "--no-cache"]])
 def test_hints_make_queries_smaller_and_change_no_verdict(workspace, words):
     code, verdicts, budgets = outcomes(workspace, *words)
-    without = outcomes(workspace, *words, "--no-hints")
+    without = outcomes(workspace, *words, "--no-proof-hints")
     assert (code, verdicts) == without[:2] == (0, verdicts)
     assert sum(budgets[name] != without[2][name] for name in budgets) >= 5
 
@@ -40,7 +40,7 @@ def test_a_step_that_becomes_false_is_not_proved_by_its_old_hint(workspace):
     workspace.edit("specs/Lock.tla", "held < Limit", "held <= Limit")
     code, verdicts, _ = outcomes(workspace, "ledger", "check")
     assert code == 13
-    assert (code, verdicts) == outcomes(workspace, "ledger", "check", "--no-hints")[:2]
+    assert (code, verdicts) == outcomes(workspace, "ledger", "check", "--no-proof-hints")[:2]
 
 
 def test_files_of_hints_are_written_anew_or_removed(workspace):
@@ -50,7 +50,7 @@ def test_files_of_hints_are_written_anew_or_removed(workspace):
     assert workspace.verify("ledger", "update").returncode == 0
     assert workspace.file(HINTS).read_text() == before
     workspace.file(HINTS).unlink()
-    assert workspace.verify("ledger", "update", "--no-hints").returncode == 0
+    assert workspace.verify("ledger", "update", "--no-proof-hints").returncode == 0
     assert not workspace.file(HINTS).exists()
     workspace.file("specs/Pairs.tla").unlink()
     assert workspace.verify("ledger", "update", "--accept-regressions").returncode == 0

@@ -21,6 +21,8 @@ if TYPE_CHECKING:
 class AuditFlags(ProofFlags):
     """The flags of ``verify audit``."""
 
+    UNLISTED = ("fail_fast",)
+
     deny: Annotated[
         str | None,
         typer.Option(

@@ -18,6 +18,8 @@ __all__ = ["FORMATS", "Settings", "UsageProblem", "find_configuration", "read_se
 
 FORMATS = ("text", "json", "jsonl", "github", "junit", "sarif", "markdown")
 """The values of ``--output-format``."""
+_FLAGS = {"timeout": "--query-timeout"}
+"""The flags that are not named after their settings."""
 _PATH_LISTS = ("paths", "roots", "skip_models")
 
 
@@ -132,7 +134,7 @@ def read_settings(
         settings = _from_file(replace(settings, base=file.parent), file, table)
     settings = _from_environment(settings, environment)
     said = {key: value for key, value in given.items() if value is not None}
-    return _apply(settings, said, lambda key: f"--{key.replace('_', '-')}")
+    return _apply(settings, said, lambda key: _FLAGS.get(key, f"--{key.replace('_', '-')}"))
 
 
 def _read_toml(file: Path) -> dict[str, Any]:

@@ -20,6 +20,8 @@ _WIDTH: Final = 100
 class FindFlags(ProofFlags):
     """The flags of ``verify prove``."""
 
+    UNLISTED = ("fail_fast",)
+
     write: Annotated[
         bool,
         typer.Option("--write", help="Write the proofs into the files, in place of missing or failing ones."),

@@ -7,7 +7,7 @@ import typing
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, fields
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import TYPE_CHECKING, Annotated, Any, ClassVar
 
 from tlaverify.check.session.usage import UsageProblem
 from tlaverify.frontends.cli.reply import asked_for
@@ -21,17 +21,20 @@ if TYPE_CHECKING:  # ``with_flags`` evaluates the annotations with typer, ``quic
 class Flags:
     """The flags of all commands that read modules; None for a flag that was not given."""
 
+    UNLISTED: ClassVar[tuple[str, ...]] = ()
+    """The inherited flags that do not work in the command, and that its help therefore leaves out."""
+
     keywords: Annotated[
         str | None,
-        typer.Option("-k", metavar="EXPR", help="Filter ids by words, with and, or, not and parentheses."),
+        typer.Option("-k", metavar="EXPR", help="Select the ids that match, such as 'Inv and not QED'."),
     ] = None
     roots: Annotated[
         list[Path] | None,
-        typer.Option("-I", metavar="DIR", help="Look for modules here too; may be given several times."),
+        typer.Option("-I", metavar="DIR", help="Also look for modules here; may be repeated."),
     ] = None
     json: Annotated[bool, typer.Option("--json", help="The same as --output-format json.")] = False
     quiet: Annotated[
-        bool | None, typer.Option("--quiet", "-q", help="Print only unproved steps and the summary.")
+        bool | None, typer.Option("--quiet", "-q", help="Print only failures and the summary.")
     ] = None
     no_color: Annotated[bool, typer.Option("--no-color", help="No colours (NO_COLOR does the same).")] = False
 
@@ -61,17 +64,16 @@ class ProofFlags(Flags):
     ] = None
     budget: Annotated[
         float | None,
-        typer.Option(
-            metavar="FACTOR",
-            help="Multiply every budget of solver resources, which are counts and not seconds (default 1).",
-        ),
+        typer.Option(metavar="FACTOR", help="Multiply the effort of the solvers and searches (default 1)."),
     ] = None
     time_limit: Annotated[
         float | None, typer.Option(metavar="SECONDS", help="Stop after this time, and report what is known.")
     ] = None
     timeout: Annotated[
         float | None,
-        typer.Option(metavar="SECONDS", help="Time limit for a query that hangs (budgets end all others)."),
+        typer.Option(
+            "--query-timeout", metavar="SECONDS", help="Stop a single solver query after this time."
+        ),
     ] = None
     memory: Annotated[
         int | None, typer.Option(metavar="MIB", help="The memory limit of a worker process (default 2048).")
@@ -80,10 +82,10 @@ class ProofFlags(Flags):
         None
     )
     solver: Annotated[
-        str | None, typer.Option(metavar="NAMES", help="Solvers to use, with commas (default z3,cvc5).")
+        str | None, typer.Option(metavar="NAMES", help="Comma-separated solvers (default z3,cvc5).")
     ] = None
     encoding: Annotated[
-        str | None, typer.Option(metavar="NAMES", help="Encodings to use, with commas (default: all).")
+        str | None, typer.Option(metavar="NAMES", help="Comma-separated encodings (default: all).")
     ] = None
     fail_fast: Annotated[
         bool | None,
@@ -93,9 +95,10 @@ class ProofFlags(Flags):
         str | None,
         typer.Option(metavar="DIR", help="Keep the cache here (default: the user's cache folder)."),
     ] = None
-    no_cache: Annotated[bool, typer.Option("--no-cache", help="Neither use nor fill the cache.")] = False
+    no_cache: Annotated[bool, typer.Option("--no-cache", help="Do not read or write the cache.")] = False
     no_hints: Annotated[
-        bool, typer.Option("--no-hints", help="Ignore the hints from earlier proofs: slower, same verdicts.")
+        bool,
+        typer.Option("--no-proof-hints", help="Ignore what earlier proofs needed: slower, same verdicts."),
     ] = False
     recheck: Annotated[
         str | None,
@@ -139,9 +142,9 @@ class RunFlags(ConfirmFlags):
             help="Write a report too: .html, .xml (JUnit), .sarif, .json, .jsonl or .md; may be repeated.",
         ),
     ] = None
-    strict: Annotated[
+    require_confirmed: Annotated[
         bool | None,
-        typer.Option("--strict", help="With --confirm: exit with 11 if a proof is not confirmed."),
+        typer.Option("--require-confirmed", help="With --confirm: exit with 11 if a proof is not confirmed."),
     ] = None
     only: Annotated[
         str | None,
@@ -153,6 +156,9 @@ class RunFlags(ConfirmFlags):
             "--max-states", metavar="N", help="Explore at most N states of a model (default 1000000)."
         ),
     ] = None
+
+    def settings(self) -> dict[str, Any]:
+        return ConfirmFlags.settings(self) | {"strict": self.require_confirmed}
 
 
 def run_command(command: Callable[[Sequence[str], Any], int], selectors: Sequence[str], flags: Flags) -> int:
@@ -178,6 +184,8 @@ def with_flags(
 
     selectors = Annotated[list[str] | None, typer.Argument(metavar=metavar, help=help, show_default=False)]
     hints = typing.get_type_hints(kind, localns={"typer": typer}, include_extras=True)
+    for name in kind.UNLISTED:
+        typing.get_args(hints[name])[1].hidden = True
     keyword = inspect.Parameter.KEYWORD_ONLY
     parameters = [inspect.Parameter("selectors", keyword, annotation=selectors, default=None)]
     parameters += [

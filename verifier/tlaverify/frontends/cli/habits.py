@@ -17,12 +17,12 @@ _WITH_VALUE: Final = {"--threads": "--jobs", "-j": "--jobs", "--stretch": "--bud
 """Flags of tlapm that take a value, and the corresponding flags of this program."""
 
 _ALONE: Final = {
-    "--cleanfp": "--no-cache", "--nofp": "--no-cache", "-C": "--no-cache", "--strict": "--strict",
+    "--cleanfp": "--no-cache", "--nofp": "--no-cache", "-C": "--no-cache", 
 }  # fmt: skip
 
 _NEEDLESS: Final = {
     "--method": 1, "--solver": 1, "--usefp": 1, "--safefp": 0, "--fpp": 0, "--nofl": 0, "--printallobs": 0,
-    "--prefer-stdlib": 0, "--verbose": 0, "-v": 0, "--timing": 0, "--debug": 1,
+    "--strict": 0, "--prefer-stdlib": 0, "--verbose": 0, "-v": 0, "--timing": 0, "--debug": 1,
 }  # fmt: skip
 """Flags of tlapm that are not needed here, with the number of their values."""
 

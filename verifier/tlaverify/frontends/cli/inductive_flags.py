@@ -16,12 +16,16 @@ if TYPE_CHECKING:
 class InductiveFlags(ProofFlags):
     """The flags of ``verify inductive``."""
 
+    UNLISTED = ("keywords", "fail_fast")
+
     invariant: Annotated[
         list[str] | None,
         typer.Option(
             "--invariant",
+            "--property",
+            "-p",
             metavar="NAME",
-            help="A state predicate; may be given several times (default: the configuration's invariants).",
+            help="A state predicate; may be repeated (default: the configuration's invariants).",
         ),
     ] = None
     lemma: Annotated[
@@ -29,21 +33,18 @@ class InductiveFlags(ProofFlags):
         typer.Option(
             "--lemma",
             metavar="FORMULA",
-            help="A further conjunct, optionally as 'Name == formula'; may be given several times.",
+            help="A further conjunct, optionally as 'Name == formula'; may be repeated.",
         ),
     ] = None
     spec: Annotated[
-        str | None, typer.Option("--spec", metavar="NAME", help="The specification (default: the one found).")
+        str | None, typer.Option("--spec", metavar="NAME", help="The specification (default: detected).")
     ] = None
     config: Annotated[
-        Path | None,
-        typer.Option("--config", metavar="FILE", help="TLC's configuration (default: the one found)."),
+        Path | None, typer.Option("--config", metavar="FILE", help="TLC's configuration (default: detected).")
     ] = None
     assume: Annotated[
         list[str] | None,
-        typer.Option(
-            "--assume", metavar="FORMULA", help="An additional assumption; may be given several times."
-        ),
+        typer.Option("--assume", metavar="FORMULA", help="An additional assumption; may be repeated."),
     ] = None
     write: Annotated[
         Path | None,

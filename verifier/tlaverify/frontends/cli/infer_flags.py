@@ -16,38 +16,35 @@ if TYPE_CHECKING:
 class InferFlags(ProofFlags):
     """The flags of ``verify infer``."""
 
+    UNLISTED = ("keywords", "fail_fast")
+
     property: Annotated[
         list[str] | None,
         typer.Option(
             "--property",
             "-p",
+            "--invariant",
             metavar="NAME",
-            help="A property, or a theorem Spec => P; may be given several times (default: each check "
+            help="A property, or a theorem Spec => P; may be repeated (default: each check "
             "of the configuration, or else the first theorem without a proof).",
         ),
     ] = None
     spec: Annotated[
-        str | None, typer.Option("--spec", metavar="NAME", help="The specification (default: the one found).")
+        str | None, typer.Option("--spec", metavar="NAME", help="The specification (default: detected).")
     ] = None
     types: Annotated[
-        str | None,
-        typer.Option("--types", metavar="NAME", help="The type invariant (default: the one found)."),
+        str | None, typer.Option("--types", metavar="NAME", help="The type invariant (default: detected).")
     ] = None
     config: Annotated[
-        Path | None,
-        typer.Option("--config", metavar="FILE", help="TLC's configuration (default: the one found)."),
+        Path | None, typer.Option("--config", metavar="FILE", help="TLC's configuration (default: detected).")
     ] = None
     assume: Annotated[
         list[str] | None,
-        typer.Option(
-            "--assume", metavar="FORMULA", help="An additional assumption; may be given several times."
-        ),
+        typer.Option("--assume", metavar="FORMULA", help="An additional assumption; may be repeated."),
     ] = None
     hint: Annotated[
         list[str] | None,
-        typer.Option(
-            "--hint", metavar="FORMULA", help="A predicate that lemmas may use; may be given several times."
-        ),
+        typer.Option("--hint", metavar="FORMULA", help="A predicate that lemmas may use; may be repeated."),
     ] = None
     write: Annotated[
         Path | None,

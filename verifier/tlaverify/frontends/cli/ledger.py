@@ -6,14 +6,15 @@ import typer
 
 from tlaverify.frontends.cli import ledger_check, ledger_diff, ledger_update
 from tlaverify.frontends.cli.flags import with_flags
+from tlaverify.frontends.cli.help import GroupedOptions
 from tlaverify.frontends.cli.ledger_flags import PATHS, CheckFlags
 
 app = typer.Typer(
-    help="The committed record of what is proved: update it, see what changed, check against it in CI.",
+    help="Record what is proved, and check against that record in CI.",
     no_args_is_help=True,
     rich_markup_mode=None,
     add_completion=False,
 )
-app.command("check")(with_flags(CheckFlags, ledger_check.ledger_check, *PATHS))
-app.command("diff")(ledger_diff.command)
-app.command("update")(ledger_update.command)
+app.command("check", cls=GroupedOptions)(with_flags(CheckFlags, ledger_check.ledger_check, *PATHS))
+app.command("diff", cls=GroupedOptions)(ledger_diff.command)
+app.command("update", cls=GroupedOptions)(ledger_update.command)

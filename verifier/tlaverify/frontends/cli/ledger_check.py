@@ -22,7 +22,7 @@ _MAX_NOTES: Final = 4
 
 
 def ledger_check(selectors: Sequence[str], flags: CheckFlags) -> int:
-    """Prove everything afresh and compare it with the ledgers.
+    """Check everything again, and compare it with the ledgers.
 
     The exit code is 13 if a result is worse than in the ledgers, or if a meaning has changed.
     The TLC models are tested: a violation fails, and so does an unfinished test that no theorem covers.

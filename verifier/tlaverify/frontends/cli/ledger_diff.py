@@ -10,7 +10,10 @@ from tlaverify.frontends.cli.ledger_flags import PATHS, LedgerFlags
 
 
 def ledger_diff(selectors: Sequence[str], flags: LedgerFlags) -> int:
-    """Show what changed since the ledgers were written; the exit codes are those of check."""
+    """Show what has changed since the ledgers were written.
+
+    The exit codes are those of verify ledger check.
+    """
     return print_comparison(selectors, flags, all_changes=True)
 
 

@@ -25,6 +25,8 @@ PATHS: Final = (
 class LedgerFlags(ConfirmFlags):
     """The flags of ``diff``."""
 
+    UNLISTED = ("keywords", "fail_fast")
+
     ledgers: Annotated[
         str | None,
         typer.Option(metavar="DIR", help="The folder of the ledgers (default: the setting ledgers)."),

@@ -24,7 +24,9 @@ _FILE_LINES: Final = {
 
 
 def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
-    """Prove the modules, check the TLC models, and write their ledgers; remove those of deleted files.
+    """Check the proofs and TLC models, and write their ledgers.
+
+    The ledgers of deleted files are removed.
 
     If the run is worse than a ledger, nothing is written and the exit code is 13, unless
     --accept-regressions is given.  Otherwise the exit code is that of verify all: a ledger can list unproved

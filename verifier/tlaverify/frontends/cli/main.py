@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Sequence
+from functools import partial
 from typing import Annotated, Any
 
 import typer
@@ -38,6 +39,7 @@ from tlaverify.frontends.cli import (
 )
 from tlaverify.frontends.cli import version as versions
 from tlaverify.frontends.cli.flags import RunFlags, with_flags
+from tlaverify.frontends.cli.help import GroupedCommands, GroupedOptions
 from tlaverify.frontends.cli.verify import verify_all, verify_check
 
 app = typer.Typer(
@@ -46,21 +48,22 @@ app = typer.Typer(
     pretty_exceptions_enable=False,
     no_args_is_help=True,
     context_settings={"help_option_names": ["-h", "--help"]},
-    epilog="Exit codes: 0 all proved; 2 usage or configuration; 3 internal error; 4 a module could not be "
-    "read; 10 failed or unknown; 11 a proof is omitted or missing, or rests on what is not proved; "
-    "12 nothing selected; 13 the ledger regressed; 130 Ctrl-C.",
+    cls=GroupedCommands,
+    epilog="Exit codes: 0 passed; 10 violated, refuted or failed; 11 not settled; 12 nothing selected; "
+    "13 differs from the ledger; 2 usage error; 3 internal error; 4 unreadable input; 130 Ctrl-C.",
 )
-app.command("new")(new.command)
-app.command("init")(init.command)
-app.command("all")(
+_command = partial(app.command, cls=GroupedOptions)
+_command("new")(new.command)
+_command("init")(init.command)
+_command("all")(
     with_flags(
         RunFlags,
         verify_all,
         "PATH",
-        "Modules and folders; without any, the configured paths, else the working directory.",
+        "Modules and folders (default: the configured paths, or the working directory).",
     )
 )
-app.command("check")(
+_command("check")(
     with_flags(
         RunFlags,
         verify_check,
@@ -68,21 +71,21 @@ app.command("check")(
         "A module, a .cfg file, a folder, MODULE!THEOREM[!<1>2], FILE:LINE, or a pattern with *.",
     )
 )
-app.command("list")(list.command)
-app.command("show")(show.command)
-app.command("explain")(explain.command)
-app.command("prove")(
+_command("list")(list.command)
+_command("show")(show.command)
+_command("explain")(explain.command)
+_command("prove")(
     with_flags(
         find_proof.FindFlags,
         find_proof.verify_find,
         "THEOREM",
-        "MODULE!THEOREM, FILE:LINE, a module for all its theorems ...",
+        "MODULE!THEOREM, FILE:LINE, or a module for all its theorems.",
     )
 )
-app.command("infer")(
-    with_flags(infer_flags.InferFlags, infer.verify_infer, "MODULE.tla", "The module with the specification.")
+_command("infer")(
+    with_flags(infer_flags.InferFlags, infer.verify_infer, "PATH", "A module, a .cfg file or a folder.")
 )
-app.command("inductive")(
+_command("inductive")(
     with_flags(
         inductive_flags.InductiveFlags,
         inductive.verify_inductive,
@@ -90,31 +93,35 @@ app.command("inductive")(
         "The module with the specification.",
     )
 )
-app.command("repair")(
+_command("repair")(
     with_flags(
         repair_flags.RepairFlags,
         repair.verify_repair,
         "PATH",
-        "Modules and folders; without any, the configured paths, else the working directory.",
+        "Modules and folders (default: the configured paths, or the working directory).",
     )
 )
-app.command("minimise")(minimise.command)
-app.command("audit")(audit.command)
-app.command("stability")(stability.command)
-app.command("report")(report.command)
-app.command("lsp")(lsp.command)
-app.command("mcp")(mcp.command)
-app.command("watch")(watch.command)
+_command("minimise")(minimise.command)
+_command("audit")(audit.command)
+_command("stability")(stability.command)
+_command("report")(report.command)
+_command("lsp")(lsp.command)
+_command("mcp")(mcp.command)
+_command("watch")(watch.command)
 app.add_typer(ledger.app, name="ledger")
-app.command("schema")(schema.command)
-app.command("version")(versions.command)
+_command("schema")(schema.command)
+_command("version")(versions.command)
 
 
 @app.callback(invoke_without_command=True)
 def _verify(
     version: Annotated[bool, typer.Option("--version", "-V", help="Print the version and exit.")] = False,
 ) -> None:
-    """Check TLA+ proofs with SMT solvers, one proof step at a time."""
+    """Find bugs in TLA+ specifications, prove them correct for systems of every size, and keep the proofs
+    working as they change.
+
+    Start with `verify Spec.tla` to check a model, or `verify infer Spec.tla` to prove it.
+    """
     if version:
         from tlaverify.check.session.internal import version as installed
 

@@ -24,6 +24,8 @@ if TYPE_CHECKING:
 class MinimiseFlags(ProofFlags):
     """The flags of ``verify minimise``."""
 
+    UNLISTED = ("fail_fast",)
+
     write: Annotated[
         bool, typer.Option("--write", help="Remove what is not needed from the BY lists in the files.")
     ] = False

@@ -15,10 +15,12 @@ if TYPE_CHECKING:
 class RepairFlags(ProofFlags):
     """The flags of ``verify repair``."""
 
+    UNLISTED = ("keywords", "fail_fast")
+
     write: Annotated[bool, typer.Option("--write", help="Change the files (default: print a diff).")] = False
     rename: Annotated[
         list[str] | None,
-        typer.Option("--rename", metavar="OLD=NEW", help="A renaming to follow; may be given several times."),
+        typer.Option("--rename", metavar="OLD=NEW", help="A renaming to follow; may be repeated."),
     ] = None
     assume: Annotated[
         list[str] | None,

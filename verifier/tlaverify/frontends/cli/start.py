@@ -30,7 +30,7 @@ def run(arguments: Sequence[str]) -> int:
 
 
 def _dispatch(arguments: Sequence[str]) -> int:
-    arguments = _with_default_file(arguments)
+    arguments = _with_default_file(_with_current_flags(arguments))
     code = run_quickly(arguments)
     if code is not None:
         return code
@@ -48,6 +48,17 @@ def _with_default_command(arguments: Sequence[str]) -> Sequence[str]:
     first = arguments[0] if arguments else ""
     is_selector = not first.startswith("-") and any(c in first for c in "./\\!")
     return ["check", *arguments] if is_selector else arguments
+
+
+def _with_current_flags(arguments: Sequence[str]) -> Sequence[str]:
+    """Replace the old spellings of flags, with a notice for each."""
+    renamed = {"--timeout": "--query-timeout", "--no-hints": "--no-proof-hints"}
+    if [*arguments[:1]] in (["all"], ["check"]):  # --strict remains a flag of the gate
+        renamed["--strict"] = "--require-confirmed"
+    words = [word.partition("=") for word in arguments]
+    for old in dict.fromkeys(flag for flag, _, _ in words if flag in renamed):
+        print(f"note: {old} is now called {renamed[old]}", file=sys.stderr)
+    return [renamed.get(flag, flag) + equals + value for flag, equals, value in words]
 
 
 def _with_default_file(arguments: Sequence[str]) -> Sequence[str]:

@@ -1,0 +1,76 @@
+"""The layout of ``--help``: commands and options stand in groups, the everyday ones first."""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+from typer.core import TyperCommand, TyperGroup
+
+COMMANDS: Final = {
+    "Everyday commands": {
+        "check": "Check the TLC models and proofs of files, or single lemmas",
+        "all": "Check all TLC models and proofs of the project",
+        "infer": "Find a bug in a TLC model, or prove it for every size",
+        "explain": "Explain why a proof step fails",
+        "repair": "Repair proofs after the specification has changed",
+        "ledger": "Record what is proved, and check against that record in CI",
+        "new": "Create an example module",
+        "init": "Set up a repository for CI",
+    },
+    "Write proofs": {
+        "inductive": "Check whether your own invariant is inductive",
+        "prove": "Search for a proof of a theorem or step",
+        "minimise": "Remove the citations that a proof does not need",
+        "watch": "Check the proofs of a module whenever it is saved",
+    },
+    "Inspect proofs": {
+        "list": "List theorems, steps and obligations",
+        "show": "Print what a step must prove",
+        "audit": "Show what theorems depend on",
+        "stability": "Find brittle proofs",
+        "report": "Write a report of the last run",
+    },
+    "Integrate": {
+        "lsp": "Run the language server for editors",
+        "mcp": "Run the MCP server for coding assistants",
+        "schema": "Print the schema of the JSON output",
+        "version": "Print the versions of tlaverify and its solvers",
+    },
+}
+
+_OPTIONS: Final = {
+    "Output options": ("quiet", "verbose", "json", "output_format", "reports", "no_color"),
+    "Solver options": (
+        "jobs", "timeout", "memory", "seed", "solver", "encoding", "cluster", "confirm", "require_confirmed",
+    ),
+    "Cache options": ("cache_dir", "no_cache", "no_hints", "recheck", "trust_cache"),
+}  # fmt: skip
+_SHARED: Final = ("keywords", "budget", "time_limit", "fail_fast", "roots", "help")
+"""The options that follow a command's own ones under the first heading."""
+
+
+class GroupedCommands(TyperGroup):
+    def format_options(self, ctx: Any, formatter: Any) -> None:
+        column = max(len(name) for group in COMMANDS.values() for name in group)
+        for heading, group in COMMANDS.items():
+            with formatter.section(heading):
+                formatter.write_dl([(name.ljust(column), text) for name, text in group.items()])
+        with formatter.section("Options"):
+            formatter.write_dl([r for p in self.get_params(ctx) if (r := p.get_help_record(ctx))])
+
+
+class GroupedOptions(TyperCommand):
+    def format_options(self, ctx: Any, formatter: Any) -> None:
+        sections: dict[str, list[tuple[str, str]]] = {h: [] for h in ("Arguments", "Options", *_OPTIONS)}
+        for parameter in sorted(self.get_params(ctx), key=lambda p: p.name in _SHARED):
+            if (record := parameter.get_help_record(ctx)) is None:
+                continue
+            if parameter.param_type_name == "argument":  # typer appends the Python type to its name
+                sections["Arguments"].append((record[0].partition(" <")[0], record[1]))
+            else:
+                headings = (h for h, names in _OPTIONS.items() if parameter.name in names)
+                sections[next(headings, "Options")].append(record)
+        for heading, records in sections.items():
+            if records:
+                with formatter.section(heading):
+                    formatter.write_dl(records)
