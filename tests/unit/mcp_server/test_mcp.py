@@ -83,6 +83,10 @@ async def test_an_assistant_finishes_a_proof(installed, project) -> None:
         assert (checked["exit"], len(checked["open_steps"]), result.is_error) == (10, 4, False)
         assert "DEF Init" in checked["next"][0]["text"] and "Draft!Safe!<1>2/goal: refuted" in reports
 
+        assert not any(step["command"] or "verify " in step["text"] for step in checked["next"])
+        step = next(step for step in checked["next"] if step.get("tool") == "explain")
+        assert (await call(client, step["tool"], **step["arguments"]))["explanations"]
+
         shown = await call(client, "show_obligation", "Draft.tla", selector="Safe!<1>1")
         assert shown["obligations"][0]["formula"] == "Init => Inv"
 
@@ -100,12 +104,15 @@ async def test_an_assistant_finishes_a_proof(installed, project) -> None:
         candidate = await call(client, "try_invariant", "Lock.tla")
         assert (candidate["exit"], candidate["result"]) == (10, "not inductive")
         held = r'\A c \in Client : pc[c] = "working" => held'
-        assert (await call(client, "try_invariant", "Lock.tla", lemmas=[held]))["exit"] == 0
+        assert all(cell["status"] != "proved" for row in candidate["conjuncts"] for cell in row["cells"])
+        inductive = await call(client, "try_invariant", "Lock.tla", lemmas=[held], verbose=True)
+        assert inductive["exit"] == 0 and "THEOREM" in inductive["proof"]
 
         assert (await client.call_tool("try_invariant", {"path": "Lock.tla", "lemma": [held]})).is_error
 
         inferred = await call(client, "infer", "Lock.tla", properties=["Mutex"])
         assert (inferred["exit"], inferred["result"]) == (0, "proved")
+        assert not inferred["proof"]["text"] and "verbose" in inferred["next"][0]["text"]
 
         broken = (project / "Safety.tla").read_text().replace("DEF Init, Inv", "DEF Inv")
         (repaired,) = (await call(client, "repair", "Safety.tla", text=broken))["modules"]

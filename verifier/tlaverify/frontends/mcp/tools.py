@@ -18,6 +18,7 @@ from pydantic import Field
 
 from tlaverify.check.session.exits import Exit
 from tlaverify.check.session.internal import version
+from tlaverify.frontends.mcp.answers import for_assistant
 from tlaverify.frontends.mcp.process import run_call
 from tlaverify.frontends.mcp.request import ServedFolder, ToolCall
 from tlaverify.report.document import unanswered_document
@@ -41,6 +42,7 @@ Selector = Annotated[str, Field(description="A theorem (Safety), a step (Safety!
 Limit = Annotated[float, Field(gt=0, le=86_400, description="Seconds, after which the result is partial.")]
 Assumed = Annotated[Sequence[str], Field(description="Formulas about the constants that may be assumed.")]
 Named = Annotated[str, Field(description="The name of a definition; by default, the one that is found.")]
+Verbose = Annotated[bool, Field(description="Whether to include the text of proofs, and the proved cells.")]
 Configuration = Annotated[str | None, Field(description="A .cfg file; by default, the one that is found.")]
 
 
@@ -128,12 +130,13 @@ class _Tools:
         specification: Named = "",
         configuration: Configuration = None,
         text: Text = None,
+        verbose: Verbose = False,
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """Check whether the conjunction of the invariants and the lemmas is inductive. No proof is needed.
 
         Each conjunct and action gets a proof or a counterexample to induction. Add a lemma that excludes the
-        counterexample's first state, and call again. If the result is inductive, it has the proof's text.
+        counterexample's first state, and call again. That state need not be reachable.
         """
         return await self._call(
             "inductive",
@@ -146,6 +149,7 @@ class _Tools:
             assume=assume,
             specification=specification,
             configuration=configuration,
+            verbose=verbose,
         )
 
     async def infer(
@@ -159,6 +163,7 @@ class _Tools:
         types: Named = "",
         configuration: Configuration = None,
         text: Text = None,
+        verbose: Verbose = False,
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
         """Model-check a specification, and search for inductive invariants that prove its properties.
@@ -177,6 +182,7 @@ class _Tools:
             specification=specification,
             types=types,
             configuration=configuration,
+            verbose=verbose,
         )
 
     async def repair(
@@ -188,7 +194,7 @@ class _Tools:
         text: Text = None,
         time_limit: Limit = _SECONDS,
     ) -> CallToolResult:
-        """Mend a module's proofs after a change of the specification. Returns a diff, or a violation."""
+        """Repair a module's proofs after a change of the specification. Returns a diff, or a violation."""
         return await self._call(
             "repair", context, time_limit, path=path, text=text, rename=rename, assume=assume
         )
@@ -204,7 +210,9 @@ class _Tools:
         """List what each theorem rests on: assumptions, axioms, library facts and unproved theorems."""
         return await self._call("audit", context, time_limit, path=path, text=text, selector=selector)
 
-    async def _call(self, schema: str, context: Context, seconds: float, **arguments: Any) -> CallToolResult:
+    async def _call(
+        self, schema: str, context: Context, seconds: float, *, verbose: bool = False, **arguments: Any
+    ) -> CallToolResult:
         numbers = count(1)
 
         async def report(line: str) -> None:
@@ -218,6 +226,7 @@ class _Tools:
             async with self._running:
                 waiting.deadline = math.inf
                 document = await run_call(call, deadline - anyio.current_time(), report)
+        document = for_assistant(document, call, verbose)
         content = TextContent(type="text", text=json.dumps(document, separators=(",", ":")))
         return CallToolResult(
             content=[content], structured_content=document, is_error=document["exit"] in _ERRORS

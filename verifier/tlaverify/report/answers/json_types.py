@@ -313,10 +313,12 @@ def _describe_lemmas(problem: Problem, outcome: Inference) -> list[LemmaJson]:
 
 def _describe_open_step(step: OpenStep) -> CounterexampleToInduction:
     trace = print_trace(step.way)
+    # The headline of a trace speaks of a behaviour, but this step does not begin in an initial state.
+    about = f"a counterexample to induction for {step.action}; its first state need not be reachable"
     return CounterexampleToInduction(
         constants=trace.constants,
         states=trace.states,
-        itf=trace.itf,
+        itf=trace.itf | {"#meta": trace.itf["#meta"] | {"description": about}},
         action=trace.actions[0] if trace.actions else PrintedAction(step.action, []),
         breaks=_flat(step.way.goal),
         together=[value.name for value in step.apart.values],

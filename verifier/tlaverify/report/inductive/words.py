@@ -114,7 +114,7 @@ def next_step(table: InductionTable) -> NextStep:
     if conclusion is Inductiveness.MODEL_NOT_CHECKED:
         return NextStep("correct the specification or the TLC configuration, or name another with --config")
     if conclusion is Inductiveness.INTERRUPTED:
-        return NextStep("run the command again; the cache has the proved cells", command(table))
+        return NextStep("check the invariant again, with more time", command(table))
     if conclusion is Inductiveness.FALSE:
         names = enumerated(table.false_names) if table.false_names else ""
         if not table.false_names:
