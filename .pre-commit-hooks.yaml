@@ -1,5 +1,5 @@
 - id: tlaverify
-  name: TLA+ proofs are as good as their ledgers
+  name: Check TLA+ proofs
   description: Compares all modules with their ledgers (verify ledger check); the cache keeps it quick.
   entry: verify ledger check --trust-cache --quiet
   language: python

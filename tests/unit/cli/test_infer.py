@@ -216,7 +216,7 @@ def test_assumptions_that_nothing_satisfies_are_named(
     ("words", "expected"),
     [
         (("Lock.tla",), "hint: name a state predicate with --property: TypeOK, Safe"),
-        ((), "a module's file or a folder is wanted"),
+        ((), "name a module, a .cfg file or a folder"),
         (("Lock.tla", "-p", "Safe", "--hint", "free = "), "--hint free = : unexpected"),
         (("Lock.tla", "-p", "Safe", "--assume", "free = TRUE"), "--assume free = TRUE: an assumption may be"),
         (("Lock.tla", "-p", "Safer"), "did you mean `Safe`?"),
@@ -238,7 +238,7 @@ def test_an_invalid_question_is_a_usage_error(
     [
         ("more predicates", "interrupted; Safe holds in this state, and the next step makes Safe false:"),
         ("proving it", "interrupted; Safe is neither proved nor refuted"),
-        ("a result", "obligations of the proof were not checked to the end"),
+        ("a result", "obligations unfinished"),
     ],
 )
 def test_ctrl_c_keeps_what_was_found(folder: Path, moment: str, expected: str) -> None:
@@ -271,15 +271,13 @@ def test_ctrl_c_during_the_proof_leaves_the_property_open(folder: Path) -> None:
         )
     (answer,) = report.answers
     assert (report.conclusion, answer.holds) == (Conclusion.INTERRUPTED, False)
-    assert list(attempt_lines(answer, "verify infer Lock.tla", 96))[-1].endswith(
-        "were not checked to the end"
-    )
+    assert list(attempt_lines(answer, "verify infer Lock.tla", 96))[-1].endswith("obligations unfinished")
 
 
 def test_a_search_ends_when_its_budget_is_spent(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["infer", str(folder / "Lock.tla"), "-p", "Safe", "--jobs", "1", "--budget", "1e-7"]) == 11
     said = capsys.readouterr().out
-    assert "the budget is spent; " in said
+    assert "the budget ran out; " in said
     assert "--property Safe --budget 4e-07" in said
 
 

@@ -30,7 +30,7 @@ def test_no_file_is_replaced(loaded: str, tmp_path: Path) -> None:
     (tmp_path / "Link.tla").symlink_to("nowhere.tla")
     for name in ("Mine", "Link"):
         said = new(loaded, tmp_path, name)
-        assert said.returncode == 2 and f"{name}.tla is there already" in said.stderr
+        assert said.returncode == 2 and f"{name}.tla already exists" in said.stderr
     assert (tmp_path / "Mine.tla").read_text() == "mine"
     assert sorted(f.name for f in tmp_path.iterdir()) == ["Link.tla", "Mine.tla"]
 

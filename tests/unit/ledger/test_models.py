@@ -150,7 +150,9 @@ def test_the_three_outcomes_are_short_and_stand_at_the_changed_action(project):
     ledgers = {name: data for name, data in project.state().items() if name.startswith("record")}
     assert project.verify("repair", "--write").returncode == 0
     assert ledgers.items() <= project.state().items()
-    assert said().endswith("all is proved, and a meaning has changed: verify ledger update accepts that\n")
+    assert said().endswith(
+        "all proofs pass, but the specification changed; if that was intended, run `verify ledger update`\n"
+    )
     assert project.verify("ledger", "update").returncode == 0
     assert gate(project)[:2] == (0, "passed")
 

@@ -222,7 +222,7 @@ def test_a_changed_definition_is_no_regression_where_all_is_proved(workspace):
     done = workspace.verify("ledger", "check")
     assert done.returncode == 13, "whether that is meant, only a person can tell"
     assert "regressions against" not in done.stdout and "regression against" not in done.stdout
-    assert "all is proved, and a meaning has changed" in done.stdout
+    assert "all proofs pass, but the specification changed" in done.stdout
     assert "verify ledger update accepts" in done.stdout
     assert workspace.verify("ledger", "update").returncode == 0
     assert workspace.verify("ledger", "check").returncode == 0

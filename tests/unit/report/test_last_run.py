@@ -102,7 +102,7 @@ def test_a_record_proves_nothing(verify: Verify, project: Path) -> None:
 def test_no_run_and_a_damaged_record(verify: Verify, project: Path) -> None:
     done = verify("report", "--html", "page.html")
     assert (done.returncode, done.stdout) == (12, "")
-    assert "error[last-run]: no run of this project is known" in done.stderr
+    assert "error[last-run]: this project has no recorded run" in done.stderr
     verify("all")
     (record,) = (project.parent / "cache/tlaverify/runs").iterdir()
     record.write_bytes(record.read_bytes()[:200])
@@ -123,7 +123,7 @@ def test_reports_of_the_run_itself(verify: Verify, project: Path) -> None:
 def test_a_report_that_cannot_be_made_is_2(verify: Verify, project: Path) -> None:
     done = verify("all", "--report", "a.pdf")
     assert done.returncode == 2 and done.stdout == ""
-    assert "--report a.pdf: what should be in it?" in done.stderr
+    assert "--report a.pdf: unknown report format" in done.stderr
     (project / "file").write_text("")
     verify("all")
     done = verify("report", "--html", "file/page.html")

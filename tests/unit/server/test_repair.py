@@ -31,7 +31,7 @@ CHANGES = {
         "Next == Up",
         "Zero == n' = 0 Next == Up \\/ Zero",
     ),
-    "all is proved, and a meaning has changed": ("n + 1", "n + 2"),
+    "all proofs pass, but the specification changed": ("n + 1", "n + 2"),
 }
 
 

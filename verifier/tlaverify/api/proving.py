@@ -275,7 +275,7 @@ class ProofRequest:
         step, asked_for = self.step, _conjecture(original or theorem)
         _require_ptl(theorem)
         if not any(o.omitted for o in obligations_of_draft(theorem, OpenLeaf(), step)):
-            raise UsageProblem(f"{step} takes no proof", "name a step that states something")
+            raise UsageProblem(f"{step} takes no proof", "name a step that has a statement to prove")
         assert isinstance(theorem.unit, TheoremUnit)
         refuted: frozenset[Place] = frozenset()
         absurd: tuple[Diagnostic, ...] = ()

@@ -124,7 +124,7 @@ class _Slot:
         unit, names = theorem.context.unit, self.step.removeprefix(theorem.id).split("!")[1:]
         node = node_of(unit.node, names) if isinstance(unit, TheoremUnit) else None
         if node is None or _find(self.editor.tree, node) is None or not _takes_proof(node):
-            raise UsageProblem(f"{self.step} takes no proof", "name a step that states something")
+            raise UsageProblem(f"{self.step} takes no proof", "name a step that has a statement to prove")
         self._node: Final = node
         self._path: Final = Path(module.path)
         self._known: Final = {(d.code, d.message) for d in project.diagnostics}

@@ -107,7 +107,7 @@ def _compare_modules(work: GateRun, found: Sequence[Recorded]) -> list[Change]:
     seen = {(now.ledger.module, (work.folder / now.ledger.path).resolve()) for now in found}
     for one in work.listed:
         if one.ledger is not None and one not in work.missing and (one.ledger.module, one.module) not in seen:
-            message = f"module {one.ledger.module} has no theorem any more, or another name"
+            message = f"module {one.ledger.module} was renamed, or has no theorems left"
             out.append(Change("ledger-missing", one.ledger.module, message))
     return out
 

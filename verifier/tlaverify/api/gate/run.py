@@ -72,7 +72,9 @@ def run_gate(
     """
     started, observer = time.perf_counter(), observer or GateObserver()
     if any(not isinstance(parse_selector(text), PathSelector) for text in texts):
-        raise UsageProblem("a ledger is of whole modules", "name files or folders, or nothing for all")
+        raise UsageProblem(
+            "a ledger covers whole modules", "name files or folders, or leave them out to select everything"
+        )
     listed = [read_listed(file) for file in ledger_files(gate.ledger_folder)]
     models = select_models(texts, gate)
     paths = _module_paths(texts, listed, models, gate.folders)

@@ -235,7 +235,8 @@ class _Comparison:
             else:
                 notes.append("the obligation has changed since the ledger was written")
                 notes.extend(self._causes(self._find_used_definitions(name)) or self._causes())
-            message = f"{name} is {line.verdict}; the ledger lists it as proved"
+            state = "has an error" if line.verdict == "error" else f"is {line.verdict}"
+            message = f"{name} {state}; the ledger lists it as proved"
             yield self._bad("ledger-unproved", name, message, tuple(notes))
         elif listed.verdict != line.verdict:
             yield Change("", name, f"{name} is {line.verdict}, was {listed.verdict}")
@@ -288,7 +289,7 @@ def changed_definitions(old: Ledger | ModelLedger, new: Ledger | ModelLedger) ->
     return [n for n in after if before.get(n) != after[n]] + [f"{n} (gone)" for n in before if n not in after]
 
 
-ACCEPT: Final = "if that is meant, verify ledger update accepts it"
+ACCEPT: Final = "if that was intended, run `verify ledger update`"
 
 
 def theorem_of(name: str) -> str:

@@ -28,7 +28,7 @@ from tlaverify.check.session.files import write_atomically
 from tlaverify.check.session.results import VERDICTS
 from tlaverify.solvers.schedule.hints import render_hints
 
-REWRITE: Final = "verify ledger update writes it anew: look at the diff before you commit it"
+REWRITE: Final = "verify ledger update rewrites it; review the diff before you commit it"
 
 _Line = TypeVar(
     "_Line", AssumptionRecord, DefinitionRecord, TheoremLine, ObligationLine, SettingLine, CheckLine
@@ -115,7 +115,7 @@ def _parse(text: str, build: Callable[[Mapping[str, Any]], _Ledger]) -> _Ledger:
     try:
         data = json.loads(text)
     except ValueError as error:
-        raise LedgerProblem(f"is not JSON, or only a part of it: {error}") from None
+        raise LedgerProblem(f"is not valid JSON: {error}") from None
     except RecursionError:
         raise LedgerProblem("is nested too deeply") from None
     if not isinstance(data, dict):

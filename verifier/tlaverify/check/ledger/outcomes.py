@@ -18,7 +18,7 @@ from tlaverify.kernel.diagnostic import Annotation, Diagnostic
 from tlaverify.models.modelcheck.results import CheckKind, Status
 
 NEEDS_REPAIR: Final = "no violation was found, and the proof needs repair"
-RESTATED: Final = "all is proved, and a meaning has changed"
+RESTATED: Final = "all proofs pass, but the specification changed"
 _MAX_NOTE_LINES: Final = 12
 _ASSUMED: Final = ("(assume)", "(axiom)")
 _ABOUT_MODEL: Final = (CheckKind.MODEL, CheckKind.ASSUMPTIONS, CheckKind.INITIAL, CheckKind.FAIRNESS)
@@ -111,7 +111,7 @@ def _join_changes(group: Sequence[Change], clean: bool) -> Diagnostic:
     first, *others = group
     notes = [*first.notes, *(text for c in others for text in (c.message, *c.notes))]
     lines = [line for note in dict.fromkeys(notes) for line in note.split("\n")]
-    hints = tuple(f"{RESTATED}: {h}" if h == ACCEPT else h for h in first.hints if clean or h != ACCEPT)
+    hints = tuple(f"{RESTATED}; {h}" if h == ACCEPT else h for h in first.hints if clean or h != ACCEPT)
     shown = lines if len(lines) <= _MAX_NOTE_LINES + 2 else [*lines[: _MAX_NOTE_LINES + 1], "..."]
     return replace(diagnostic_of(first), notes=tuple(shown), hints=hints)
 

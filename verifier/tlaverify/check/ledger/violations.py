@@ -154,7 +154,7 @@ def violation_diagnostic(
     ]
     annotation = Annotation(violation.place) if violation.place else _culprit(trace, changed)
     if not finding.coverage.model and trace.instance.constants:
-        hints = (*hints, "if these constants are not meant, an ASSUME must exclude them")
+        hints = (*hints, "if these constants are not intended, exclude them with an ASSUME")
     message = f"{what}, {when} of {finding.coverage.model or 'a small instance'}"
     return Diagnostic("violated", message, (annotation,), notes=tuple(notes), hints=hints)
 

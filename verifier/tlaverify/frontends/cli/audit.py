@@ -28,7 +28,7 @@ class AuditFlags(ProofFlags):
         typer.Option(
             metavar="KINDS",
             help="Exit with 11 if a theorem depends on one of these: assume, axiom, trusted-library, omitted "
-            "(or unchecked), unproved, unchecked, ptl; with commas.",
+            "(or unchecked), unproved, unchecked, ptl; comma-separated.",
         ),
     ] = None
 
@@ -49,7 +49,9 @@ def verify_audit(selectors: Sequence[str], flags: AuditFlags) -> int:
     denied = _kinds(flags.deny)
     settings = replace(read_settings(flags.settings()), quiet=True, fail_fast=False)
     if settings.output_format not in ("text", "json", "github"):
-        raise UsageProblem(f"there is no {settings.output_format} here", "formats: text, json, github")
+        raise UsageProblem(
+            f"this command cannot print {settings.output_format}", "formats: text, json, github"
+        )
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)
     project = add_cited(open_project(selectors, settings.folders, flags.keywords))
     console.diagnostics(project.diagnostics)

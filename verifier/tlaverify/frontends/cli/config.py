@@ -268,7 +268,7 @@ def _flag(value: object) -> bool:
 def _names(value: object) -> tuple[str, ...]:
     parts = value.split(",") if isinstance(value, str) else value
     if not isinstance(parts, list | tuple) or not all(isinstance(p, str) for p in parts):
-        raise ValueError(f"names with commas between them are needed, not {value!r}")
+        raise ValueError(f"comma-separated names are needed, not {value!r}")
     names = tuple(dict.fromkeys(p.strip() for p in parts if p.strip()))
     if not names:
         raise ValueError("at least one name is needed")

@@ -65,12 +65,12 @@ def verify_explain(selectors: Sequence[str], flags: ExplainFlags) -> int:
         found = explain_project(project, options, pool, shown, quick_citations=not console.machine)
     explained = found.explanations
     for name in found.contradictory:
-        console.text(f"warning: {name}: FALSE follows from what it may use, so anything does")
+        console.text(f"warning: {name}: its facts are contradictory, so they prove anything")
     console.diagnostics(found.conditions)
     if console.machine:
         reply(explain_document(found))
     if found.interrupted:
-        console.text("interrupted: nothing is said about the other steps")
+        console.text("interrupted: the other steps were not examined")
     elif any(e.claim and e.claim.trace for e in explained) or not any(e.reading for e in explained):
         _write_files(flags, explained, console)
     refuted = any(e.counterexample is not None for e in explained)

@@ -17,7 +17,7 @@ _WITH_VALUE: Final = {"--threads": "--jobs", "-j": "--jobs", "--stretch": "--bud
 """Flags of tlapm that take a value, and the corresponding flags of this program."""
 
 _ALONE: Final = {
-    "--cleanfp": "--no-cache", "--nofp": "--no-cache", "-C": "--no-cache", 
+    "--cleanfp": "--no-cache", "--nofp": "--no-cache", "-C": "--no-cache",
 }  # fmt: skip
 
 _NEEDLESS: Final = {

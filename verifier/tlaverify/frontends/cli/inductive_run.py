@@ -72,7 +72,7 @@ def _checked_files(
 ) -> tuple[Path, Path | None]:
     """The module, and the file for its proof. Raises UsageProblem for flags that cannot be obeyed."""
     if len(selectors) != 1 or not selectors[0].endswith(".tla"):
-        raise UsageProblem("one module's file is wanted", "verify inductive specs/Lock.tla --invariant Inv")
+        raise UsageProblem("name exactly one .tla file", "verify inductive specs/Lock.tla --invariant Inv")
     file, target = Path(selectors[0]), flags.write
     if not file.is_file():
         raise UsageProblem(f"{file}: no such file")

@@ -20,7 +20,7 @@ def verify_infer(selectors: Sequence[str], flags: InferFlags) -> int:
     from tlaverify.frontends.cli.reports import ENDINGS, PICTURE, formats_of
 
     if not selectors:
-        raise UsageProblem("a module's file or a folder is wanted", "verify infer specs/Lock.tla")
+        raise UsageProblem("name a module, a .cfg file or a folder", "verify infer specs/Lock.tla")
     if flags.keywords is not None:
         raise UsageProblem("-k selects steps of proofs", "select a property with --property NAME")
     if flags.max_states < 1:

@@ -54,10 +54,10 @@ def answer_models(
     """
     if flags.write is not None and (settings.cluster or not flags.write.is_dir()):
         hint = "--write without a file, and without --cluster, writes a module beside each model"
-        raise UsageProblem("--write FILE is about one model", hint)
+        raise UsageProblem("--write FILE needs a single model", hint)
     for flag in ("config", "itf", "tla", "reports"):
         if getattr(flags, flag):
-            raise UsageProblem(f"--{flag.removesuffix('s')} is about one model", "name one module's file")
+            raise UsageProblem(f"--{flag.removesuffix('s')} needs a single model", "name one .tla file")
     models = list(dict.fromkeys(model for path in paths for model in _models(path)))
     own = replace(settings, jobs=1, cluster="")
     tasks = [_Task(file, replace(flags, config=configuration), own) for file, configuration in models]

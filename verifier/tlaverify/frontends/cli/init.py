@@ -75,7 +75,7 @@ def command(
             ("verify infer . --write", f"writes a proof beside each TLC model ({models} found); optional"),
             ("verify ledger update", "records the models and the proofs; commit what it writes"),
         ]
-    edits = [f"in {_WORKFLOW}, say where tlaverify's own repository is: {_UNSAID}"]
+    edits = [f"in {_WORKFLOW}, fill in the repository of tlaverify: {_UNSAID}"]
     edits *= _UNSAID in texts[_WORKFLOW]
     console.text("\nnext:")
     console.lines([*(f"  {line:<22} {why}" for line, why in steps), *(f"  {edit}" for edit in edits)])

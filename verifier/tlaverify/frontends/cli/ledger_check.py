@@ -117,6 +117,7 @@ def _brief_lines(unknown_names: Sequence[Diagnostic], failures: Sequence[Diagnos
 def _verdict_lines(comparison: Comparison) -> Iterator[str]:
     """The state of the models, and the result of the comparison."""
     from tlaverify.api.gate.compare import GateOutcome
+    from tlaverify.check.ledger.compare import ACCEPT
     from tlaverify.check.ledger.outcomes import NEEDS_REPAIR, RESTATED
     from tlaverify.check.session.exits import Exit
     from tlaverify.kernel.words import plural
@@ -145,6 +146,6 @@ def _verdict_lines(comparison: Comparison) -> Iterator[str]:
     elif outcome is GateOutcome.UNFINISHED:
         yield "an unfinished test does not count as passed"
     elif outcome is GateOutcome.RESTATED:
-        yield f"{'a meaning has changed' if unproved else RESTATED}: verify ledger update accepts that"
+        yield f"{'the specification changed' if unproved else RESTATED}; {ACCEPT}"
     elif not found:
         yield f"nothing differs from {against}"

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from tlaverify.frontends.cli.config import Settings
 
 PATHS: Final = (
-    "PATH", "Modules and folders; without any, the configured paths and all that the ledgers list."
+    "PATH", "Modules and folders (default: the configured paths and all modules in the ledgers)."
 )  # fmt: skip
 """The description of the ledger commands' selectors."""
 
@@ -79,9 +79,12 @@ def refuse_keywords(flags: LedgerFlags, formats: Sequence[str], chosen: str) -> 
     from tlaverify.frontends.cli.config import UsageProblem
 
     if flags.keywords is not None:
-        raise UsageProblem("-k: a ledger is of whole modules", "name files or folders, or nothing for all")
+        raise UsageProblem(
+            "-k: a ledger covers whole modules",
+            "name files or folders, or leave them out to select everything",
+        )
     if chosen not in formats:
-        raise UsageProblem(f"there is no {chosen} here", f"formats: {', '.join(formats)}")
+        raise UsageProblem(f"this command cannot print {chosen}", f"formats: {', '.join(formats)}")
 
 
 def gate_settings(flags: LedgerFlags) -> Settings:

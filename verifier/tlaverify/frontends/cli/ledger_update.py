@@ -70,7 +70,7 @@ def ledger_update(selectors: Sequence[str], flags: UpdateFlags) -> int:
         console.lines(_refusal_lines(plan))
         return plan.exit
     if settings.hints and work.run.results and not settings.quiet:
-        console.text("finding out what each proof needs, so that it is found faster next time")
+        console.text("recording proof hints")
     try:
         hints = find_hints(work, options_of(replace(settings, confirm=False))) if settings.hints else None
     except KeyboardInterrupt:
@@ -104,7 +104,7 @@ def _refusal_lines(plan: UpdatePlan) -> Iterator[str]:
     if plan.violations:
         reason, remedy = "a property is false", "fix the specification"
     else:
-        reason, remedy = plural(plan.regressions, "regression"), "mend the proofs"
+        reason, remedy = plural(plan.regressions, "regression"), "repair the proofs"
     yield f"no ledger was written: {reason}"
     yield f"hint: {remedy}; only --accept-regressions records a ledger that promises less"
 

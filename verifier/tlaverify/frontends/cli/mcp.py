@@ -18,7 +18,7 @@ def command(
         typer.Argument(
             metavar="[FOLDER]...",
             show_default=False,
-            help="The folders that the tools may read; without any, the working directory.",
+            help="The folders that the tools may read (default: the working directory).",
         ),
     ] = None,
     jobs: Annotated[

@@ -35,7 +35,7 @@ def command(
     except OSError as problem:
         raise UsageProblem(f"cannot write {file}: {problem.strerror}", "name another folder") from None
     if not written:
-        raise UsageProblem(f"{file} is there already, and stays as it is", "choose another name")
+        raise UsageProblem(f"{file} already exists", "choose another name")
     console = make_console(json)
     shown = shown_path(str(file))
     console.text(f"wrote {shown}, a small system with a mistake")
@@ -62,7 +62,7 @@ def _demand_module_name(name: str) -> None:
     if not fits:
         raise UsageProblem(
             f"no module can be called {name!r}",
-            "a name has letters, digits and _, and is not a word of TLA+; for instance: verify new Tickets",
+            "use letters, digits and _, and avoid TLA+ keywords; for example: verify new Tickets",
         )
     if name in library_modules():
         raise UsageProblem(f"{name} is a module of the library", f"choose another name: verify new My{name}")

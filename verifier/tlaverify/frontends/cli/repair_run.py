@@ -46,7 +46,7 @@ def repair_paths(selectors: Sequence[str], flags: RepairFlags) -> int:
     """Repair the selected modules and those that extend them.  Raises UsageProblem."""
     settings = read_settings(flags.settings())
     if flags.keywords is not None or settings.output_format not in ("text", "json"):
-        raise UsageProblem("a repair is of whole modules, and its formats are text and json")
+        raise UsageProblem("verify repair takes whole modules, and prints only text or json")
     if bad := [pair for pair in flags.rename or () if not re.fullmatch(r"\w+=\w+", pair)]:
         raise UsageProblem(f"--rename {bad[0]}: two names are wanted", "--rename OLD=NEW")
     console = make_console(settings.output_format == "json", settings.quiet, settings.color)

@@ -23,7 +23,7 @@ def command(
     html: Annotated[Path | None, _file("A page to read in a browser: one self-contained file.")] = None,
     junit: Annotated[Path | None, _file("JUnit XML, a case for each step.")] = None,
     sarif: Annotated[Path | None, _file("SARIF 2.1.0, for code scanning.")] = None,
-    json: Annotated[Path | None, _file("The object that --json of the run printed.")] = None,
+    json: Annotated[Path | None, _file("The JSON document of the run.")] = None,
     jsonl: Annotated[
         Path | None, _file("JSON Lines: an object for each obligation, the summary last.")
     ] = None,
@@ -57,7 +57,7 @@ def command(
     except DiagnosticError as problem:
         return report_problem(problem.diagnostics, Exit.NOTHING)
     if run is None:
-        missing = Diagnostic("last-run", "no run of this project is known", hints=("verify all makes one",))
+        missing = Diagnostic("last-run", "this project has no recorded run", hints=("verify all makes one",))
         return report_problem([missing], Exit.NOTHING)
     changed = [shown_path(path) for path in changed_since(run)]
     if changed:
@@ -94,7 +94,7 @@ def _warn_if_outdated(run: Transcript, changed: list[str]) -> Transcript:
         f"the modules have changed since this run of {run.made.began}",
         severity="warning",
         notes=(f"changed or deleted: {', '.join(changed)}", f"the run read texts with digest {run.digest}"),
-        hints=("verify all checks their present texts",),
+        hints=("run verify all to check the current files",),
     )
     return replace(run, diagnostics=(warning, *run.diagnostics))
 

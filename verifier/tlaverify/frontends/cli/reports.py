@@ -36,8 +36,8 @@ def formats_of(files: Sequence[Path], endings: Mapping[str, str] = ENDINGS) -> l
     for file in files:
         if file.suffix.lower() not in endings:
             raise UsageProblem(
-                f"--report {file}: what should be in it?",
-                f"names end with {', '.join(endings)} (JUnit's XML)",
+                f"--report {file}: unknown report format",
+                f"use one of the extensions {', '.join(endings)}; .xml means JUnit",
             )
     return [(endings[file.suffix.lower()], file) for file in files]
 

@@ -26,7 +26,7 @@ def open_selected(
         raise UsageProblem("nothing is selected", f"name {example}")
     settings = read_settings(flags.settings())
     if (given := getattr(flags, "output_format", None)) not in (None, "text", "json", "github"):
-        raise UsageProblem(f"there is no {given} here", "formats: text, json")
+        raise UsageProblem(f"this command cannot print {given}", "formats: text, json")
     console = make_console(settings.output_format not in ("text", "github"), settings.quiet, settings.color)
     project = open_project(selectors, settings.folders, flags.keywords)
     asked_for(selected_ids(project))

@@ -43,7 +43,7 @@ class StabilityFlags(ProofFlags):
         typer.Option(
             "--z3",
             metavar="VERSIONS",
-            help="Versions of Z3, with commas (4.13,5.4): pip installs them in a folder of their own.",
+            help="Comma-separated versions of Z3 (4.13,5.4); pip installs them separately.",
         ),
     ] = None
 
@@ -60,7 +60,7 @@ def verify_stability(selectors: Sequence[str], flags: StabilityFlags) -> int:
 
     settings = read_settings(flags.settings())
     if settings.output_format not in ("text", "json"):
-        raise UsageProblem(f"there is no {settings.output_format} here", "formats: text, json")
+        raise UsageProblem(f"this command cannot print {settings.output_format}", "formats: text, json")
     if settings.cluster:
         raise UsageProblem("--cluster: stability is measured on this machine only", "leave it out")
     machine = settings.output_format == "json"
@@ -81,7 +81,7 @@ def verify_stability(selectors: Sequence[str], flags: StabilityFlags) -> int:
     _tell(tried, asked, every, settings, console)
     code = _exit_code(project, tried, interrupted)
     if interrupted:
-        console.text("interrupted: what was not tried to its end counts as neither stable nor unstable")
+        console.text("interrupted: unfinished trials count as neither stable nor unstable")
     if machine:
         reply(_document(project, tried, asked, variants=every, settings=settings, code=code))
     return code

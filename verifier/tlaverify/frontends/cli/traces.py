@@ -28,7 +28,9 @@ def check_module_file(path: Path | None, flag: str) -> None:
     if path is None:
         return
     if path.suffix != ".tla" or not _MODULE_NAME.match(path.stem):
-        raise UsageProblem(f"{flag} {path}: no name for a module's file", "name it Counterexample.tla")
+        raise UsageProblem(
+            f"{flag} {path}: this is not a valid name for a .tla file", "name it Counterexample.tla"
+        )
     for file in (path, path.with_suffix(".cfg")) if flag == "--tla" else (path,):
         require_generated(file)
 

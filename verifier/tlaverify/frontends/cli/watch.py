@@ -42,7 +42,7 @@ def verify_watch(selectors: Sequence[str], flags: ProofFlags) -> int:
                 return code
             print_reply(code)
             checking = False
-            console.text("waiting for a module to be saved (Ctrl-C ends this)")
+            console.text("waiting for a module to be saved (press Ctrl-C to stop)")
             while (now := _read_modification_times(selectors, settings)) == saved:
                 time.sleep(_POLL_SECONDS)
             changed = [path for path in now if now[path] != saved.get(path)]
@@ -69,6 +69,4 @@ def _read_modification_times(selectors: Sequence[str], settings: Settings) -> di
     return out
 
 
-command = with_flags(
-    ProofFlags, verify_watch, "PATH", "Modules and folders; without any, the configured paths."
-)
+command = with_flags(ProofFlags, verify_watch, "PATH", "Modules and folders (default: the configured paths).")

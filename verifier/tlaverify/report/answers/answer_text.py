@@ -42,7 +42,7 @@ def _headline(answer: CheckAnswer, violation: Violation) -> str:
     steps = len(trace.actions)
     where = f"after {plural(steps, 'step')}" if steps else "an initial one"
     if trace.loop is not None:
-        return f"{name} is false in a behaviour that satisfies the specification, with its fairness"
+        return f"{name} is false in this fair behaviour"
     if answer.check.kind is CheckKind.DEADLOCK:
         return f"a deadlock: no step is possible in a reachable state, {where}"
     if trace.fault:

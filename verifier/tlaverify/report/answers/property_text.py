@@ -66,7 +66,7 @@ def missing_lines(name: str, attempt: ProofAttempt, width: int) -> Iterator[str]
     temporal = attempt.temporal or PropertyOutcome()
     if temporal.fairness:
         yield ""
-        said = f"{name} {temporal.missing}: small instances have a ranking if the specification also has"
+        said = f"{name} {temporal.missing}; adding this to the specification fixes it in small models:"
         yield from textwrap.wrap(said, width)
         yield from (f"  {show(fair.source, width, 2)}" for fair in temporal.fairness)
     elif temporal.finite:

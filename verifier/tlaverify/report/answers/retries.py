@@ -88,7 +88,7 @@ def _retries_without_invariant(outcome: Inconclusive) -> list[Retry]:
         return []
     if not outcome.spent:
         return [] if outcome.interrupted else [NAME_PREDICATE]
-    longer = Retry("let it search for longer", f"--budget {_BUDGET_FACTOR * outcome.spent:g}")
+    longer = Retry("search for longer", f"--budget {_BUDGET_FACTOR * outcome.spent:g}")
     if outcome.interrupted:
         return [longer]
     return [longer, replace(NAME_PREDICATE, advice=f"or {NAME_PREDICATE.advice}")]
@@ -114,7 +114,10 @@ def _retries_of_open_proof(problem: Problem, found: Synthesised) -> list[Retry]:
 
 def _assume(formulas: Sequence[Term]) -> Retry:
     texts = [show(formula) for formula in formulas]
-    return Retry(f"no assumption says that {' and '.join(texts)}; if it is meant", _assume_options(texts))
+    return Retry(
+        f"no assumption says that {' and '.join(texts)}; if that is intended, assume it",
+        _assume_options(texts),
+    )
 
 
 def _assume_finite_sets(name: str, attempt: ProofAttempt) -> list[Retry]:
@@ -122,7 +125,7 @@ def _assume_finite_sets(name: str, attempt: ProofAttempt) -> list[Retry]:
     if temporal is None or temporal.fairness or not temporal.finite:  # missing fairness is the deeper cause
         return []
     options = _assume_options(f"IsFiniteSet({show(s, ONE_LINE)})" for s in temporal.finite)
-    return [Retry(f"the proof of {name} {temporal.missing}; if that is meant", options)]
+    return [Retry(f"the proof of {name} {temporal.missing}; if that is intended, assume it", options)]
 
 
 def _assume_options(formulas: Iterable[str]) -> str:

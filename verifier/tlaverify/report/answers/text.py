@@ -88,7 +88,7 @@ def _stuck_lines(problem: Problem, stuck: Inconclusive, width: int) -> Iterator[
         yield from ("", f"and {len(stuck.lemmas) - _MAX_SHOWN} more, which --json lists")
     yield ""
     name = goal_name(problem)
-    why = "the budget is spent" if stuck.spent else "no invariant was found"
+    why = "the budget ran out" if stuck.spent else "no invariant was found"
     why = "interrupted" if stuck.interrupted else why
     if stuck.open is None:
         yield f"{why}; {name} is neither proved nor refuted"
@@ -122,8 +122,8 @@ def _proof_lines(
         yield from lemma_lines(problem, named, width)
         for reason in found.reasons:
             if reason.lemma == lemma:
-                against = f", against {reason.action}" if reason.action else ""
-                yield f"     for {names[reason.target]}{against}"
+                purpose = f"{reason.action} to preserve " if reason.action else ""
+                yield f"     needed for {purpose}{names[reason.target]}"
     if not quiet:
         yield ""
     yield from _assumption_lines(problem, found, width)
@@ -132,7 +132,7 @@ def _proof_lines(
         yield from textwrap.wrap(proved_sentence(names[None], found), width)
         return
     if found.checked.interrupted:
-        yield f"interrupted: {len(left)} of {steps} obligations of the proof were not checked to the end"
+        yield f"interrupted: {len(left)} of {steps} obligations unfinished"
         return
     sizes = ", ".join(f"{n} for {s.name}" for s, n in found.largest)
     if not any(isinstance(r.verdict, Refuted) for r in left):

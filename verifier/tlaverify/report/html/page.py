@@ -80,12 +80,12 @@ def _headline(run: Transcript) -> str:
     if any(d.severity == "error" for d in run.diagnostics):
         return "There are errors"
     if _has_open_check(run):
-        return "Not all is proved"
+        return "Not everything is proved"
     if all(o.verdict == "proved" for o in run.obligations) and not any(t.open for t in run.theorems):
         if any(row.status != "proved" for table in run.models for row in table.rows):
             return "All checks pass"
         return "All that was selected is proved" if run.partial else "All proved"
-    return "Not all is proved"
+    return "Not everything is proved"
 
 
 def _has_open_check(run: Transcript) -> bool:
@@ -143,7 +143,7 @@ def _problems(run: Transcript, failing: Sequence[Html]) -> Html | None:
 
     return tag(
         "section",
-        tag("h2", "What is amiss"),
+        tag("h2", "Problems"),
         tag("ul", *failing, class_="failing") if failing else None,
         *(_diagnostic(d, lines) for d in (*errors, *conditional)),
         _summarise_omitted_proofs(omitted, run.summary.verdicts["omitted"]) if omitted else None,

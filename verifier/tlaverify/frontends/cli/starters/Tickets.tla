@@ -4,7 +4,7 @@
    verify infer Tickets.tla --property SoldOnce
 
    shows how two people buy the same seat: Buy does not ask whether the seat is free.
-   Take away the \* in Buy, and type the command again.  Now the property is proved, for
+   Uncomment the guard in Buy and run the command again.  Now the property is proved, for
    any number of people and seats. *)
 
 CONSTANTS Person, Seat

@@ -2,7 +2,7 @@ repos:
   - repo: local
     hooks:
       - id: tlaverify
-        name: TLA+ proofs are as good as their ledgers
+        name: Check TLA+ proofs
         entry: verify ledger check --trust-cache --quiet
         language: system
         files: '\.tla$|\.cfg$|tlaverify\.toml$|pyproject\.toml$|\.json$'
