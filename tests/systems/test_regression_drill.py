@@ -211,7 +211,7 @@ FAIL: dict[str, tuple[str, Edit, list[str]]] = {
         lambda d: d.file("record/PaxosHistVarAuto.json").write_bytes(
             d.file("record/PaxosHistVarAuto.json").read_bytes()[:-200]
         ),
-        ["error[ledger]: the ledger record/PaxosHistVarAuto.json is not JSON"],
+        ["error[ledger]: the ledger record/PaxosHistVarAuto.json is not valid JSON"],
     ),
     "a module deleted": (
         "paxos",
@@ -274,7 +274,7 @@ FAIL: dict[str, tuple[str, Edit, list[str]]] = {
     "a ledger with a merge conflict": (
         "bakery",
         lambda d: d.edit("record/BakeryData.json", ('"theorems"', '<<<<<<< ours\n"theorems"')),
-        ["error[ledger]: the ledger record/BakeryData.json is not JSON"],
+        ["error[ledger]: the ledger record/BakeryData.json is not valid JSON"],
     ),
 }
 

@@ -172,7 +172,7 @@ def test_what_tla_leaves_open_is_reported(folder: Path, capsys: pytest.CaptureFi
 
 
 def test_a_hint_goes_on_where_the_search_gave_up(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    assert run(["infer", "Pairs.tla", "-p", "NobodyAlone", "--write", "Proof.tla", "--jobs", "1"]) == 11
+    assert run(["infer", "Pairs.tla", "-p", "NobodyAlone", "--write", "Proof.tla", "-j", "1", "-v"]) == 11
     said = capsys.readouterr().out
     assert "--hint 'PREDICATE'" in said
     assert not (folder / "Proof.tla").exists(), "only what is proved is written"
@@ -277,7 +277,7 @@ def test_ctrl_c_during_the_proof_leaves_the_property_open(folder: Path) -> None:
 def test_a_search_ends_when_its_budget_is_spent(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert run(["infer", str(folder / "Lock.tla"), "-p", "Safe", "--jobs", "1", "--budget", "1e-7"]) == 11
     said = capsys.readouterr().out
-    assert "the budget ran out; " in said
+    assert "Safe is not proved: the budget ran out" in said and said.count("  next: ") == 1
     assert "--property Safe --budget 4e-07" in said
 
 

@@ -144,7 +144,7 @@ FAIL = {
         replacing(LOCK, (BY_LIMIT, "  OBVIOUS\n")),
         ["error[ledger-unproved]: Lock!Keep: no violation was found", "= Lock!Keep!<1>1/goal is"],
     ),
-    "ledger truncated": (truncate, ["error[ledger]: the ledger record/Lock.json is not JSON", "= hint:"]),
+    "ledger truncated": (truncate, ["error[ledger]: the ledger record/Lock.json is not valid JSON", "= hint:"]),
     "ledger of another kind": (
         lambda w: w.file("record/Lock.json").write_text("[]"),
         ["is not a ledger"],
@@ -155,7 +155,7 @@ FAIL = {
     ),
     "older ledger": (
         lambda w: w.edit("record/Lock.json", '"format": 1', '"format": 0'),
-        ["has format 0, which is older", "= hint: verify ledger update writes it anew"],
+        ["has format 0, which is older", "= hint: verify ledger update rewrites it"],
     ),
     "a line twice": (
         lambda w: w.file("record/Pairs.json").write_text(

@@ -166,7 +166,7 @@ def test_it_can_be_read_and_folded_without_scripts(driver: Driver, page: str) ->
     driver.get("about:blank")
     driver.get(page)
     assert not one(driver, ".filters").is_displayed(), "no filters that do nothing"
-    assert "Mutex: not all is proved" in one(driver, "h1").text
+    assert "Mutex: not everything is proved" in one(driver, "h1").text
     counterexample = one(driver, ".obligation.v-refuted .more")
     assert counterexample.text == "counterexample", "it is behind a click"
     counterexample.find_element(By.CSS_SELECTOR, "summary").click()

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 _MAX_NAMED: Final = 5
 _MAX_FAILURE_LINES: Final = 10
 """With the five lines of the summary, a harmless edit then gives at most 15 lines."""
-_MAX_HEADLINES: Final = 4
+_MAX_HEADLINES: Final = 3
 _MAX_NOTES: Final = 4
 
 
@@ -110,6 +110,7 @@ def _brief_lines(unknown_names: Sequence[Diagnostic], failures: Sequence[Diagnos
         yield headline(failure)
         notes = () if number else failure.notes[:_MAX_NOTES]
         yield from (f"  {line}" for note in notes for line in note.splitlines()[:1])
+    yield from (f"hint: {hint}" for failure in failures[:1] for hint in failure.hints[:1])
     more = len(failures) - _MAX_HEADLINES
     yield (f"and {more} more; " if more > 0 else "") + "--verbose shows the details"
 
