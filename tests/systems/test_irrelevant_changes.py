@@ -82,7 +82,19 @@ def changed(name: str, change: str, folder: Path) -> Path:
 
 
 def infer(file: Path) -> int:
-    return run(["infer", str(file), "--spec", "Spec", "--property", PROPERTIES[file.stem], "--jobs", "1"])
+    return run(
+        [
+            "infer",
+            str(file),
+            "--spec",
+            "Spec",
+            "--verbose",
+            "--property",
+            PROPERTIES[file.stem],
+            "--jobs",
+            "1",
+        ]
+    )
 
 
 def test_the_whole_gallery_is_covered() -> None:

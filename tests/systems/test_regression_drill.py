@@ -284,7 +284,7 @@ def test_the_gate_stops(drill: Drill, name: str) -> None:
     family, edit, words = FAIL[name]
     edit(drill)
     before = {f.name: f.read_bytes() for f in drill.file("record").iterdir()}
-    done = drill.verify("ledger", "check", family, "--trust-cache")
+    done = drill.verify("ledger", "check", family, "--trust-cache", "--verbose")
     assert done.returncode == 13, done.stdout + done.stderr
     for text in words:
         assert text in done.stdout
@@ -294,7 +294,7 @@ def test_the_gate_stops(drill: Drill, name: str) -> None:
 
 def test_a_weaker_solver_is_stopped_by_name(drill: Drill) -> None:
     """cvc5 alone, on a sliver of the budget, stands for a solver that proves less than the last one did."""
-    done = drill.verify("ledger", "check", "paxos", "--solver", "cvc5", "--budget", "0.001")
+    done = drill.verify("ledger", "check", "paxos", "--solver", "cvc5", "--budget", "0.001", "--verbose")
     assert done.returncode == 13
     assert "error[ledger-unproved]: PaxosHistVarAuto!Inductive: no violation was found" in done.stdout
     assert "PaxosHistVarAuto!Inductive/goal is unknown" in done.stdout

@@ -37,7 +37,7 @@ def test_what_is_free_and_what_is_taken_add_up(
     guard: str, code: int, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     (tmp_path / "Pool.tla").write_text(POOL % guard, encoding="utf-8")
-    assert run(["infer", str(tmp_path / "Pool.tla"), "-p", "Few", "--jobs", "1"]) == code
+    assert run(["infer", str(tmp_path / "Pool.tla"), "-p", "Few", "--verbose", "--jobs", "1"]) == code
     said = capsys.readouterr().out
     assert ('free + Cardinality({t \\in Thread : pc[t] = "in"}) = Permits' in said) == (code == 0)
     assert ("Few is false in a reachable state" in said) == (code == 10)

@@ -129,7 +129,7 @@ def test_an_order_between_constants_is_taken_from_the_model(capsys: pytest.Captu
 
 
 def test_an_unfinished_proof_is_kept_and_never_counts_as_proved(capsys: pytest.CaptureFixture[str]) -> None:
-    words = ["infer", "Pairs.tla", "-p", "NobodyAlone", "--jobs", "1", "--budget", "0.05"]
+    words = ["infer", "Pairs.tla", "-p", "NobodyAlone", "--verbose", "--jobs", "1", "--budget", "0.05"]
     assert run([*words, "--write", "Proof.tla", "--partial"]) == 11
     assert re.search(r"the open step: Inv /\\ (Come|Go) => P'", capsys.readouterr().out)
     assert not Path("Proof.tla").exists()

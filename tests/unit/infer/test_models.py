@@ -65,7 +65,7 @@ def test_what_the_proof_takes_from_the_model_is_said(
     folder: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     """The configuration is that of a module which extends the specification."""
-    code = run(["infer", "Roles.tla", "--jobs", "1", "--write", "Proof.tla"])
+    code = run(["infer", "Roles.tla", "--verbose", "--jobs", "1", "--write", "Proof.tla"])
     said = capsys.readouterr().out
     assert code == 0, said
     assumed = "ASSUME Leader # Follower\n  ASSUME Nobody \\notin Server\n"
@@ -163,7 +163,10 @@ def test_an_assumption_about_a_number_leads_to_the_proof(
 def test_what_no_solver_understands_is_inductive_in_instances(
     folder: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    assert run(["infer", "Chores.tla", "--property", "NoneLost", "--jobs", "1", "--budget", "0.2"]) == 11
+    assert (
+        run(["infer", "Chores.tla", "--verbose", "--property", "NoneLost", "--jobs", "1", "--budget", "0.2"])
+        == 11
+    )
     said = " ".join(capsys.readouterr().out.split())
     assert "NoneLost is inductive in all instances that were looked at (up to 3 for Chore)" in said
 
@@ -171,7 +174,7 @@ def test_what_no_solver_understands_is_inductive_in_instances(
 def test_a_system_with_few_states_is_proved_state_by_state(
     folder: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    code = run(["infer", "Door.tla", "--jobs", "1", "--write", "Proof.tla"])
+    code = run(["infer", "Door.tla", "--verbose", "--jobs", "1", "--write", "Proof.tla"])
     said = capsys.readouterr().out
     assert code == 0, said
     assert 'also assumed, from Door_slow.cfg:\n  ASSUME Kind = "slow"\n' in said
@@ -309,7 +312,7 @@ def test_who_limits_the_time_is_told_what_was_found(folder: Path, loaded: str) -
     (folder / "Pairs.tla").write_text(PAIRS, encoding="utf-8")
     cfg = "SPECIFICATION Spec CONSTRAINT Few INVARIANT NobodyAlone"
     (folder / "Pairs.cfg").write_text(cfg, encoding="utf-8")
-    words = [loaded, "infer", "Pairs.tla", "--jobs", "1"]
+    words = [loaded, "infer", "Pairs.tla", "--verbose", "--jobs", "1"]
     with subprocess.Popen(words, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as search:
         assert search.stderr is not None
         next(line for line in search.stderr if "looking for a proof" in line)
@@ -326,7 +329,7 @@ def test_a_configuration_that_lacks_a_constant(folder: Path, capsys: pytest.Capt
     text = PAIRS.replace("VARIABLES", "CONSTANT Unused VARIABLES")
     (folder / "Pairs.tla").write_text(text, encoding="utf-8")
     (folder / "Pairs.cfg").write_text("SPECIFICATION Spec INVARIANT NobodyAlone", encoding="utf-8")
-    assert run(["infer", "Pairs.tla", "--jobs", "1", "--max-states", "500"]) == 11
+    assert run(["infer", "Pairs.tla", "--verbose", "--jobs", "1", "--max-states", "500"]) == 11
     said = " ".join(capsys.readouterr().out.split())
     assert "NobodyAlone is true in the first 500 states of a small instance" in said
     assert "was not explored: the constant Unused has no value" in said

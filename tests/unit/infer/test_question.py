@@ -29,7 +29,7 @@ def ask(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureF
     monkeypatch.chdir(tmp_path)
 
     def infer(*words: str) -> dict[str, Any]:
-        code = run(["infer", *words, "--json", "--jobs", "1", "--max-states", "2000"])
+        code = run(["infer", *words, "--verbose", "--json", "--jobs", "1", "--max-states", "2000"])
         printed = capsys.readouterr()
         document: dict[str, Any] = json.loads(printed.out)
         assert document["exit"] == code

@@ -42,7 +42,19 @@ OneChair == \A p, q \in chair : p = q
 def infer(text: str, tmp_path: Path) -> int:
     (tmp_path / "Boards.tla").write_text(text)
     proof = str(tmp_path / "Proof.tla")
-    return run(["infer", str(tmp_path / "Boards.tla"), "-p", "OneChair", "--jobs", "1", "--write", proof])
+    return run(
+        [
+            "infer",
+            str(tmp_path / "Boards.tla"),
+            "-p",
+            "OneChair",
+            "--verbose",
+            "--jobs",
+            "1",
+            "--write",
+            proof,
+        ]
+    )
 
 
 def test_majorities_of_any_set_overlap(

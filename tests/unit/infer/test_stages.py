@@ -67,7 +67,9 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 def infer(text: str, name: str, *flags: str) -> int:
     file = Path(f"{text.split()[2]}.tla")
     file.write_text(text, encoding="utf-8")
-    return run(["infer", str(file), "--property", name, "--jobs", "1", "--write", "Proof.tla", *flags])
+    return run(
+        ["infer", str(file), "--property", name, "--verbose", "--jobs", "1", "--write", "Proof.tla", *flags]
+    )
 
 
 @pytest.mark.parametrize(

@@ -52,7 +52,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 def infer(text: str, *flags: str) -> int:
     Path("M.tla").write_text(text, encoding="utf-8")
-    return run(["infer", "M.tla", "-p", "Ok", "--jobs", "1", "--write", "Proof.tla", *flags])
+    return run(["infer", "M.tla", "-p", "Ok", "--verbose", "--jobs", "1", "--write", "Proof.tla", *flags])
 
 
 @pytest.mark.parametrize("shape", SHAPES)

@@ -144,7 +144,10 @@ FAIL = {
         replacing(LOCK, (BY_LIMIT, "  OBVIOUS\n")),
         ["error[ledger-unproved]: Lock!Keep: no violation was found", "= Lock!Keep!<1>1/goal is"],
     ),
-    "ledger truncated": (truncate, ["error[ledger]: the ledger record/Lock.json is not valid JSON", "= hint:"]),
+    "ledger truncated": (
+        truncate,
+        ["error[ledger]: the ledger record/Lock.json is not valid JSON", "= hint:"],
+    ),
     "ledger of another kind": (
         lambda w: w.file("record/Lock.json").write_text("[]"),
         ["is not a ledger"],
@@ -223,7 +226,7 @@ def test_a_changed_definition_is_no_regression_where_all_is_proved(workspace):
     assert done.returncode == 13, "whether that is meant, only a person can tell"
     assert "regressions against" not in done.stdout and "regression against" not in done.stdout
     assert "all proofs pass, but the specification changed" in done.stdout
-    assert "verify ledger update accepts" in done.stdout
+    assert "run `verify ledger update`" in done.stdout
     assert workspace.verify("ledger", "update").returncode == 0
     assert workspace.verify("ledger", "check").returncode == 0
 

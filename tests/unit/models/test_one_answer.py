@@ -174,7 +174,7 @@ def test_a_proof_and_a_violation_need_an_explanation() -> None:
         ("Blinker.tla", 10, "Fresh violated after 3 steps; the VIEW hides this"),
         ("Chair.tla", 10, "Stays violated after 1 step; the SYMMETRY hides this"),
         ("Fuse.tla", 10, "assertions violated after 2 steps; the VIEW hides this"),
-        ("Pair.tla", 11, "no proof: the subscript of [][Next]_tick lacks spare"),
+        ("Pair.tla", 11, "Unused is not proved: the subscript of [][Next]_tick lacks spare"),
     ],
 )
 def test_weak_results_say_so(folder: Folder, command: str, code: int, text: str) -> None:

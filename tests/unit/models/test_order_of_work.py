@@ -12,7 +12,7 @@ Bounded == low <= Top /\ high <= Top
 
 def test_a_cheap_proof_comes_before_most_of_the_exploration(folder) -> None:
     folder.module("Counters", "Top == 150" + COUNTERS, "SPECIFICATION Spec INVARIANT Bounded")
-    assert folder.verify("infer Counters.tla") == 0
+    assert folder.verify("infer Counters.tla --verbose") == 0
     assert "Bounded is true in the first 500" in folder.output
     assert "no deadlock true in all 11476 states" in folder.output
 

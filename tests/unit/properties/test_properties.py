@@ -31,7 +31,7 @@ def ask(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureF
     monkeypatch.chdir(tmp_path)
 
     def infer(*words: str) -> dict[str, Any]:
-        code = run(["infer", *words, "--json", "--jobs", "1", "--max-states", "2000"])
+        code = run(["infer", *words, "--verbose", "--json", "--jobs", "1", "--max-states", "2000"])
         printed = capsys.readouterr()
         checks = {check["name"]: check for check in json.loads(printed.out)["checks"]}
         return {**checks, "exit": code, "text": " ".join(printed.err.split())}

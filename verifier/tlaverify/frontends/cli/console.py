@@ -110,11 +110,13 @@ class Console:
 
     def diagnostics(self, diagnostics: Iterable[Diagnostic]) -> None:
         """Print diagnostics on standard error, each followed by an empty line."""
-        for text in self.rendered(filter(self._admit, diagnostics), sys.stderr):
-            self._write(sys.stderr, text)
+        shown = [*filter(self._admit, diagnostics)]
+        for diagnostic, text in zip(shown, self.rendered(shown, sys.stderr), strict=True):
+            brief = diagnostic.severity == "note" and self._max_remarks is not None
+            self._write(sys.stderr, f"note[{diagnostic.code}]: {diagnostic.message}" if brief else text)
 
     def limit_remarks(self, count: int | None = None) -> None:
-        """Print at most ``count`` warnings and as many notes from now on, and none in quiet mode.
+        """Print at most ``count`` warnings, and as many one-line notes; none in quiet mode.
 
         The command must then end with ``conclude``, which mentions those that were left out.
         """

@@ -15,9 +15,9 @@ if TYPE_CHECKING:
     from tlaverify.kernel.diagnostic import Diagnostic
 
 _MAX_NAMED: Final = 5
-_MAX_FAILURE_LINES: Final = 10
-"""With the five lines of the summary, a harmless edit then gives at most 15 lines."""
-_MAX_HEADLINES: Final = 3
+_MAX_FAILURE_LINES: Final = 7
+"""With the notes and the summary, a harmless edit then gives at most 15 lines."""
+_MAX_HEADLINES: Final = 2
 _MAX_NOTES: Final = 4
 
 
@@ -68,7 +68,8 @@ def print_comparison(
 
         console.document(workflow_commands(failures))
     length = sum(text.count("\n") + 1 for text in console.rendered([*observer.unknown_names, *failures]))
-    if brief and length > _MAX_FAILURE_LINES and _is_harmless(comparison):
+    shortened = brief and length > _MAX_FAILURE_LINES and _is_harmless(comparison)
+    if shortened:
         console.lines(_brief_lines(observer.unknown_names, failures))
     else:
         console.diagnostics(observer.unknown_names)
@@ -76,13 +77,13 @@ def print_comparison(
     harmless = [c.message for c in comparison.changes if not c.fails]
     if all_changes:
         console.lines(harmless)
-    elif harmless and not settings.quiet:
+    elif harmless and not (settings.quiet or shortened):
         console.text(
             f"{plural(len(harmless), 'other change')}, none of them a regression: verify ledger diff"
         )
     if work.run.results:
         console.text(summary_line(transcript.summary, transcript.modules))
-        console.lines(() if settings.quiet else tested_lines(transcript))
+        console.lines(() if settings.quiet or shortened else tested_lines(transcript))
     console.conclude([*_verdict_lines(comparison)], "--verbose")
     return comparison.exit
 
