@@ -103,6 +103,7 @@ def built(revision: str, builds: Path) -> Build:
 
 def all_rows(before: Build, folder: Path, examples: Path | None, whole: bool) -> Iterator[Row]:
     """The rows; both builds get the same texts, the specs those of the older one."""
+    os.environ["TLAVERIFY_SKIP_MODELS"] = os.sep  # only proofs are compared, and older builds have no --only
     specs = folder / "specs"
     shutil.copytree(before.folder / "specs", specs)
     modules = [str(f) for f in sorted(specs.glob("*/*.tla"))]

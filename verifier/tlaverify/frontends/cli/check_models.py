@@ -48,7 +48,9 @@ def check_models(
     folders = (path for path in ([*map(Path, texts)] or settings.paths or [Path()]) if path.is_dir())
     roots = (*settings.roots, *folders)
     with console.during(""):
-        for result in explore_models(files, project, run, roots, settings.max_states, console.activity):
+        for result in explore_models(
+            files, project, run, roots, settings.max_states, status=console.activity
+        ):
             with reporting():
                 _add_model(checked, result, run, console)
     return checked
