@@ -177,7 +177,7 @@ def test_a_hint_goes_on_where_the_search_gave_up(folder: Path, capsys: pytest.Ca
     assert "--hint 'PREDICATE'" in said
     assert not (folder / "Proof.tla").exists(), "only what is proved is written"
     hint = ("--hint", r"here % 2 = 0 /\ away % 2 = 0")
-    assert run(["infer", "Pairs.tla", "-p", "NobodyAlone", *hint, "--jobs", "1"]) == 0
+    assert run(["infer", "Pairs.tla", "-p", "NobodyAlone", *hint, "--jobs", "1", "--verbose"]) == 0
     said = capsys.readouterr().out
     assert r"MostIsNat: Most \in Nat" in said, "what is assumed is repeated"
 

@@ -61,11 +61,13 @@ def test_the_command_line_may_leave_the_project(tmp_path):
     assert read_settings({"roots": [str(tmp_path.parent)]}, {}, tmp_path).roots == (tmp_path.parent,)
 
 
-@pytest.mark.parametrize("name", ["jobs", "seed", "timeout", "memory"])
-def test_the_message_names_where_the_value_stood(tmp_path, name):
+@pytest.mark.parametrize(
+    ("name", "flag"), [("jobs", "jobs"), ("seed", "seed"), ("timeout", "query-timeout"), ("memory", "memory")]
+)
+def test_the_message_names_where_the_value_stood(tmp_path, name, flag):
     with pytest.raises(UsageProblem, match=f"TLAVERIFY_{name.upper()}: "):
         read_settings({}, {f"TLAVERIFY_{name.upper()}": "many"}, tmp_path)
-    with pytest.raises(UsageProblem, match=f"--{name}: "):
+    with pytest.raises(UsageProblem, match=f"--{flag}: "):
         read_settings({name: "many"}, {}, tmp_path)
 
 

@@ -29,5 +29,8 @@ def test_the_answer(
 
 
 def test_a_recursive_action_is_listed(capsys: pytest.CaptureFixture[str]) -> None:
-    assert run(["infer", str(MODELS / "systems" / "RecAction.tla"), "--budget", "0.05", "--jobs", "1"]) == 10
+    assert (
+        run(["infer", str(MODELS / "systems" / "RecAction.tla"), "-v", "--budget", "0.05", "--jobs", "1"])
+        == 10
+    )
     assert "All is true in all 2 states of the model" in capsys.readouterr().out

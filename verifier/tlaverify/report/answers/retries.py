@@ -84,12 +84,10 @@ def _retries_of_outcome(problem: Problem, outcome: Inference) -> list[Retry]:
 
 
 def _retries_without_invariant(outcome: Inconclusive) -> list[Retry]:
-    if outcome.open is None:
-        return []
     if not outcome.spent:
-        return [] if outcome.interrupted else [NAME_PREDICATE]
+        return [] if outcome.interrupted or outcome.open is None else [NAME_PREDICATE]
     longer = Retry("search for longer", f"--budget {_BUDGET_FACTOR * outcome.spent:g}")
-    if outcome.interrupted:
+    if outcome.interrupted or outcome.open is None:
         return [longer]
     return [longer, replace(NAME_PREDICATE, advice=f"or {NAME_PREDICATE.advice}")]
 
