@@ -321,7 +321,7 @@ def test_who_limits_the_time_is_told_what_was_found(folder: Path, loaded: str) -
     assert search.returncode == 130
     # the table has the result even if the signal comes before the search has begun
     assert "Spec of Pairs.tla, with Pairs.cfg (interrupted)" in said
-    assert "NobodyAlone  true in all 15 states within Few; not proved" in said
+    assert "NobodyAlone  true in all 15 states; not proved" in said and "(limits)     within Few" in said
 
 
 def test_a_configuration_that_lacks_a_constant(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
